@@ -6,31 +6,29 @@ use std::time::Duration;
 use orrery_core::internal::{SearchThreads, position_of_words, script_so_far};
 
 use crate::check::{
-    BudgetItem as Budgeted, CheckRequest, Counterexample, PropertyResult, SchedulingMode, SearchGoal, SearchLimits,
-    SearchOrder, StagedCheck, Symmetry, apply_initial_faults,
+    BudgetItem as Budgeted, Counterexample, PropertyResult, SchedulingMode, SearchGoal, StagedCheck, Symmetry,
 };
 use crate::document::Document;
 use crate::model::LinkGuarantee;
-use crate::session::MAY_WAIT;
+use crate::session::PropertyReply;
+use crate::session::analysis::check::narrow_reply;
+use crate::session::analysis::check_options::{SearchOptions, start_world};
+use crate::session::analysis::check_verdict::Verdict;
 use crate::session::analysis::plain_check::with_fork_script;
-use crate::session::api::check_records::{PropertyRecord, pace_name};
 use crate::sim::{PropertyInfo, PropertyKind, World};
-use crate::trace::Recording;
 
 use super::arguments::{CheckArguments, Reduction, SearchedLinks};
-use super::check_report::{CoverageReport, PropertyReport, Report, describe_result, move_records};
+use super::check_report::{PropertyReport, Report};
 use super::error::CommandError;
 use super::outcome::ExitOutcome;
 use super::progress::Progress;
 use super::threads::search_threads;
-use super::{counterexample, plain_check, run, serve, source};
+use super::{counterexample, plain_check, serve, source};
 
 /// Number of states that are expanded between two checks of the time limit.
 const STATES_PER_SLICE: u32 = 8_000;
 /// Limits of a search, unless options set others.
 const DEFAULT_MAX_STATES: u32 = 20_000_000;
-pub const MAX_BYTES: usize = 1 << 30;
-const DEFAULT_MAX_DEPTH: u32 = 1_000;
 pub const DEFAULT_MAX_SECONDS: u64 = 60;
 
 pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutcome, CommandError> {
@@ -43,27 +41,25 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
     let replayed = source::replay_and_warn(&document, &options.plan.subject)?;
     let branch = document.view.branch;
     let mut recording = replayed.branches.get(branch as usize).recording.clone();
-    let (start_event, world) = start_state(&mut recording, options.from)?;
+    let CheckArguments { from, pace, budget, order, depth, witness, reduce, .. } = *options;
+    let world = start_world(&mut recording, from);
+    let start_event = world.events() - 1;
+    if let Some(at) = from.filter(|at| *at > recording.last()) {
+        return Err(CommandError::EventBeyondRun { option: "--from", at, last: recording.last() });
+    }
     let property_infos = recording.algorithm().properties();
-    let limits = SearchLimits {
-        depth: options.depth.unwrap_or(DEFAULT_MAX_DEPTH),
-        states: options.states.unwrap_or(DEFAULT_MAX_STATES),
-        bytes: MAX_BYTES,
-        cycles: true,
-        sleep: matches!(options.reduce, Reduction::Sleep | Reduction::All),
-    };
-    let goal = if options.witness { SearchGoal::Witness } else { SearchGoal::Violation };
-    let goals = search_goals(options, property_infos, goal)?;
-    let links_duplicate = links == Some(SearchedLinks::Duplicating);
-    let CheckArguments { pace, budget, order, .. } = *options;
-    let symmetry = matches!(options.reduce, Reduction::Symmetry | Reduction::All);
-    let request =
-        CheckRequest { goals: goals.clone(), pace, budget, repeats: links_duplicate, symmetry, order, limits };
+    let properties = chosen_properties(options, property_infos)?;
+    let [symmetry, sleep] =
+        [Reduction::Symmetry, Reduction::Sleep].map(|kind| reduce == kind || reduce == Reduction::All);
+    let repeats = links.map(|links| links == SearchedLinks::Duplicating);
+    let search = SearchOptions { from, pace, budget, order, depth, symmetry, sleep, witness, repeats };
+    let request = search.request(&properties, options.states.unwrap_or(DEFAULT_MAX_STATES));
+    let goals = request.goals.clone();
     if let Some(request_error) = StagedCheck::no_goal_error(&world, &request) {
         return Err(request_error.into());
     }
-    if links.is_none() && is_plain(options) {
-        return plain_check::check(options, &document, goals.iter().map(|(property, _)| *property).collect(), out);
+    if search.is_plain() {
+        return plain_check::check(options, &document, properties, out);
     }
     if let Some(request_error) = StagedCheck::symmetry_error(&world, &request).filter(|_| symmetry) {
         return Err(request_error.into());
@@ -91,11 +87,10 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
         )
     });
     counterexample::save(forked_document.as_ref(), options.save.as_deref())?;
-    let mut report = build_report(&mut staged_check, &world, &goals, &results, shortest_found, seconds);
-    if timed_out {
-        let unfinished = report.properties.iter_mut().filter_map(|property| property.searched.as_mut());
-        unfinished.filter(|coverage| !coverage.whole).for_each(|coverage| coverage.limit = Some("time"));
-    }
+    let report_on = |index| property_report(&staged_check, &world, index, goals[index], &results[index], timed_out);
+    let reports = (0..goals.len()).map(report_on).collect();
+    let mut report = Report::new(reports, staged_check.totals(), seconds, world.plan(), &**world.algorithm());
+    report.alike = staged_check.query().symmetry.as_ref().map(Symmetry::names);
     if options.json {
         if let Some(document) = &forked_document {
             report.events = counterexample::events(document, start_event)?;
@@ -103,17 +98,11 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
         serde_json::to_writer(&mut *out, &report)?;
         writeln!(out)?;
     } else {
-        for property in &report.properties {
-            writeln!(out, "property     {}: {}", property.record.name, describe_result(property, timed_out))?;
-            if let Some(waits) = &property.record.waits {
-                writeln!(out, "             {MAY_WAIT}: {waits}.")?;
-            }
-            run::write_not_promised(&property.record.not_promised, out)?;
-        }
+        report.properties.iter().try_for_each(|property| property.write(out))?;
         if let (Some((_, counterexample)), Some(document)) = (shortest_found, &forked_document) {
             counterexample::write(document, start_event, counterexample, out)?;
             counterexample::write_saved(document, options.save.as_deref(), out)?;
-        } else if goal == SearchGoal::Violation {
+        } else if !witness {
             write_scope(&world, out)?;
         }
         write_totals(&report, &staged_check, timed_out.then_some(max_seconds), out)?;
@@ -122,15 +111,8 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
         serve::open_counterexample(forked_document.as_ref(), options, out)?;
     }
     let found = results.iter().any(|answer| matches!(answer, PropertyResult::Found(_)));
-    let violated = goal == SearchGoal::Violation && found;
+    let violated = !witness && found;
     Ok(if violated { ExitOutcome::Violation } else { ExitOutcome::Success })
-}
-
-/// Whether the options leave it to the checker how to search.
-fn is_plain(options: &CheckArguments) -> bool {
-    let CheckArguments { witness, pace, budget, order, reduce, from, depth, .. } = *options;
-    let is_shaped = pace.is_some() || budget.is_some() || from.is_some() || depth.is_some();
-    !witness && !is_shaped && order == SearchOrder::Breadth && reduce == Reduction::None
 }
 
 /// Says what a search with explicit options leaves out, although the assumptions allow it.
@@ -142,10 +124,10 @@ fn write_scope(world: &World, out: &mut impl Write) -> Result<(), CommandError> 
             "messages that overtake each other",
         ),
         (algorithm.offers().iter().any(|kind| kind.argument.is_some()), "other request values"),
-        (world.plan().program.is_some() && algorithm.random_reaches_state(), "other random draws"),
+        (algorithm.random_reaches_state(), "other random draws"),
         (algorithm.reads_clock(), "jumps in time"),
         (
-            world.plan().program.is_some() && algorithm.properties().iter().any(|it| it.kind != PropertyKind::Always),
+            algorithm.properties().iter().any(|it| it.kind != PropertyKind::Always),
             "loops in which a counter grows or a property keeps turning false",
         ),
         (true, "faults beyond the budget"),
@@ -194,30 +176,11 @@ fn threads_for(options: &CheckArguments, document: &Document) -> SearchThreads {
     search_threads(options.threads, document, move |document| {
         let replayed = source::replay(document, &subject).ok()?;
         let mut recording = replayed.branches.get(document.view.branch as usize).recording.clone();
-        start_state(&mut recording, start_event).ok().map(|(_, world)| world)
+        Some(start_world(&mut recording, start_event))
     })
 }
 
-/// Event and world at which the search starts: after `start_event`, or else after the script's initial faults.
-fn start_state(recording: &mut Recording, start_event: Option<u32>) -> Result<(u32, World), CommandError> {
-    let Some(start_event) = start_event else {
-        recording.record_to(1);
-        let mut world = (*recording.world_at(0)).clone();
-        return Ok((apply_initial_faults(&mut world), world));
-    };
-    recording.record_to(start_event.saturating_add(1));
-    let last = recording.last();
-    if start_event > last {
-        return Err(CommandError::EventBeyondRun { option: "--from", at: start_event, last });
-    }
-    Ok((start_event, (*recording.world_at(start_event)).clone()))
-}
-
-fn search_goals(
-    options: &CheckArguments,
-    property_infos: &[PropertyInfo<&str>],
-    goal: SearchGoal,
-) -> Result<Vec<(u8, SearchGoal)>, CommandError> {
+fn chosen_properties(options: &CheckArguments, property_infos: &[PropertyInfo<&str>]) -> Result<Vec<u8>, CommandError> {
     let index = |name: &String| {
         let found = position_of_words(property_infos.iter().map(|info| info.name), name);
         let known = || property_infos.iter().map(|info| info.name).collect::<Vec<_>>().join(", ");
@@ -225,17 +188,17 @@ fn search_goals(
     };
     let indices: Vec<usize> = options.properties.iter().map(index).collect::<Result<_, _>>()?;
     let default_indices = (0..property_infos.len())
-        .filter(|&index| goal == SearchGoal::Violation || property_infos[index].kind != PropertyKind::Always);
+        .filter(|&index| !options.witness || property_infos[index].kind != PropertyKind::Always);
     let indices = if indices.is_empty() { default_indices.collect() } else { indices };
-    if goal == SearchGoal::Witness
+    if options.witness
         && let Some(&index) = indices.iter().find(|&&index| property_infos[index].kind == PropertyKind::Always)
     {
         return Err(CommandError::NoWitness { name: property_infos[index].name.to_owned() });
     }
-    if goal == SearchGoal::Witness && indices.is_empty() {
+    if options.witness && indices.is_empty() {
         return Err(CommandError::NoLivenessProperty);
     }
-    Ok(indices.into_iter().map(|index| (index as u8, goal)).collect())
+    Ok(indices.into_iter().map(|index| index as u8).collect())
 }
 
 /// The document with the counterexample added as a fork.
@@ -253,66 +216,33 @@ fn with_counterexample(
     if counterexample.pace == SchedulingMode::Free { with_fork_script(forked, script_so_far(world)) } else { forked }
 }
 
-fn build_report(
-    staged_check: &mut StagedCheck,
+fn property_report(
+    check: &StagedCheck,
     world: &World,
-    goals: &[(u8, SearchGoal)],
-    results: &[PropertyResult],
-    shortest_found: Option<(usize, &Counterexample)>,
-    seconds: f64,
-) -> Report {
-    let property_infos = world.algorithm().properties();
-    let (states, transitions, depth, peak_bytes) = staged_check.totals();
-    let default_mode = staged_check.query().pace;
-    let to_report = |(index, (&(property, goal), answer)): (usize, (&(u8, SearchGoal), &PropertyResult))| {
-        let (verdict, coverage) = match answer {
-            PropertyResult::Found(found) if goal == SearchGoal::Witness => {
-                return PropertyReport::found(world, property, "witnessed", found);
-            }
-            PropertyResult::Found(found) => return PropertyReport::violated(world, property, found),
-            PropertyResult::Nothing(coverage) if goal == SearchGoal::Witness => ("unreachable", Some(coverage)),
-            PropertyResult::Nothing(coverage) => ("holds", Some(coverage)),
-            PropertyResult::Unknown(coverage) => ("bounded", coverage.as_ref()),
-        };
-        let record = PropertyRecord {
-            name: property_infos[usize::from(property)].name.to_owned(),
-            verdict,
-            pace: pace_name(coverage.map_or(default_mode, |coverage| coverage.pace) == SchedulingMode::Free),
-            within: coverage.filter(|_| verdict != "bounded").map(|coverage| coverage.budget.write()),
-            waits: staged_check.wait_reason(index).map(str::to_owned),
-            ..PropertyRecord::default()
-        };
-        PropertyReport { record, searched: coverage.map(CoverageReport::new), ..PropertyReport::default() }
-    };
-    let properties: Vec<PropertyReport> = goals.iter().zip(results).enumerate().map(to_report).collect();
-    let found_at_start = properties.iter().position(|property| property.since.is_some());
-    let exhausted = results.iter().all(|answer| matches!(answer, PropertyResult::Nothing(_)));
-    let unmet = world.plan().all_unmet_assumptions(&**world.algorithm()).into_iter();
-    Report {
-        verdict: match shortest_found {
-            Some((index, _)) => properties[index].record.verdict,
-            None if found_at_start.is_some() => {
-                found_at_start.map_or("", |index: usize| properties[index].record.verdict)
-            }
-            None if exhausted => properties.first().map_or("holds", |property| property.record.verdict),
-            None => "bounded",
-        },
-        property: shortest_found
-            .map(|(index, _)| index)
-            .or(found_at_start)
-            .map(|index| properties[index].record.name.clone()),
-        properties,
-        states,
-        transitions,
-        depth,
-        exhausted,
-        states_per_second: (states as f64 / seconds.max(1e-6)) as u64,
-        peak_bytes,
-        unmet_assumptions: unmet.map(|unmet| format!("{} {unmet}", world.algorithm().card().name)).collect(),
-        alike: staged_check.query().symmetry.as_ref().map(Symmetry::names),
-        schedule: shortest_found.map(|(_, counterexample)| move_records(counterexample)),
-        ..Report::default()
+    index: usize,
+    (property, goal): (u8, SearchGoal),
+    result: &PropertyResult,
+    is_out_of_time: bool,
+) -> PropertyReport {
+    let mut reply = narrow_reply(result, check.wait_reason(index), world, property);
+    if let PropertyReply::Unknown(Some(coverage)) = &mut reply
+        && is_out_of_time
+        && !coverage.whole
+    {
+        coverage.limit = Some("time".to_owned());
     }
+    let verdict = Verdict { is_witness: goal == SearchGoal::Witness, is_out_of_time, ..Verdict::of(&reply) };
+    let coverage = match result {
+        PropertyResult::Found(found) => return PropertyReport::found(world, property, verdict, found),
+        PropertyResult::Nothing(coverage) => Some(coverage),
+        PropertyResult::Unknown(coverage) => coverage.as_ref(),
+    };
+    let name = world.algorithm().properties()[usize::from(property)].name;
+    let mut report = PropertyReport::new(name, verdict, check.query().pace == SchedulingMode::Free);
+    if let Some((searched, coverage)) = report.searched.as_mut().zip(coverage) {
+        searched.silences = coverage.coverage_gaps();
+    }
+    report
 }
 
 /// What a search has found while it looks for something shorter: “atomicity” is violated in 9 steps.
@@ -342,15 +272,7 @@ fn write_totals(
     timeout_seconds: Option<u64>,
     out: &mut impl Write,
 ) -> Result<(), CommandError> {
-    writeln!(
-        out,
-        "searched     {} states, {} transitions, depth {}, {} states/s, {} MB",
-        report.states,
-        report.transitions,
-        report.depth,
-        report.states_per_second,
-        report.peak_bytes >> 20,
-    )?;
+    report.write_totals(out)?;
     if let Some(seconds) = timeout_seconds {
         writeln!(out, "             stopped after {seconds} s; use --seconds to change the limit")?;
     }

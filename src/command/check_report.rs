@@ -1,14 +1,18 @@
 //! The result of `orrery check`, as JSON and in words.
 
+use std::io::Write;
+
 use orrery_core::internal::{Coverage, Freedom};
 use serde::Serialize;
 
 use super::counterexample::abridged;
+use super::error::CommandError;
 use super::run;
-use crate::check::{Counterexample, ReplayStep, SchedulingMode, SearchCoverage, StopReason};
-use crate::session::api::check_records::{MoveRecord, PropertyRecord, pace_name};
-use crate::session::reasons_not_promised;
-use crate::sim::{PropertyStatus, Step, World};
+use crate::check::{Counterexample, ReplayStep};
+use crate::session::MAY_WAIT;
+use crate::session::analysis::check_verdict::Verdict;
+use crate::session::api::check_records::{MoveRecord, PropertyRecord, move_records, overall_verdict};
+use crate::sim::{DynAlgorithm, Plan, PropertyStatus, Step, World};
 
 /// The verdict as JSON, on all properties together. These names are public: add, never rename.
 #[derive(Default, Serialize)]
@@ -29,8 +33,8 @@ pub struct Report {
     /// Symmetric processes: in the last round of the search, states that differ only by renaming them count once.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub alike: Option<Vec<String>>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub schedule: Option<Vec<MoveRecord>>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub schedule: Vec<MoveRecord>,
     /// The events of the counterexample, as `orrery run --json` prints them.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub events: Vec<run::Event>,
@@ -46,6 +50,41 @@ pub struct Report {
 }
 
 impl Report {
+    pub fn new(
+        mut properties: Vec<PropertyReport>,
+        (states, transitions, depth, peak_bytes): (u64, u64, u32, usize),
+        seconds: f64,
+        plan: &Plan,
+        algorithm: &dyn DynAlgorithm,
+    ) -> Report {
+        let (verdict, exhausted) = overall_verdict(properties.iter().map(|property| &property.record));
+        let found = properties.iter_mut().filter(|property| property.record.steps.is_some());
+        let shortest = found.min_by_key(|property| (property.since.is_some(), property.record.steps));
+        let unmet = plan.all_unmet_assumptions(algorithm).into_iter();
+        Report {
+            verdict,
+            property: shortest.as_ref().map(|property| property.record.name.clone()),
+            schedule: shortest.map_or_else(Vec::new, |property| std::mem::take(&mut property.moves)),
+            properties,
+            states,
+            transitions,
+            depth,
+            exhausted,
+            states_per_second: (states as f64 / seconds.max(1e-6)) as u64,
+            peak_bytes,
+            unmet_assumptions: unmet.map(|unmet| format!("{} {unmet}", algorithm.card().name)).collect(),
+            ..Report::default()
+        }
+    }
+
+    pub fn write_totals(&self, out: &mut impl Write) -> std::io::Result<()> {
+        let (Report { states, transitions, depth, states_per_second: rate, .. }, size) = (self, self.peak_bytes >> 20);
+        writeln!(
+            out,
+            "searched     {states} states, {transitions} transitions, depth {depth}, {rate} states/s, {size} MB"
+        )
+    }
+
     pub fn is_undecided(&self) -> bool {
         self.properties.iter().any(|property| property.record.why.is_some())
     }
@@ -56,9 +95,10 @@ impl Report {
 pub struct PropertyReport {
     #[serde(flatten)]
     pub record: PropertyRecord,
-    /// The number of steps that are printed. Unlike `steps`, it includes those that only prepare a crash or a draw.
     #[serde(skip)]
-    pub listed_steps: usize,
+    words: String,
+    #[serde(skip)]
+    moves: Vec<MoveRecord>,
     /// The number of faults in the counterexample that come from the script. `faults` doesn't include them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub script_faults: Option<usize>,
@@ -86,157 +126,57 @@ pub struct CoverageReport {
     pub whole: bool,
     /// Limit that ended the round.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub limit: Option<&'static str>,
+    pub limit: Option<String>,
     /// Events that the budget leaves out, in words: "no timer fires".
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub silences: Vec<&'static str>,
 }
 
-impl CoverageReport {
-    pub fn new(coverage: &SearchCoverage) -> CoverageReport {
-        let SearchCoverage { budget, states, depth, whole, stop, .. } = *coverage;
-        let limit = |stop| match stop {
-            StopReason::States => "states",
-            StopReason::Bytes => "memory",
-            StopReason::Depth => "depth",
-        };
-        CoverageReport {
-            budget: budget.write(),
-            states,
-            depth,
-            whole,
-            limit: stop.map(limit),
-            silences: coverage.coverage_gaps(),
-        }
-    }
-}
-
-/// The moves of a counterexample, as JSON.
-pub fn move_records(counterexample: &Counterexample) -> Vec<MoveRecord> {
-    let record = |next: &ReplayStep| match next {
-        ReplayStep::Act(action) => MoveRecord::Act(action.clone()),
-        ReplayStep::Clock => MoveRecord::CLOCK,
-    };
-    counterexample.schedule.moves().map(record).collect()
-}
-
 impl PropertyReport {
-    /// The report on a counterexample or a witness that starts in this world.
-    pub fn found(
-        world: &World,
-        property: u8,
-        verdict: &'static str,
-        counterexample: &Counterexample,
-    ) -> PropertyReport {
-        let Counterexample { schedule, pace, shortest, minimal, .. } = counterexample;
-        let since = || match world.property_status(property) {
-            PropertyStatus::Broken { event, .. } => event,
-            _ => world.events().saturating_sub(1),
-        };
-        let (mut replayed, mut step) = (world.clone(), Step::default());
-        let is_scripted_fault = |next: &&ReplayStep| {
-            next.apply(&mut replayed, &mut step) && **next == ReplayStep::Clock && step.row.kind.is_injected_fault()
-        };
-        let record = PropertyRecord {
-            name: world.algorithm().properties()[usize::from(property)].name.to_owned(),
-            verdict,
-            pace: pace_name(*pace == SchedulingMode::Free),
-            steps: Some(schedule.choices.len()),
-            faults: Some(schedule.faults()),
-            shortest: Some(shortest.is_some()),
-            within: shortest.map(|budget| budget.write()),
-            minimal: Some(*minimal),
-            round: schedule.round.map(|round| round as u32),
-            ..PropertyRecord::default()
-        };
+    pub fn new(name: &str, verdict: Verdict<'_>, is_free: bool) -> PropertyReport {
+        let searched = verdict.coverage().map(|coverage| CoverageReport {
+            budget: coverage.budget.clone(),
+            states: coverage.states,
+            depth: coverage.depth,
+            whole: coverage.whole,
+            limit: coverage.limit.clone(),
+            silences: Vec::new(),
+        });
         PropertyReport {
-            record,
-            listed_steps: schedule.moves().count(),
-            script_faults: Some(schedule.moves().filter(is_scripted_fault).count()).filter(|count| *count > 0),
-            since: counterexample.is_at_start().then(since),
+            record: PropertyRecord::new(name, &verdict, is_free),
+            words: verdict.describe(),
+            moves: move_records(verdict.reply),
+            script_faults: Some(verdict.script_faults).filter(|count| *count > 0),
+            searched,
             ..PropertyReport::default()
         }
     }
 
-    /// The report on a violation, with the unmet assumptions that excuse it.
-    pub fn violated(world: &World, property: u8, counterexample: &Counterexample) -> PropertyReport {
-        let mut report = PropertyReport::found(world, property, "violated", counterexample);
-        report.record.not_promised = reasons_not_promised(world, counterexample, property);
-        if let (Some(_), PropertyStatus::Broken { violation, .. }) = (report.since, world.property_status(property)) {
-            report.sentence = Some(violation.sentence);
+    /// The report on a counterexample or a witness that starts in this world.
+    pub fn found(world: &World, property: u8, verdict: Verdict<'_>, found: &Counterexample) -> PropertyReport {
+        let (mut replayed, mut step) = (world.clone(), Step::default());
+        let is_scripted_fault = |next: &&ReplayStep| {
+            next.apply(&mut replayed, &mut step) && **next == ReplayStep::Clock && step.row.kind.is_injected_fault()
+        };
+        let verdict = Verdict { script_faults: found.schedule.moves().filter(is_scripted_fault).count(), ..verdict };
+        let mut report = PropertyReport::new(world.algorithm().properties()[usize::from(property)].name, verdict, true);
+        report.record.round = found.schedule.round.map(|round| round as u32);
+        if found.is_at_start() {
+            (report.since, report.sentence) = match world.property_status(property) {
+                PropertyStatus::Broken { event, violation } => (Some(event), Some(violation.sentence)),
+                _ => (Some(world.events().saturating_sub(1)), None),
+            };
         }
         report
     }
-}
 
-/// The faults of a counterexample that the search chose, and those that come from the script.
-fn describe_faults(chosen: usize, scripted: usize) -> String {
-    let own = if chosen == 1 { "one fault".to_owned() } else { format!("{chosen} faults") };
-    let script =
-        if scripted == 1 { "the script's fault".to_owned() } else { format!("the script's {scripted} faults") };
-    match (chosen, scripted) {
-        (0, 0) => "without faults".to_owned(),
-        (_, 0) => format!("with {own}"),
-        (0, _) => format!("with {script}"),
-        _ => format!("with {own} and {script}"),
-    }
-}
-
-/// Budget of a search in words, with the events that it leaves out.
-fn describe_budget(budget: &str, excluded_events: &[&str]) -> String {
-    let budget_clause = if budget.is_empty() { String::new() } else { format!(" with at most {budget}") };
-    let exclusion_clause =
-        if excluded_events.is_empty() { String::new() } else { format!(", where {}", excluded_events.join(" and ")) };
-    format!("{budget_clause}{exclusion_clause}")
-}
-
-/// Result for one property, in the words of the page.
-pub fn describe_result(property: &PropertyReport, timed_out: bool) -> String {
-    let record = &property.record;
-    let order = if record.pace == "free" { "in any order" } else { "by the clock" };
-    let not_found_text = match record.verdict {
-        "unreachable" => "never satisfied",
-        "bounded" => "nothing found",
-        _ => "no violation",
-    };
-    if let Some(since) = property.since {
-        let sentence = property.sentence.as_ref().map_or_else(String::new, |it| format!(": {}", abridged(it)));
-        return format!("{} before the search starts (since event {since}){sentence}", record.verdict);
-    }
-    if record.steps.is_some() {
-        let steps = property.listed_steps;
-        let minimality_note = match &record.within {
-            Some(budget) => format!("there is no shorter run{}", describe_budget(budget, &[])),
-            None if record.minimal == Some(true) => {
-                "every step is needed, but a different run may be shorter".to_owned()
-            }
-            None => "there may be shorter runs".to_owned(),
-        };
-        let faults = describe_faults(record.faults.unwrap_or(0), property.script_faults.unwrap_or(0));
-        let steps = if steps == 1 { "1 step".to_owned() } else { format!("{steps} steps") };
-        return format!("{} in {steps} {faults}, {order} ({minimality_note})", record.verdict);
-    }
-    let timeout_note = if timed_out { "; the time limit was reached" } else { "" };
-    let Some(CoverageReport { budget, states, depth, whole: is_exhaustive, limit, silences }) = &property.searched
-    else {
-        return format!("not searched{timeout_note}");
-    };
-    let (budget_text, disclaimer) = (describe_budget(budget, silences), "This is a bounded search, not a proof.");
-    match (is_exhaustive, limit) {
-        (true, _) if record.verdict != "bounded" => format!(
-            "{not_found_text} {order}{budget_text}: this bounded search explored all {states} states, to depth \
-             {depth}. The result holds only within these bounds."
-        ),
-        (true, _) => format!(
-            "{not_found_text} {order}{budget_text}: all {states} states were explored, to depth {depth}, but nothing \
-                 beyond them was searched{timeout_note}. {disclaimer}"
-        ),
-        (false, limit) => {
-            let limit_note =
-                limit.map_or(timeout_note.to_owned(), |limit| format!("; the limit of {limit} was reached"));
-            format!(
-                "{not_found_text} in {states} states to depth {depth} {order}{budget_text}{limit_note}. {disclaimer}"
-            )
+    pub fn write(&self, out: &mut impl Write) -> Result<(), CommandError> {
+        let since = self.since.map_or_else(String::new, |event| format!(" (since event {event})"));
+        let sentence = self.sentence.as_ref().map_or_else(String::new, |it| format!(": {}", abridged(it)));
+        writeln!(out, "property     {}: {}{since}{sentence}", self.record.name, self.words)?;
+        if let Some(waits) = &self.record.waits {
+            writeln!(out, "             {MAY_WAIT}: {waits}.")?;
         }
+        run::write_not_promised(&self.record.not_promised, out)
     }
 }

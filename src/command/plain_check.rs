@@ -4,21 +4,21 @@ use std::io::Write;
 use std::sync::Arc;
 use std::time::Duration;
 
-use orrery_core::internal::{Coverage, Finding, Freedom, PlainCheck, PlainLimits, Subject, with_commas};
+use orrery_core::internal::{Finding, Freedom, PlainCheck, PlainLimits, Subject, with_commas};
 
 use super::arguments::CheckArguments;
-use super::check::{DEFAULT_MAX_SECONDS, MAX_BYTES};
-use super::check_report::{CoverageReport, PropertyReport, Report, describe_result, move_records};
+use super::check::DEFAULT_MAX_SECONDS;
+use super::check_report::{PropertyReport, Report};
 use super::error::CommandError;
 use super::outcome::ExitOutcome;
 use super::progress::Progress;
 use super::threads::thread_count;
-use super::{counterexample, run, serve, source};
+use super::{counterexample, serve, source};
 use crate::document::Document;
 use crate::model::{ProcessId, name_processes};
-use crate::session::MAY_WAIT;
-use crate::session::analysis::plain_check::{FoundRun, UNDECIDED, describe_undecided, scenarios_to_play};
-use crate::session::api::check_records::{PropertyRecord, overall_verdict, pace_name};
+use crate::session::analysis::check_options::MAX_BYTES;
+use crate::session::analysis::check_verdict::{Verdict, describe_no_violation, explored_lists};
+use crate::session::analysis::plain_check::{FoundRun, plain_reply, scenarios_to_play};
 use crate::sim::{DynAlgorithm, Plan};
 
 const DEFAULT_SECONDS: u64 = 5;
@@ -56,9 +56,12 @@ pub fn check(
     let default_seconds = if options.states.is_some() { DEFAULT_MAX_SECONDS } else { DEFAULT_SECONDS };
     let (seconds, limit) = search(&mut check, options.seconds.unwrap_or(default_seconds));
 
-    let mut report = build_report(&check, &*algorithm, &properties, seconds, limit);
-    let unmet = document.plan.all_unmet_assumptions(&*algorithm).into_iter();
-    report.unmet_assumptions = unmet.map(|unmet| format!("{} {unmet}", algorithm.card().name)).collect();
+    let reports = properties.iter().map(|&property| property_report(&check, &*algorithm, property, limit)).collect();
+    let mut report = Report::new(reports, check.totals(), seconds, &document.plan, &*algorithm);
+    match check.finding() {
+        Some(finding) => (report.freedoms, report.scenario) = (finding.freedoms.clone(), finding.scenario.clone()),
+        None => report.explored = Some(check.coverage()),
+    }
     let finding = check.finding().or(check.endless_run()).filter(|finding| !finding.counterexample.is_at_start());
     let found = finding.map(|finding| {
         let kind = if finding.is_violation { "Counterexample" } else { "Not reached" };
@@ -86,7 +89,9 @@ pub fn check(
         serde_json::to_writer(&mut *out, &report)?;
         writeln!(out)?;
     } else {
-        write_properties(&report, out)?;
+        for property in report.properties.iter().filter(|it| report.property.is_none() || it.record.steps.is_some()) {
+            property.write(out)?;
+        }
         if let Some((finding, document)) = &found {
             write_finding(finding, document, out)?;
             counterexample::write_saved(document, options.save.as_deref(), out)?;
@@ -113,90 +118,21 @@ fn search(check: &mut PlainCheck, max_seconds: u64) -> (f64, Option<Limit>) {
     (progress.elapsed().as_secs_f64(), check.can_go_on().then_some(limit))
 }
 
-fn build_report(
+fn property_report(
     check: &PlainCheck,
     algorithm: &dyn DynAlgorithm,
-    properties: &[u8],
-    seconds: f64,
+    property: u8,
     limit: Option<Limit>,
-) -> Report {
-    let name = |property: u8| algorithm.properties()[usize::from(property)].name.to_owned();
-    let property_report = |&property: &u8| {
-        if let Some(Finding { start, counterexample, .. }) = check.finding().filter(|found| found.property == property)
-        {
-            return PropertyReport::violated(start, property, counterexample);
-        }
-        let extent = check.extent(property);
-        let searched = CoverageReport {
-            budget: extent.budget.write(),
-            states: extent.states,
-            depth: extent.depth,
-            whole: extent.is_complete,
-            limit: limit.filter(|_| !extent.holds).map(|limit| if limit == Limit::States { "states" } else { "time" }),
-            silences: Vec::new(),
-        };
-        let record = PropertyRecord {
-            name: name(property),
-            verdict: match extent.undecided {
-                Some(_) => "undecided",
-                None if extent.holds => "holds",
-                None => "bounded",
-            },
-            why: extent.undecided,
-            pace: pace_name(!extent.is_by_clock),
-            within: extent.holds.then(|| extent.budget.write()),
-            waits: extent.waits,
-            ..PropertyRecord::default()
-        };
-        PropertyReport {
-            record,
-            not_reached_in: extent.unreached,
-            searched: Some(searched),
-            ..PropertyReport::default()
-        }
-    };
-    let properties: Vec<PropertyReport> = properties.iter().map(property_report).collect();
-    let (states, transitions, depth, peak_bytes) = check.totals();
-    let exhausted = properties.iter().all(|property| property.record.verdict == "holds");
-    let finding = check.finding();
-    Report {
-        verdict: match finding {
-            Some(_) => "violated",
-            None => overall_verdict(properties.iter().map(|property| &property.record), exhausted),
-        },
-        property: finding.map(|finding| name(finding.property)),
-        properties,
-        states,
-        transitions,
-        depth,
-        exhausted,
-        states_per_second: (states as f64 / seconds.max(1e-6)) as u64,
-        peak_bytes,
-        schedule: finding.map(|finding| move_records(&finding.counterexample)).filter(|steps| !steps.is_empty()),
-        explored: finding.is_none().then(|| check.coverage()),
-        freedoms: finding.map_or_else(Vec::new, |finding| finding.freedoms.clone()),
-        scenario: finding.and_then(|finding| finding.scenario.clone()),
-        ..Report::default()
+) -> PropertyReport {
+    let limit = limit.map(|limit| if limit == Limit::States { "states" } else { "time" });
+    let (reply, extent) = (plain_reply(check, property, limit, true), check.extent(property));
+    let verdict = Verdict { is_plain: true, undecided: extent.undecided.as_deref(), ..Verdict::of(&reply) };
+    if let Some(finding) = check.finding().filter(|finding| finding.property == property) {
+        return PropertyReport::found(&finding.start, property, verdict, &finding.counterexample);
     }
-}
-
-/// Writes the violated property, or else all of them.
-fn write_properties(report: &Report, out: &mut impl Write) -> Result<(), CommandError> {
-    for property in
-        report.properties.iter().filter(|property| report.property.is_none() || property.record.steps.is_some())
-    {
-        let result = match &property.record.why {
-            _ if property.record.steps.is_some() => describe_result(property, false),
-            Some(why) => describe_undecided(why),
-            None => "no violation found".to_owned(),
-        };
-        writeln!(out, "property     {}: {result}", property.record.name)?;
-        if let Some(waits) = &property.record.waits {
-            writeln!(out, "             {MAY_WAIT}: {waits}.")?;
-        }
-        run::write_not_promised(&property.record.not_promised, out)?;
-    }
-    Ok(())
+    let mut report = PropertyReport::new(algorithm.properties()[usize::from(property)].name, verdict, true);
+    report.not_reached_in = extent.unreached;
+    report
 }
 
 fn write_finding(finding: &Finding, document: &Document, out: &mut impl Write) -> Result<(), CommandError> {
@@ -233,24 +169,17 @@ fn write_verdict(
     limit: Option<Limit>,
     out: &mut impl Write,
 ) -> Result<(), CommandError> {
-    if let Some(Coverage { fully, partly, not }) = &report.explored {
+    if let Some(coverage) = &report.explored {
         if report.properties.iter().all(|property| property.not_reached_in.is_none()) {
             writeln!(out)?;
         }
-        let caveat = if report.is_undecided() { UNDECIDED } else { "This is not a proof." };
-        writeln!(out, "No violation found in {seconds:.1} s ({} states). {caveat}", with_commas(report.states))?;
-        let nothing = ["nothing".to_owned()];
-        write_list("Fully explored   ", if fully.is_empty() { &nothing } else { fully }, out)?;
-        write_list("Partly explored  ", partly, out)?;
-        write_list("NOT explored     ", not, out)?;
+        writeln!(out, "{}", describe_no_violation(seconds, report.states, report.is_undecided()))?;
+        for (heading, phrases) in explored_lists(coverage) {
+            write_list(&format!("{heading:17}"), &phrases, out)?;
+        }
         writeln!(out)?;
     }
-    let Report { states, transitions, depth, states_per_second, peak_bytes, .. } = report;
-    let megabytes = peak_bytes >> 20;
-    writeln!(
-        out,
-        "searched     {states} states, {transitions} transitions, depth {depth}, {states_per_second} states/s, {megabytes} MB"
-    )?;
+    report.write_totals(out)?;
     match limit {
         Some(Limit::Seconds(seconds)) => {
             let longer = seconds.saturating_mul(10).max(DEFAULT_MAX_SECONDS);

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, open, openTool, orrery, overflow, press, refusal, start } from "./harness.mjs";
+import { axe, command, jsonLines, open, openTool, orrery, overflow, press, refusal, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -28,13 +28,44 @@ on timer retry:
 eventually "it gives up": A.tries < 0
 `;
 
+test("the page and the command list the same properties for every entry", async () => {
+  const entries = jsonLines(command()("list", "--json"));
+  assert.ok(entries.length >= 98);
+  const { page, faults } = await open(site);
+  for (const { id, properties } of entries) {
+    const said = await page.evaluate(async (algorithm) => {
+      await orrery.ready;
+      await orrery.load({ algorithm });
+      try {
+        await orrery.check({ property: "?" });
+      } catch (error) {
+        return error.message;
+      }
+    }, id);
+    assert.equal(said.split("expected one of: ")[1], properties.map(({ name }) => name).join(", "), id);
+  }
+  assert.deepEqual(await faults(), []);
+});
+
+test("the page and the command word a verdict alike, and both count the script's faults", async () => {
+  const { result } = await opened({ algorithm: "raft", scenario: "vote-forgotten" });
+  await result.getByRole("combobox").nth(0).selectOption({ index: 1 });
+  await result.getByRole("combobox").nth(2).selectOption("clock");
+  await result.getByRole("button", { name: "Search" }).click();
+  await done(result);
+  const shown = await result.locator(".search-answer p").first().textContent();
+  assert.match(shown, /the script's \d faults/);
+  const printed = command()("check", "raft", "--scenario", "vote-forgotten", "--property", "election safety", "--pace", "clock");
+  assert.equal(printed.split("\n")[0], `property     ${shown}`);
+});
+
 test("a worker finds a shortest way to two leaders, and it opens as a fork at the violation", async () => {
   const { page, faults, result } = await opened(HALF);
   await result.getByRole("combobox").nth(0).selectOption({ index: 1 });
   await result.getByRole("button", { name: "Search" }).click();
   await done(result);
   const answer = result.locator(".search-answer");
-  assert.match(await answer.textContent(), /election safety: violated in 6 steps without faults \(no shorter run exists/);
+  assert.match(await answer.textContent(), /election safety: violated in 6 steps without faults, in any order \(there is no shorter run/);
   assert.equal(await answer.locator("li").count(), 6);
   assert.deepEqual(await axe(page), []);
   assert.ok((await overflow(page)) <= 0);
@@ -121,7 +152,7 @@ test("states that differ only by renaming count once where that is chosen, and i
     await result.getByRole("button", { name: "Search" }).click();
     await done(result);
     const verdict = await result.locator(".search-answer").textContent();
-    const [, count] = verdict.match(/no violation in any order with at most timers=1, where nothing is requested\. The search covered all ([\d,]+) states/) ?? [0, verdict];
+    const [, count] = verdict.match(/no violation in any order with at most timers=1, where nothing is requested: this bounded search explored all ([\d,]+) states/) ?? [0, verdict];
     return Number(count.replace(",", ""));
   };
   const each = await states();

@@ -204,7 +204,7 @@ test("a search that finds nothing says what it explored, and offers to keep goin
   assert.equal(await overflow(page), 0);
   await button(page, "Show details");
   const explored = page.getByRole("region", { name: "What was explored" });
-  assert.match(await explored.innerText(), /Fully explored[^]*3 processes[^]*Partly explored[^]*Not explored[^]*crashes/);
+  assert.match(await explored.innerText(), /Fully explored[^]*3 processes[^]*Partly explored[^]*NOT explored[^]*crashes/);
   assert.deepEqual(await axe(page), []);
   await explored.getByRole("button", { name: "Keep going" }).click();
   await page.locator(".result").getByRole("button", { name: "Stop" }).click();

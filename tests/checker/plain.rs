@@ -269,3 +269,28 @@ fn a_large_system_gets_the_steps_that_it_needs() {
     assert!(verdict["properties"][1]["not_reached_in"].is_null(), "{verdict}");
     assert!(verdict["explored"]["not"].to_string().contains("other orders of events"), "{verdict}");
 }
+
+#[test]
+fn an_entry_gets_the_exemptions_that_it_declares_and_the_verdict_names_them() {
+    let not_explored = |words: &str| {
+        let words = Vec::from_iter(["check"].into_iter().chain(words.split(' ')));
+        json(&[&words[..], &["--seed", "2", "--max-states", "1", "--json"]].concat(), 0)[0]["explored"]["not"]
+            .to_string()
+    };
+    for (phrase, declaring, other) in [
+        ("more than 2 crashes", "floodset --set failures=2", "floodset"),
+        ("more than 1 crash", "bracha-broadcast", "three-phase-commit"),
+        ("every process crashes", "three-phase-commit", "floodset"),
+        ("every process crashes", "ring-collect", "two-phase-commit"),
+        ("liveness without a majority", "chandra-toueg", "reliable-broadcast"),
+        ("it assumes a minimum delay", "cristian", "lease-lock"),
+        ("“accuracy” with lost or duplicated messages", "swim", "fuse"),
+        ("restarts while other events are pending", "bully", "paxos"),
+        ("turn false again", "token-ring-mutex", "chang-roberts"),
+    ] {
+        assert!(not_explored(declaring).contains(phrase), "{declaring}: {phrase}");
+        assert!(!not_explored(other).contains(phrase), "{other}: {phrase}");
+    }
+    let blocked = passes("write-skew", "20000")["explored"]["not"].to_string();
+    assert!(blocked.contains("in runs in which it isn't guaranteed"), "{blocked}");
+}

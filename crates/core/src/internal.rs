@@ -54,6 +54,7 @@ pub use crate::sim::linearizable::{RETRY, operands, with_linearizability};
 pub use crate::sim::link_change::LinkChange;
 pub use crate::sim::play::{LoadName, default_interval_ms, main_offer, playground_plan, typical_delay};
 pub use crate::sim::setting_label::{SettingLabel, setting_labels};
+pub use crate::sim::settings_assumption::Premise;
 pub use crate::sim::state_row::QuorumGoal;
 pub use crate::sim::stored::{StoredItem, versions_value};
 pub use crate::sim::verdict::{CutShort, OpenQuestions, PropertyRemark, RunVerdict, Undecided};

@@ -11,7 +11,7 @@ fn a_failure_leaves_a_worker_whole_and_is_told_in_the_terms_of_the_task() {
     assert_eq!(serde_json::from_str::<StageOutcome>(&serde_json::to_string(&outcome).unwrap()).unwrap(), outcome);
     assert_eq!(outcome.sentence(), "“agreement” is violated in 3 steps.");
     let run = outcome.failure.unwrap().run.unwrap();
-    assert_eq!(run.accounts()[..2], ["A is asked to broadcast(1), then crashes.", "B indicates deliver(A, 1)."]);
+    assert_eq!(run.accounts().1[..2], ["A is asked to broadcast(1), then crashes.", "B indicates deliver(A, 1)."]);
     let text = &run.plan.program.unwrap().text;
     assert!(is_graded_run(text) && !is_assignment(text));
 }

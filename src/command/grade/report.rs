@@ -44,7 +44,7 @@ impl Report<'_> {
             counterexample::write_steps(document, start_event, None, out)?;
         }
         writeln!(out, "\nwhy          {}", counterexample::abridged(&failure.explanation))?;
-        write_list("observed     ", &failure.run.as_ref().map(|run| run.accounts()).unwrap_or_default(), out)?;
+        write_list("observed     ", &failure.run.as_ref().map(|run| run.accounts().1).unwrap_or_default(), out)?;
         write_list("depends on   ", &failure.causes, out)?;
         match self.document.filter(|_| saved.is_some()) {
             Some(document) => counterexample::write_saved(document, saved, out),

@@ -3,12 +3,13 @@
 use orrery_core::internal::script_so_far;
 use serde::{Deserialize, Serialize};
 
+use super::check_options::{SearchOptions, start_world};
+use super::check_verdict::Verdict;
 use super::plain_check::{FoundRun, PlainNews, RunningPlainCheck, StuckRun, with_fork_script};
 use crate::catalog;
 use crate::check::{
-    self, BUDGET_NAMES, Budget, CheckRequest, Counterexample, NothingPromised, ReplayStep, SchedulingMode,
-    SearchCoverage, SearchGoal, SearchLimits, SearchOrder, SearchQuery, StagedCheck, StopReason, Symmetry,
-    SymmetryError, apply_initial_faults,
+    BUDGET_NAMES, Budget, CheckRequest, Counterexample, NothingPromised, PropertyResult, ReplayStep, SchedulingMode,
+    SearchCoverage, SearchQuery, StagedCheck, StopReason, Symmetry, SymmetryError, apply_initial_faults,
 };
 use crate::document::{self, Document};
 use crate::faults::When;
@@ -40,10 +41,6 @@ pub(crate) const MAX_STATES: u32 = 5_000_000;
 const DEFAULT_MAX_STATES: u32 = 500_000;
 /// The time after which a plain check with the default limit of states stops, in milliseconds.
 const PLAIN_MILLIS: u64 = 5_000;
-/// Most memory of a search in the page, in bytes.
-pub(super) const MAX_BYTES: usize = 1 << 30;
-/// Most steps of a searched run.
-const MAX_DEPTH: u32 = 1_000;
 
 /// The checker of a session: the options of the next search, and the last search.
 #[derive(Clone)]
@@ -133,6 +130,9 @@ pub struct CheckTask {
     /// The latest news of a plain check, which the session keeps here because [`CheckJob`] can't grow.
     #[serde(skip)]
     plain_news: Option<PlainNews>,
+    /// By goal: the number of faults in the counterexample that come from the script.
+    #[serde(skip)]
+    script_faults: Vec<usize>,
 }
 
 fn limit_name(stop: Option<StopReason>) -> Option<String> {
@@ -170,7 +170,7 @@ impl CheckTask {
     /// Parses a task from JSON and starts its search.
     pub fn begin(text: &str) -> Result<RunningCheck, String> {
         let task: CheckTask = serde_json::from_str(text).map_err(|error| error.to_string())?;
-        let search = if task.is_plain() {
+        let search = if task.options()?.is_plain() {
             let document = document::open(&task.document).map_err(|error| error.to_string())?.document;
             let max_millis = (task.states == DEFAULT_MAX_STATES).then_some(PLAIN_MILLIS);
             RunningSearch::Plain(Box::new(RunningPlainCheck::new(&document, task.properties, task.states, max_millis)?))
@@ -182,9 +182,11 @@ impl CheckTask {
         Ok(RunningCheck { search, elapsed_ms: 0 })
     }
 
-    /// Whether the options leave it to the checker how to search.
-    fn is_plain(&self) -> bool {
-        self.from.is_none() && self.free.is_none() && self.budget.is_none() && !self.symmetry
+    fn options(&self) -> Result<SearchOptions, String> {
+        let budget = self.budget.as_deref().map(|text| Budget::default().read(text)).transpose();
+        let budget = budget.map_err(|error| error.to_string())?;
+        let pace = self.free.map(|free| if free { SchedulingMode::Free } else { SchedulingMode::Clock });
+        Ok(SearchOptions { from: self.from, pace, budget, symmetry: self.symmetry, ..SearchOptions::default() })
     }
 
     /// Reason why no round of the search can use symmetry reduction.
@@ -199,28 +201,7 @@ impl CheckTask {
         let document = opened.document;
         let replayed = document.replay().map_err(|error| error.to_string())?;
         let mut recording = replayed.branches.get(document.view.branch as usize).recording.clone();
-        recording.record_to(self.from.unwrap_or(0).saturating_add(1));
-        let mut world = World::clone(&recording.world_at(self.from.unwrap_or(0)));
-        if self.from.is_none() {
-            apply_initial_faults(&mut world);
-        }
-        let budget = self.budget.as_deref().map(|text| Budget::default().read(text)).transpose();
-        let request = CheckRequest {
-            goals: self.properties.iter().map(|&property| (property, SearchGoal::Violation)).collect(),
-            pace: self.free.map(|free| if free { SchedulingMode::Free } else { SchedulingMode::Clock }),
-            budget: budget.map_err(|error| error.to_string())?,
-            repeats: false,
-            symmetry: self.symmetry,
-            order: SearchOrder::Breadth,
-            limits: SearchLimits {
-                depth: MAX_DEPTH,
-                states: self.states,
-                bytes: MAX_BYTES,
-                cycles: true,
-                sleep: false, // Sleep sets do not apply to a search for cycles.
-            },
-        };
-        Ok((world, request))
+        Ok((start_world(&mut recording, self.from), self.options()?.request(&self.properties, self.states)))
     }
 }
 
@@ -250,7 +231,10 @@ impl NarrowSearch {
         let (states, transitions, depth, bytes) = self.check.totals();
         let (round, rounds) = self.check.round();
         let (waiting, stop) = (self.check.progress().waiting, self.check.stop());
-        let answers = (0..self.properties.len()).map(|goal| self.reply(goal)).collect();
+        let reply = |(goal, &property)| {
+            narrow_reply(&self.check.answer(goal), self.check.wait_reason(goal), &self.world, property)
+        };
+        let answers = self.properties.iter().enumerate().map(reply).collect();
         let query = self.check.query();
         CheckProgress {
             round,
@@ -269,16 +253,15 @@ impl NarrowSearch {
             answers,
         }
     }
+}
 
-    fn reply(&mut self, goal: usize) -> PropertyReply {
-        let answer = self.check.answer(goal);
-        let waits = self.check.wait_reason(goal).unwrap_or_default().to_owned();
-        let coverage_reply = |searched: SearchCoverage| CoverageReply { waits, ..searched.into() };
-        match answer {
-            check::PropertyResult::Nothing(searched) => PropertyReply::Nothing(coverage_reply(searched)),
-            check::PropertyResult::Unknown(searched) => PropertyReply::Unknown(searched.map(coverage_reply)),
-            check::PropertyResult::Found(found) => found_reply(&self.world, &found, self.properties[goal]),
-        }
+/// The reply for the result of a search with options that starts in this world.
+pub(crate) fn narrow_reply(result: &PropertyResult, waits: Option<&str>, world: &World, property: u8) -> PropertyReply {
+    let reply = |searched: SearchCoverage| CoverageReply { waits: waits.unwrap_or("").to_owned(), ..searched.into() };
+    match result {
+        PropertyResult::Nothing(searched) => PropertyReply::Nothing(reply(*searched)),
+        PropertyResult::Unknown(searched) => PropertyReply::Unknown(searched.map(reply)),
+        PropertyResult::Found(found) => found_reply(world, found, property),
     }
 }
 
@@ -352,6 +335,15 @@ impl CheckJob {
         self.plain_news()?.undecided.get(goal)?.as_deref()
     }
 
+    pub(crate) fn verdicts(&self) -> impl Iterator<Item = Verdict<'_>> {
+        self.news.answers.iter().enumerate().map(|(goal, reply)| Verdict {
+            is_plain: self.plain_news().is_some(),
+            undecided: self.undecided(goal),
+            script_faults: self.task.script_faults.get(goal).copied().unwrap_or(0),
+            ..Verdict::of(reply)
+        })
+    }
+
     /// Counterexample with all rules kept: those of its steps that are still possible, and nothing else.
     fn replay_with_all_rules(&self, goal: usize) -> Option<RunWithAllRules> {
         let PropertyReply::Found { from, acts, events, .. } = self.news.answers.get(goal)? else { return None };
@@ -405,13 +397,20 @@ impl CheckJob {
         self.counterexample_fork(&self.news, goal, None).and_then(|(document, _)| document.to_json().ok())
     }
 
-    fn counterexample_steps(&self, progress: &CheckProgress, goal: usize) -> Vec<String> {
-        let Some((document, from)) = self.counterexample_fork(progress, goal, None) else { return Vec::new() };
-        let Ok(replayed) = document.replay() else { return Vec::new() };
+    /// A sentence for each event of the counterexample, and the number of its faults that come from the script.
+    fn counterexample_steps(&self, progress: &CheckProgress, goal: usize) -> Option<(Vec<String>, usize)> {
+        let (document, from) = self.counterexample_fork(progress, goal, None)?;
+        let replayed = document.replay().ok()?;
         let mut recording = replayed.branches.get(document.view.branch as usize).recording.clone();
         recording.record_to(document.view.event + 1);
         let last = document.view.event.min(recording.last());
-        (from + 1..=last).map(|event| sentence::event(&recording, event)).collect()
+        let acts = if let PropertyReply::Found { acts, .. } = &progress.answers[goal] { &acts[..] } else { &[] };
+        let is_scripted_fault = |event: &u32| {
+            recording.row(*event).is_some_and(|row| row.kind.is_injected_fault())
+                && acts.iter().all(|(after, _)| from + after + 1 != *event)
+        };
+        let sentences = (from + 1..=last).map(|event| sentence::event(&recording, event)).collect();
+        Some((sentences, (from + 1..=last).filter(is_scripted_fault).count()))
     }
 }
 
@@ -476,6 +475,7 @@ impl CheckPanel {
             states,
             symmetry: self.symmetry,
             plain_news: None,
+            script_faults: Vec::new(),
         };
         // Symmetry reduction that no round could use is refused, not silently ignored.
         if let Some(why) = task.symmetry.then(|| task.symmetry_error()).flatten() {
@@ -539,17 +539,17 @@ impl CheckJob {
         match message {
             CheckMessage::Cancel => self.running = false,
             CheckMessage::News(number, mut progress) if number == self.number && self.running => {
-                if self.task.is_plain() {
+                if self.task.options().is_ok_and(|options| options.is_plain()) {
                     self.task.plain_news = PlainNews::take_from(&mut progress);
                 }
                 self.running = !progress.over;
                 let sentences = (0..progress.answers.len()).map(|goal| match self.news.answers.get(goal) {
                     previous if previous == progress.answers.get(goal) => {
-                        self.told.get(goal).cloned().unwrap_or_default()
+                        self.told.get(goal).cloned().zip(self.task.script_faults.get(goal).copied())
                     }
                     _ => self.counterexample_steps(&progress, goal),
                 });
-                self.told = sentences.collect();
+                (self.told, self.task.script_faults) = sentences.map(Option::unwrap_or_default).unzip();
                 self.news = progress;
             }
             CheckMessage::Failed(number) if number == self.number => (self.running, self.failed) = (false, true),

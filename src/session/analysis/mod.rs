@@ -1,6 +1,8 @@
 //! Analysis of a run: causes, differences, searches, judgements.
 
 pub(crate) mod check;
+pub(crate) mod check_options;
+pub(crate) mod check_verdict;
 pub(crate) mod plain_check;
 pub(in crate::session) mod client_history;
 pub(crate) mod compare;

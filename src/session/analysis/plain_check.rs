@@ -7,7 +7,8 @@ use orrery_atlas::internal::listed_scenario;
 use orrery_core::internal::{Coverage, Finding, Freedom, PlainCheck, PlainLimits, Subject};
 use serde::{Deserialize, Serialize};
 
-use super::check::{MAX_BYTES, found_reply};
+use super::check::found_reply;
+use super::check_options::MAX_BYTES;
 use crate::catalog::CatalogEntry;
 use crate::document::{Document, scenarios_of};
 use crate::session::message::{CheckProgress, CoverageReply, PropertyReply};
@@ -37,14 +38,6 @@ pub(crate) fn scenarios_to_play(entry: &CatalogEntry, plan: &Plan) -> Vec<(Strin
         scenario.plan.variants == plan.variants && is_promised && (!plan.variants.is_empty() || meets_assumptions())
     });
     scenarios.map(|scenario| (scenario.title.to_owned(), scenario.plan)).collect()
-}
-
-/// Follows "No violation found" if a property is undecided.
-pub(crate) const UNDECIDED: &str = "This isn't a pass, because a property is undecided.";
-
-/// The result for a property that neither holds nor is violated.
-pub(crate) fn describe_undecided(why: &str) -> String {
-    format!("undecided: {why}")
 }
 
 /// The settings that a counterexample of a plain check needs, and what it depends on.
@@ -132,6 +125,25 @@ impl PlainNews {
     }
 }
 
+/// The result for one property so far. `limit` names the limit that ended the check.
+pub(crate) fn plain_reply(check: &PlainCheck, property: u8, limit: Option<&str>, over: bool) -> PropertyReply {
+    if let Some(finding) = check.finding().filter(|finding| finding.property == property) {
+        return found_reply(&finding.start, &finding.counterexample, property);
+    }
+    let extent = check.extent(property);
+    let coverage = CoverageReply {
+        free: !extent.is_by_clock,
+        budget: extent.budget.write(),
+        states: extent.states,
+        depth: extent.depth,
+        whole: extent.is_complete,
+        limit: limit.filter(|_| !extent.holds).map(str::to_owned),
+        silent: String::new(),
+        waits: extent.waits.unwrap_or_default(),
+    };
+    if extent.holds && over { PropertyReply::Nothing(coverage) } else { PropertyReply::Unknown(Some(coverage)) }
+}
+
 /// A plain check that is running in the page or in a worker.
 pub(super) struct RunningPlainCheck {
     check: PlainCheck,
@@ -166,24 +178,9 @@ impl RunningPlainCheck {
     pub fn progress(&self, millis: u64, over: bool) -> CheckProgress {
         let check = &self.check;
         let (states, transitions, depth, bytes) = check.totals();
-        let limit = (over && check.can_go_on()).then(|| if self.is_out_of_time { "time" } else { "states" }.to_owned());
+        let limit = (over && check.can_go_on()).then_some(if self.is_out_of_time { "time" } else { "states" });
         let extents: Vec<_> = self.properties.iter().map(|property| check.extent(*property)).collect();
-        let answers = self.properties.iter().zip(&extents).map(|(&property, extent)| {
-            if let Some(finding) = check.finding().filter(|finding| finding.property == property) {
-                return found_reply(&finding.start, &finding.counterexample, property);
-            }
-            let coverage = CoverageReply {
-                free: !extent.is_by_clock,
-                budget: extent.budget.write(),
-                states: extent.states,
-                depth: extent.depth,
-                whole: extent.is_complete,
-                limit: limit.clone().filter(|_| !extent.holds),
-                silent: String::new(),
-                waits: extent.waits.clone().unwrap_or_default(),
-            };
-            if extent.holds && over { PropertyReply::Nothing(coverage) } else { PropertyReply::Unknown(Some(coverage)) }
-        });
+        let answers = self.properties.iter().map(|&property| plain_reply(check, property, limit, over));
         let news = PlainNews {
             found: check.finding().map(FoundRun::of),
             coverage: check.coverage(),
@@ -210,7 +207,7 @@ impl RunningPlainCheck {
             budget: extents.first().map_or_else(String::new, |extent| extent.budget.write()),
             alike: news.pack(),
             answers: answers.collect(),
-            limit,
+            limit: limit.map(str::to_owned),
         }
     }
 }

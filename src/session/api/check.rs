@@ -4,11 +4,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::check::{Budget, SchedulingMode};
 use crate::session::analysis::check::checkable_properties;
-use crate::session::api::check_records::{MoveRecord, PropertyRecord, overall_verdict, pace_name};
+use crate::session::api::check_records::{MoveRecord, PropertyRecord, move_records, overall_verdict};
 use crate::session::api::records::describe_json_error;
-use crate::session::message::{
-    CheckMessage, CheckProgress, CoverageReply, PlaybackMessage, PropertyReply, SessionMessage,
-};
+use crate::session::message::{CheckMessage, CheckProgress, PlaybackMessage, PropertyReply, SessionMessage};
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::{CheckJob, CheckPanel};
@@ -142,51 +140,12 @@ impl CheckJob {
     /// Result of the search so far.
     pub fn report(&self) -> CheckRecord {
         let progress = &self.news;
-        let property_record = |(goal, (name, reply)): (usize, (&String, &PropertyReply))| {
-            let mut record = PropertyRecord {
-                name: name.clone(),
-                verdict: "bounded",
-                pace: pace_name(progress.free),
-                not_promised: match reply {
-                    PropertyReply::Found { not_promised, .. } => not_promised.clone(),
-                    _ => Vec::new(),
-                },
-                waits: match reply {
-                    PropertyReply::Nothing(CoverageReply { waits, .. })
-                    | PropertyReply::Unknown(Some(CoverageReply { waits, .. })) => {
-                        Some(waits.clone()).filter(|waits| !waits.is_empty())
-                    }
-                    PropertyReply::Found { .. } | PropertyReply::Unknown(None) => None,
-                },
-                ..PropertyRecord::default()
-            };
-            match reply {
-                PropertyReply::Found { steps, faults, shortest, minimal, free, round, .. } => {
-                    (record.verdict, record.pace, record.round) = ("violated", pace_name(*free), *round);
-                    (record.steps, record.faults, record.shortest) =
-                        (Some(*steps), Some(*faults), Some(shortest.is_some()));
-                    (record.within, record.minimal) = (shortest.clone(), Some(*minimal));
-                }
-                PropertyReply::Nothing(CoverageReply { free, budget, .. }) => {
-                    (record.verdict, record.pace, record.within) = ("holds", pace_name(*free), Some(budget.clone()));
-                }
-                PropertyReply::Unknown(Some(CoverageReply { free, .. })) => record.pace = pace_name(*free),
-                PropertyReply::Unknown(None) => {}
-            }
-            if let Some(why) = self.undecided(goal) {
-                (record.verdict, record.why) = ("undecided", Some(why.to_owned()));
-            }
-            record
-        };
-        let properties: Vec<PropertyRecord> =
-            self.names.iter().zip(&progress.answers).enumerate().map(property_record).collect();
-        let exhausted = !properties.is_empty() && properties.iter().all(|property| property.verdict == "holds");
+        let record = |(name, verdict): (&String, _)| PropertyRecord::new(name, &verdict, progress.free);
+        let properties: Vec<PropertyRecord> = self.names.iter().zip(self.verdicts()).map(record).collect();
+        let (verdict, exhausted) = overall_verdict(properties.iter());
         let best = self.best();
         CheckRecord {
-            verdict: match best {
-                Some(_) => "violated",
-                None => overall_verdict(properties.iter(), exhausted),
-            },
+            verdict,
             property: best.and_then(|index| self.names.get(index).cloned()),
             properties,
             states: progress.states,
@@ -199,7 +158,7 @@ impl CheckJob {
             millis: progress.millis,
             states_per_second: progress.states * 1000 / progress.millis.max(1),
             peak_bytes: progress.bytes,
-            schedule: best.map_or(Vec::new(), |index| self.moves(index)),
+            schedule: best.map_or(Vec::new(), |index| move_records(&progress.answers[index])),
         }
     }
 
@@ -210,16 +169,5 @@ impl CheckJob {
             _ => None,
         };
         self.news.answers.iter().enumerate().filter_map(steps).min().map(|(_, index)| index)
-    }
-
-    fn moves(&self, goal: usize) -> Vec<MoveRecord> {
-        let Some(PropertyReply::Found { acts, events, .. }) = self.news.answers.get(goal) else { return Vec::new() };
-        let mut moves: Vec<MoveRecord> = (0..*events).map(|_| MoveRecord::CLOCK).collect();
-        for (index, act) in acts {
-            if let Some(next) = moves.get_mut(*index as usize) {
-                *next = MoveRecord::Act(act.clone());
-            }
-        }
-        moves
     }
 }

@@ -2,6 +2,8 @@
 
 use serde::Serialize;
 
+use crate::session::analysis::check_verdict::Verdict;
+use crate::session::message::PropertyReply;
 use crate::sim::Action;
 
 /// The verdict on one property. These names are public: add, never rename.
@@ -37,6 +39,37 @@ pub struct PropertyRecord {
     pub why: Option<String>,
 }
 
+impl PropertyRecord {
+    /// `is_free` is the pace of the last round, which stands in if the property wasn't searched.
+    pub(crate) fn new(name: &str, verdict: &Verdict<'_>, is_free: bool) -> PropertyRecord {
+        let record = PropertyRecord {
+            name: name.to_owned(),
+            verdict: verdict.json_name(),
+            pace: pace_name(verdict.coverage().map_or(is_free, |coverage| coverage.free)),
+            waits: verdict.waits().map(str::to_owned),
+            why: verdict.undecided.map(str::to_owned),
+            ..PropertyRecord::default()
+        };
+        match verdict.reply {
+            PropertyReply::Found { steps, faults, shortest, minimal, free, round, not_promised, .. } => {
+                PropertyRecord {
+                    pace: pace_name(*free),
+                    steps: Some(*steps),
+                    faults: Some(*faults),
+                    shortest: Some(shortest.is_some()),
+                    within: shortest.clone(),
+                    minimal: Some(*minimal),
+                    round: *round,
+                    not_promised: if verdict.is_witness { Vec::new() } else { not_promised.clone() },
+                    ..record
+                }
+            }
+            PropertyReply::Nothing(coverage) => PropertyRecord { within: Some(coverage.budget.clone()), ..record },
+            PropertyReply::Unknown(_) => record,
+        }
+    }
+}
+
 /// One move of a counterexample: an action, or the string `clock` where the clock takes the next event.
 #[derive(Serialize)]
 #[serde(untagged)]
@@ -45,23 +78,28 @@ pub enum MoveRecord {
     Clock(&'static str),
 }
 
-impl MoveRecord {
-    pub(crate) const CLOCK: MoveRecord = MoveRecord::Clock("clock");
+/// The moves of the counterexample, if there is one.
+pub(crate) fn move_records(reply: &PropertyReply) -> Vec<MoveRecord> {
+    let PropertyReply::Found { acts, events, .. } = reply else { return Vec::new() };
+    let mut acts = acts.iter().peekable();
+    let record = |index| match acts.next_if(|(after, _)| *after == index) {
+        Some((_, act)) => MoveRecord::Act(act.clone()),
+        None => MoveRecord::Clock("clock"),
+    };
+    (0..*events).map(record).collect()
 }
 
-/// The verdict on all properties together, if none is violated.
-pub(crate) fn overall_verdict<'a>(
-    properties: impl Iterator<Item = &'a PropertyRecord>,
-    exhausted: bool,
-) -> &'static str {
-    match properties.into_iter().any(|property| property.why.is_some()) {
-        true => "undecided",
-        false if exhausted => "holds",
-        false => "bounded",
+/// The verdict on all properties together, and whether everything within the budget was searched.
+pub(crate) fn overall_verdict<'a>(records: impl Iterator<Item = &'a PropertyRecord> + Clone) -> (&'static str, bool) {
+    let first_of =
+        |names: &[&'static str]| names.iter().copied().find(|name| records.clone().any(|it| it.verdict == *name));
+    match (first_of(&["violated", "witnessed", "undecided", "bounded"]), first_of(&["holds", "unreachable"])) {
+        (None, Some(verdict)) => (verdict, true),
+        (verdict, _) => (verdict.unwrap_or("bounded"), false),
     }
 }
 
 /// The name of a search's pace. A free search tries the events in any order.
-pub fn pace_name(is_free: bool) -> &'static str {
+fn pace_name(is_free: bool) -> &'static str {
     if is_free { "free" } else { "clock" }
 }

@@ -330,7 +330,8 @@ impl Desk {
 
     fn show_run(&mut self) {
         self.is_run_new = self.run().is_some();
-        (self.captions, self.accounts) = self.run().map(|(run, _)| (captions(run), run.accounts())).unwrap_or_default();
+        let (seen, accounts) = self.run().map(|(run, _)| run.accounts()).unwrap_or_default();
+        (self.captions, self.accounts) = (captions(&seen), accounts);
         if self.pane != Pane::Specification {
             self.pane = if self.is_run_new { Pane::Counterexample } else { Pane::Task };
         }

@@ -1,10 +1,10 @@
 //! What the page of an assignment says: its heading, its stages, and the marks in its editor.
 
-use orrery_core::internal::with_commas;
+use orrery_core::internal::{InterfaceEvent, with_commas};
 
 use super::check::Check;
 use super::desk::{Desk, language_error};
-use crate::assignment::{Replay, SourceFile, StageFailure, StageOutcome, StageRun};
+use crate::assignment::{Replay, SourceFile, StageFailure, StageOutcome};
 use crate::model::Map;
 use crate::session::message::StageNews;
 use crate::session::shown::Shown;
@@ -59,9 +59,7 @@ fn outcome_headline(outcome: &StageOutcome) -> String {
 fn reasons(failure: &StageFailure) -> String {
     let causes = failure.causes.iter().chain(&failure.dead_end);
     // The headline already names the line.
-    let error = failure.line.and_then(|line| failure.explanation.strip_prefix(&format!("Line {line} fails: ")));
-    let explanation =
-        error.map_or_else(|| failure.explanation.clone(), |error| format!("The process stops with an error: {error}"));
+    let explanation = failure.error.clone().unwrap_or_else(|| failure.explanation.clone());
     causes.fold(explanation, |text, cause| format!("{text} {cause}"))
 }
 
@@ -214,8 +212,7 @@ fn stage_result(check: &Check, index: usize) -> (StageStatus, String) {
 }
 
 /// The requests, indications, and crashes of each step, which are all that the properties can see.
-pub(super) fn captions(run: &StageRun) -> Map<u32, String> {
-    let seen = run.interface();
+pub(super) fn captions(seen: &[InterfaceEvent]) -> Map<u32, String> {
     let steps = seen.chunk_by(|one, next| one.event == next.event);
     steps.map(|step| (step[0].event, step.iter().map(|it| it.text.as_str()).collect::<Vec<_>>().join(", "))).collect()
 }

@@ -4,6 +4,7 @@ use orrery_core::internal::Act;
 
 use crate::session::CheckJob;
 use crate::session::analysis::check::{CheckPanel, MAX_STATES};
+use crate::session::analysis::check_verdict::describe_order;
 use crate::session::message::{CheckMessage, Continuation, PropertyReply, WriteContinuation};
 use crate::session::response::{PlaybackChange, Response, SessionChange, ViewChange};
 use crate::session::shown::Shown;
@@ -79,11 +80,8 @@ impl WritingPanel {
         };
         let bounds: Vec<String> =
             coverage.budget.split(',').filter_map(|part| part.split_once('=')).map(bound).collect();
-        let order = match (coverage.free, shown.recording().plan().network.fifo) {
-            (true, true) => "on FIFO channels",
-            (true, false) => "in any order",
-            (false, _) => "with the planned timing",
-        };
+        let is_fifo = coverage.free && shown.recording().plan().network.fifo;
+        let order = if is_fifo { "on FIFO channels" } else { describe_order(coverage.free) };
         format!("{order}, with at most {}", bounds.join(", "))
     }
 

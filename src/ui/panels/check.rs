@@ -7,10 +7,10 @@ use crate::check::SchedulingMode;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Hue;
 use crate::session::analysis::check::{MAX_STATES, checkable_properties};
-use crate::session::analysis::plain_check::{PlainNews, UNDECIDED, describe_undecided};
+use crate::session::analysis::check_verdict::{Verdict, describe_no_violation, describe_order, explored_lists};
+use crate::session::analysis::plain_check::PlainNews;
 use crate::session::{
-    CheckJob, CheckMessage, CheckProgress, CoverageReply, Input, MAY_WAIT, PropertyReply, Session, SessionMessage,
-    Shown, budget_words,
+    CheckJob, CheckMessage, CheckProgress, Input, MAY_WAIT, PropertyReply, Session, SessionMessage, Shown, budget_words,
 };
 use crate::ui::widgets::buttons::text_button;
 use crate::ui::widgets::field_label::FieldLabel;
@@ -68,7 +68,7 @@ pub fn panel(session: &Session, dispatch: &Callback<Input>) -> Html {
     let scheduling_options = [
         ("usual", "chosen to suit the property"),
         ("free", "any order: messages can arrive and timers can fire at any time"),
-        ("clock", "planned timing: follow the links, timers, and script, with limited deviations"),
+        ("clock", "by the clock: follow the links, timers, and script, with limited deviations"),
     ];
     let scheduling_options = scheduling_options.map(|(key, text)| (key.to_owned(), text.to_owned())).to_vec();
     html! {
@@ -146,7 +146,7 @@ fn results(shown: &Shown, check: &CheckJob, dispatch: &Callback<Input>) -> Html 
     };
     let budget_text =
         if budget.is_empty() { "with no extra faults or events".to_owned() } else { format!("with at most {budget}") };
-    let order = if *is_any_order { "in any order" } else { "with the planned timing" };
+    let order = describe_order(*is_any_order);
     html! {
         <>
             <h3>{ check.title.clone() }</h3>
@@ -165,27 +165,22 @@ fn results(shown: &Shown, check: &CheckJob, dispatch: &Callback<Input>) -> Html 
                     if !check.news.alike.is_empty() { { format!(" States that differ only by renaming {} are counted once.", check.news.alike.join(", ")) } }
                 </p>
             }
-            for (property_index, (name, reply)) in check.names.iter().zip(&check.news.answers).enumerate() {
-                if check.found_run().is_none() || matches!(reply, PropertyReply::Found { .. }) {
-                    { property_result(shown, check, property_index, name, reply, dispatch) }
+            for (property_index, (name, verdict)) in check.names.iter().zip(check.verdicts()).enumerate() {
+                if check.found_run().is_none() || matches!(verdict.reply, PropertyReply::Found { .. }) {
+                    { property_result(shown, check, property_index, name, verdict, dispatch) }
                 }
             }
             if let Some(news) = check.plain_news().filter(|news| news.found.is_none() && !check.running) {
-                { explored(news, dispatch) }
+                { explored(news, &check.news, dispatch) }
             }
         </>
     }
 }
 
 /// What a plain check that found nothing has explored, with an offer to keep going.
-fn explored(news: &PlainNews, dispatch: &Callback<Input>) -> Html {
-    let (coverage, can_go_on) = (&news.coverage, news.can_go_on);
-    let verdict = match news.undecided.iter().any(Option::is_some) {
-        true => format!("No violation was found. {UNDECIDED}"),
-        false => "No violation was found, but this is not a proof.".to_owned(),
-    };
-    let parts =
-        [("Fully explored", &coverage.fully), ("Partly explored", &coverage.partly), ("Not explored", &coverage.not)];
+fn explored(news: &PlainNews, progress: &CheckProgress, dispatch: &Callback<Input>) -> Html {
+    let is_undecided = news.undecided.iter().any(Option::is_some);
+    let verdict = describe_no_violation(progress.millis as f64 / 1000.0, progress.states, is_undecided);
     let dispatch = dispatch.clone();
     let keep_going = move |_| {
         dispatch.emit(CheckMessage::States(MAX_STATES.to_string()).into());
@@ -195,14 +190,12 @@ fn explored(news: &PlainNews, dispatch: &Callback<Input>) -> Html {
         <section class="search-explored" aria-label="What was explored">
             <p>{ verdict }</p>
             <dl>
-                for (heading, phrases) in parts {
+                for (heading, phrases) in explored_lists(&news.coverage) {
                     <dt>{ heading }</dt>
-                    <dd>
-                        if phrases.is_empty() { { "nothing" } } else { <ul>for phrase in phrases { <li>{ phrase.clone() }</li> }</ul> }
-                    </dd>
+                    <dd><ul>for phrase in phrases { <li>{ phrase }</li> }</ul></dd>
                 }
             </dl>
-            if can_go_on { <button type="button" class="boxed" onclick={keep_going}>{ "Keep going" }</button> }
+            if news.can_go_on { <button type="button" class="boxed" onclick={keep_going}>{ "Keep going" }</button> }
         </section>
     }
 }
@@ -223,91 +216,31 @@ fn property_result(
     check: &CheckJob,
     property_index: usize,
     name: &str,
-    reply: &PropertyReply,
+    verdict: Verdict<'_>,
     dispatch: &Callback<Input>,
 ) -> Html {
-    let budget_clause =
-        |budget: &str| if budget.is_empty() { String::new() } else { format!(" with at most {budget}") };
-    let order = |is_any_order: bool| if is_any_order { "in any order" } else { "with the planned timing" };
-    let silence_clause = |silent: &str| if silent.is_empty() { String::new() } else { format!(", where {silent}") };
-    let waiting_note = match reply {
-        PropertyReply::Nothing(coverage) | PropertyReply::Unknown(Some(coverage)) => coverage.waits.as_str(),
-        PropertyReply::Found { .. } | PropertyReply::Unknown(None) => "",
+    let (reply, result) = (verdict.reply, verdict.describe());
+    let result = match reply {
+        PropertyReply::Found { steps: 0, .. } => format!("{result}. Search from the start to see how it happens."),
+        PropertyReply::Found { round: Some(cycle), .. } => format!("{result}; after event {cycle}, it loops forever"),
+        PropertyReply::Unknown(_) if check.running => "nothing found so far".to_owned(),
+        _ => result,
     };
-    let (glyph, hue, verdict) = match reply {
-        PropertyReply::Nothing(_) if check.plain_news().is_some() => {
-            (GlyphKind::LampOk, Hue::Green, "no violation found".to_owned())
+    let (glyph, hue) = match reply {
+        _ if verdict.waits().is_some() || verdict.undecided.is_some() && !check.running => {
+            (GlyphKind::Pause, Hue::Amber)
         }
-        PropertyReply::Unknown(_) if check.plain_news().is_some() && !check.running => match check
-            .undecided(property_index)
-        {
-            Some(why) => (GlyphKind::Pause, Hue::Amber, describe_undecided(why)),
-            None => (GlyphKind::LampUnknown, Hue::Slate, "no violation found in the part that was explored".to_owned()),
-        },
-        PropertyReply::Found { steps: 0, from, .. } => (
-            GlyphKind::Violation,
-            Hue::Red,
-            format!(
-                "already violated by event {from}, where the search starts. Search from the start to see how it happens."
-            ),
-        ),
-        PropertyReply::Found { steps, faults, shortest, minimal, round: cycle, free: is_any_order, .. } => {
-            let shortest = match shortest {
-                Some(searched_budget) => format!("no shorter run exists{}", budget_clause(searched_budget)),
-                None if *minimal => "every step is needed, but a different run may be shorter".to_owned(),
-                None => "a shorter run may exist".to_owned(),
-            };
-            let faults = match faults {
-                0 => "without faults".to_owned(),
-                1 => "with one fault".to_owned(),
-                faults => format!("with {faults} faults"),
-            };
-            let clock = if *is_any_order { "" } else { ", with the planned timing" };
-            let cycle = cycle.map_or(String::new(), |cycle| format!("; after event {cycle}, it loops forever"));
-            (GlyphKind::Violation, Hue::Red, format!("violated in {steps} steps {faults}{clock} ({shortest}){cycle}"))
-        }
-        PropertyReply::Nothing(CoverageReply { free: is_any_order, budget, states, silent, .. }) => (
-            GlyphKind::LampOk,
-            Hue::Green,
-            format!(
-                "no violation {}{}{}. The search covered all {} states within these bounds, but it proves nothing beyond them.",
-                order(*is_any_order),
-                budget_clause(budget),
-                silence_clause(silent),
-                with_commas(u64::from(*states))
-            ),
-        ),
-        PropertyReply::Unknown(_) if check.running => {
-            (GlyphKind::LampUnknown, Hue::Slate, "nothing found so far".to_owned())
-        }
-        PropertyReply::Unknown(coverage) => {
-            let reason = coverage.as_ref().and_then(|coverage| coverage.limit.as_ref());
-            let reason = reason.map_or(String::new(), |limit| format!("; the search reached its limit on {limit}"));
-            let coverage_text = coverage.as_ref().map_or("not searched".to_owned(), |coverage| {
-                let order = order(coverage.free);
-                let budget_clause = budget_clause(&coverage.budget) + &silence_clause(&coverage.silent);
-                let (states, depth) = (with_commas(u64::from(coverage.states)), coverage.depth);
-                if coverage.whole {
-                    format!("no violation {order}{budget_clause}. The search covered all {states} states within these bounds, but nothing beyond them")
-                } else {
-                    format!("no violation in {states} states to depth {depth} {order}{budget_clause}")
-                }
-            });
-            (
-                GlyphKind::LampUnknown,
-                Hue::Slate,
-                format!("{coverage_text}{reason}. This is a bounded search, not a proof."),
-            )
-        }
+        PropertyReply::Found { .. } => (GlyphKind::Violation, Hue::Red),
+        PropertyReply::Nothing(_) => (GlyphKind::LampOk, Hue::Green),
+        PropertyReply::Unknown(_) => (GlyphKind::LampUnknown, Hue::Slate),
     };
-    let (glyph, hue) = if waiting_note.is_empty() { (glyph, hue) } else { (GlyphKind::Pause, Hue::Amber) };
     let has_counterexample = matches!(reply, PropertyReply::Found { steps: 1.., .. });
     let open_label =
         if is_other_algorithm(shown, check) { "Open it in place of this run" } else { "Open it as a fork" };
     html! {
         <section class="search-answer">
-            <p><span class="standing">{ coloured_icon(glyph, hue) }<strong>{ name.to_owned() }</strong></span>{ format!(": {verdict}") }</p>
-            if !waiting_note.is_empty() { <p>{ format!("{MAY_WAIT}: {waiting_note}.") }</p> }
+            <p><span class="standing">{ coloured_icon(glyph, hue) }<strong>{ name.to_owned() }</strong></span>{ format!(": {result}") }</p>
+            if let Some(waits) = verdict.waits() { <p>{ format!("{MAY_WAIT}: {waits}.") }</p> }
             if let PropertyReply::Found { not_promised, .. } = reply {
                 for reason in not_promised { <p>{ format!("Not guaranteed in this run: {reason}.") }</p> }
             }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::start;
 use crate::scene::draw::display_list::HitTarget;
-use crate::session::analysis::plain_check::describe_undecided;
+use crate::session::analysis::check_verdict::describe_undecided;
 use crate::session::page::heading::Heading;
 use crate::session::write::bug::KEEP_GOING;
 use crate::session::write::view::{numbered_events, program_properties};

@@ -7,9 +7,10 @@ use super::transition_system::{PropertyInState, TransitionSystem};
 use super::visited::{NO_PARENT, VisitedStates};
 
 /// Order in which states are expanded.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum SearchOrder {
     /// Breadth-first: finds shortest paths.
+    #[default]
     Breadth,
     /// Iterative deepening: depth-first to depth 1, then to 2 and so on. It finds shortest paths with little memory,
     /// but searches near states again in each round.

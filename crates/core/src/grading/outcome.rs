@@ -34,6 +34,8 @@ pub struct StageFailure {
     pub dead_end: Option<String>,
     /// The student's line that has a runtime error.
     pub line: Option<u16>,
+    /// That error as a sentence without its line, if it is why the stage fails.
+    pub error: Option<String>,
     /// What is unusual about the run, such as a crash.
     pub causes: Vec<String>,
     /// The run that shows the failure. An undecided search has none.
@@ -115,6 +117,9 @@ impl StageOutcome {
             property: Some(info.name.to_owned()),
             explanation,
             line: error.map(|error| error.location.line),
+            error: error
+                .filter(|_| property == 0)
+                .map(|error| as_sentence(&format!("the process stops with an error: {}", error.problem))),
             causes: Vec::new(),
             run: Some(run),
         };

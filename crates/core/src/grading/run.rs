@@ -8,7 +8,7 @@ use super::words::counted;
 use crate::check::{ReplayStep, Schedule};
 use crate::model::ProcessId;
 use crate::model::id::with_process_names;
-use crate::program::assignment::Occurrence;
+use crate::program::assignment::{Declared, Occurrence};
 use crate::program::{Datum, TaggedValues};
 use crate::program_run::algorithm_of;
 use crate::program_run::planned::definition_of;
@@ -42,6 +42,7 @@ pub struct InterfaceEvent {
     pub kind: InterfaceKind,
     /// For example, "deliver(A, 1)", "answer 2", or "crash".
     pub text: String,
+    occurrence: Option<Occurrence>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -111,7 +112,7 @@ impl StageRun {
         self.text_of(&Requested { offer, argument })
     }
 
-    fn describer(&self) -> impl Fn(&dyn DynValue) -> Option<(InterfaceKind, String)> {
+    fn describer(&self) -> impl Fn(&dyn DynValue) -> Option<(InterfaceKind, String, Option<Occurrence>)> {
         let program = definition_of(&self.plan).unwrap_or_default();
         let (setup, names) = (setup_of(&program, &self.plan), names_in(&self.plan));
         move |seen| {
@@ -119,21 +120,18 @@ impl StageRun {
             let (occurrence, values) = occurrence_of(specification, &setup, seen)?;
             let texts = || values.iter().map(|value| value.to_short_source(&program.symbol_names)).collect();
             let texts: Vec<String> = with_process_names(names.clone(), texts);
-            Some(match occurrence {
+            let (kind, text) = match occurrence {
                 Occurrence::Request(_) => (InterfaceKind::Request, specification.call_text(occurrence, &texts)),
                 Occurrence::Indication(_) => (InterfaceKind::Indication, specification.call_text(occurrence, &texts)),
                 Occurrence::Answer if values == [Datum::Nothing] => (InterfaceKind::Answer, "answer".to_owned()),
                 Occurrence::Answer => (InterfaceKind::Answer, format!("answer {}", texts.concat())),
-            })
+            };
+            Some((kind, text, Some(occurrence)))
         }
     }
 
     /// The requests, indications, crashes, and restarts after the start, in order.
-    pub fn interface(&self) -> Vec<InterfaceEvent> {
-        self.observe().0
-    }
-
-    /// The events of the interface, and the world at the end.
+    /// Also returns the world at the end.
     fn observe(&self) -> (Vec<InterfaceEvent>, World) {
         let describe = self.describer();
         let (mut world, mut step, mut events) = (first_world(&self.plan), Step::default(), Vec::new());
@@ -144,33 +142,35 @@ impl StageRun {
             }
             let Some(process) = step.row.at_process() else { continue };
             let [was_up, is_up] = [&hosts_before, world.hosts()].map(|hosts| hosts[process.index()].state.is_some());
-            let mut seen = Vec::from_iter((is_up && !was_up).then(|| (InterfaceKind::Restart, "restart".to_owned())));
+            let mut seen =
+                Vec::from_iter((is_up && !was_up).then(|| (InterfaceKind::Restart, "restart".to_owned(), None)));
             if let Some(Act::Request { offer, argument, .. }) = step.act.as_ref().map(Act::of) {
                 seen.extend(describe(&Requested { offer, argument }));
             }
             seen.extend(step.given_indications().iter().filter_map(|indication| describe(&**indication)));
-            seen.extend((was_up && !is_up).then(|| (InterfaceKind::Crash, "crash".to_owned())));
+            seen.extend((was_up && !is_up).then(|| (InterfaceKind::Crash, "crash".to_owned(), None)));
             let event = world.events() - 1;
-            events.extend(seen.into_iter().map(|(kind, text)| InterfaceEvent { event, process, kind, text }));
+            for (kind, text, occurrence) in seen {
+                events.push(InterfaceEvent { event, process, kind, text, occurrence });
+            }
         }
         (events, world)
     }
 
-    /// For each process, a sentence such as "A is asked to broadcast(1), then crashes."
+    /// The events of the interface, and for each process a sentence such as "A is asked to vote(1), then crashes."
     ///
     /// If the run fails to finish, it also names the declared indications that a process leaves out.
-    pub fn accounts(&self) -> Vec<String> {
+    pub fn accounts(&self) -> (Vec<InterfaceEvent>, Vec<String>) {
         let program = definition_of(&self.plan).unwrap_or_default();
-        let Some(specification) = &program.specification else { return Vec::new() };
+        let Some(specification) = &program.specification else { return Default::default() };
         let (setup, (events, end)) = (setup_of(&program, &self.plan), self.observe());
         let is_unmet = |status| matches!(status, PropertyStatus::Broken { .. } | PropertyStatus::Open(_));
         let is_unfinished = end.violations().is_empty() && end.property_statuses().into_iter().any(is_unmet);
         let account = |process: ProcessId| {
             let own: Vec<&InterfaceEvent> = events.iter().filter(|event| event.process == process).collect();
-            let declared = |is_request| -> Vec<&str> {
+            let declared = |is_request| -> Vec<&Declared> {
                 let all = specification.declared_as(is_request);
-                let owned = all.filter(|it| it.owner.is_none() || it.owner == setup.role_of(process));
-                owned.map(|it| it.name.name.as_str()).collect()
+                all.filter(|it| it.owner.is_none() || it.owner == setup.role_of(process)).collect()
             };
             let mut phrases: Vec<String> = own.iter().take(MAX_LISTED_EVENTS).map(|event| event.phrase()).collect();
             if let more @ 1.. = own.len() - phrases.len() {
@@ -188,24 +188,27 @@ impl StageRun {
                 (done, None) => format!("{process} {done}."),
             }
         };
-        with_process_names(names_in(&self.plan), || ProcessId::all(self.plan.processes).map(account).collect())
+        let accounts = || ProcessId::all(self.plan.processes).map(account).collect();
+        let accounts = with_process_names(names_in(&self.plan), accounts);
+        (events, accounts)
     }
 }
 
 /// What a process with these events hasn't done since its last request, such as "never indicates decide".
-fn omission(own: &[&InterfaceEvent], indications: &[&str], must_answer: bool, is_over: bool) -> Option<String> {
+fn omission(own: &[&InterfaceEvent], indications: &[&Declared], must_answer: bool, is_over: bool) -> Option<String> {
     let request = own.iter().rposition(|event| event.kind == InterfaceKind::Request);
     let (earlier, later) = own.split_at(request.unwrap_or(0));
     if must_answer && request.is_some() && later.iter().all(|event| event.kind != InterfaceKind::Answer) {
         return Some(if is_over { "never answers" } else { "hasn't answered" }.to_owned());
     }
-    let has = |events: &[&InterfaceEvent], name: &str| {
-        events.iter().any(|it| it.kind == InterfaceKind::Indication && it.text.split('(').next() == Some(name))
+    let has = |events: &[&InterfaceEvent], declared: &Declared| {
+        events.iter().any(|it| it.occurrence == Some(declared.occurrence))
     };
-    let missing: Vec<&str> = indications.iter().copied().filter(|name| !has(later, name)).collect();
+    let missing = || indications.iter().filter(|declared| !has(later, declared));
+    let names: Vec<&str> = missing().map(|declared| declared.name.name.as_str()).collect();
     let verb = if is_over { "never indicates" } else { "hasn't indicated" };
-    let since = if missing.iter().any(|name| has(earlier, name)) { " after that" } else { "" };
-    (!missing.is_empty()).then(|| format!("{verb} {}{since}", missing.join(" or ")))
+    let since = if missing().any(|declared| has(earlier, declared)) { " after that" } else { "" };
+    (!names.is_empty()).then(|| format!("{verb} {}{since}", names.join(" or ")))
 }
 
 impl InterfaceEvent {

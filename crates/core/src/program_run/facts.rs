@@ -232,10 +232,11 @@ pub fn search_hints(program: &Definition, setup: &Setup, matters: &Matters) -> S
         max_crashes: program.max_crashes,
         observer_reads_states: program.observer.is_some(),
         processing_timer: program.takes_time.then_some(PROCESSING_TIMER),
-        liveness_must_last: true,
+        is_synchronous: timing == Some(Synchrony::Synchronous),
         // Only the assignment says when a submission may wait forever.
         majorities: matters.to_progress.iter().filter_map(group).filter(|_| program.specification.is_none()).collect(),
         clock_matters: Some(matters.includes_clock),
+        ..SearchHints::default()
     }
 }
 

@@ -18,7 +18,8 @@ use super::narration::Narration;
 use super::parts::HandlerEnv;
 use super::plan::Plan;
 use super::property::{DynGlobalState, FirstViolation, GlobalState, LivenessProgress, PropertyCheck};
-use super::settings_assumption::{SettingsAssumption, unmet_among};
+use super::search_hints::SearchHints;
+use super::settings_assumption::{SettingsAssumption, declared_hints, unmet_among};
 use super::stack;
 use super::state_row::StateRow;
 use super::telling::{ProcessStep, StepView};
@@ -35,6 +36,7 @@ pub struct AlgorithmAdapter<A: Algorithm> {
     options: A::Options,
     facts: AlgorithmFacts<'static>,
     unmet_settings: Vec<SettingsAssumption>,
+    search_hints: SearchHints,
     stable_variables: fn(&A::Stable) -> Vec<Variable>,
     algorithm: PhantomData<A>,
 }
@@ -63,6 +65,7 @@ impl<A: Appearance> AlgorithmAdapter<A> {
         let adaptor = AlgorithmAdapter::<A> {
             facts: Self::declared_facts(&settings, &options),
             unmet_settings: unmet_among(A::ASSUMPTIONS, &settings),
+            search_hints: declared_hints(A::ASSUMPTIONS, &settings),
             options,
             stable_variables,
             algorithm: PhantomData,
@@ -129,6 +132,10 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
 
     fn idle_variant(&self, id: &str, plan: &Plan) -> Option<&'static str> {
         A::idle_variant(id, &PlanSettings { plan, card: &A::CARD, top_card: None })
+    }
+
+    fn search_hints(&self) -> SearchHints {
+        self.search_hints.clone()
     }
 
     fn unmet_settings(&self) -> &[SettingsAssumption] {

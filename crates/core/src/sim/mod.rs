@@ -55,7 +55,7 @@ pub(crate) mod relevance;
 mod script;
 pub(crate) mod search_hints;
 pub(crate) mod setting_label;
-mod settings_assumption;
+pub(crate) mod settings_assumption;
 mod running;
 mod stack;
 mod stack_cards;

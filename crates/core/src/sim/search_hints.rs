@@ -19,8 +19,13 @@ pub struct SearchHints {
     /// Whether an observer reads the variables of all processes after every event. What it records then depends on the
     /// order of events at different processes, even if one of them changes nothing in the observer by itself.
     pub observer_reads_states: bool,
-    /// Whether a liveness property has to stay true, as a program's `eventually` does, and not only come true.
-    pub(crate) liveness_must_last: bool,
+    /// Whether every property assumes a synchronous system, whatever it says itself.
+    pub(crate) is_synchronous: bool,
+    /// `Premise` explains this flag and the next three.
+    pub(crate) has_minimum_delay: bool,
+    pub(crate) is_reliable_when_timed: bool,
+    pub(crate) restarts_when_quiet: bool,
+    pub(crate) is_open_ended: bool,
     /// The groups of processes of which progress needs a majority.
     pub(crate) majorities: Vec<Vec<ProcessId>>,
     /// Whether the time can influence a run or a property, if that is known. A program may read its clock only for

@@ -357,7 +357,7 @@ impl World {
 
     /// Declared bound of a liveness property, if it has passed since the last fault or request. While anything is cut,
     /// held, paused or slowed down, and on links without a bound, nothing is promised.
-    fn exceeded_bound(&self, property: u8) -> Option<Time> {
+    pub(crate) fn exceeded_bound(&self, property: u8) -> Option<Time> {
         let has_slow_process = self.hosts.iter().any(|host| host.percent > 100);
         if self.obstacle_count > 0 || !self.cuts.is_empty() || has_slow_process || !self.changed_links().is_empty() {
             return None;

@@ -114,6 +114,11 @@ pub(super) fn quoted_name(world: &World, property: u8) -> String {
     format!("“{}”", world.algorithm().properties().get(usize::from(property)).map_or("", |info| info.name))
 }
 
+/// Where a draw is made, if its line is known.
+pub(super) fn on_line(line: u16) -> String {
+    if line == 0 { String::new() } else { format!(" on line {line}") }
+}
+
 /// A bound in words. A run doesn't have to reach it, and the program may not let it.
 fn up_to(count: u8, one: &str, many: &str) -> String {
     let prefix = if (2..UNLIMITED).contains(&count) { "up to " } else { "" };
@@ -235,7 +240,7 @@ impl Coverage {
             ));
         }
         for (line, (tried, count)) in remarks.draws.iter().filter(|(_, (tried, count))| tried < count) {
-            let place = if *line == 0 { String::new() } else { format!(" on line {line}") };
+            let place = on_line(*line);
             coverage.partly.push(format!("the random draw{place} ({tried} of {} values)", with_commas(*count)));
         }
         coverage.not = not_explored(world, all_rules, explored, remarks);

@@ -25,11 +25,16 @@ pub(super) fn not_explored(
         list.add_assumptions(rules, all_rules);
     }
     for rules in all_rules {
+        list.add_properties(rules);
         list.add_liveness(rules, explored);
         list.add_stages(rules, explored);
     }
     for (property, when) in &remarks.skipped {
         list.add(true, format!("{} {when}", quoted_name(world, *property)));
+    }
+    for property in remarks.excused.iter().chain(remarks.waits.keys()) {
+        let is_new = remarks.skipped.iter().all(|(skipped, _)| skipped != property);
+        list.add(is_new, format!("{} in runs in which it isn't guaranteed", quoted_name(world, *property)));
     }
     for property in &remarks.slow {
         let name = quoted_name(world, *property);
@@ -83,11 +88,19 @@ impl List<'_> {
         let longest = plan.network.delay.bounds().1;
         let longest = longest.map_or_else(|| "the network's delays".to_owned(), |micros| Time(micros).to_string());
         self.add(is_timed, format!("messages that take longer than {longest} (it assumes a synchronous system)"));
+        self.add(
+            rules.hints.has_minimum_delay && rules.shortest_delay > 0 && (is_timed || rules.reads_clock),
+            format!("messages that take less than {} (it assumes a minimum delay)", Time(rules.shortest_delay)),
+        );
         let crashes = counted(rules.max_crashes, "crash", "crashes");
         match rules.failures {
             FailureModel::None => self.add(true, "crashes (it assumes no failures)"),
             _ if rules.max_crashes == 0 => self.add(true, "crashes"),
-            _ => self.add(rules.hints.max_crashes.is_some() || !rules.is_program, format!("more than {crashes}")),
+            _ if rules.hints.max_crashes.is_some() => self.add(true, format!("more than {crashes}")),
+            _ => self.add(
+                !rules.recovers() && ProcessId::all(plan.processes).all(|process| rules.can_crash(process)),
+                "runs in which every process crashes",
+            ),
         }
         let can_crash = rules.max_crashes > 0;
         for role in rules.hints.roles.iter().filter(|role| can_crash && role.failures < rules.failures) {
@@ -108,6 +121,21 @@ impl List<'_> {
         );
     }
 
+    /// Adds the faults that the algorithm tolerates, but one of its properties doesn't.
+    fn add_properties(&mut self, rules: &Rules) {
+        for goal in &rules.goals {
+            let name = quoted_name(self.world, goal.property);
+            self.add(
+                goal.failures < rules.failures,
+                format!("{name} with the failures that this property doesn't tolerate"),
+            );
+            self.add(
+                rules.hints.is_reliable_when_timed && rules.pace == SchedulingMode::Clock,
+                format!("{name} with lost or duplicated messages"),
+            );
+        }
+    }
+
     /// Adds the runs in which the check expects no progress, and the loops that it doesn't look for.
     fn add_liveness(&mut self, rules: &Rules, explored: &[Explored]) {
         let liveness: Vec<&Goal> = rules.goals.iter().filter(|goal| !goal.is_safety).collect();
@@ -123,6 +151,7 @@ impl List<'_> {
             format!("liveness in runs without the requests that it waits for ({})", awaited.join(", ")),
         );
         self.add(rules.max_crashes > 0 && rules.recovers(), "liveness while a crashed process stays down");
+        self.add(rules.hints.is_open_ended, "liveness properties that come true and then turn false again");
         let can_lose_majority = |group: &Vec<ProcessId>| {
             let stopping = group.iter().filter(|it| rules.can_crash(**it) && !rules.can_restart(**it)).count();
             2 * stopping.min(usize::from(rules.max_crashes)) >= group.len()
@@ -136,7 +165,7 @@ impl List<'_> {
             match liveness.iter().find(|goal| goal.timing != Synchrony::Asynchronous) {
                 Some(_) => self.add(true, "timers that fire too early forever (it assumes partial synchrony)"),
                 None => self.add(
-                    rules.hints.liveness_must_last,
+                    !rules.hints.is_open_ended,
                     "timers that fire too early forever, if the liveness properties come true in between",
                 ),
             }

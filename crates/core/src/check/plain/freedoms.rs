@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::coverage::on_line;
 use super::rules::Rules;
 use super::trace::messages;
 use crate::check::{ReplayStep, Schedule, SchedulingMode};
@@ -67,10 +68,10 @@ pub(super) fn freedoms(start: &World, schedule: &Schedule, rules: &Rules) -> Vec
     for (steps, next) in schedule.choices.iter().flat_map(|steps| steps.iter().map(move |next| (steps, next))) {
         let before = world.clone();
         let draws = watch_draws(|| _ = next.apply(&mut world, &mut step));
-        if let Some((process, draw)) = draws.first().filter(|_| rules.is_program) {
+        if let Some((process, draw)) = draws.first() {
             explanation.add(
                 "draw",
-                format!("The run includes a random draw by {process} on line {}.", draw.line),
+                format!("The run includes a random draw by {process}{}.", on_line(draw.line)),
                 None,
             );
         }
@@ -88,8 +89,10 @@ pub(super) fn freedoms(start: &World, schedule: &Schedule, rules: &Rules) -> Vec
             explanation.note_crash(step.row.process, step.row.has(flags::CRASHED));
         }
     }
-    // A student can't change the assumptions of an assignment.
-    for freedom in explanation.freedoms.iter_mut().filter(|_| start.referee().is_some()) {
+    // The user can't change the assumptions of a built-in entry or of an assignment.
+    for freedom in
+        explanation.freedoms.iter_mut().filter(|_| start.plan().program.is_none() || start.referee().is_some())
+    {
         (freedom.ruled_out_by, freedom.replaces, freedom.role) = (None, None, None);
     }
     explanation.freedoms
@@ -149,7 +152,7 @@ impl Explanation<'_> {
     fn add(&mut self, kind: &str, what: String, assumption: Option<&str>) {
         if self.freedoms.iter().all(|known| known.kind != kind) {
             let is_new = |new: &&str| self.current_assumption(new).as_deref() != Some(*new);
-            let assumption = assumption.filter(|_| self.rules.is_program).filter(is_new);
+            let assumption = assumption.filter(is_new);
             let replaces = assumption.filter(|new| self.is_stated(new)).and_then(|new| self.current_assumption(new));
             let ruled_out_by = assumption.map(str::to_owned);
             self.freedoms.push(Freedom { kind: kind.to_owned(), what, ruled_out_by, replaces, role: None });
@@ -199,7 +202,7 @@ impl Explanation<'_> {
         let draws = watch_draws(restart);
         if (1..=MAX_LISTED_DRAWS).contains(&prescribed.len()) {
             self.add("draw", format!("At the start, {}.", prescribed.join(", ")), None);
-        } else if !draws.is_empty() && self.rules.is_program {
+        } else if !draws.is_empty() {
             self.add("draw", "The processes make random draws when they start.".to_owned(), None);
         }
     }

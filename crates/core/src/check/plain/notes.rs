@@ -49,8 +49,10 @@ pub(super) struct Remarks {
     pub unreached: Map<u8, u32>,
     /// For each liveness property: why the assumptions allow it to wait forever.
     pub waits: Map<u8, String>,
-    /// The liveness properties of a compiled algorithm that a disturbed run didn't reach in the few steps that it got.
+    /// The liveness properties of an open-ended algorithm that a disturbed run didn't reach in the few steps that it got.
     pub slow: Set<u8>,
+    /// The properties that said in some state that they aren't guaranteed there.
+    pub excused: Set<u8>,
     /// Why a property has no verdict, apart from a run that didn't reach it.
     pub undecided: Map<u8, String>,
     /// Each property that wasn't judged in some state, with a clause that says when.
@@ -145,6 +147,7 @@ impl Remarks {
 
     pub fn extend(&mut self, other: &Remarks) {
         self.slow.extend(other.slow.iter().copied());
+        self.excused.extend(other.excused.iter().copied());
         self.skipped.extend(other.skipped.iter().cloned());
         self.note_requests(other.most_requests);
         for (property, reason) in &other.undecided {

@@ -69,9 +69,10 @@ pub(super) fn play(
     let fuel_before = start.algorithm().fuel_used();
     for steps in 0..=max_steps {
         let is_broken = |property: &u8| matches!(world.property_status(*property), PropertyStatus::Broken { .. });
-        // Describing an open liveness property is slow. Only a compiled algorithm gives it a deadline that it can miss.
-        let has_deadlines = !rules.is_program && (steps < STEPS_WITH_DEADLINES || steps.is_multiple_of(64));
-        let is_judged = |property: &u8| has_deadlines || world.has_violated(*property) || world.is_over();
+        // Describing an open liveness property is slow, so that waits until it has missed its deadline.
+        let has_deadlines = steps < STEPS_WITH_DEADLINES || steps.is_multiple_of(64);
+        let is_overdue = |property| has_deadlines && world.exceeded_bound(property).is_some();
+        let is_judged = |property: &u8| is_overdue(*property) || world.has_violated(*property) || world.is_over();
         if let Some(property) = subject.properties.iter().copied().filter(is_judged).find(is_broken) {
             return Some(found(property, Schedule { choices: clock_steps(steps), round: None }));
         }
@@ -79,7 +80,7 @@ pub(super) fn play(
             after_script = Some((steps, world.clone()));
         }
         // A property that has to last must be true throughout the second half of the run.
-        if rules.hints.liveness_must_last && steps > max_steps / 2 {
+        if !rules.hints.is_open_ended && steps > max_steps / 2 {
             for &property in &subject.properties {
                 if !unsettled.contains(&property) && is_open(&world, property) {
                     unsettled.push(property);
@@ -114,7 +115,7 @@ pub(super) fn play(
             let schedule = with_ending(clock_steps(steps), ending);
             if ending.is_violation() && replays(&schedule, &start, property) {
                 return Some(found(property, schedule));
-            } else if ending == Ending::Unreached && (rules.is_program || scenario.is_none()) {
+            } else if ending == Ending::Unreached && (!rules.hints.is_open_ended || scenario.is_none()) {
                 unreached.get_or_insert(OrdinaryViolation { is_violation: false, ..found(property, schedule) });
             }
         }

@@ -4,11 +4,10 @@ use super::awaited::{MAX_AWAITED, needed_requests};
 use super::stages::Bounds;
 use super::subject::Subject;
 use crate::check::{ReplayStep, SchedulingMode};
-use crate::faults::{Fault, When};
-use crate::model::{FailureModel, LinkGuarantee, MILLISECOND, ProcessId, SECOND, Synchrony, Time};
+use crate::model::{FailureModel, LinkGuarantee, MILLISECOND, ProcessId, SECOND, Synchrony};
 use crate::sim::act::Act;
 use crate::sim::directive::Directive;
-use crate::sim::{Action, InFlight, Plan, PropertyKind, ScriptEntry, SearchHints, World};
+use crate::sim::{Action, InFlight, PropertyKind, ScriptEntry, SearchHints, World};
 
 /// In a system with more processes than this, only a few processes of each role get requests and crash.
 const MAX_ACTORS: u16 = 9;
@@ -23,7 +22,7 @@ pub(super) struct Goal {
     /// Whether the property is only judged once the awaited requests have been made.
     pub awaits_requests: bool,
     /// The worst failures under which the property is guaranteed.
-    failures: FailureModel,
+    pub failures: FailureModel,
 }
 
 /// What a run may do, for the properties that are searched with one kind of scheduling.
@@ -31,7 +30,6 @@ pub(super) struct Rules {
     /// Synchronous properties are searched by the clock, and all others in any order.
     pub pace: SchedulingMode,
     pub goals: Vec<Goal>,
-    pub is_program: bool,
     pub failures: FailureModel,
     pub reorders: bool,
     pub loses: bool,
@@ -52,8 +50,7 @@ pub(super) struct Rules {
     pub hints: SearchHints,
     /// The requests that some liveness property takes for granted (`awaited.rs`).
     pub awaited: Vec<(ProcessId, u8)>,
-    /// Whether a process only restarts when nothing else is going on. Compiled algorithms for synchronous systems assume
-    /// that, unless they are always busy.
+    /// Whether a process only restarts when nothing else is going on. That can't apply to a system that is always busy.
     pub restarts_when_quiet: bool,
     /// The requests in the plan's script, as their kinds and arguments.
     pub scripted_arguments: Vec<(u8, u32)>,
@@ -85,11 +82,10 @@ impl Rules {
     fn new(subject: &Subject, world: &World, pace: SchedulingMode) -> Rules {
         let (algorithm, plan) = (world.algorithm(), &subject.plan);
         let (card, hints) = (algorithm.card(), algorithm.search_hints());
-        let (is_program, reads_clock) =
-            (hints.liveness_must_last, hints.clock_matters.unwrap_or(algorithm.reads_clock()));
+        let reads_clock = hints.clock_matters.unwrap_or(algorithm.reads_clock());
         let goal = |&property: &u8| {
             let info = algorithm.properties().get(usize::from(property))?;
-            let timing = if is_program { card.timing } else { info.timing };
+            let timing = if hints.is_synchronous { Synchrony::Synchronous } else { info.timing };
             let goal = Goal {
                 property,
                 is_safety: info.kind == PropertyKind::Always,
@@ -99,19 +95,18 @@ impl Rules {
             };
             ((timing == Synchrony::Synchronous) == (pace == SchedulingMode::Clock)).then_some(goal)
         };
-        // A lost message breaks the bound on delays that a synchronous property of a compiled algorithm relies on.
-        let is_fair_loss = card.links == LinkGuarantee::FairLoss && (is_program || pace == SchedulingMode::Free);
+        let is_fair_loss =
+            card.links == LinkGuarantee::FairLoss && (!hints.is_reliable_when_timed || pace == SchedulingMode::Free);
         let has_byzantine = world.hosts().iter().any(|host| host.is_byzantine());
         let max_crashes = match hints.max_crashes {
             _ if card.failures == FailureModel::None || has_byzantine => 0,
             Some(stated) => stated,
-            None if is_program && card.failures == FailureModel::CrashRecovery => u8::MAX - 1,
-            None if is_program => {
+            None if card.failures == FailureModel::CrashRecovery => u8::MAX - 1,
+            None => {
                 let reliable = hints.roles.iter().filter(|role| role.failures == FailureModel::None);
                 let survivors = reliable.map(|role| role.members.len()).sum::<usize>().max(1);
                 u8::try_from(usize::from(plan.processes).saturating_sub(survivors)).unwrap_or(u8::MAX - 1)
             }
-            None => tolerated_crashes(subject, world.plan()),
         };
         let scripted_argument = |entry: &ScriptEntry| match Act::of(&entry.act) {
             Act::Request { offer, argument, .. } => Some((offer, argument)),
@@ -120,7 +115,6 @@ impl Rules {
         Rules {
             pace,
             goals: subject.properties.iter().filter_map(goal).collect(),
-            is_program,
             failures: card.failures,
             reorders: card.links != LinkGuarantee::PerfectFifo && plan.network.fifo,
             loses: is_fair_loss || card.failures == FailureModel::Omission,
@@ -131,15 +125,15 @@ impl Rules {
             reads_clock,
             ignores_values: algorithm.relevance().is_some(),
             jumps: if pace == SchedulingMode::Free && !reads_clock { Vec::new() } else { jumps(world, &hints) },
-            shortest_delay: if is_program {
-                u64::from(pace == SchedulingMode::Clock)
-            } else {
+            shortest_delay: if hints.has_minimum_delay {
                 plan.network.delay.bounds().0
+            } else {
+                u64::from(pace == SchedulingMode::Clock)
             },
             actors: actors(world),
-            hints,
             awaited: Vec::new(),
-            restarts_when_quiet: !is_program && pace == SchedulingMode::Clock && world.pending().is_empty(),
+            restarts_when_quiet: hints.restarts_when_quiet && world.pending().is_empty(),
+            hints,
             scripted_arguments: plan.script.iter().filter_map(scripted_argument).collect(),
         }
     }
@@ -218,18 +212,6 @@ impl Rules {
         let micros = u32::try_from(earliest.0.saturating_sub(world.now().0)).unwrap_or(u32::MAX);
         (micros > 0).then(|| ReplayStep::Act(Directive::Wait { micros }.action()))
     }
-}
-
-/// The number of crashes that a compiled algorithm tolerates: a minority, unless its settings allow fewer.
-fn tolerated_crashes(subject: &Subject, plan: &Plan) -> u8 {
-    let unmet = |plan: &Plan| plan.all_unmet_assumptions(&*(subject.build)(plan)).len();
-    let (unmet_without_crashes, mut plan) = (unmet(plan), plan.clone());
-    let minority = (plan.processes.saturating_sub(1) / 2).clamp(1, 3);
-    let tolerated = ProcessId::all(minority).take_while(|&process| {
-        plan.script.push(ScriptEntry { when: When::At(Time::ZERO), act: Action::Fault(Fault::Crash { process }) });
-        unmet(&plan) == unmet_without_crashes
-    });
-    tolerated.count() as u8
 }
 
 /// Jumps to the end of each duration that the algorithm mentions, just past it, and far past all of them.

@@ -4,7 +4,7 @@
 //! respects every timer, so all timing assumptions allow it. The property is violated only if the run then stops while
 //! it is false, or returns to an earlier state in which it is false. A run that just goes on and on proves nothing.
 //!
-//! A program's `eventually` means "true by the end of the run," so it isn't enough that the property is true for a moment.
+//! "Eventually" means "true by the end of the run," so a moment isn't enough, unless the algorithm is open-ended.
 
 use super::notes::Notes;
 use super::rules::Rules;
@@ -74,13 +74,13 @@ pub(super) fn is_open(world: &World, property: u8) -> bool {
     matches!(world.progress(property), Some(LivenessProgress::NotYet(_)))
 }
 
-/// Whether a run from here violates the property, or is the first one that doesn't reach it within the limit. A compiled
-/// algorithm that is disturbed may take very long, so only its violations count, and the verdict says so.
+/// Whether a run from here violates the property, or is the first one that doesn't reach it within the limit. An
+/// open-ended algorithm may take very long, so only its violations count, and the verdict says so.
 pub(super) fn looks_stuck(world: &World, property: u8, calm: u32, rules: &Rules, notes: &Notes) -> bool {
-    let is_patient = rules.is_program && !notes.remarks().unreached.contains_key(&property);
+    let is_patient = !rules.hints.is_open_ended && !notes.remarks().unreached.contains_key(&property);
     let patience = Patience { steps: if is_patient { MAX_STEPS } else { FEW_STEPS }, calm };
     let ending = settle(world, property, patience, rules, notes);
-    if ending == Ending::Unreached && !rules.is_program {
+    if ending == Ending::Unreached && rules.hints.is_open_ended {
         notes.remarks().slow.insert(property);
     }
     ending.is_violation() || (is_patient && ending == Ending::Unreached)
@@ -88,7 +88,7 @@ pub(super) fn looks_stuck(world: &World, property: u8, calm: u32, rules: &Rules,
 
 pub(super) fn settle(start: &World, property: u8, patience: Patience, rules: &Rules, notes: &Notes) -> Ending {
     let steps = if patience.steps < MAX_STEPS { patience.steps } else { max_steps_from(start) };
-    let calm = if rules.hints.liveness_must_last { patience.calm } else { 0 };
+    let calm = if rules.hints.is_open_ended { 0 } else { patience.calm };
     let (run, patience) = (Undisturbed { property, rules, notes }, Patience { steps, calm });
     let mut world = start.clone();
     let ending = run.play(&mut world, DENSE_STEPS, patience);
@@ -97,7 +97,7 @@ pub(super) fn settle(start: &World, property: u8, patience: Patience, rules: &Ru
     }
     let Some((found, mut looping)) = run.find_loop(start, steps) else { return Ending::Unreached };
     if let Ending::Loops { period, .. } = found
-        && !rules.hints.liveness_must_last
+        && rules.hints.is_open_ended
         && run.play(&mut looping.clone(), period, Patience { steps: period, calm: 0 }) == Ending::Fine
     {
         return Ending::Fine;
@@ -141,7 +141,8 @@ impl Undisturbed<'_> {
                     notes.remarks().waits.get_or_insert_with(property, || reason);
                     return Ending::Fine;
                 }
-                Some(LivenessProgress::Blocked(_)) if rules.is_program => {
+                Some(LivenessProgress::Blocked(_)) => {
+                    notes.remarks().excused.insert(property);
                     notes.remarks().note_skips(world, std::iter::once(property));
                     return Ending::Fine;
                 }
@@ -176,7 +177,7 @@ impl Undisturbed<'_> {
                 let latest_due = world.pending().front()?.due;
                 let (stem, horizon) = *seen.get_or_insert_with(world.untimed_fingerprint(), || (steps, latest_due));
                 let is_back = stem < steps && world.pending().back()?.due > horizon;
-                if is_back && (!self.rules.hints.liveness_must_last || is_open(&world, self.property)) {
+                if is_back && (self.rules.hints.is_open_ended || is_open(&world, self.property)) {
                     return Some((Ending::Loops { stem, period: steps - stem }, world));
                 }
             }

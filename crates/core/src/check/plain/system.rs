@@ -91,7 +91,7 @@ impl PlainSystem {
         let world = subject.search_world(bounds.reorders);
         let mut goals = rules.goals_within(bounds);
         let first_copy = goals.len();
-        if bounds.loops && rules.hints.liveness_must_last {
+        if bounds.loops && !rules.hints.is_open_ended {
             goals.extend(rules.goals_within(bounds).into_iter().filter(|goal| !goal.is_safety));
         }
         let safety = goals.iter().filter(|goal| goal.is_safety);
@@ -313,7 +313,7 @@ impl PlainSystem {
         // A state with messages in flight is judged through its successors, and so is one in which the property is true.
         let is_judged = !is_copy && state.messages.is_empty();
         let calm =
-            || if rules.hints.liveness_must_last && is_open(world, goal.property) { Patience::SHORT_CALM } else { 0 };
+            || if !rules.hints.is_open_ended && is_open(world, goal.property) { Patience::SHORT_CALM } else { 0 };
         if is_judged && looks_stuck(world, goal.property, calm(), rules, notes) {
             return PropertyInState::Found;
         }

@@ -392,7 +392,8 @@ impl Trace {
         let property = self.goal.property;
         // The plan keeps its own network unless the counterexample needs messages to overtake each other.
         let own_network = Plan { network: subject.plan.network, ..Plan::clone(self.start.plan()) };
-        let starts = [start_world(self.start.algorithm().clone(), own_network), self.start];
+        // A random run may have another seed, on which the algorithm's options can depend, so it is built again.
+        let starts = [&own_network, self.start.plan()].map(|plan| subject.world(plan));
         let can_start = |start: &World| {
             if is_violation { replays(&schedule, start, property) } else { schedule.replay(start).is_some() }
         };

@@ -21,7 +21,7 @@ use crate::model::{Map, ProcessId, digest_of, splitmix64};
 use crate::sim::arguments::arguments_of;
 use crate::sim::directive::Directive;
 use crate::sim::draw::{DrawKind, watch_draws};
-use crate::sim::{Action, PendingEvent, Plan, Refusal, Step, World};
+use crate::sim::{Action, LivenessProgress, PendingEvent, Plan, Refusal, Step, World};
 
 /// Only this many of the earliest pending events are candidates for the next step.
 const MAX_CANDIDATES: usize = 48;
@@ -152,7 +152,7 @@ pub(super) fn walk(number: u64, starts: &[World; 2], rules: &Rules, notes: &Note
     }
     let follows_clock = rules.pace == SchedulingMode::Clock || !takes_turns && dice.below(5) == 0;
     let mut start = starts[usize::from(bounds.reorders)].clone();
-    if follows_clock && rules.is_program && dice.below(2) == 0 {
+    if follows_clock && dice.below(2) == 0 {
         start = start_world(start.algorithm().clone(), Plan::clone(start.plan()).seed(1 + dice.below(1_000)));
     }
     if start.algorithm().random_reaches_state() {
@@ -221,6 +221,11 @@ impl Walk<'_> {
         notes.remarks().note_limits(&self.world, goals.iter().map(|goal| goal.property));
         if self.world.hosts().iter().any(|host| host.state.is_none()) {
             notes.remarks().note_skips(&self.world, goals.iter().map(|goal| goal.property));
+        }
+        for goal in goals.iter().filter(|goal| goal.is_safety) {
+            if let Some(LivenessProgress::Blocked(_)) = self.world.progress(goal.property) {
+                notes.remarks().excused.insert(goal.property);
+            }
         }
         while violated(&self.world).is_none()
             && let Some(steps) = self.steps_of(Candidate::Recover)

@@ -15,6 +15,8 @@ mod words;
 
 pub use crate::former::entries::bracha::scenarios;
 
+use orrery_core::internal::Premise;
+
 use crate::sim::prelude::*;
 
 /// The only process that broadcasts.
@@ -82,6 +84,8 @@ impl Algorithm for Bracha {
     type Ghost = ();
 
     const CARD: Card = card::CARD;
+    const ASSUMPTIONS: &'static [SettingsAssumption] =
+        &[Premise::MaxCrashes(|settings| max_faulty(settings.processes()).into()).assumed()];
     const HINTS: Hints = Hints {
         random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT

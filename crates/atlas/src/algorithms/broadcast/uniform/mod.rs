@@ -15,6 +15,8 @@ mod words;
 pub use crate::former::entries::uniform::scenarios;
 pub use messages::{Indication, Message, Original, Request, Timer};
 
+use orrery_core::internal::Premise;
+
 use crate::algorithms::broadcast::reliable::{
     self, Broadcast, BroadcastId, Data, Deliver, Deliveries, RelayMode, Reliable, broadcast_name,
 };
@@ -93,6 +95,10 @@ impl Algorithm for Uniform {
     type Ghost = Deliveries;
 
     const CARD: Card = card::CARD;
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::MaxCrashes(|settings| {
+        i64::from(settings.processes() - 1) / if settings.number("mode") == 0 { 2 } else { 1 }
+    })
+    .assumed()];
     const USES: &'static [&'static Card] = &[&reliable::CARD, &heartbeat::CARD];
     const HINTS: Hints = Hints {
         random_reaches_state: false, // Uses no random numbers.

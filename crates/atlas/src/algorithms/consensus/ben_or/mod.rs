@@ -21,6 +21,8 @@ pub use crate::former::entries::ben_or::scenarios;
 pub use messages::{Indication, Message};
 pub use properties::Ghost;
 
+use orrery_core::internal::Premise;
+
 use crate::sim::prelude::*;
 
 /// State of a process, with the variables of the pseudocode.
@@ -75,11 +77,15 @@ impl Algorithm for BenOr {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[SettingsAssumption::new(
-        "assumes that at most “failures” processes crash and that fewer than half do, but more crash in this run",
-        &["everybody decides"],
-        |settings| settings.faulty_processes().len() > max_failures(settings),
-    )];
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[
+        Premise::MaxCrashes(|settings| max_failures(settings) as i64).assumed(),
+        Premise::OpenEnded.assumed(),
+        SettingsAssumption::new(
+            "assumes that at most “failures” processes crash and that fewer than half do, but more crash in this run",
+            &["everybody decides"],
+            |settings| settings.faulty_processes().len() > max_failures(settings),
+        ),
+    ];
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
         let mut process = BenOr {

@@ -18,6 +18,8 @@ mod words;
 
 pub use crate::former::entries::byzantine_generals::scenarios;
 
+use orrery_core::internal::Premise;
+
 use crate::sim;
 use crate::sim::prelude::*;
 
@@ -87,6 +89,8 @@ impl Algorithm for General {
     type Ghost = ();
 
     const CARD: Card = card::CARD;
+    const ASSUMPTIONS: &'static [SettingsAssumption] =
+        &[Premise::MaxCrashes(|settings| settings.number("m")).assumed()];
     const FORGERIES: &'static [&'static str] = &["attack", "retreat", "the opposite"];
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {

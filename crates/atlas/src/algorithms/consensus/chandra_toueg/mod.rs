@@ -19,6 +19,8 @@ mod words;
 pub use crate::former::entries::chandra_toueg::scenarios;
 pub use properties::Ghost;
 
+use orrery_core::internal::Premise;
+
 use crate::sim::prelude::*;
 
 /// Value that processes agree on. Each begins with one of its own: A with 1, B with 2 …
@@ -116,6 +118,7 @@ impl Algorithm for ChandraToueg {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::Majority.assumed(), Premise::OpenEnded.assumed()];
     const HINTS: Hints = Hints {
         random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT

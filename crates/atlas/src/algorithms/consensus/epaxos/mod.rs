@@ -27,6 +27,8 @@ pub use state::{Ballot, Command, Instance, Proposal, Stable, Vote};
 
 use std::rc::Rc;
 
+use orrery_core::internal::Premise;
+
 use crate::sim::prelude::*;
 use state::{Attempt, Phase, Record, Status};
 
@@ -68,6 +70,7 @@ impl Algorithm for EPaxos {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::Majority.assumed()];
     const HINTS: Hints = Hints { random_reaches_state: false, ..Hints::DEFAULT };
 
     fn on_start(_: &mut Ctx<'_>) -> Self {

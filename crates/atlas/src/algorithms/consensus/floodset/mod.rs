@@ -15,6 +15,8 @@ mod words;
 pub use crate::former::entries::floodset::scenarios;
 pub use properties::Ghost;
 
+use orrery_core::internal::Premise;
+
 use crate::sim::prelude::*;
 
 /// State of a process, with the variables of the pseudocode.
@@ -73,6 +75,8 @@ impl Algorithm for FloodSet {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
+    const ASSUMPTIONS: &'static [SettingsAssumption] =
+        &[Premise::MaxCrashes(|settings| settings.number("failures")).assumed()];
     const HINTS: Hints = Hints { random_reaches_state: false, ..Hints::DEFAULT };
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {

@@ -26,6 +26,8 @@ pub use block::{Block, Certificate, Command};
 pub use messages::{Indication, Message, Request, Timer};
 pub use properties::Ghost;
 
+use orrery_core::internal::Premise;
+
 use crate::sim::prelude::*;
 
 /// State of a replica.
@@ -193,6 +195,10 @@ impl Algorithm for HotStuff {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[
+        Premise::MaxCrashes(|settings| (settings.processes() - quorum_size(settings.processes())).into()).assumed(),
+        Premise::OpenEnded.assumed(),
+    ];
     const HINTS: Hints = Hints { random_reaches_state: false, ..Hints::DEFAULT };
     const FORGERIES: &'static [&'static str] = messages::FORGERIES;
 

@@ -27,6 +27,8 @@ pub use crate::former::entries::paxos::scenarios;
 pub use messages::{Indication, Message, Propose, Timer};
 pub use properties::Ghost;
 
+use orrery_core::internal::Premise;
+
 use crate::model::{Added, Unhashed};
 use crate::sim::prelude::*;
 use fast::{COORDINATOR, FAST_BALLOT, FastState};
@@ -117,6 +119,7 @@ impl Algorithm for Paxos {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::Majority.assumed()];
     const HINTS: Hints = Hints {
         random_reaches_state: false, // They only say how long a proposer waits.
         clients_see: Some(ClientObject { spec: SequentialSpec::CasRegister, initial: None }),

@@ -28,6 +28,8 @@ pub use messages::{Indication, Message, Timer, ViewChange};
 pub use properties::Ghost;
 pub use view_change::requests_of_new_view;
 
+use orrery_core::internal::Premise;
+
 use crate::algorithms::replication::client::{Answer, BUSY, Client, Command, CommandLog, Request};
 use crate::sim::prelude::*;
 
@@ -148,6 +150,10 @@ impl Algorithm for Pbft {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[
+        Premise::MaxCrashes(|settings| (i64::from(replica_count(settings)) - 1) / 3).assumed(),
+        Premise::OpenEnded.assumed(),
+    ];
     const HINTS: Hints = Hints {
         random_reaches_state: false,
         clients_see: Some(ClientObject { spec: SequentialSpec::Register, initial: Some(0) }),

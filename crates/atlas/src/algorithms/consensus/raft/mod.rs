@@ -42,6 +42,8 @@ pub use snapshots::Snapshot;
 use lease::Lease;
 use reads::Reads;
 
+use orrery_core::internal::Premise;
+
 use crate::sim::prelude::*;
 
 /// State of a server.
@@ -124,11 +126,15 @@ impl Algorithm for Raft {
         "a lease expires after a fixed time, no matter how few heartbeats the leader has sent",
         "with pre-vote or leases, a leader steps down if it doesn’t hear from a majority",
     ];
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[SettingsAssumption::new(
-        "assumes that all clocks run at the same rate when “lease” is 1, but in this run they don’t",
-        &["reads are current"],
-        |settings| settings.number("lease") == 1 && !settings.clocks_have_same_rate(),
-    )];
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[
+        Premise::Majority.assumed(),
+        Premise::OpenEnded.assumed(),
+        SettingsAssumption::new(
+            "assumes that all clocks run at the same rate when “lease” is 1, but in this run they don’t",
+            &["reads are current"],
+            |settings| settings.number("lease") == 1 && !settings.clocks_have_same_rate(),
+        ),
+    ];
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         ctx.step(label::START);

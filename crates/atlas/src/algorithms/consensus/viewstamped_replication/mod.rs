@@ -27,6 +27,8 @@ pub use properties::Ghost;
 pub use recovery::CrashVector;
 pub use replica::Replica;
 
+use orrery_core::internal::Premise;
+
 use crate::algorithms::replication::client::{BUSY, Client, Command, CommandLog, Request};
 use crate::sim::prelude::*;
 use replica::Status;
@@ -98,11 +100,15 @@ impl Algorithm for ViewstampedReplication {
         clients_see: Some(ClientObject { spec: SequentialSpec::Register, initial: Some(0) }),
         ..Hints::DEFAULT
     };
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[SettingsAssumption::new(
-        "assumes that the timeout is longer than the time between heartbeats",
-        &["every operation ends", "replicas catch up"],
-        |settings| settings.number("timeout") <= settings.number("heartbeat"),
-    )];
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[
+        Premise::MaxCrashes(|settings| i64::from(ReplicaGroup::from_settings(settings).0 - 1) / 2).assumed(),
+        Premise::OpenEnded.assumed(),
+        SettingsAssumption::new(
+            "assumes that the timeout is longer than the time between heartbeats",
+            &["every operation ends", "replicas catch up"],
+            |settings| settings.number("timeout") <= settings.number("heartbeat"),
+        ),
+    ];
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
         if ctx.me().0 >= ctx.options().group.0 {

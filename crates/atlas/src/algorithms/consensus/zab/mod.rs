@@ -22,6 +22,8 @@ pub use crate::former::entries::zab::scenarios;
 pub use messages::{Indication, Message, Timer};
 pub use properties::Ghost;
 
+use orrery_core::internal::Premise;
+
 use crate::algorithms::replication::client::{Answer, BUSY, Client, Command, CommandLog, Request};
 use crate::sim::prelude::*;
 
@@ -116,6 +118,7 @@ impl Algorithm for Zab {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::Majority.assumed(), Premise::OpenEnded.assumed()];
     const HINTS: Hints = Hints {
         random_reaches_state: false, // It only says how long a process waits for a leader.
         clients_see: Some(ClientObject { spec: SequentialSpec::Register, initial: Some(0) }),

@@ -26,6 +26,8 @@ pub use storage::{Output, Storage};
 pub use supervisor::{Supervisor, Task, TaskState};
 pub use worker::{Worker, WorkerState};
 
+use orrery_core::internal::Premise;
+
 use crate::algorithms::words::stored_or_refused;
 use crate::sim;
 use crate::sim::prelude::*;
@@ -151,6 +153,7 @@ impl Algorithm for WorkQueue {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::OpenEnded.assumed()];
     const HINTS: Hints = Hints {
         random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT

@@ -18,6 +18,8 @@ pub use messages::{Message, Timer};
 
 use std::rc::Rc;
 
+use orrery_core::internal::Premise;
+
 use crate::algorithms::broadcast::reliable::{BroadcastId, Data, Deliveries, broadcast_name};
 use crate::algorithms::broadcast::sequencer::{Indication, Request};
 use crate::sim::prelude::*;
@@ -67,6 +69,7 @@ impl Algorithm for Plumtree {
     type Ghost = Deliveries;
 
     const CARD: Card = card::CARD;
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::OpenEnded.assumed()];
     const HINTS: Hints = Hints { random_reaches_state: false, ..Hints::DEFAULT };
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {

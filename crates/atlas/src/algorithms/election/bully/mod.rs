@@ -15,6 +15,8 @@ mod words;
 
 pub use crate::former::entries::bully::scenarios;
 
+use orrery_core::internal::Premise;
+
 use crate::sim::prelude::*;
 
 /// State of a process, with the variables of the card's pseudocode.
@@ -102,6 +104,7 @@ impl Algorithm for Bully {
     type Ghost = ();
 
     const CARD: Card = card::CARD;
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::QuietRestarts.assumed()];
     const HINTS: Hints = Hints {
         random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT

@@ -15,6 +15,8 @@ mod words;
 pub use crate::former::entries::heartbeat::scenarios;
 pub use card::{CARD, CLASS, PERIOD, STEP, STYLE, TIMEOUT};
 
+use orrery_core::internal::Premise;
+
 use crate::algorithms::has_version_3_rules;
 use crate::sim;
 use crate::sim::prelude::*;
@@ -113,6 +115,7 @@ impl Algorithm for Heartbeat {
     type Ghost = Unhashed<Option<Time>>;
 
     const CARD: Card = CARD;
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::OpenEnded.assumed()];
     const CORRECTIONS_SINCE_3: &'static [&'static str] =
         &["a process that recovers raises its sequence number before it sends its first message"];
 

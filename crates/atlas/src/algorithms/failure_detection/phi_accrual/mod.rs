@@ -20,6 +20,8 @@ mod words;
 pub use crate::former::entries::phi_accrual::scenarios;
 pub use window::Window;
 
+use orrery_core::internal::Premise;
+
 use crate::sim;
 use crate::sim::prelude::*;
 
@@ -101,6 +103,7 @@ impl Algorithm for PhiAccrual {
     type Ghost = ();
 
     const CARD: Card = card::CARD;
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::MinimumDelay.assumed(), Premise::OpenEnded.assumed()];
     const HINTS: Hints = Hints { reads_clock: true, random_reaches_state: false, ..Hints::DEFAULT };
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {

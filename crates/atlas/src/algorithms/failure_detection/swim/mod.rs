@@ -18,6 +18,8 @@ mod words;
 pub use crate::former::entries::swim::scenarios;
 pub use messages::{Indication, Message, Status, Timer, Update};
 
+use orrery_core::internal::Premise;
+
 use crate::sim::prelude::*;
 
 /// State of a member of the group.
@@ -100,11 +102,15 @@ impl Algorithm for Swim {
     type Ghost = ();
 
     const CARD: Card = card::CARD;
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[SettingsAssumption::new(
-        "assumes that a period is at least three times the timeout so that helpers can reply in time",
-        &["accuracy", "suspicions end"],
-        |settings| settings.number("period") < 3 * settings.number("timeout"),
-    )];
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[
+        Premise::ReliableWhenTimed.assumed(),
+        Premise::OpenEnded.assumed(),
+        SettingsAssumption::new(
+            "assumes that a period is at least three times the timeout so that helpers can reply in time",
+            &["accuracy", "suspicions end"],
+            |settings| settings.number("period") < 3 * settings.number("timeout"),
+        ),
+    ];
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
         let alive = Belief { status: Status::Alive, incarnation: 0 };

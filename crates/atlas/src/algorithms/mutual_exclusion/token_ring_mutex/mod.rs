@@ -15,6 +15,8 @@ mod words;
 
 pub use crate::former::entries::token_ring_mutex::scenarios;
 
+use orrery_core::internal::Premise;
+
 use super::mutex_client::{Request, State};
 use crate::sim::prelude::*;
 
@@ -78,6 +80,7 @@ impl Algorithm for TokenRingMutex {
     type Ghost = ();
 
     const CARD: Card = card::CARD;
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::OpenEnded.assumed()];
     const HINTS: Hints = Hints {
         random_reaches_state: false, // Uses no random numbers.
         clients_see: Some(ClientObject { spec: SequentialSpec::Mutex, initial: None }),

@@ -22,6 +22,8 @@ pub use messages::{Indication, Message, Purpose, Request, Timer};
 pub use properties::Ghost;
 pub use ring::Ring;
 
+use orrery_core::internal::Premise;
+
 use crate::sim::prelude::*;
 
 /// State of a node, with the variables of the card's pseudocode.
@@ -82,6 +84,7 @@ impl Algorithm for Chord {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::OpenEnded.assumed()];
     const HINTS: Hints = Hints { random_reaches_state: false, ..Hints::DEFAULT };
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {

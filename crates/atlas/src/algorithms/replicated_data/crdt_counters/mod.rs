@@ -22,6 +22,8 @@ mod words;
 pub use crate::former::entries::crdt_counters::scenarios;
 pub use properties::Ghost;
 
+use orrery_core::internal::Premise;
+
 use super::state_based::{Replica, RoundRobin, Timer, merge_entries};
 use crate::sim::prelude::*;
 
@@ -119,6 +121,7 @@ impl Algorithm for CrdtCounters {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::OpenEnded.assumed()];
     const HINTS: Hints = Hints {
         reads_clock: true,           // Timestamps do.
         random_reaches_state: false, // Uses no random numbers.

@@ -18,6 +18,8 @@ mod words;
 pub use crate::former::entries::crdt_or_set::scenarios;
 pub use properties::Ghost;
 
+use orrery_core::internal::Premise;
+
 use super::state_based::{Replica, RoundRobin, Timer, merge_entries};
 use crate::sim::prelude::*;
 
@@ -123,6 +125,7 @@ impl Algorithm for CrdtOrSet {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::OpenEnded.assumed()];
     const HINTS: Hints = Hints {
         random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT

@@ -24,6 +24,8 @@ pub use master::Master;
 pub use properties::Ghost;
 pub use server::Server;
 
+use orrery_core::internal::Premise;
+
 use super::client::{Answer, BUSY, Client, Command, Request, Roles};
 use crate::algorithms::replication::client::impl_service_indication;
 use crate::sim::prelude::*;
@@ -121,6 +123,7 @@ impl Algorithm for Chain {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::OpenEnded.assumed()];
     const HINTS: Hints = Hints {
         random_reaches_state: false, // Uses no random numbers.
         clients_see: Some(ClientObject { spec: SequentialSpec::Register, initial: Some(0) }),

@@ -25,6 +25,8 @@ pub use properties::Ghost;
 pub use server::Server;
 pub use view_service::ViewService;
 
+use orrery_core::internal::Premise;
+
 use super::client::{Answer, BUSY, Client, Command, CommandLog, Request, Roles};
 use crate::algorithms::replication::client::impl_service_indication;
 use crate::sim::prelude::*;
@@ -131,6 +133,7 @@ impl Algorithm for PrimaryBackup {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::OpenEnded.assumed()];
     const HINTS: Hints = Hints {
         random_reaches_state: false, // Uses no random numbers.
         clients_see: Some(ClientObject { spec: SequentialSpec::Register, initial: Some(0) }),

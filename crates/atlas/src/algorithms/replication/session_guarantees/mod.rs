@@ -17,6 +17,8 @@ mod words;
 pub use crate::former::entries::session_guarantees::scenarios;
 pub use properties::Ghost;
 
+use orrery_core::internal::Premise;
+
 use crate::sim::prelude::*;
 
 /// A set of writes as a version vector: for each server, the number of its writes from the first on.
@@ -142,6 +144,7 @@ impl Algorithm for SessionGuarantees {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::OpenEnded.assumed()];
     const HINTS: Hints = Hints {
         random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT

@@ -13,6 +13,8 @@ mod words;
 
 pub use crate::former::entries::berkeley::scenarios;
 
+use orrery_core::internal::Premise;
+
 use super::signed_duration_text;
 use crate::sim;
 use crate::sim::prelude::*;
@@ -126,6 +128,8 @@ impl Algorithm for Berkeley {
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints { reads_clock: true, ..Hints::DEFAULT };
     const ASSUMPTIONS: &'static [SettingsAssumption] = &[
+        Premise::MinimumDelay.assumed(),
+        Premise::OpenEnded.assumed(),
         SettingsAssumption::new("assumes that no message takes less than d_min", &["precision"], |settings| {
             settings.shortest_delay() < settings.micros("min-delay")
         }),

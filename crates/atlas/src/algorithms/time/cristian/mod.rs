@@ -14,6 +14,8 @@ mod words;
 
 pub use crate::former::entries::cristian::scenarios;
 
+use orrery_core::internal::Premise;
+
 use super::signed_duration_text;
 use crate::sim::prelude::*;
 
@@ -121,6 +123,8 @@ impl Algorithm for Cristian {
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints { reads_clock: true, ..Hints::DEFAULT };
     const ASSUMPTIONS: &'static [SettingsAssumption] = &[
+        Premise::MinimumDelay.assumed(),
+        Premise::OpenEnded.assumed(),
         SettingsAssumption::new(
             "assumes that no message takes less than d_min",
             &["reading within its error"],

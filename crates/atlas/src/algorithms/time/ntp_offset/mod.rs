@@ -16,6 +16,8 @@ mod words;
 pub use crate::former::entries::ntp_offset::scenarios;
 pub use select::{Interval, majority_interval};
 
+use orrery_core::internal::Premise;
+
 use super::signed_duration_text;
 use crate::sim::prelude::*;
 
@@ -128,11 +130,14 @@ impl Algorithm for NtpOffset {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints { reads_clock: true, ..Hints::DEFAULT };
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[SettingsAssumption::new(
-        "assumes that the period is longer than a server's turnaround time",
-        &["the time is found"],
-        |settings| (1..=settings.number("turnaround")).contains(&settings.number("period")),
-    )];
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[
+        Premise::OpenEnded.assumed(),
+        SettingsAssumption::new(
+            "assumes that the period is longer than a server's turnaround time",
+            &["the time is found"],
+            |settings| (1..=settings.number("turnaround")).contains(&settings.number("period")),
+        ),
+    ];
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         let is_client = ctx.me() == CLIENT;

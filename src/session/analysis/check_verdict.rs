@@ -1,0 +1,142 @@
+//! The sentences in which the page and the command report the result of a check.
+
+use orrery_core::internal::{Coverage, with_commas};
+
+use crate::session::message::{CoverageReply, PropertyReply};
+
+/// The result for one property, with the facts that the released [`PropertyReply`] has no room for.
+#[derive(Clone, Copy)]
+pub(crate) struct Verdict<'a> {
+    pub reply: &'a PropertyReply,
+    pub is_plain: bool,
+    pub is_witness: bool,
+    pub is_out_of_time: bool,
+    /// Why the property neither holds nor is violated.
+    pub undecided: Option<&'a str>,
+    /// The number of faults in the counterexample that come from the script.
+    pub script_faults: usize,
+}
+
+impl<'a> Verdict<'a> {
+    pub fn of(reply: &'a PropertyReply) -> Self {
+        Verdict { reply, is_plain: false, is_witness: false, is_out_of_time: false, undecided: None, script_faults: 0 }
+    }
+
+    /// The verdict's name in JSON.
+    pub fn json_name(&self) -> &'static str {
+        match self.reply {
+            _ if self.undecided.is_some() => "undecided",
+            PropertyReply::Found { .. } if self.is_witness => "witnessed",
+            PropertyReply::Found { .. } => "violated",
+            PropertyReply::Nothing(_) if self.is_witness => "unreachable",
+            PropertyReply::Nothing(_) => "holds",
+            PropertyReply::Unknown(_) => "bounded",
+        }
+    }
+
+    /// How far the search got, if it found nothing.
+    pub fn coverage(&self) -> Option<&'a CoverageReply> {
+        match self.reply {
+            PropertyReply::Nothing(coverage) | PropertyReply::Unknown(Some(coverage)) => Some(coverage),
+            _ => None,
+        }
+    }
+
+    /// Why the assumptions allow this liveness property to wait forever.
+    pub fn waits(&self) -> Option<&'a str> {
+        Some(self.coverage()?.waits.as_str()).filter(|waits| !waits.is_empty())
+    }
+
+    /// The words that follow the property's name.
+    pub fn describe(&self) -> String {
+        if let Some(why) = self.undecided {
+            return describe_undecided(why);
+        }
+        let name = self.json_name();
+        let timeout = if self.is_out_of_time { "; the time limit was reached" } else { "" };
+        match self.reply {
+            PropertyReply::Found { steps: 0, .. } => format!("{name} before the search starts"),
+            PropertyReply::Found { events, faults, shortest, minimal, free, .. } => {
+                let length = match shortest {
+                    Some(budget) => format!("there is no shorter run{}", clause(" with at most ", budget)),
+                    None if *minimal => "every step is needed, but a different run may be shorter".to_owned(),
+                    None => "there may be shorter runs".to_owned(),
+                };
+                let unit = if *events == 1 { "step" } else { "steps" };
+                let faults = describe_faults(*faults, self.script_faults);
+                format!("{name} in {events} {unit} {faults}, {} ({length})", describe_order(*free))
+            }
+            PropertyReply::Nothing(_) if self.is_plain => "no violation found".to_owned(),
+            PropertyReply::Unknown(_) if self.is_plain => "no violation found in the part that was explored".to_owned(),
+            PropertyReply::Unknown(None) => format!("not searched{timeout}"),
+            PropertyReply::Nothing(coverage) | PropertyReply::Unknown(Some(coverage)) => {
+                self.describe_search(coverage, timeout)
+            }
+        }
+    }
+
+    fn describe_search(&self, coverage: &CoverageReply, timeout: &str) -> String {
+        let CoverageReply { free, budget, states, depth, whole, limit, silent, .. } = coverage;
+        let bounds = [describe_order(*free), &clause(" with at most ", budget), &clause(", where ", silent)].concat();
+        let (states, disclaimer) = (with_commas(u64::from(*states)), "This is a bounded search, not a proof.");
+        let result = match self.reply {
+            PropertyReply::Nothing(_) if self.is_witness => "never satisfied",
+            PropertyReply::Nothing(_) => "no violation",
+            _ => "nothing found",
+        };
+        match self.reply {
+            PropertyReply::Nothing(_) if *whole => format!(
+                "{result} {bounds}: this bounded search explored all {states} states, to depth {depth}. The result \
+                 holds only within these bounds."
+            ),
+            _ if *whole => format!(
+                "{result} {bounds}: all {states} states were explored, to depth {depth}, but nothing beyond them was \
+                 searched{timeout}. {disclaimer}"
+            ),
+            _ => {
+                let limit = limit.as_ref().map_or(timeout.to_owned(), |it| format!("; the limit of {it} was reached"));
+                format!("{result} in {states} states to depth {depth} {bounds}{limit}. {disclaimer}")
+            }
+        }
+    }
+}
+
+/// The text with its introduction, or nothing if it is empty.
+fn clause(introduction: &str, text: &str) -> String {
+    if text.is_empty() { String::new() } else { format!("{introduction}{text}") }
+}
+
+pub(crate) fn describe_order(is_free: bool) -> &'static str {
+    if is_free { "in any order" } else { "by the clock" }
+}
+
+/// The faults of a counterexample that the search chose, and those that come from the script.
+fn describe_faults(chosen: usize, scripted: usize) -> String {
+    let own = if chosen == 1 { "one fault".to_owned() } else { format!("{chosen} faults") };
+    let script =
+        if scripted == 1 { "the script's fault".to_owned() } else { format!("the script's {scripted} faults") };
+    match (chosen, scripted) {
+        (0, 0) => "without faults".to_owned(),
+        (_, 0) => format!("with {own}"),
+        (0, _) => format!("with {script}"),
+        _ => format!("with {own} and {script}"),
+    }
+}
+
+pub(crate) fn describe_undecided(why: &str) -> String {
+    format!("undecided: {why}")
+}
+
+/// The conclusion of a plain check that found nothing.
+pub(crate) fn describe_no_violation(seconds: f64, states: u64, is_undecided: bool) -> String {
+    let caveat =
+        if is_undecided { "This isn't a pass, because a property is undecided." } else { "This is not a proof." };
+    format!("No violation found in {seconds:.1} s ({} states). {caveat}", with_commas(states))
+}
+
+/// The lists that follow that conclusion, with their headings.
+pub(crate) fn explored_lists(Coverage { fully, partly, not }: &Coverage) -> Vec<(&'static str, Vec<String>)> {
+    let fully = if fully.is_empty() { vec!["nothing".to_owned()] } else { fully.clone() };
+    let lists = [("Fully explored", fully), ("Partly explored", partly.clone()), ("NOT explored", not.clone())];
+    lists.into_iter().filter(|(_, phrases)| !phrases.is_empty()).collect()
+}
