@@ -8,7 +8,9 @@
 (() => {
   const root = document.documentElement;
   const parsed = new Promise((done) => document.addEventListener("DOMContentLoaded", done));
+  /** @type {(name: string) => HTMLMetaElement | null} */
   const named = (name) => document.querySelector(`meta[name="orrery:${name}"]`);
+  /** @param {string} text */
   const address = (text) => new URL(text, document.baseURI).href;
 
   /** How long after the last part has arrived the page stores itself for offline use, in ms. */
@@ -36,10 +38,10 @@
       );
     }
     const script = address(program.content);
-    const wasm = address(program.dataset.wasm);
+    const wasm = address(program.dataset.wasm ?? "");
     try {
       // This way, the program is decompressed while it and its script arrive.
-      globalThis.orreryFiles?.prefetch(wasm);
+      globalThis.orreryFiles?.prefetch?.(wasm);
       const program = await import(script);
       if (!globalThis.orreryFiles) throw new Error("one of its scripts failed to load");
       const response = await globalThis.orreryFiles.fetch(wasm);
@@ -53,7 +55,10 @@
     }
   }
 
-  /** What went wrong and what to do about it. A failed import names no cause, so both files are asked for once more. */
+  /**
+   * What went wrong and what to do about it. A failed import names no cause, so both files are asked for once more.
+   * @param {any} error @param {string} script @param {string} wasm
+   */
   async function reason(error, script, wasm) {
     if (typeof WebAssembly !== "object") {
       return "WebAssembly is unavailable or disabled. Enable it, or use an up-to-date browser.";
@@ -78,15 +83,20 @@
     return `${error.message.replace(/\.$/, "")}; reload it, or use a current browser.`;
   }
 
-  /** A server gives the same answer for a file of an earlier version, for a type that it doesn't know, and for a missing file. */
+  /**
+   * A server gives the same answer for a file of an earlier version, for a type that it doesn't know, and for a missing file.
+   * @param {string} file @param {string} name @param {number} status
+   */
   async function whyRefused(file, name, status) {
+    /** @param {string} other @param {string} method */
     const ask = (other, method) => fetch(other, { method, cache: "no-store" }).catch(() => null);
     const version = await ask("version.txt", "GET");
     if (version?.ok && (await version.text()).trim() !== named("version")?.content) {
       return "the site has been updated. Reload the page. If that doesn't help, copy the whole folder to the server again.";
     }
-    if (file.endsWith(".xz") && named("parts") && status < 500) {
-      const other = await ask(`parts/watch-${JSON.parse(named("parts").content).digest}.wasm.xz`, "HEAD");
+    const parts = named("parts");
+    if (file.endsWith(".xz") && parts && status < 500) {
+      const other = await ask(`parts/watch-${JSON.parse(parts.content).digest}.wasm.xz`, "HEAD");
       if (other?.status === status) {
         return `the server doesn't deliver .xz files (${status}). If they are in the site's folder, configure the server to send them as application/x-xz. On IIS, Orrery's “web.config” does that.`;
       }
@@ -94,10 +104,13 @@
     return `the server has no ${name} (${status}). Reload the page, or copy the whole folder to the server again.`;
   }
 
-  /** The error that keeps a compressed file from being read to its end, if there is one. */
+  /**
+   * The error that keeps a compressed file from being read to its end, if there is one.
+   * @param {Response} response
+   */
   async function decodingError(response) {
     try {
-      await globalThis.orreryXz.decompress(response).body.pipeTo(new WritableStream());
+      await globalThis.orreryXz?.decompress(response).body?.pipeTo(new WritableStream());
     } catch (error) {
       return error;
     }
@@ -116,7 +129,7 @@
     () => navigator.connection?.saveData || setTimeout(globalThis.orreryFiles.keepOffline, IDLE_MS),
     () => {},
   );
-  globalThis.orrery = { ready };
+  Object.assign(globalThis, { orrery: { ready } });
   started.catch(async ({ message }) => {
     await parsed;
     const status = document.getElementById("boot-status");

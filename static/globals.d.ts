@@ -3,6 +3,9 @@
 /** The exports of the program that scripts call. */
 interface OrreryProgram {
   default(options: { module_or_path: string | BufferSource | WebAssembly.Module }): Promise<unknown>;
+  loadTools(): Promise<unknown>;
+  sweepPrepare(...job: unknown[]): boolean;
+  checkPrepare(...job: unknown[]): boolean;
 }
 
 /** Where the page gets its files: `files.js` asks the server, and `single-file.js` unpacks them. */
@@ -23,11 +26,12 @@ interface OrreryFiles {
   link?: Promise<string | undefined>;
 }
 
+declare var orreryRescue: { hear(error: unknown): void } | undefined;
 declare var orreryFiles: OrreryFiles;
 /** In the single file, the program's script is bundled under this name. */
 declare var orreryProgram: OrreryProgram;
 /** In the single file, the decoder for its inner archives. */
-declare var orreryBrotli: OrreryProgram & { decompress(packed: Uint8Array): Uint8Array<ArrayBuffer> };
+declare var orreryBrotli: Pick<OrreryProgram, "default"> & { decompress(packed: Uint8Array): Uint8Array<ArrayBuffer> };
 /** On a page that was opened from the disk, nothing may use `localStorage` before this is settled. `theme.js` says why. */
 declare var orreryStorageIsReady: Promise<void> | undefined;
 /** The names of the files that are published with xz, without their folders, digests, and extensions. */

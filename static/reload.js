@@ -3,7 +3,10 @@
 
 const RETRY_MS = 2000;
 
-/** `base` is "build:NUMBER" under `cargo xtask serve`, and the path of the page under `trunk serve`. */
+/**
+ * `base` is "build:NUMBER" under `cargo xtask serve`, and the path of the page under `trunk serve`.
+ * @param {string} base
+ */
 export function listen(base) {
   if (base.startsWith("build:")) return poll(base.slice("build:".length));
   const address = new URL(`${base}.well-known/trunk/ws`, location.href);
@@ -11,7 +14,10 @@ export function listen(base) {
   connect(address, false);
 }
 
-/** The server holds each request back until there is a build after the known one. */
+/**
+ * The server holds each request back until there is a build after the known one.
+ * @param {string} known
+ */
 async function poll(known) {
   try {
     const { build, failure } = await (await fetch(`next-build?after=${known}`)).json();
@@ -23,6 +29,7 @@ async function poll(known) {
   }
 }
 
+/** @param {URL} address @param {boolean} again */
 function connect(address, again) {
   const socket = new WebSocket(address);
   // The server was gone and is back: it has built everything anew.
@@ -35,6 +42,7 @@ function connect(address, again) {
   };
 }
 
+/** @param {string} reason */
 function show(reason) {
   let panel = document.querySelector(".build-failure");
   if (!panel) {

@@ -13,6 +13,7 @@ globalThis.orreryRescue = (() => {
   /** `fragment`: the run at the last step at which everything was well, once there is one. */
   const rescue = { fragment: null, show, hear };
 
+  /** @param {Element} parent @param {string} name @param {string} text @param {Record<string, string>} attributes */
   const add = (parent, name, text, attributes = {}) => {
     const element = document.createElement(name);
     element.textContent = text;
@@ -20,6 +21,7 @@ globalThis.orreryRescue = (() => {
     return parent.appendChild(element);
   };
 
+  /** @param {Element} card @param {string} text @param {string} fragment */
   const way = (card, text, fragment) => {
     const button = add(card, "button", text, { type: "button", class: "boxed" });
     button.addEventListener("click", () => {
@@ -29,6 +31,7 @@ globalThis.orreryRescue = (() => {
     return button;
   };
 
+  /** @param {string} report */
   function show(report, [title, advice] = BUG) {
     // What fails after the first failure is its consequence; the first report is the one to send.
     if (document.querySelector(".rescue")) return;
@@ -44,7 +47,10 @@ globalThis.orreryRescue = (() => {
     (back ?? anew).focus();
   }
 
-  /** Is it an error after which the program cannot go on? Then the page says so. */
+  /**
+   * Is it an error after which the program cannot go on? Then the page says so.
+   * @param {any} error
+   */
   function hear(error) {
     // Where there is no WebAssembly, nothing of it can fail. Firefox calls a stack that is full an InternalError.
     if (error instanceof (globalThis.WebAssembly?.RuntimeError ?? RangeError) || error instanceof RangeError || error?.name === "InternalError") {

@@ -15,10 +15,11 @@
     }
   }
 
+  /** @param {string | null} chosen */
   function apply(chosen) {
     const dark = matchMedia("(prefers-color-scheme: dark)").matches;
-    const known = ["light", "dark", "projector"].includes(chosen);
-    document.documentElement.dataset.theme = known ? chosen : dark ? "dark" : "light";
+    const known = ["light", "dark", "projector"].find((theme) => theme === chosen);
+    document.documentElement.dataset.theme = known ?? (dark ? "dark" : "light");
   }
 
   if (location.protocol !== "file:") return apply(readChoice());

@@ -6,6 +6,7 @@ use orrery::model::{FailureModel, MILLISECOND, ProcessId, Set, Synchrony};
 use orrery::sim::{ExpectedOutcome, Plan, PropertyKind};
 
 use crate::support::assumed::assumed;
+use crate::support::exemptions::assert_only_exempt_fail;
 use crate::support::{Dice, Run, entries, every_scenario};
 
 const MS: u64 = MILLISECOND;
@@ -67,27 +68,40 @@ fn settings_that_keep_the_assumptions_are_not_found_fault_with() {
     }
 }
 
-/// Algorithms of which a scenario breaks a promise because an assumption is not met.
-const OUTSIDE: [&str; 6] = [
-    "byzantine-generals",
-    "floodset",
-    "three-phase-commit",
-    "spanner-commit-wait",
-    "chain-replication",
-    "primary-backup",
+const DUPLICATE: &str = "A duplicate in the script isn't compared with the card.";
+const WEAKER_MODE: &str = "It shows a mode that guarantees less.";
+const IMPOSSIBLE: &str = "The problem has no solution under these assumptions.";
+
+/// The scenarios that violate a property that isn't guaranteed, although no assumption is reported as unmet.
+const WITHIN_ASSUMPTIONS: &[(&str, &str)] = &[
+    ("swim/long-pause", "A pause only counts against a synchronous card."),
+    ("bully/crossing", "A plan doesn't show whether a recovery falls into an election."),
+    ("suzuki-kasami/token-doubled", DUPLICATE),
+    ("total-order-sequencer/submitted-twice", DUPLICATE),
+    ("reliable-broadcast/best-effort-crash", WEAKER_MODE),
+    ("causal-broadcast/fifo-anomaly", WEAKER_MODE),
+    ("causal-broadcast/best-effort-crash", WEAKER_MODE),
+    ("two-generals/last-messenger", IMPOSSIBLE),
+    ("two-generals/one-less", IMPOSSIBLE),
+    ("two-generals/in-vain", IMPOSSIBLE),
+    ("two-generals/never-attack", IMPOSSIBLE),
 ];
 
 #[test]
 fn unpromised_scenarios_name_what_they_lack() {
+    let mut unexplained = Vec::new();
     every_scenario(|entry, scenario| {
-        if !OUTSIDE.contains(&entry.card.id) {
-            return;
-        }
         let settings = entry.algorithm(&scenario.plan).unmet_assumption();
         let lacks = settings.is_some() || !scenario.plan.unmet_assumptions(entry.card).is_empty();
         let is_unpromised = matches!(scenario.expected, ExpectedOutcome::Unpromised(_));
-        assert!(lacks || !is_unpromised, "{} / {}", entry.card.id, scenario.id);
+        if is_unpromised && !lacks {
+            unexplained.push((
+                format!("{}/{}", entry.card.id, scenario.id),
+                format!("“{}” meets every assumption", scenario.title),
+            ));
+        }
     });
+    assert_only_exempt_fail(WITHIN_ASSUMPTIONS, unexplained);
 }
 
 /// Why the algorithm doesn't guarantee this property under the plan.
@@ -103,37 +117,49 @@ fn all_unmet(id: &str, plan: &Plan) -> String {
     plan.all_unmet_assumptions(&*algorithm).iter().map(|unmet| format!("{unmet}\n")).collect()
 }
 
-/// The safety properties that rest on rounds or on a timeout being right.
-const TIMED_SAFETY: [(&str, &[&str]); 13] = [
-    ("berkeley", &["precision", "outliers do not count"]),
-    ("bully", &["one leader", "no higher process is passed over"]),
-    ("byzantine-generals", &["agreement", "validity"]),
-    ("candidate-ordinary", &["only the highest live candidate leads"]),
-    ("chain-replication", &["atomicity", "update propagation", "linearizable"]),
-    ("chord", &["one ring", "the owner is found"]),
-    ("floodset", &["agreement"]),
-    ("fuse", &["a failure spreads by one member per round"]),
-    ("heartbeat-fd", &["strong accuracy"]),
-    ("next-in-line", &["at most one leader"]),
-    ("ring-collect", &["only the highest live process leads", "no process is listed twice"]),
-    ("swim", &["accuracy"]),
-    ("three-phase-commit", &["agreement", "no commit beside doubt"]),
+const ROUNDS: &str = "Every message has to arrive within its round.";
+const SILENCE: &str = "A timeout is taken for a crash.";
+
+/// The safety properties that depend on timing.
+const TIMED_SAFETY: &[(&str, &str)] = &[
+    ("berkeley/precision", "The master ignores late answers."),
+    ("berkeley/outliers do not count", "The master ignores late answers."),
+    ("bully/one leader", SILENCE),
+    ("bully/no higher process is passed over", SILENCE),
+    ("byzantine-generals/agreement", ROUNDS),
+    ("byzantine-generals/validity", ROUNDS),
+    ("candidate-ordinary/only the highest live candidate leads", SILENCE),
+    ("chain-replication/atomicity", SILENCE),
+    ("chain-replication/update propagation", SILENCE),
+    ("chain-replication/linearizable", SILENCE),
+    ("chord/one ring", SILENCE),
+    ("chord/the owner is found", SILENCE),
+    ("floodset/agreement", ROUNDS),
+    ("fuse/a failure spreads by one member per round", ROUNDS),
+    ("heartbeat-fd/strong accuracy", SILENCE),
+    ("next-in-line/at most one leader", SILENCE),
+    ("ring-collect/only the highest live process leads", SILENCE),
+    ("ring-collect/no process is listed twice", SILENCE),
+    ("swim/accuracy", SILENCE),
+    ("three-phase-commit/agreement", SILENCE),
+    ("three-phase-commit/no commit beside doubt", SILENCE),
 ];
 
 #[test]
 fn only_safety_that_rests_on_timeouts_is_blamed_on_timing() {
+    let mut timed = Vec::new();
     let continents = Network::preset("continents").expect("it is listed");
     for entry in entries() {
         let id = entry.card.id;
         let plan = plan(id).network(continents);
-        let timed = TIMED_SAFETY.iter().find(|(other, _)| *other == id).map_or(&[][..], |(_, names)| names);
         for info in entry.algorithm(&plan).properties().iter().filter(|info| info.kind == PropertyKind::Always) {
-            let is_timed = timed.contains(&info.name);
-            assert_eq!(info.timing != Synchrony::Asynchronous, is_timed, "{id}: {}", info.name);
+            let is_timed = info.timing != Synchrony::Asynchronous;
+            timed.extend(is_timed.then(|| (format!("{id}/{}", info.name), "it depends on timing".to_owned())));
             let is_blamed = reasons(id, &plan, info.name).iter().any(|why| why.contains("assumes bounded delays"));
             assert_eq!(is_blamed, is_timed, "{id}: {}", info.name);
         }
     }
+    assert_only_exempt_fail(TIMED_SAFETY, timed);
 }
 
 #[test]

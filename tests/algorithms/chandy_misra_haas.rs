@@ -65,6 +65,11 @@ fn random_schedules_break_nothing() {
 
 #[test]
 fn random_schedules_find_variants_out() {
-    // A probe must be later than a grant that was sent after it: only a slow link does that.
-    variants_are_found_out(entry(), 500, plan, MIX, &["no-owes-check"]);
+    variants_are_found_out(
+        entry(),
+        500,
+        plan,
+        MIX,
+        &[("no-owes-check", "Only a slow link lets a later grant overtake a probe.")],
+    );
 }

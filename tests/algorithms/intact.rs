@@ -5,6 +5,7 @@
 
 use std::rc::Rc;
 
+use crate::support::exemptions::{assert_only_exempt_fail, is_exempt};
 use crate::support::{Dice, Run, assumed::assumed, entries};
 use orrery::catalog::{self, CatalogEntry};
 use orrery::check::{
@@ -20,23 +21,22 @@ fn all() -> bool {
     std::env::var_os("ORRERY_ALL").is_some()
 }
 
-/// Algorithm, property, and the parameter with the value for which it is meant.
-type Unpromised = (&'static str, &'static str, Option<(&'static str, i64)>);
-
-/// Properties that nobody promises under all that may happen here, or in the mode that is given.
-const UNPROMISED: [Unpromised; 7] = [
-    ("two-generals", "agreement", None),              // It cannot be had.
-    ("swim", "accuracy", None),                       // Only while no message is lost.
-    ("bully", "everybody follows the highest", None), // Only if nobody recovers during an election.
-    ("byzantine-generals", "agreement", Some(("m", 0))),
-    ("reliable-broadcast", "agreement", Some(("relays", 0))),
-    ("causal-broadcast", "nothing waits for ever", Some(("relays", 0))),
-    ("causal-broadcast", "causal order", Some(("order", 0))),
+/// The properties that aren't guaranteed in every run that the card allows, some of them only in one mode.
+const UNPROMISED: &[(&str, &str)] = &[
+    ("two-generals/agreement", "No algorithm can achieve it."),
+    ("swim/accuracy", "It only holds while no message is lost."),
+    ("bully/everybody follows the highest", "It only holds if no process recovers during an election."),
+    ("byzantine-generals/agreement/m=0", "OM(0) tolerates no faulty general."),
+    ("reliable-broadcast/agreement/relays=0", "This mode is best-effort broadcast."),
+    ("causal-broadcast/nothing waits for ever/relays=0", "Without relays, a crash can leave a gap."),
+    ("causal-broadcast/causal order/order=0", "This mode doesn't keep causal order."),
 ];
 
-fn is_promised(plan: &Plan, algorithm: &str, property: &str) -> bool {
-    let is_so = |mode: Option<(&str, i64)>| mode.is_none_or(|(name, value)| plan.parameters.get(name) == Some(&value));
-    !UNPROMISED.iter().any(|(of, what, mode)| (*of, *what) == (algorithm, property) && is_so(*mode))
+/// The name of a property in [`UNPROMISED`].
+fn case_of(plan: &Plan, algorithm: &str, property: &str) -> String {
+    let case = format!("{algorithm}/{property}");
+    let mut in_modes = plan.parameters.iter().map(|(name, value)| format!("{case}/{name}={value}"));
+    in_modes.find(|case| is_exempt(UNPROMISED, case)).unwrap_or_else(|| case.clone())
 }
 
 /// Whether the plan gives the algorithm all that it assumes.
@@ -85,10 +85,15 @@ fn a_setting_that_does_not_fit_the_network_is_named() {
 
 #[test]
 fn no_random_run_within_the_assumptions_breaks_a_promise() {
-    let mut broken = Vec::new();
+    let mut broken: Vec<(String, String)> = Vec::new();
     for entry in entries() {
         let name = entry.card.id;
-        for seed in 0..if all() { 2_000 } else { 60 } {
+        for seed in 0..2_000 {
+            // An exempt case gets all the seeds that it needs to fail.
+            let is_due = |(case, _): &(&str, _)| case.starts_with(name) && broken.iter().all(|(seen, _)| seen != case);
+            if seed >= 60 && !all() && !UNPROMISED.iter().any(is_due) {
+                break;
+            }
             let mut dice = Dice::new(seed);
             let plan = plan(entry, &mut dice);
             let (mut run, mut acts) = (Run::new(entry, &plan), Vec::new());
@@ -103,15 +108,15 @@ fn no_random_run_within_the_assumptions_breaks_a_promise() {
             (0..120).for_each(|_| _ = run.advance());
             let statuses = run.world.property_statuses().into_iter().zip(run.world.algorithm().properties());
             broken.extend(statuses.filter_map(|(status, info)| match status {
-                PropertyStatus::Broken { violation, event } if is_promised(&plan, name, info.name) => {
-                    let (set, promise, why) = (&plan.parameters, info.name, violation.sentence);
-                    Some(format!("{name}, seed {seed}, {set:?}: {promise}: {why}, event {event}; {acts:?}"))
+                PropertyStatus::Broken { violation, event } => {
+                    let (set, case, why) = (&plan.parameters, case_of(&plan, name, info.name), violation.sentence);
+                    Some((case, format!("seed {seed}, {set:?}: {why}, event {event}; {acts:?}")))
                 }
                 _ => None,
             }));
         }
     }
-    assert!(broken.is_empty(), "{}: {broken:#?}", broken.len());
+    assert_only_exempt_fail(UNPROMISED, broken);
 }
 
 /// Violations that the page's *Find a bug* finds within `states` states.

@@ -1,7 +1,7 @@
 //! A lock with a lease: random schedules with crashes and pauses of any length, and its numbers.
 
 use crate::support::Run;
-use crate::support::schedules::{Mix, QUIET, cost, nothing_breaks, says, variants_are_found_out};
+use crate::support::schedules::{Mix, QUIET, cost, is_found_out, nothing_breaks, says};
 use crate::support::transient_faults::properties_hold_after_faults;
 use orrery::catalog::CatalogEntry;
 use orrery::faults::Fault;
@@ -32,13 +32,16 @@ fn no_update_is_lost_whenever_a_lease_runs_out() {
 /// The same schedules find the broken rules out, so they are worth something.
 #[test]
 fn random_schedules_find_every_variant_out() {
-    variants_are_found_out(entry(), 6_000, reordering, ANYTHING, &["no-lease"]);
     // A client that crashes with the lock and does not come back, and all timers in their time.
     let in_time = Mix { steps: 300, crashes: 1, any_order: false, ..QUIET };
     let usual = |_| Plan::new(entry().card).processes(6);
-    let others: Vec<&str> =
-        entry().card.variants.iter().map(|variant| variant.id).filter(|id| *id != "no-lease").collect();
-    variants_are_found_out(entry(), 500, usual, in_time, &others);
+    for variant in entry().card.variants {
+        let is_found = match variant.id {
+            "no-lease" => is_found_out(entry(), variant.id, 500, usual, in_time),
+            id => is_found_out(entry(), id, 6_000, reordering, ANYTHING),
+        };
+        assert!(is_found, "{}", variant.id);
+    }
 }
 
 #[test]

@@ -66,7 +66,13 @@ fn random_schedules_find_variants_out() {
         let network = Network { loss: 100, ..plan.network };
         plan.network(network)
     };
-    variants_are_found_out(entry(), 1_500, lossy, MIX, &["no-fill"]);
+    variants_are_found_out(
+        entry(),
+        1_500,
+        lossy,
+        MIX,
+        &[("no-fill", "It needs a new leader that finds a gap in the log.")],
+    );
 }
 
 /// Junqueira, Reed and Serafini 2011, figure 1: P1 proposes two commands that one acceptor accepts, P2 has another one chosen at

@@ -1,7 +1,7 @@
 //! Raft with snapshots, with servers that join and leave, and with clients that repeat their writes.
 
 use crate::support::Run;
-use crate::support::schedules::{Mix, nothing_breaks, variants_are_found_out};
+use crate::support::schedules::{Mix, is_found_out, nothing_breaks};
 use orrery::algorithms::consensus::raft::{Group, Members};
 use orrery::faults::Fault;
 use orrery::links::Network;
@@ -139,8 +139,8 @@ fn random_schedules_break_nothing() {
 
 #[test]
 fn random_schedules_find_variants_out() {
-    let others = raft().card.variants.iter().map(|variant| variant.id);
-    let others: Vec<_> = others.filter(|id| !["no-sessions", "forget-clients"].contains(id)).collect();
     let plan = |seed| extended(seed).set("members", 0).set("snapshot-after", 1 + (seed % 2) as i64);
-    variants_are_found_out(raft(), 1_000, plan, MIX, &others);
+    for id in ["no-sessions", "forget-clients"] {
+        assert!(is_found_out(raft(), id, 1_000, plan, MIX), "{id}");
+    }
 }

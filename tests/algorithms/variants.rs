@@ -1,6 +1,7 @@
 //! A "break it" switch changes runs, or says beforehand why it cannot.
 
-use crate::support::{Dice, Run, assumed::assumed, entries, every_scenario};
+use crate::support::exemptions::{assert_only_exempt_fail, is_exempt};
+use crate::support::{Dice, Run, assumed::assumed, entries, every_scenario, plays_all};
 use orrery::catalog::{self, CatalogEntry};
 use orrery::links::Network;
 use orrery::model::{LinkGuarantee, Synchrony};
@@ -26,46 +27,41 @@ fn no_shipped_scenario_breaks_a_rule_in_vain() {
     });
 }
 
-/// Random schedules do not find these: they show only where several proposers get in each other's way at the right
-/// moments, where clocks are set, where a leader lies, where a message is very late, or where a link repeats what it should not.
-const RARE: &[&str] = &[
-    "own-value",
-    "lowest-ballot",
-    "accept-any",
-    "mean-of-all",
-    "use-server-time",
-    "step-back",
-    "no-dedup",
-    "any-answer",
-    "no-outdated-check",
-    "latest-arrived",
-    "no-fencing",
-    "promote-unsynced",
-    "no-resend",
-    "forget-sent",
-    "stop-when-unchanged",
-    "choose-by-length",
-    "pick-longest-log",
-    "epoch-first",
-    "trim-uncommitted",
-    "switch-at-once",
-    "key-to-next",
-    "rules-of-2001",
-    "no-fill",
-    "skip-gap",
-    "ignore-lock",
-    "pick-any",
-    // These cures of the retry storm need many timeouts, which its other cures prevent. Its scenarios test each one alone.
-    "circuit-breaker",
-    "deadlines",
-    "retry-budget",
-    // These do nothing with two processes, which a program can't declare. `try-next` also needs two crashes.
-    "check-path",
-    "end-at-any-member",
-    "forward-invitations",
-    "stagger",
-    "try-next",
-    "wait-for-all",
+const CURED: &str = "It needs many timeouts, which the other cures prevent.";
+const TWO_PROCESSES: &str = "It does nothing with two processes, which a program can't declare.";
+const RIVALS: &str = "It needs several leaders that interrupt each other at the right moments.";
+
+/// The variants for which random schedules find no difference with some settings. It takes `ORRERY_ALL=1` to try them
+/// with as many seeds as the others.
+const RARE: &[(&str, &str)] = &[
+    ("hlc/accept-any", "It needs a clock that is set far ahead."),
+    ("cristian/use-server-time", "It needs a clock that is off."),
+    ("cristian/step-back", "It needs a clock that is ahead."),
+    ("berkeley/mean-of-all", "It needs a clock that is far off."),
+    ("retry-storm/deadlines", CURED),
+    ("retry-storm/retry-budget", CURED),
+    ("retry-storm/circuit-breaker", CURED),
+    ("heartbeat-fd/any-answer", "It needs an answer that is a whole round late."),
+    ("timeout-free-heartbeat/check-path", TWO_PROCESSES),
+    ("next-in-line/try-next", "It needs two crashes, and more than two processes."),
+    ("candidate-ordinary/wait-for-all", TWO_PROCESSES),
+    ("candidate-ordinary/stagger", TWO_PROCESSES),
+    ("invitation/forward-invitations", TWO_PROCESSES),
+    ("ring-collect/end-at-any-member", TWO_PROCESSES),
+    ("suzuki-kasami/latest-arrived", "It needs a request that its sender's next one overtakes."),
+    ("work-queue/no-fencing", "It needs a result that arrives after the next worker's."),
+    ("chord/rules-of-2001", "It needs a crash during a join."),
+    ("chord/key-to-next", "It needs a key that equals a node's identifier."),
+    ("reliable-broadcast/no-dedup", "Without relays, it needs a link that duplicates."),
+    ("floodset/stop-when-unchanged", "It needs a round without news before the last one."),
+    ("hotstuff/ignore-lock", "It needs a leader that lies."),
+    ("paxos/own-value", RIVALS),
+    ("paxos/lowest-ballot", RIVALS),
+    ("paxos/pick-any", RIVALS),
+    ("multi-paxos/no-fill", "It needs a new leader that finds a gap in the log."),
+    ("viewstamped-replication/pick-longest-log", RIVALS),
+    ("zab/choose-by-length", RIVALS),
+    ("zab/skip-gap", "It needs a follower that misses a proposal."),
 ];
 
 /// Does the same random schedule come to something else when the variant is on?
@@ -102,15 +98,17 @@ fn a_variant_changes_something_or_says_why_it_cannot() {
         let variants = entry.card.variants;
         for (plan, variant) in plans.iter().flat_map(|plan| variants.iter().map(move |variant| (plan, variant))) {
             let idle = entry.algorithm(plan).idle_variant(variant.id, plan);
-            if idle.is_none() && RARE.contains(&variant.id) {
-                continue;
-            }
-            let seeds = if idle.is_some() { 10 } else { 2_000 };
-            if (0..seeds).any(|seed| differs(entry, plan, variant.id, seed)) == idle.is_some() {
-                let (id, set, n) = (entry.card.id, &plan.parameters, plan.processes);
-                wrong.push(format!("{id}, {n} processes, {set:?}: {}, said to be idle: {idle:?}", variant.id));
+            let case = format!("{}/{}", entry.card.id, variant.id);
+            let settings = format!("with {} processes and {:?}", plan.processes, plan.parameters);
+            let changes = |seeds| (0..seeds).any(|seed| differs(entry, plan, variant.id, seed));
+            let seeds = if is_exempt(RARE, &case) && !plays_all() { 50 } else { 2_000 };
+            let is_settled = is_exempt(RARE, &case) && wrong.iter().any(|(known, _)| *known == case);
+            if let Some(why) = idle {
+                assert!(!changes(10), "{case} changes a run {settings}, although {why}");
+            } else if !is_settled && !changes(seeds) {
+                wrong.push((case, format!("it changes nothing {settings}")));
             }
         }
     }
-    assert!(wrong.is_empty(), "{wrong:#?}");
+    assert_only_exempt_fail(RARE, wrong);
 }

@@ -65,7 +65,11 @@ fn random_schedules_find_variants_out() {
         let network = Network { loss: 100, ..in_order("reordering") };
         plan(3).set("timeout", 40).set("spread", 40).set("heartbeat", 25).network(network)
     };
-    variants_are_found_out(entry(), 100, plan, MIX, &["choose-by-length", "epoch-first"]);
+    let rare = [
+        ("choose-by-length", "It needs a longer history from an older epoch."),
+        ("epoch-first", "It needs a crash while a follower synchronizes."),
+    ];
+    variants_are_found_out(entry(), 100, plan, MIX, &rare);
 }
 
 /// The run of Junqueira, Reed and Serafini 2011, figure 1: a leader's second change is never delivered without its first.

@@ -3,22 +3,11 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { open, openTool, orrery, painted, press, ready, start } from "./harness.mjs";
+import { installManualClock } from "./live.mjs";
 
 let site;
 before(async () => (site = await start()));
 after(() => site?.close());
-
-/** Not compared, and why. */
-const APART = {
-  "Start or stop presenting": "it asks the browser for the whole screen, which comes when it likes",
-  "Show or hide the Rust source": "its file comes when it likes; tried in source.test.mjs",
-  "Play or pause": "how far the run is depends on when one looks; tried in time.test.mjs",
-  "Practice: guided lessons": "its files come when they like; tried in learn.test.mjs",
-  "Add the current view to your lecture": "it opens Learn, whose files come when they like; tried in lectures.test.mjs",
-  "Challenges: steer a run to a goal": "their file comes when it likes; tried in challenges.test.mjs",
-  "Search for runs, concepts, and commands": "its pointer's way is the button that the others are found with; tried below",
-  "Show the global states that the run could have passed through": "the panel opens on hover, and names the state that the pointer is on then",
-};
 
 /**
  * All commands are rows of one list, which sends what their keys send (`every_key_sends_the_message_of_its_command`). So every
@@ -147,7 +136,9 @@ async function type(page, name, cap) {
 }
 
 test("every command does the same by the pointer alone and by the keyboard alone", async () => {
-  const visitors = [await open(site), await open(site)];
+  // Time stands still, so that a run that is playing looks the same in both pages.
+  const prepare = (page) => page.addInitScript(installManualClock);
+  const visitors = [await open(site, { prepare }), await open(site, { prepare })];
   const [pointer, keyboard] = visitors.map(({ page }) => page);
   await orrery(pointer, "load", { algorithm: "raft", scenario: "two-crowns" });
   link = new URL(await orrery(pointer, "link"), site.origin).hash;
@@ -158,11 +149,11 @@ test("every command does the same by the pointer alone and by the keyboard alone
   );
   assert.ok(commands.length > 80, `only ${commands.length} commands`);
   const known = new Set(commands.map(({ name }) => name));
-  assert.deepEqual([...Object.keys(APART), ...Object.keys(FIRST)].filter((name) => !known.has(name)), []);
+  assert.deepEqual(Object.keys(FIRST).filter((name) => !known.has(name)), []);
   await visit(pointer);
   const untouched = await opened(pointer);
   const wrong = [];
-  for (const [place, { name, cap }] of commands.filter(({ name }) => !(name in APART)).entries()) {
+  for (const [place, { name, cap }] of commands.entries()) {
     const before = await again(keyboard, untouched, FIRST[name] ?? []);
     await type(keyboard, name, cap);
     const typed = await state(keyboard);

@@ -3,7 +3,7 @@
 import { open, painted } from "./harness.mjs";
 
 /** Runs in the page. Animation frames keep coming, but their time stands still except during `elapse`. */
-function installManualClock() {
+export function installManualClock() {
   const request = globalThis.requestAnimationFrame.bind(globalThis);
   let now = 0;
   globalThis.frameRequests = 0;

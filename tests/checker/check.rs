@@ -4,6 +4,7 @@ use std::collections::{BTreeSet, VecDeque};
 use std::rc::Rc;
 
 use crate::support::entries;
+use crate::support::exemptions::{assert_only_exempt_fail, is_exempt};
 use crate::support::plays_all;
 use orrery::catalog;
 use orrery::check::{
@@ -48,52 +49,64 @@ pub(super) fn settled(mut staged: StagedCheck) -> StagedCheck {
     staged
 }
 
-/// Of these no search within the limit shows that nothing is shorter.
-const OPEN: [&str; 29] = [
-    "reliable-link/no-buffer",
-    "lease-lock/forget-tokens",
-    "dynamo-quorum/new-version-alone",
-    "witness-replicas/stale-read",
-    "bitmap-version-vectors/no-bitmap",
-    "ben-or/no-adopt",
-    "ben-or/decide-at-one",
-    "pbft/small-quorum",
-    "pbft/execute-prepared",
-    "pbft/forget-prepared",
-    "pbft/first-reply",
-    "hotstuff/ignore-lock",
-    "hotstuff/commit-locked",
-    "hotstuff/allow-gaps",
-    "multi-paxos/commit-by-index",
-    "epaxos/always-fast",
-    "epaxos/one-ballot",
-    "epaxos/cycle-by-name",
-    "viewstamped-replication/pick-longest-log",
-    "viewstamped-replication/truncate-first",
-    "viewstamped-replication/no-crash-vectors",
-    "zab/choose-by-length",
-    "zab/skip-gap",
-    "zab/epoch-first",
-    "raft/figure-8-counting",
-    "raft/stale-read",
-    "raft/forget-clients",
-    "raft/trim-uncommitted",
-    "raft/switch-at-once",
+const OPERATIONS: &str = "It takes several operations, whose steps can interleave in too many ways.";
+const MESSAGES: &str = "Every phase involves all processes, so too many messages are in flight.";
+const LEADERS: &str = "It takes an election and several steps of replication, which is too deep.";
+
+/// The scenarios for which no search within the limit shows that no counterexample is shorter. It takes minutes to
+/// reach all these limits, so only `ORRERY_ALL=1` notices every entry that is no longer needed.
+const OPEN: &[(&str, &str)] = &[
+    ("reliable-link/no-buffer", OPERATIONS),
+    ("dynamo-quorum/new-version-alone", OPERATIONS),
+    ("witness-replicas/stale-read", OPERATIONS),
+    ("bitmap-version-vectors/no-bitmap", OPERATIONS),
+    ("ben-or/no-adopt", MESSAGES),
+    ("ben-or/decide-at-one", MESSAGES),
+    ("pbft/small-quorum", MESSAGES),
+    ("pbft/execute-prepared", MESSAGES),
+    ("pbft/forget-prepared", MESSAGES),
+    ("pbft/first-reply", MESSAGES),
+    ("hotstuff/ignore-lock", MESSAGES),
+    ("hotstuff/commit-locked", MESSAGES),
+    ("hotstuff/allow-gaps", MESSAGES),
+    ("multi-paxos/commit-by-index", LEADERS),
+    ("epaxos/always-fast", OPERATIONS),
+    ("epaxos/one-ballot", OPERATIONS),
+    ("epaxos/cycle-by-name", OPERATIONS),
+    ("viewstamped-replication/pick-longest-log", LEADERS),
+    ("viewstamped-replication/truncate-first", LEADERS),
+    ("viewstamped-replication/no-crash-vectors", LEADERS),
+    ("zab/choose-by-length", LEADERS),
+    ("zab/skip-gap", LEADERS),
+    ("zab/epoch-first", LEADERS),
+    ("raft/figure-8-counting", LEADERS),
+    ("raft/stale-read", LEADERS),
+    ("raft/forget-clients", LEADERS),
+    ("raft/trim-uncommitted", LEADERS),
+    ("raft/switch-at-once", LEADERS),
+];
+
+/// The scenarios for which it also takes too long to find out which steps can be left out.
+const NOT_MINIMAL: &[(&str, &str)] = &[
+    ("pbft/execute-prepared", MESSAGES),
+    ("pbft/first-reply", MESSAGES),
+    ("hotstuff/ignore-lock", MESSAGES),
+    ("hotstuff/commit-locked", MESSAGES),
+    ("hotstuff/allow-gaps", MESSAGES),
 ];
 
 /// Asked the usual way, without a word about how.
 #[test]
 fn every_variant_falls_and_what_is_found_can_be_played() {
-    let mut open = Vec::new();
+    let (mut open, mut not_minimal) = (Vec::new(), Vec::new());
     for entry in entries() {
         for shipped in (entry.scenarios)() {
             let ExpectedOutcome::Violates(name) = shipped.expected else { continue };
             let place = format!("{}/{}", entry.card.id, shipped.id);
             let world = world(entry, shipped.plan.clone());
             let goal = (property(&world, name), SearchGoal::Violation);
-            // Among the many messages of PBFT and HotStuff it takes too long to find out what can be left out.
-            let is_vast = matches!(entry.card.id, "pbft" | "hotstuff");
-            let is_open = OPEN.contains(&place.as_str()) && !plays_all();
+            let is_vast = is_exempt(NOT_MINIMAL, &place);
+            let is_open = is_exempt(OPEN, &place) && !plays_all();
             // It goes on until all that may be asked and go wrong is seen; what is of interest here is known before.
             let mut staged = StagedCheck::new(world.clone(), request(vec![goal], None, 500_000));
             let is_enough = |answer: &PropertyResult| match answer {
@@ -118,17 +131,19 @@ fn every_variant_falls_and_what_is_found_can_be_played() {
                 assert!(!broken, "{place}: step {step} of {} can be left out", schedule.choices.len());
             }
             if shortest.is_none() {
-                assert!(minimal || is_vast, "{place}: something can be left out");
-                open.push(place);
+                not_minimal.extend((!minimal).then(|| (place.clone(), "a step may be needless".to_owned())));
+                open.push((place, "it isn't shown to be the shortest".to_owned()));
             }
         }
     }
-    assert_eq!(open, OPEN, "not shown to be the shortest");
+    assert_only_exempt_fail(OPEN, open);
+    assert_only_exempt_fail(NOT_MINIMAL, not_minimal);
 }
 
 /// Small enough to be searched to the end.
 #[test]
 fn every_algorithm_survives_when_all_its_rules_are_kept() {
+    let mut unfinished = Vec::new();
     for entry in entries() {
         let fewest = entry.card.processes.min.max(2);
         let world = world(entry, Plan::new(entry.card).processes(fewest));
@@ -147,13 +162,14 @@ fn every_algorithm_survives_when_all_its_rules_are_kept() {
         let mut staged = settled(StagedCheck::new(world.clone(), request(goals.clone(), Some(budget), 300_000)));
         for (place, goal) in goals.iter().enumerate() {
             let name = infos[usize::from(goal.0)].name;
-            let answer = staged.answer(place);
-            let is_whole = matches!(answer, PropertyResult::Nothing(_));
-            // There are too many messages for a complete search.
-            let is_vast = entry.card.id == "pbft" && matches!(answer, PropertyResult::Unknown(_));
-            assert!(is_whole || is_vast, "{}: {name}: {answer:?}", entry.card.id);
+            match staged.answer(place) {
+                PropertyResult::Nothing(_) => {}
+                PropertyResult::Unknown(_) => unfinished.push((entry.card.id.to_owned(), format!("{name} is open"))),
+                found => panic!("{}: {name}: {found:?}", entry.card.id),
+            }
         }
     }
+    assert_only_exempt_fail(&[("pbft", MESSAGES)], unfinished);
 }
 
 /// A state in all its parts: nothing is summed up, nothing is kept from the state before.

@@ -14,6 +14,7 @@ use orrery::sim::{Action, BuiltinScenario, PendingEvent, Plan, World};
 use orrery::trace::{Decision, Recording};
 
 use super::same_run::difference;
+use crate::support::exemptions::assert_only_exempt_fail;
 use crate::support::golden::golden;
 use crate::support::{Dice, Run};
 
@@ -21,16 +22,16 @@ use crate::support::{Dice, Run};
 const LINES: usize = 60;
 
 /// Scenarios in which a twin does something else, with the reason.
-const APART: [(&str, &str, &str); 5] = [
-    ("reliable-broadcast", "lazy-crash", "it has no failure detector"),
-    ("reliable-broadcast", "false-suspicion", "it has no failure detector"),
-    ("two-phase-commit", "commit-then-abort", "it commits one transaction"),
-    ("two-phase-commit", "cohort-crash", "it commits one transaction"),
-    ("chang-roberts", "three-starters", "its numbers are mixed in another way"),
+const APART: &[(&str, &str)] = &[
+    ("reliable-broadcast/lazy-crash", "it has no failure detector"),
+    ("reliable-broadcast/false-suspicion", "it has no failure detector"),
+    ("two-phase-commit/commit-then-abort", "it commits one transaction"),
+    ("two-phase-commit/cohort-crash", "it commits one transaction"),
+    ("chang-roberts/three-starters", "its numbers are mixed in another way"),
 ];
 
-/// Twins in which a process looks like something else: A looks like what it has decided.
-const OTHER_LOOKS: [&str; 1] = ["two-phase-commit"];
+/// Twins in which a process looks like something else.
+const OTHER_LOOKS: &[(&str, &str)] = &[("two-phase-commit", "A looks like what it has decided")];
 
 /// Programs with the algorithms whose twins they are.
 fn twins() -> impl Iterator<Item = (&'static str, &'static ExampleProgram)> {
@@ -61,21 +62,26 @@ fn both(algorithm: &str, shipped: &BuiltinScenario, program: &Program, seed: u64
 fn a_twin_does_what_its_algorithm_does_in_every_scenario() {
     // Scenarios that are left out, each with its reason.
     let (mut told, mut same) = (String::from("# algorithm scenario: what its twin does not have\n"), 0);
+    let (mut other_runs, mut other_looks) = (Vec::new(), Vec::new());
     for (algorithm, example) in twins() {
         let program = parse_program(example.text).unwrap();
         let mut shared = 0;
         for shipped in (catalog::find(algorithm).unwrap().scenarios)() {
-            let apart = APART.iter().find(|(known, scenario, _)| (*known, *scenario) == (algorithm, shipped.id));
+            let case = format!("{algorithm}/{}", shipped.id);
+            let apart = APART.iter().find(|(known, _)| *known == case);
             for seed in [shipped.plan.seed, 2, 3] {
                 match both(algorithm, &shipped, &program, seed) {
                     Ok([original, twin]) => {
-                        let difference = difference(&original, &twin, !OTHER_LOOKS.contains(&algorithm));
+                        other_runs.extend(
+                            difference(&original, &twin, false).map(|it| (case.clone(), format!("seed {seed}: {it}"))),
+                        );
                         if let Some((.., reason)) = apart {
-                            assert!(difference.is_some(), "{algorithm} {} is the same by now", shipped.id);
                             told += &format!("{algorithm} {}: {reason}\n", shipped.id);
                             break;
                         }
-                        assert!(difference.is_none(), "{algorithm} {} {seed}: {}", shipped.id, difference.unwrap());
+                        let looks = difference(&original, &twin, true);
+                        other_looks
+                            .extend(looks.map(|it| (algorithm.to_owned(), format!("{case}, seed {seed}: {it}"))));
                         shared += 1;
                     }
                     Err(reason) => {
@@ -89,6 +95,8 @@ fn a_twin_does_what_its_algorithm_does_in_every_scenario() {
         same += 1;
     }
     assert!(same >= 16, "{same} algorithms have twins");
+    assert_only_exempt_fail(APART, other_runs);
+    assert_only_exempt_fail(OTHER_LOOKS, other_looks);
     golden("twins.txt", &told);
 }
 

@@ -1,12 +1,13 @@
 //! Keeps docs/layers.md true: its table of layers against every path in the source, and the few rules that hold everywhere.
 
-mod calls;
+mod code;
 mod internal;
 mod painters;
 mod paths;
 mod session;
 mod table;
 
+use code::Code;
 use internal::InternalItems;
 use paths::{Place, Used, browser_crates, crate_paths, inner_paths, is_browser_crate};
 use std::fs;
@@ -69,10 +70,10 @@ const TOOLS: [&str; 11] = [
 #[test]
 fn tools_of_the_session_see_what_is_shown_and_change_nothing_but_themselves() {
     for tool in TOOLS {
-        let text = read(&format!("src/session/{tool}"));
-        let (code, _) = text.split_once("#[cfg(test)]\nmod").unwrap_or((&text, ""));
-        assert!(!code.contains("&mut Session") && !code.contains("impl Session"), "{tool} changes the whole session");
-        assert!(!code.contains("Stage<") && !code.contains("&mut Shown"), "{tool} changes the run");
+        let code = Code::without_tests(&read(&format!("src/session/{tool}")));
+        let extends_session = code.functions.iter().any(|function| function.owner.as_deref() == Some("Session"));
+        assert!(!code.borrowed.contains("Session") && !extends_session, "{tool} changes the whole session");
+        assert!(!code.mentions("Stage") && !code.borrowed.contains("Shown"), "{tool} changes the run");
     }
 }
 
@@ -237,6 +238,7 @@ mod tests {
             "use orrery_core::{internal::names, sim};",
             "use orrery_core::model::Time;",
             "fn f() { orrery_core::internal::names(); }",
+            "fn f() { html! { <p>{ orrery_core::internal::names() }</p> } }",
         ] {
             assert_eq!(faults("src/ui/mod.rs", text), ["src/ui/mod.rs:1: `ui` may not use `model` (docs/layers.md)"]);
         }

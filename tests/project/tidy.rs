@@ -1,16 +1,14 @@
 //! Rules that keep the source readable: the length of a function, and comments that name their subject.
 
 use super::architecture::{Source, sources};
+use crate::support::exemptions::assert_only_exempt_fail;
 
 const FOLDERS: [&str; 3] = ["crates", "src", "xtask/src"];
 
 /// Most lines of a function, from its name to its closing brace.
 const LONGEST_FUNCTION: usize = 110;
 
-/// End of the first line of a function that is a list of data, and may be longer.
-const LIST: &str = "-> Vec<BuiltinScenario> {";
-
-/// Name and number of lines of each function that spans several, lists aside.
+/// Name and number of lines of each function that spans several.
 /// In formatted source it ends at the indentation at which it began.
 fn function_lengths(text: &str) -> Vec<(&str, usize)> {
     let lines: Vec<&str> = text.lines().collect();
@@ -24,7 +22,7 @@ fn function_lengths(text: &str) -> Vec<(&str, usize)> {
             line.strip_prefix(indentation).is_some_and(|rest| !rest.starts_with(' ') && rest.ends_with(['}', ';']))
         };
         let end = lines[start..].iter().position(is_end)?;
-        (is_definition && end > 0 && !line.ends_with(LIST)).then_some((after.split(['(', '<']).next()?, end + 1))
+        (is_definition && end > 0).then_some((after.split(['(', '<']).next()?, end + 1))
     };
     (0..lines.len()).filter_map(function).collect()
 }
@@ -55,4 +53,16 @@ fn a_comment_names_its_number() {
         vague.extend(found.map(|(number, _)| format!("{path}:{number}")));
     }
     assert!(vague.is_empty(), "say what the number is instead of “so many”: {vague:#?}");
+}
+
+#[test]
+fn an_exemption_has_to_be_needed_and_explained() {
+    let passes = |exemptions: &[(&str, &str)], failing: &[&str]| {
+        let failures = failing.iter().map(|case| (case.to_string(), "It fails.".to_owned()));
+        std::panic::catch_unwind(|| assert_only_exempt_fail(exemptions, failures)).is_ok()
+    };
+    assert!(passes(&[("a", "It is rare.")], &["a", "a"]));
+    assert!(!passes(&[("a", "It is rare.")], &["a", "b"]));
+    assert!(!passes(&[("a", "It is rare.")], &[]));
+    assert!(!passes(&[("a", "")], &["a"]));
 }

@@ -2,6 +2,7 @@
 
 use crate::support::Dice;
 use crate::support::entries;
+use crate::support::exemptions::assert_only_exempt_fail;
 use crate::support::sessions::open;
 use orrery::catalog;
 use orrery::history::{History, Operation, OperationKind, OperationOutcome, OrderError, check_order};
@@ -70,13 +71,50 @@ fn sound(judged_history: &JudgedHistory) {
     );
 }
 
-/// Algorithms of which no safety property is violated without some client being told so.
-const TOLD: &[&str] =
-    &["abd-register", "lamport-mutex", "token-ring-mutex", "ricart-agrawala", "maekawa", "suzuki-kasami"];
+const DIVERGED: &str = "The replicas disagree, but no client's result reveals it.";
+const LOST: &str = "A write is lost, but no read reveals it.";
+const REPEATED: &str = "A write is executed twice, but no read reveals it.";
+
+/// The scenarios in which the safety properties and the client history disagree.
+const DISAGREEING: &[(&str, &str)] = &[
+    ("central-server-mutex/last-first", "An unfair lock is still a lock."),
+    ("raymond/ask-always", "Clients can't see a duplicate in a queue."),
+    ("primary-backup/no-fencing", DIVERGED),
+    ("chain-replication/no-resend", DIVERGED),
+    ("dynamo-quorum/figure-3", "Dynamo returns siblings, which no register does."),
+    ("dynamo-quorum/two-clients", "Dynamo returns siblings, which no register does."),
+    ("dynamo-quorum/new-then-old", "Dynamo doesn't promise that reads stay in order."),
+    ("dynamo-quorum/compare-clocks", LOST),
+    ("dynamo-quorum/new-version-alone", LOST),
+    ("pbft/small-quorum", DIVERGED),
+    ("pbft/execute-prepared", DIVERGED),
+    ("pbft/forget-prepared", DIVERGED),
+    ("paxos/no-check", DIVERGED),
+    ("paxos/fast-majority", DIVERGED),
+    ("multi-paxos/skip-prepare", DIVERGED),
+    ("multi-paxos/commit-by-index", DIVERGED),
+    ("multi-paxos/no-client-table", REPEATED),
+    ("viewstamped-replication/skip-recovery", LOST),
+    ("viewstamped-replication/pick-longest-log", LOST),
+    ("viewstamped-replication/truncate-first", LOST),
+    ("viewstamped-replication/no-crash-vectors", LOST),
+    ("zab/choose-by-length", DIVERGED),
+    ("zab/skip-gap", DIVERGED),
+    ("zab/epoch-first", DIVERGED),
+    ("raft/figure-8-counting", LOST),
+    ("raft/short-log", LOST),
+    ("raft/gap", DIVERGED),
+    ("raft/late-message", LOST),
+    ("raft/half-majority", "No answer to a client depends on the second leader."),
+    ("raft/no-sessions", REPEATED),
+    ("raft/forget-clients", REPEATED),
+    ("raft/trim-uncommitted", LOST),
+    ("raft/new-disk", LOST),
+];
 
 #[test]
 fn shipped_runs_are_linearizable_unless_a_safety_property_is_broken() {
-    let (mut fits, mut fails, mut unseen) = (0, 0, 0);
+    let (mut fits, mut fails, mut disagreeing) = (0, 0, Vec::new());
     for entry in entries() {
         for shipped in (entry.scenarios)() {
             let session = shown(entry.card.id, shipped.id);
@@ -88,23 +126,19 @@ fn shipped_runs_are_linearizable_unless_a_safety_property_is_broken() {
             };
             let vague = judged_history.history.operations.iter().find(is_read_without_result);
             assert_eq!(vague, None, "{} {}", entry.card.id, shipped.id);
-            if entry.card.id == "dynamo-quorum" {
-                // It doesn't promise linearizability, so it has a test of its own.
-                continue;
-            }
             let broken = !session.recording().head().violations().is_empty();
             let (standing, said) = judged_history.verdict();
-            let hidden = broken && !TOLD.contains(&entry.card.id) && standing == JudgementStatus::Fits;
-            let right = if broken && !hidden { JudgementStatus::Fails } else { JudgementStatus::Fits };
-            assert_eq!(standing, right, "{} {}: {said}", entry.card.id, shipped.id);
-            match (standing, hidden) {
-                (_, true) => unseen += 1,
-                (JudgementStatus::Fails, _) => fails += 1,
-                _ => fits += 1,
+            let case = format!("{}/{}", entry.card.id, shipped.id);
+            match (broken, standing) {
+                (false, JudgementStatus::Fits) => fits += 1,
+                (true, JudgementStatus::Fails) => fails += 1,
+                (_, JudgementStatus::Fits | JudgementStatus::Fails) => disagreeing.push((case, said)),
+                _ => panic!("{case} has no verdict: {said}"),
             }
         }
     }
-    assert!(fits >= 30 && fails >= 13 && unseen <= 30, "{fits}, {fails}, {unseen}");
+    assert_only_exempt_fail(DISAGREEING, disagreeing);
+    assert!(fits >= 30 && fails >= 13, "{fits}, {fails}");
 }
 
 /// The operations of a shipped run and the verdict on them.

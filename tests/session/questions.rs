@@ -1,5 +1,6 @@
 //! Every question that ships: the run stops where it should, and marks the answers as they were meant.
 
+use crate::support::exemptions::assert_only_exempt_fail;
 use crate::support::golden;
 
 use std::rc::Rc;
@@ -13,14 +14,14 @@ use orrery::question::{Event, GivenAnswer, Pattern, Question, Questions};
 use orrery::sim::{Effect, EventKind, NO_MESSAGE, NO_PROCESS, Plan, flags};
 use orrery::trace::Recording;
 
-/// Acts that leave the answer as it is: their point is what follows, or that nothing changes.
+/// The follow-up actions that intentionally leave the answer unchanged.
 const SAME_ANSWER: &[(&str, &str)] = &[
-    ("raft", "Crash A"),
-    ("two-phase-commit", "Crash A too"),
-    ("two-generals", "Repair the link earlier"),
-    ("heartbeat-fd", "Crash B instead"),
-    ("heartbeat-fd", "Heal the partition"),
-    ("uniform-reliable-broadcast", "Cut off A and B"),
+    ("raft/Crash A", "It shows that a committed entry survives its leader."),
+    ("two-phase-commit/Crash A too", "Its point comes later, when C gets no answer."),
+    ("two-generals/Repair the link earlier", "Its point comes later, when both generals attack."),
+    ("heartbeat-fd/Crash B instead", "It shows that a crashed process looks like a slow one."),
+    ("heartbeat-fd/Heal the partition", "Its point comes later, when the suspicions are retracted."),
+    ("uniform-reliable-broadcast/Cut off A and B", "It shows why it was right not to deliver yet."),
 ];
 
 /// As the files are now, so that they can be changed without building anything.
@@ -175,12 +176,11 @@ fn the_turn_turns_the_answer() {
         let before = question.judge(&run, stop, &GivenAnswer::Choice(0));
         let Some(stop) = question.reach(&mut turned) else { return };
         let after = question.judge(&turned, stop, &GivenAnswer::Choice(0));
-        let is_same = before.right == after.right && before.values == after.values;
-        if is_same != SAME_ANSWER.contains(&(entry.card.id, &turn.label)) {
-            same.push(format!("{name}: “{}”, {after:?}", turn.label));
+        if before.right == after.right && before.values == after.values {
+            same.push((format!("{}/{}", entry.card.id, turn.label), format!("{name} keeps its answer, {after:?}")));
         }
     });
-    assert!(same.is_empty(), "\n{}\n", same.join("\n"));
+    assert_only_exempt_fail(SAME_ANSWER, same);
 }
 
 #[test]

@@ -7,6 +7,7 @@ pub mod assumed;
 pub mod clients;
 pub mod crashes;
 mod catalog_entries;
+pub mod exemptions;
 pub mod mutex;
 pub mod schedules;
 pub mod steps;

@@ -1,5 +1,6 @@
 //! Random schedules of any algorithm: requests, messages and timers in any order, and crashes.
 
+use super::exemptions::assert_only_exempt_fail;
 use orrery::catalog::CatalogEntry;
 use orrery::faults::Fault;
 use orrery::model::{ProcessId, Time};
@@ -78,12 +79,22 @@ pub fn nothing_breaks(entry: &CatalogEntry, seeds: u64, plan: impl Fn(u64) -> Pl
     }
 }
 
-/// Asserts that each variant, except those in `but`, breaks what its card says in one of `seeds` schedules.
-pub fn variants_are_found_out(entry: &CatalogEntry, seeds: u64, plan: impl Fn(u64) -> Plan, mix: Mix, but: &[&str]) {
-    for variant in entry.card.variants.iter().filter(|variant| !but.contains(&variant.id)) {
-        let caught = |seed| is_broken(&play(entry, &plan(seed).variant(variant.id), seed, mix), variant.breaks);
-        assert!((0..seeds).any(caught), "{}", variant.id);
-    }
+/// Whether the variant breaks what its card says in one of `seeds` schedules.
+pub fn is_found_out(entry: &CatalogEntry, id: &str, seeds: u64, plan: impl Fn(u64) -> Plan, mix: Mix) -> bool {
+    let variant = entry.card.variants.iter().find(|variant| variant.id == id).expect("it is on the card");
+    (0..seeds).any(|seed| is_broken(&play(entry, &plan(seed).variant(id), seed, mix), variant.breaks))
+}
+
+/// Asserts that exactly the variants in `but` aren't found out.
+pub fn variants_are_found_out(
+    entry: &CatalogEntry,
+    seeds: u64,
+    plan: impl Fn(u64) -> Plan,
+    mix: Mix,
+    but: &[(&str, &str)],
+) {
+    let missed = entry.card.variants.iter().filter(|variant| !is_found_out(entry, variant.id, seeds, &plan, mix));
+    assert_only_exempt_fail(but, missed.map(|it| (it.id.to_owned(), format!("no schedule violates “{}”", it.breaks))));
 }
 
 /// Messages from this request until nothing happens any more, and when the last indication of this name came.

@@ -1,6 +1,7 @@
 //! Finds the layer behind a path into another crate, such as `orrery_core::internal::Collector`.
 
-use super::paths::{paths_from, tokens};
+use super::code::Code;
+use super::paths::paths_from;
 use super::read;
 use std::collections::BTreeMap;
 
@@ -23,7 +24,7 @@ impl InternalItems {
     pub fn parse(text_of: impl Fn(&str) -> String) -> Self {
         let mut layers = BTreeMap::new();
         for (package, file) in CRATES {
-            for (_, names) in paths_from(&tokens(&text_of(file)), "crate") {
+            for (_, names) in paths_from(Code::of(&text_of(file)), "crate") {
                 layers.insert((package, names[names.len() - 1].clone()), names[0].clone());
             }
         }
@@ -33,9 +34,9 @@ impl InternalItems {
     /// The line and the layer of every path into another crate. A path that hides its layer, such as a glob import of
     /// `internal`, is returned as an error.
     pub fn used_layers(&self, text: &str) -> Vec<(usize, Result<String, String>)> {
-        let (tokens, mut used) = (tokens(text), Vec::new());
+        let (code, mut used) = (Code::of(text), Vec::new());
         for (package, _) in CRATES {
-            for (line, names) in paths_from(&tokens, package) {
+            for (line, names) in paths_from(code, package) {
                 let layer = match names[0].as_str() {
                     "internal" => names.get(1).and_then(|item| self.0.get(&(package, item.clone()))),
                     _ => Some(&names[0]),

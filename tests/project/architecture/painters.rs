@@ -1,6 +1,7 @@
 //! The page and the command draw a run with the Timeline and the Network picture, and never with a released painter.
 
-use super::paths::{Place, layer_paths, paths_from, tokens};
+use super::code::Code;
+use super::paths::{Place, layer_paths, paths_from};
 use super::{LIBRARY, Source, in_library, sources};
 
 /// The folders of `scene` that also pass on released modules.
@@ -18,10 +19,10 @@ fn is_released(names: &[String]) -> bool {
 }
 
 fn released_paths(Source { path, text }: &Source) -> Vec<String> {
-    let text = text.split_once("#[cfg(test)]\nmod tests {").map_or(text.as_str(), |(code, _)| code);
-    let mut paths = paths_from(&tokens(text), "scene");
+    let code = Code::without_tests(text);
+    let mut paths = paths_from(code, "scene");
     if let Some(place) = Place::of(path).filter(|place| place.layer() == "scene") {
-        paths = layer_paths(text, &place);
+        paths = layer_paths(&code.paths, &place);
     }
     let is_painter = |(_, names): &(usize, Vec<String>)| names.len() > 1 && is_released(names);
     paths.into_iter().filter(is_painter).map(|(line, names)| format!("{path}:{line}: {}", names.join("::"))).collect()

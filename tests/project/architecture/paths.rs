@@ -1,5 +1,7 @@
 //! The paths that a source file names, found without compiling it.
 
+use super::code::{Code, WrittenPath};
+
 /// Crates that know a browser; a name that ends in `*` stands for all that begin so.
 const BROWSER_CRATES: [&str; 7] =
     ["gloo*", "js_sys", "serde_wasm_bindgen", "wasm_bindgen", "wasm_bindgen_futures", "web_sys", "yew*"];
@@ -47,13 +49,27 @@ impl Place {
     pub fn file(&self) -> &str {
         &self.file
     }
+
+    /// The names of a path from the top of the package, and how many of them follow from the place.
+    fn resolve(&self, path: &WrittenPath) -> Option<(Vec<String>, usize)> {
+        let steps = path.names.iter().take_while(|name| *name == "super").count();
+        if steps == 0 {
+            return (path.names[0] == "crate").then(|| (path.names[1..].to_vec(), 0));
+        }
+        let here = [&self.modules[..], &path.modules].concat();
+        let base = here.len().saturating_sub(steps);
+        Some(([&here[..base], &path.names[steps..]].concat(), base))
+    }
 }
 
 /// The first name of every path from the top of the package: of `crate::a::b`, of `use crate::{a, b::c}`, and of as many
 /// `super::` as lead there.
 pub fn crate_paths(text: &str, place: &Place) -> Vec<Used> {
-    let from_top = paths(text, place).into_iter().filter(|path| path.base == 0);
-    let mut used: Vec<Used> = from_top.map(|path| Used { line: path.line, name: path.names[0].clone() }).collect();
+    let from_top = |path: &WrittenPath| {
+        let (names, _) = place.resolve(path).filter(|(_, base)| *base == 0)?;
+        Some(Used { line: path.line, name: names[0].clone() })
+    };
+    let mut used: Vec<Used> = Code::of(text).paths.iter().filter_map(from_top).collect();
     // Of a group, once.
     used.dedup();
     used
@@ -61,96 +77,26 @@ pub fn crate_paths(text: &str, place: &Place) -> Vec<Used> {
 
 /// The folder or file of its own layer that every path leads to, but for those that lead to the file itself.
 pub fn inner_paths(text: &str, place: &Place) -> Vec<Used> {
-    let inside = paths(text, place).into_iter().filter(|path| path.names[0] == place.layer() && path.names.len() > 1);
-    inside.map(|path| Used { line: path.line, name: path.names[1].clone() }).collect()
+    let inside = layer_paths(&Code::of(text).paths, place).into_iter();
+    inside.map(|(line, names)| Used { line, name: names[0].clone() }).collect()
 }
 
 /// Every path into the file's own layer, without the name of the layer, and its line.
-pub fn layer_paths(text: &str, place: &Place) -> Vec<(usize, Vec<String>)> {
-    let inside = paths(text, place).into_iter().filter(|path| path.names[0] == place.layer() && path.names.len() > 1);
-    inside.map(|path| (path.line, path.names[1..].to_vec())).collect()
+pub fn layer_paths(paths: &[WrittenPath], place: &Place) -> Vec<(usize, Vec<String>)> {
+    let inside = |path: &WrittenPath| {
+        let (names, _) = place.resolve(path)?;
+        (names[0] == place.layer() && names.len() > 1).then(|| (path.line, names[1..].to_vec()))
+    };
+    paths.iter().filter_map(inside).collect()
 }
 
-/// Every path that begins with this name, without the name, and its line.
-pub fn paths_from(tokens: &[Token], root: &str) -> Vec<(usize, Vec<String>)> {
-    let mut found = Vec::new();
-    for (at, pair) in tokens.windows(2).enumerate() {
-        if pair[0].text == root && pair[1].text == "::" {
-            follow(tokens, at + 2, &[], 0, &mut found);
-        }
-    }
-    found.into_iter().map(|path| (path.line, path.names)).collect()
-}
-
-/// A path from the top of the package. As many of its names as `base` says were not written, but follow from the place.
-struct Reached {
-    line: usize,
-    names: Vec<String>,
-    base: usize,
-}
-
-fn paths(text: &str, place: &Place) -> Vec<Reached> {
-    let tokens = tokens(text);
-    let word = |at: usize| tokens.get(at).map_or("", |token| token.text);
-    let mut found = Vec::new();
-    // For every open brace: the module that it opens, which makes `super` one longer.
-    let mut braces: Vec<Option<&str>> = Vec::new();
-    for at in 0..tokens.len() {
-        match word(at) {
-            "{" => braces.push((at >= 2 && word(at - 2) == "mod").then(|| word(at - 1))),
-            "}" => _ = braces.pop(),
-            "crate" if word(at + 1) == "::" => follow(&tokens, at + 2, &[], 0, &mut found),
-            "super" if word(at + 1) == "::" && (at == 0 || word(at - 1) != "::") => {
-                let steps =
-                    (0..).take_while(|step| word(at + 2 * step) == "super" && word(at + 2 * step + 1) == "::").count();
-                let inner = braces.iter().flatten().map(|module| (*module).to_owned());
-                let here: Vec<String> = place.modules.iter().cloned().chain(inner).collect();
-                let base = &here[..here.len().saturating_sub(steps)];
-                follow(&tokens, at + 2 * steps, base, base.len(), &mut found);
-            }
-            _ => {}
-        }
-    }
-    found
-}
-
-/// Goes on from `before` along the path that begins at a token, and along all paths of a group.
-fn follow(tokens: &[Token], mut at: usize, before: &[String], base: usize, found: &mut Vec<Reached>) {
-    let mut names = before.to_vec();
-    let Some(line) = tokens.get(at).map(|token| token.line) else { return };
-    while let Some(token) = tokens.get(at) {
-        if token.text == "{" {
-            let mut depth = 0;
-            for (inside, token) in tokens.iter().enumerate().skip(at) {
-                match token.text {
-                    "{" => depth += 1,
-                    "}" => depth -= 1,
-                    name if depth == 1 && is_name(name) && matches!(tokens[inside - 1].text, "{" | ",") => {
-                        // What a group begins with was written where the path begins.
-                        let from = found.len();
-                        follow(tokens, inside, &names, base, found);
-                        found[from..].iter_mut().filter(|_| names.len() > base).for_each(|path| path.line = line);
-                    }
-                    _ => {}
-                }
-                if depth == 0 {
-                    return;
-                }
-            }
-            return;
-        }
-        if !is_name(token.text) {
-            break;
-        }
-        names.push(token.text.to_owned());
-        if tokens.get(at + 1).is_none_or(|next| next.text != "::") {
-            break;
-        }
-        at += 2;
-    }
-    if names.len() > before.len() {
-        found.push(Reached { line, names, base });
-    }
+/// The rest of every path that goes through this name, and its line.
+pub fn paths_from(code: &Code, root: &str) -> Vec<(usize, Vec<String>)> {
+    let rest = |path: &WrittenPath| {
+        let rest = &path.names[path.names.iter().position(|name| name == root)? + 1..];
+        (!rest.is_empty()).then(|| (path.line, rest.to_vec()))
+    };
+    code.paths.iter().filter_map(rest).collect()
 }
 
 /// Whether a crate, named as the source names it, knows a browser.
@@ -163,120 +109,9 @@ pub fn is_browser_crate(crate_name: &str) -> bool {
 
 /// The crates that know a browser wherever a path begins with one.
 pub fn browser_crates(text: &str) -> Vec<Used> {
-    let tokens = tokens(text);
-    let mut found: Vec<Used> = Vec::new();
-    for (at, token) in tokens.iter().enumerate() {
-        let before = at.checked_sub(1).map_or("", |at| tokens[at].text);
-        let after = tokens.get(at + 1).map_or("", |next| next.text);
-        let begins_path = before != "::" && (after == "::" || before == "use");
-        // `::yew::Html` begins with the colons.
-        let rooted = before == "::"
-            && after == "::"
-            && (at < 2 || !is_name(tokens[at - 2].text) || tokens[at - 2].text == "use");
-        if is_browser_crate(token.text) && (begins_path || rooted) {
-            found.push(Used { line: token.line, name: token.text.to_owned() });
-        }
-    }
-    found
-}
-
-#[derive(Debug, Clone, Copy)]
-pub struct Token<'a> {
-    pub line: usize,
-    pub text: &'a str,
-}
-
-pub fn is_name(text: &str) -> bool {
-    text.starts_with(|c: char| c.is_alphabetic() || c == '_')
-}
-
-/// Names, `::` and single signs; without comments and the contents of strings, where a path means nothing.
-pub fn tokens(text: &str) -> Vec<Token<'_>> {
-    let mut tokens = Vec::new();
-    let (mut at, mut line) = (0, 1);
-    while let Some(first) = text[at..].chars().next() {
-        let rest = &text[at..];
-        let (length, keep) = if first.is_alphabetic() || first == '_' {
-            match raw_string(rest) {
-                Some(length) => (length, false),
-                None => (rest.find(|c: char| !(c.is_alphanumeric() || c == '_')).unwrap_or(rest.len()), true),
-            }
-        } else if rest.starts_with("//") {
-            (rest.find('\n').unwrap_or(rest.len()), false)
-        } else if rest.starts_with("/*") {
-            (block_comment(rest), false)
-        } else if first == '"' {
-            (string(rest), false)
-        } else if first == '\'' {
-            (character(rest), false)
-        } else if rest.starts_with("::") {
-            (2, true)
-        } else {
-            (first.len_utf8(), !first.is_whitespace())
-        };
-        if keep {
-            tokens.push(Token { line, text: &rest[..length] });
-        }
-        line += rest[..length].matches('\n').count();
-        at += length;
-    }
-    tokens
-}
-
-/// The length of `r"…"`, `r#"…"#` and their kin at the start of the text.
-fn raw_string(text: &str) -> Option<usize> {
-    let prefix = ["br", "cr", "r"].into_iter().find(|prefix| text.starts_with(prefix))?;
-    let hashes = text[prefix.len()..].chars().take_while(|c| *c == '#').count();
-    let start = prefix.len() + hashes;
-    let body = text[start..].strip_prefix('"')?;
-    let end = format!("\"{}", "#".repeat(hashes));
-    Some(start + 1 + body.find(&end).map_or(body.len(), |at| at + end.len()))
-}
-
-fn block_comment(text: &str) -> usize {
-    let (mut depth, mut at) = (0, 0);
-    while at < text.len() {
-        let rest = &text[at..];
-        if rest.starts_with("/*") {
-            depth += 1;
-            at += 2;
-        } else if rest.starts_with("*/") {
-            depth -= 1;
-            at += 2;
-        } else {
-            at += rest.chars().next().map_or(1, char::len_utf8);
-        }
-        if depth == 0 {
-            break;
-        }
-    }
-    at
-}
-
-fn string(text: &str) -> usize {
-    let mut escaped = false;
-    for (at, c) in text.char_indices().skip(1) {
-        match c {
-            _ if escaped => escaped = false,
-            '\\' => escaped = true,
-            '"' => return at + 1,
-            _ => {}
-        }
-    }
-    text.len()
-}
-
-/// A character in quotes, or the quote alone where it begins a lifetime or a label.
-fn character(text: &str) -> usize {
-    let mut rest = text.char_indices().skip(1);
-    match rest.next() {
-        Some((_, '\\')) => {
-            rest.next();
-            rest.find(|(_, c)| *c == '\'').map_or(text.len(), |(at, _)| at + 1)
-        }
-        Some(_) => rest.next().filter(|(_, c)| *c == '\'').map_or(1, |(at, _)| at + 1),
-        None => 1,
-    }
+    let paths = Code::of(text).paths.iter().filter(|path| path.is_import || path.names.len() > 1);
+    let used = paths.filter(|path| is_browser_crate(&path.names[0]));
+    used.map(|path| Used { line: path.line, name: path.names[0].clone() }).collect()
 }
 
 mod tests {
@@ -309,7 +144,18 @@ mod tests {
         let text = "use crate::model::Time;\nuse crate::{\n    sim::{World, Event},\n    trace,\n};\nfn f() -> crate::scene::List {}";
         let expected = [(1, "model"), (3, "sim"), (4, "trace"), (6, "scene")];
         assert_eq!(used("src/ui/mod.rs", text), expected.map(|(line, name)| (line, name.to_owned())));
-        assert_eq!(names("src/ui/mod.rs", "pub(crate) use x; $crate::model::m!()"), ["model"]);
+        assert_eq!(
+            names("src/ui/mod.rs", "pub(crate) use x; macro_rules! m { () => { $crate::model::m!() } }"),
+            ["model"]
+        );
+    }
+
+    #[test]
+    fn paths_in_macros_and_attributes_are_found() {
+        let text = "#[derive(crate::a::A)] struct S(#[field(with = crate::b::f)] u8);
+            fn f() { html! { <crate::c::C x={crate::d::f::<crate::e::E>()} ..crate::f::F>{ vec![crate::g::G] }</> } }
+            macro_rules! m { ($x:ty) => { use crate::{h, i::I}; impl crate::j::J for $x {} } }";
+        assert_eq!(names("src/ui/mod.rs", text).concat(), "abcdefghij");
     }
 
     #[test]
@@ -317,7 +163,7 @@ mod tests {
         let text = r##"
             // crate::a
             /* crate::b /* crate::c */ crate::d */
-            let s = "crate::e \" crate::f"; let r = r#"crate::g"#; let c = '"'; let q = '\''; let u = '\u{7b}';
+            fn f() { let s = "crate::e \" crate::f"; let r = r#"crate::g"#; let c = '"'; let q = '\''; let u = '\u{7b}'; }
             fn longest<'a>(x: &'a str) -> crate::h::X<'a> {}
         "##;
         assert_eq!(names("src/ui/mod.rs", text), ["h"]);
@@ -346,13 +192,13 @@ mod tests {
     #[test]
     fn browser_crates_are_found_where_a_path_begins() {
         assert_eq!(
-            browser("use yew::prelude::*; let w: web_sys::Window; #[wasm_bindgen::prelude::wasm_bindgen]").len(),
+            browser("use yew::prelude::*; #[wasm_bindgen::prelude::wasm_bindgen] fn f(w: web_sys::Window) {}").len(),
             3
         );
         assert_eq!(
             browser("use gloo_timers::callback::Timeout; use ::js_sys::Array; use yew;"),
             ["gloo_timers", "js_sys", "yew"]
         );
-        assert!(browser("let yew = crate::trees::yew; yew.cut(); crate::yew::x()").is_empty());
+        assert!(browser("fn f() { let yew = crate::trees::yew; yew.cut(); crate::yew::x() }").is_empty());
     }
 }

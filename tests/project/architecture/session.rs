@@ -3,29 +3,44 @@
 //! Paths alone don't show this. A folder also uses another when it calls a method that the other one defines, names a
 //! re-export of `session/mod.rs`, or calls a function in a file such as `shown.rs` that does any of these.
 
-use super::calls::{Call, Code, Function};
-use super::paths::{Place, layer_paths};
+use super::code::{Call, Code, Function};
+use super::paths::{Place, layer_paths, paths_from};
 use super::table::Folders;
 use super::{LIBRARY, Source, read, sources};
+use crate::support::exemptions::{assert_only_exempt_fail, is_exempt};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The folders that may see the whole session. All others get only what they need, as arguments.
-const TOP_FOLDERS: [&str; 4] = ["work", "page", "update", "api"];
+const TOP_FOLDERS: &[(&str, &str)] = &[
+    ("work", "It lists the saved work of every feature."),
+    ("page", "Its views combine several features."),
+    ("update", "It delivers the messages to the features."),
+    ("api", "A script can ask about any feature."),
+];
 
-/// The folders that change the run directly. Their state is part of `Shown`, or they open documents. Every other
-/// folder, including a new one, is a feature.
-const RUN_FOLDERS: [&str; 9] =
-    ["run", "interfere", "events", "view", "setup", "analysis", "watch", "questions", "opening"];
+/// The folders that change the run directly. Every other folder, including a new one, is a feature.
+const RUN_FOLDERS: &[(&str, &str)] = &[
+    ("run", "It defines the run and `Stage`."),
+    ("interfere", "It applies faults and forks the run."),
+    ("events", "The cut and the time axis are part of `Shown`."),
+    ("view", "The view options are part of `Shown`."),
+    ("setup", "It edits the plan."),
+    ("analysis", "The comparison of forks is part of `Shown`."),
+    ("watch", "The playground extends the run."),
+    ("questions", "The open question is part of `Shown`."),
+    ("opening", "It replaces the run with a document's."),
+    ("update", "It carries out the responses."),
+];
 
-/// Names of methods here that the standard library or the browser has too.
-const FOREIGN_NAMES: [&str; 3] = ["key", "source", "split"];
+/// Methods here whose name alone doesn't identify a call.
+const FOREIGN_NAMES: &[(&str, &str)] = &[("split", "Strings have it too.")];
 
 #[test]
 fn the_folders_of_the_session_use_each_other_without_a_cycle() {
     // A row may only name rows above it, so a graph that matches the table has no cycle.
     let table = Folders::parse(&read("docs/layers.md")).expect("docs/layers.md has a table of folders");
     let mut faults = Vec::new();
-    for (folder, used) in folder_graph(&sources(&LIBRARY)) {
+    for (folder, used) in folder_graph(&sources(&LIBRARY), FOREIGN_NAMES) {
         let row = table.row("session", &folder).unwrap_or_default();
         for (other, place) in used.iter().filter(|(other, _)| !row.contains(other)) {
             faults.push(format!("`{folder}` may not use `{other}`, but does at {place}"));
@@ -39,43 +54,60 @@ fn the_folders_of_the_session_use_each_other_without_a_cycle() {
 
 #[test]
 fn only_the_top_folders_see_the_whole_session() {
-    for file in sources(&["src/session"]).iter().filter_map(File::of) {
-        let is_top = file.folder.is_none_or(|folder| TOP_FOLDERS.contains(&folder));
-        for name in ["Session", "Workspace", "Features"] {
-            assert!(is_top || !file.code.mentions(name), "{} names `{name}`; pass it what it needs instead", file.path);
-        }
-    }
+    assert_only_in(TOP_FOLDERS, |code| {
+        let name = ["Session", "Workspace", "Features"].into_iter().find(|name| code.mentions(name))?;
+        Some(format!("names `{name}`; pass it what it needs instead"))
+    });
 }
 
 #[test]
 fn a_feature_changes_the_run_only_through_its_response() {
-    for source in &sources(&["src/session"]) {
-        let Some(file) = File::of(source) else { continue };
-        let is_feature = |folder: &str| !RUN_FOLDERS.contains(&folder) && !["update", "api"].contains(&folder);
-        if file.folder.is_some_and(is_feature) {
-            let access = write_access(&source.text);
-            assert!(access.is_none(), "{} has {access:?}; take `&Shown` and return a `Response` instead", file.path);
-        }
-    }
+    assert_only_in(RUN_FOLDERS, |code| {
+        Some(format!("can change `{}`; take `&Shown` and return a `Response` instead", write_access(code)?))
+    });
 }
 
-/// The first way in which a file, apart from its tests, could change the run or another feature.
-fn write_access(text: &str) -> Option<String> {
-    let text = text.split_once("#[cfg(test)]\nmod tests {").map_or(text, |(code, _)| code);
-    let owners =
-        ["Session", "Workspace", "Shown", "Learning", "Challenges", "LectureLibrary", "WritingPanel", "CheckPanel"];
-    let borrows = owners.iter().map(|owner| format!("&mut {owner}"));
-    let is_used = |access: &String| {
-        text.match_indices(access.as_str()).any(|(at, _)| !text[at + access.len()..].starts_with(char::is_alphanumeric))
+fn assert_only_in(folders: &[(&str, &str)], fault: fn(&Code) -> Option<String>) {
+    let sources = sources(&["src/session"]);
+    let failure = |file: File| Some((file.folder?.to_owned(), format!("{} {}", file.path, fault(file.code)?)));
+    assert_only_exempt_fail(folders, sources.iter().filter_map(File::of).filter_map(failure));
+}
+
+/// The first type through which this code could change the run or another feature.
+fn write_access(code: &Code) -> Option<&'static str> {
+    let owners = [
+        "Session",
+        "Workspace",
+        "Shown",
+        "Stage",
+        "Learning",
+        "Challenges",
+        "LectureLibrary",
+        "WritingPanel",
+        "CheckPanel",
+    ];
+    let has_stage = paths_from(code, "stage").iter().any(|(_, names)| names[0] == "Stage");
+    let borrowed = owners.into_iter().find(|owner| code.borrowed.contains(*owner));
+    borrowed.or(has_stage.then_some("Stage")).or(code.mentions("Features").then_some("Features"))
+}
+
+#[test]
+fn every_foreign_name_would_be_mistaken_for_one_of_ours() {
+    let sources = sources(&LIBRARY);
+    let edges = |foreign: &[_]| folder_graph(&sources, foreign).values().map(BTreeMap::len).sum::<usize>();
+    let mistake = |(name, _): &(&str, &str)| {
+        let others = Vec::from_iter(FOREIGN_NAMES.iter().copied().filter(|(other, _)| other != name));
+        let is_mistaken = !forwarder_calls(&sources, &others).is_empty() || edges(&others) > edges(FOREIGN_NAMES);
+        is_mistaken.then(|| (name.to_string(), String::new()))
     };
-    borrows.chain(["stage::Stage", "&mut Stage", "Features"].map(str::to_owned)).find(is_used)
+    assert_only_exempt_fail(FOREIGN_NAMES, FOREIGN_NAMES.iter().filter_map(mistake));
 }
 
 #[test]
 fn nothing_outside_former_calls_a_forwarder() {
     let sources = sources(&LIBRARY);
     assert!(forwarders(&sources).contains("beat_cut"), "the forwarders have moved");
-    let faults = forwarder_calls(&sources);
+    let faults = forwarder_calls(&sources, FOREIGN_NAMES);
     assert!(faults.is_empty(), "\n{}\n", faults.join("\n"));
 }
 
@@ -84,7 +116,7 @@ struct File<'a> {
     path: &'a str,
     /// `None` for the files that are directly in `session`.
     folder: Option<&'a str>,
-    code: Code<'a>,
+    code: &'a Code,
     /// Each path into the session, without `crate::session`, and its line.
     paths: Vec<(usize, Vec<String>)>,
 }
@@ -92,10 +124,10 @@ struct File<'a> {
 impl<'a> File<'a> {
     fn of(Source { path, text }: &'a Source) -> Option<File<'a>> {
         let inside = path.strip_prefix("src/session/").filter(|inside| !inside.contains("tests"))?;
-        let text = text.split_once("#[cfg(test)]\nmod tests {").map_or(text.as_str(), |(code, _)| code);
+        let code = Code::without_tests(text);
         // The table of tools is the part of `update` that isn't in the first download.
         let folder = inside.split_once('/').map(|(folder, _)| folder).or((inside == "tools.rs").then_some("update"));
-        Some(File { path, folder, code: Code::of(text), paths: layer_paths(text, &Place::of(path)?) })
+        Some(File { path, folder, code, paths: layer_paths(&code.paths, &Place::of(path)?) })
     }
 }
 
@@ -105,18 +137,18 @@ struct Graph<'a> {
     reexports: BTreeMap<String, String>,
     /// How many methods of the whole library have each name.
     method_counts: BTreeMap<&'a str, usize>,
+    foreign: &'a [(&'a str, &'a str)],
 }
 
 /// For each folder, the other folders that it uses, each with one place where it does.
-fn folder_graph(sources: &[Source]) -> BTreeMap<String, BTreeMap<String, String>> {
+fn folder_graph(sources: &[Source], foreign: &[(&str, &str)]) -> BTreeMap<String, BTreeMap<String, String>> {
     let files = sources.iter().filter_map(File::of).collect();
-    let graph = Graph { files, reexports: reexports(sources), method_counts: method_counts(sources) };
+    let graph = Graph { files, reexports: reexports(sources), method_counts: method_counts(sources), foreign };
     let mut edges: BTreeMap<String, BTreeMap<String, String>> = BTreeMap::new();
     for file in &graph.files {
         let Some(folder) = file.folder else { continue };
         let by_path = file.paths.iter().map(|(line, path)| (*line, graph.reached_by_path(path, &mut Vec::new())));
-        let by_call =
-            file.code.calls().into_iter().map(|call| (call.line, graph.reached_by_call(&call, &mut Vec::new())));
+        let by_call = file.code.calls.iter().map(|call| (call.line, graph.reached_by_call(call, &mut Vec::new())));
         let used = edges.entry(folder.to_owned()).or_default();
         for (line, others) in by_path.chain(by_call) {
             for other in others.into_iter().filter(|other| *other != folder) {
@@ -128,7 +160,7 @@ fn folder_graph(sources: &[Source]) -> BTreeMap<String, BTreeMap<String, String>
 }
 
 /// The functions that are being followed, by their owner and name, so that recursion ends.
-type Followed<'a> = Vec<(Option<&'a str>, &'a str)>;
+type Followed<'a> = Vec<(&'a Option<String>, &'a String)>;
 
 impl<'a> Graph<'a> {
     fn reached_by_path(&self, path: &[String], followed: &mut Followed<'a>) -> Vec<&'a str> {
@@ -142,8 +174,7 @@ impl<'a> Graph<'a> {
         }
         // A path that ends at the file may lead to any of its functions.
         let is_named = |function: &&Function| {
-            function.owner.is_none()
-                && (module.is_none() && path.len() == 1 || path.iter().any(|name| name == function.name))
+            function.owner.is_none() && (module.is_none() && path.len() == 1 || path.contains(&function.name))
         };
         file.code
             .functions
@@ -154,10 +185,10 @@ impl<'a> Graph<'a> {
     }
 
     fn reached_by_call(&self, call: &Call, followed: &mut Followed<'a>) -> Vec<&'a str> {
-        let is_unique = self.method_counts.get(call.name) == Some(&1) && !FOREIGN_NAMES.contains(&call.name);
+        let is_unique = self.method_counts.get(&*call.name) == Some(&1) && !is_exempt(self.foreign, &call.name);
         let find = |is_owner: &dyn Fn(&str) -> bool| {
             let mut all = self.files.iter().flat_map(|file| file.code.functions.iter().map(move |found| (file, found)));
-            all.find(|(_, function)| function.name == call.name && function.owner.is_some_and(is_owner))
+            all.find(|(_, function)| function.name == call.name && function.owner.as_deref().is_some_and(is_owner))
         };
         let found = match call.receiver {
             Some(receiver) => find(&|owner| owner == receiver).or_else(|| find(&|owner| owner == "Shown")),
@@ -170,24 +201,22 @@ impl<'a> Graph<'a> {
     }
 
     /// The folder of a function or, if it is in none, the folders that it reaches.
-    fn reached_by(&self, file: &File<'a>, function: &Function<'a>, followed: &mut Followed<'a>) -> Vec<&'a str> {
-        if file.folder.is_some() || followed.contains(&(function.owner, function.name)) {
+    fn reached_by(&self, file: &File<'a>, function: &'a Function, followed: &mut Followed<'a>) -> Vec<&'a str> {
+        if file.folder.is_some() || followed.contains(&(&function.owner, &function.name)) {
             return file.folder.into_iter().collect();
         }
-        followed.push((function.owner, function.name));
+        followed.push((&function.owner, &function.name));
         let (names, mut reached) = (file.code.names_in(function), Vec::new());
-        let is_used = |(line, path): &&(usize, Vec<String>)| {
-            file.code.lines_of(function).contains(line)
-                || path.last().is_some_and(|last| names.contains(&last.as_str()))
-        };
-        for (_, path) in file.paths.iter().filter(is_used) {
+        let imported = file.paths.iter().filter(|(_, path)| path.last().is_some_and(|last| names.contains(&last)));
+        let place = Place::of(file.path).expect("it is in the session");
+        for (_, path) in layer_paths(&file.code.paths[function.paths.clone()], &place).iter().chain(imported) {
             reached.extend(self.reached_by_path(path, followed));
         }
-        for other in file.code.functions.iter().filter(|other| other.owner.is_none() && names.contains(&other.name)) {
+        for other in file.code.functions.iter().filter(|other| other.owner.is_none() && names.contains(&&other.name)) {
             reached.extend(self.reached_by(file, other, followed));
         }
-        for call in file.code.calls_in(function) {
-            reached.extend(self.reached_by_call(&call, followed));
+        for call in &file.code.calls[function.calls.clone()] {
+            reached.extend(self.reached_by_call(call, followed));
         }
         reached
     }
@@ -195,13 +224,8 @@ impl<'a> Graph<'a> {
 
 fn reexports(sources: &[Source]) -> BTreeMap<String, String> {
     let root = sources.iter().find(|source| source.path == "src/session/mod.rs").expect("the session has a root");
-    let mut reexports = BTreeMap::new();
-    for declaration in root.text.split(" use ").skip(1).filter_map(|rest| rest.split(';').next()) {
-        let mut names = declaration.split(|c: char| !c.is_alphanumeric() && c != '_').filter(|name| !name.is_empty());
-        let module = names.next().unwrap_or_default();
-        reexports.extend(names.map(|name| (name.to_owned(), module.to_owned())));
-    }
-    reexports
+    let imports = Code::of(&root.text).paths.iter().filter(|path| path.is_import);
+    imports.flat_map(|path| path.names[1..].iter().map(|name| (name.clone(), path.names[0].clone()))).collect()
 }
 
 fn is_former(source: &Source) -> bool {
@@ -212,7 +236,7 @@ fn method_counts(sources: &[Source]) -> BTreeMap<&str, usize> {
     let mut counts = BTreeMap::new();
     for source in sources.iter().filter(|source| !is_former(source)) {
         for function in Code::of(&source.text).functions.iter().filter(|function| function.owner.is_some()) {
-            *counts.entry(function.name).or_default() += 1;
+            *counts.entry(&*function.name).or_default() += 1;
         }
     }
     counts
@@ -220,21 +244,21 @@ fn method_counts(sources: &[Source]) -> BTreeMap<&str, usize> {
 
 fn forwarders(sources: &[Source]) -> BTreeSet<&str> {
     let files = sources.iter().filter(|source| source.path.starts_with("src/former/forwarders/"));
-    files.flat_map(|source| Code::of(&source.text).functions).map(|function| function.name).collect()
+    files.flat_map(|source| &Code::of(&source.text).functions).map(|function| &*function.name).collect()
 }
 
-fn forwarder_calls(sources: &[Source]) -> Vec<String> {
+fn forwarder_calls(sources: &[Source], foreign: &[(&str, &str)]) -> Vec<String> {
     let (forwarders, method_counts) = (forwarders(sources), method_counts(sources));
-    let is_forwarder = |call: &Call| {
-        let has_namesake = method_counts.contains_key(call.name) || FOREIGN_NAMES.contains(&call.name);
-        forwarders.contains(call.name) && (call.receiver.is_some() || !has_namesake)
+    let is_forwarder = |call: &&Call| {
+        let has_namesake = method_counts.contains_key(&*call.name) || is_exempt(foreign, &call.name);
+        forwarders.contains(&*call.name) && (call.receiver.is_some() || !has_namesake)
     };
     let mut faults = Vec::new();
     let knows_session = |source: &&Source| {
         source.path.starts_with("src/session/") || source.path.starts_with("src/") && source.text.contains("session")
     };
     for source in sources.iter().filter(knows_session).filter(|source| !is_former(source)) {
-        for Call { line, name, .. } in Code::of(&source.text).calls().into_iter().filter(is_forwarder) {
+        for Call { line, name, .. } in Code::of(&source.text).calls.iter().filter(is_forwarder) {
             faults.push(format!("{}:{line}: `{name}` is a forwarder; call what it forwards to", source.path));
         }
     }
@@ -263,7 +287,7 @@ mod tests {
 
     #[test]
     fn every_way_to_reach_another_folder_is_seen() {
-        let uses_lesson = |text: &str| folder_graph(&with_run(text))["run"].contains_key("lesson");
+        let uses_lesson = |text: &str| folder_graph(&with_run(text), &[])["run"].contains_key("lesson");
         for text in [
             "use crate::session::lesson::view::BeatView;",
             "use crate::session::{Shown, BeatView};",
@@ -283,16 +307,19 @@ mod tests {
         for text in
             ["fn go(stage: &mut Stage<'_>) {}", "type Go = Box<dyn Fn(&mut Session)>;", "fn go(_: &mut Learning) {}"]
         {
-            assert!(write_access(text).is_some(), "{text}");
+            assert!(write_access(Code::of(text)).is_some(), "{text}");
         }
-        assert_eq!(write_access("fn go(shown: &Shown, change: &mut SessionChange) {}"), None);
+        assert_eq!(write_access(Code::of("fn go(shown: &Shown, change: &mut SessionChange) {}")), None);
     }
 
     #[test]
     fn a_call_of_a_forwarder_is_told_from_a_call_of_its_namesake() {
-        let calls = |body: &str| forwarder_calls(&with_run(&format!("fn play() {{ {body} }}"))).len();
+        let calls = |body: &str| {
+            forwarder_calls(&with_run(&format!("fn play() {{ {body} }}")), &[("key", "Events have it too.")]).len()
+        };
         for body in ["run.legend()", "all.map(Shown::legend)", "session.key()", "session.visible().key()"] {
             assert_eq!(calls(body), 1, "{body}");
+            assert_eq!(calls(&format!("html! {{ <p>{{ {body} }}</p> }}")), 1, "{body} in a macro");
         }
         assert_eq!(calls("legend(shown); event.key()"), 0);
     }
