@@ -184,7 +184,7 @@ fn listing_of<'a>(Listed { algorithm, plan, scenarios }: &'a Listed) -> Algorith
 
 fn write_listing(listing: &AlgorithmListing<'_>, listed: &Listed, out: &mut impl Write) -> Result<(), CommandError> {
     let AlgorithmListing { id, name, purpose, processes, .. } = listing;
-    let card = listed.algorithm.card();
+    let (card, indications) = (listed.algorithm.card(), listed.algorithm.indication_signatures().join(", "));
     let first = listed.algorithm.process_names().and_then(|names| names.first().cloned()).unwrap_or("A".to_owned());
     writeln!(out, "{id}: {name}\n  {purpose}")?;
     if let Some(file) = listing.program {
@@ -220,6 +220,9 @@ fn write_listing(listing: &AlgorithmListing<'_>, listed: &Listed, out: &mut impl
     }
     for (id, title) in &listed.scenarios {
         writeln!(out, "  --scenario {id:19} {title}")?;
+    }
+    for (heading, names) in [("Messages", listing.messages.join(", ")), ("Indications", indications)] {
+        writeln!(out, "  {heading}: {}", if names.is_empty() { "none" } else { &names })?;
     }
     writeln!(out)?;
     Ok(())

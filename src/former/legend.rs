@@ -161,8 +161,9 @@ fn mark_name(shown: &Shown, mark: LegendMark, world: &World, (from, to): (u32, u
         LegendMark::Coordinates => RoleStyle::Coordinator,
         LegendMark::Retired => RoleStyle::Retired,
         LegendMark::Section => {
-            // Mutual exclusion calls this state “held,” which the default words explain better.
-            let name = role(RoleStyle::Holder).filter(|name| *name != "held");
+            // The default words are about a critical section, so they suit an algorithm that enters one.
+            let signatures = world.algorithm().indication_signatures();
+            let name = role(RoleStyle::Holder).filter(|_| !signatures.contains(&"enter"));
             return name.map_or_else(|| mark.words().to_owned(), |name| format!("thick line: {name}"));
         }
         LegendMark::Term => {

@@ -1,11 +1,11 @@
 //! An event of a run, named by what happens there, so that it is found again in a run that somebody changed.
 
-use orrery_core::internal::LAST_EVENT;
+use orrery_core::internal::{IndicationPattern, LAST_EVENT};
 use serde::{Deserialize, Serialize};
 
 use super::former_wording::contains_phrase;
 use super::judge::Judge;
-use crate::model::{ProcessId, ReplyVerdict};
+use crate::model::{ProcessId, ReplyVerdict, Value};
 use crate::sim::{Effect, EventKind, EventRow, flags};
 use crate::trace::Recording;
 
@@ -46,10 +46,10 @@ pub struct Pattern {
     /// Verdict that the sent message carries, or else the arriving one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sign: Option<ReplyVerdict>,
-    /// The name of an indication: `commit`, `deliver`, `leader`.
+    /// An indication, optionally with values: `commit`, `deliver(7)`, or `leader(term = 2)`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub says: Option<String>,
-    /// Whole words that the sentence of the indication contains.
+    /// Whole words that the sentence of the indication contains. Rewording breaks this, so prefer `says`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
     /// The label of a step that the handler goes through, or `ignored`, or `held` for a message that is kept for later.
@@ -124,12 +124,24 @@ impl Pattern {
         let step = run.replayed(event).step;
         let has_rule =
             |rule: &str| matches!(rule, "ignored" | "held") || step.effects.steps.iter().any(|step| step.label == rule);
-        self.rule.as_deref().is_none_or(has_rule)
-            && (!needs_indication
-                || indications_at(run, event).iter().any(|(name, sentence)| {
-                    self.says.as_deref().is_none_or(|says| says == *name)
-                        && self.text.as_deref().is_none_or(|text| contains_phrase(sentence, text))
-                }))
+        self.rule.as_deref().is_none_or(has_rule) && (!needs_indication || self.indicated_fields(run, event).is_some())
+    }
+
+    /// The fields of the event's last matching indication. Those of a lower layer aren't recorded.
+    pub(super) fn indicated_fields(&self, run: &Recording, event: u32) -> Option<Vec<(&'static str, Value)>> {
+        let (step, algorithm) = (run.replayed(event).step, run.algorithm());
+        step.effects.list.iter().take(step.done).rev().find_map(|layered| {
+            let ((name, _, sentence), fields) = match &layered.effect {
+                Effect::Indicate { indication, .. } => {
+                    (algorithm.indication(&**indication), algorithm.indication_values(&**indication))
+                }
+                Effect::Inner { indication, tell, .. } => (tell(&**indication), Vec::new()),
+                _ => return None,
+            };
+            let matches = self.says.as_deref().is_none_or(|says| IndicationPattern::parse(says).matches(name, &fields))
+                && self.text.as_deref().is_none_or(|text| contains_phrase(&sentence, text));
+            matches.then_some(fields)
+        })
     }
 }
 

@@ -1,5 +1,7 @@
 //! Matches a phrase in what an algorithm reports, also if the phrase quotes the wording of an earlier release.
 
+use orrery_core::internal::has_words;
+
 /// Today's words, and the words that earlier releases had in their place. Teachers' saved questions may quote either.
 /// No entry has a digit, so the numbers in a sentence keep their order.
 const REWORDED: &[(&str, &str)] = &[
@@ -18,15 +20,6 @@ const REWORDED: &[(&str, &str)] = &[
 pub(super) fn contains_phrase(sentence: &str, phrase: &str) -> bool {
     let mut changes = REWORDED.iter().filter(|(now, _)| sentence.contains(now));
     has_words(sentence, phrase) || changes.any(|(now, before)| has_words(&sentence.replace(now, before), phrase))
-}
-
-/// “x=2” is not in “x=20”.
-fn has_words(sentence: &str, phrase: &str) -> bool {
-    let is_boundary = |next: Option<char>| next.is_none_or(|next| !next.is_alphanumeric());
-    sentence.match_indices(phrase).any(|(from, found)| {
-        let (before, after) = (&sentence[..from], &sentence[from + found.len()..]);
-        is_boundary(before.chars().next_back()) && is_boundary(after.chars().next())
-    })
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! Measures of a run: a number, processes, a message, an event or an order that answers a question.
 
-use orrery_core::internal::quantity_variable;
+use orrery_core::internal::{IndicationPattern, quantity_variable};
 use serde::{Deserialize, Serialize};
 
 use super::answer::GivenAnswer;
@@ -45,9 +45,11 @@ pub enum Measure {
         until: Option<Event>,
     },
     Sum(Vec<Measure>),
-    /// The n-th number, from 1, in the sentence of the event's last indication.
+    /// The field that `says` marks, as in `leader(term = ?)`. Without one, the n-th number, from 1, in the sentence of
+    /// the event's last indication.
     Said {
         event: Pattern,
+        #[serde(default)]
         number: u8,
     },
     /// By how much the process's clock is wrong after this event, ahead or behind.
@@ -253,10 +255,15 @@ impl Judge {
                 };
                 Some((self.run.sent_between(from, until).len() as i64, ConditionEvidence::at_event(until)))
             }
-            Measure::Said { event, number } => {
-                let event = self.find_match(event)?;
-                let (_, sentence) = indications_at(&self.run, event).pop()?;
-                let number = integers_in(&sentence).nth(usize::from(number.saturating_sub(1)))?;
+            Measure::Said { event: pattern, number } => {
+                let (event, nth) = (self.find_match(pattern)?, usize::from(number.saturating_sub(1)));
+                let number =
+                    match pattern.says.as_deref().and_then(|says| IndicationPattern::parse(says).unknown_field()) {
+                        Some(field) => {
+                            number_of(&pattern.indicated_fields(&self.run, event)?.iter().find(|it| it.0 == field)?.1)?
+                        }
+                        None => integers_in(&indications_at(&self.run, event).pop()?.1).nth(nth)?,
+                    };
                 Some((number, ConditionEvidence::at_event(event)))
             }
             Measure::Error { process, at } => {

@@ -191,6 +191,7 @@ fn an_algorithm_is_listed_with_the_names_that_options_take() {
     {
         assert!(text.contains(part), "{part}: {text}");
     }
+    assert!(text.contains("Indications: vote(term, candidate), leader(term), "), "{text}");
     assert_eq!(json(&["list", "raft", "swim", "--json"], 0).len(), 2);
     refused(
         &["list", "Raf"],

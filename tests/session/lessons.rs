@@ -184,7 +184,7 @@ fn start_of(beat: &Beat) -> u32 {
 }
 
 /// Work that is right, and work that is not.
-fn ways(lesson: &Lesson, place: usize, questions: &Questions) -> (Work, Vec<Work>) {
+pub(super) fn ways(lesson: &Lesson, place: usize, questions: &Questions) -> (Work, Vec<Work>) {
     let (id, beat) = (lesson.id.as_str(), &lesson.beats[place]);
     let name = format!("{id}, beat {}", place + 1);
     if let Some((.., answers)) = SOLVED.iter().find(|way| (way.0, way.1) == (id, place)) {

@@ -31,6 +31,7 @@ mod shipped_questions;
 mod story;
 mod verdicts;
 mod watched;
+mod wording;
 mod writing;
 mod script_changes;
 mod stored_keys;

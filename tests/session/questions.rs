@@ -44,7 +44,7 @@ fn shipped_run(entry: &CatalogEntry, question: &Question) -> Recording {
 }
 
 /// The run in which the question is asked: the one that ships, else that which the turn of an earlier question makes.
-fn run_of(entry: &CatalogEntry, questions: &Questions, question: &Question) -> (Recording, u32) {
+pub(super) fn run_of(entry: &CatalogEntry, questions: &Questions, question: &Question) -> (Recording, u32) {
     let mut run = shipped_run(entry, question);
     if let Some(stop) = question.reach(&mut run) {
         return (run, stop);
@@ -60,7 +60,7 @@ fn run_of(entry: &CatalogEntry, questions: &Questions, question: &Question) -> (
     panic!("{} / {}: “{}” is never asked", entry.card.id, question.scenario, question.ask);
 }
 
-fn every_question(mut each: impl FnMut(&'static CatalogEntry, &Questions, &Question, &str)) {
+pub(super) fn every_question(mut each: impl FnMut(&'static CatalogEntry, &Questions, &Question, &str)) {
     let questions = questions();
     for entry in entries() {
         for question in questions.of_algorithm(entry.card.id) {

@@ -12,6 +12,7 @@ pub mod probe_lab;
 pub mod random;
 pub mod recorded;
 pub mod released;
+pub mod reworded;
 pub mod run_view;
 pub mod sessions;
 pub mod shell;

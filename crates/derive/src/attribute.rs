@@ -1,6 +1,6 @@
 //! What stands in the brackets of an attribute: `#[request("write", call = Write)]`.
 
-use proc_macro2::{Ident, Span, TokenStream, TokenTree};
+use proc_macro2::{Group, Ident, Span, TokenStream, TokenTree};
 use quote::ToTokens;
 use syn::{Error, LitStr, Result};
 
@@ -18,17 +18,31 @@ impl Attribute {
     pub fn read(attributes: &[syn::Attribute], name: &'static str, item: Span) -> Result<Attribute> {
         let mut read = Attribute { name, place: item, words: Vec::new(), named: Vec::new() };
         for attribute in attributes.iter().filter(|attribute| attribute.path().is_ident(name)) {
-            let tokens: Vec<TokenTree> = attribute.meta.require_list()?.tokens.clone().into_iter().collect();
-            for part in tokens.split(|token| is(token, ',')).filter(|part| !part.is_empty()) {
-                match part {
-                    [TokenTree::Ident(name), equals, value @ ..] if is(equals, '=') && !value.is_empty() => {
-                        read.named.push((name.clone(), value.iter().cloned().collect()));
-                    }
-                    _ => read.words.push(part.iter().cloned().collect()),
-                }
-            }
+            read.add(attribute.meta.require_list()?.tokens.clone());
         }
         Ok(read)
+    }
+
+    /// Reads a list such as `(round = ballot.round, from = key.0)`.
+    pub fn named_values(name: &'static str, list: &Group) -> Result<Vec<(String, TokenStream)>> {
+        let mut read = Attribute { name, place: list.span(), words: Vec::new(), named: Vec::new() };
+        read.add(list.stream());
+        match read.words.first() {
+            Some(word) => Err(Error::new_spanned(word, format!("each item of `{name}` must be `name = expression`"))),
+            None => Ok(read.named.into_iter().map(|(name, value)| (name.to_string(), value)).collect()),
+        }
+    }
+
+    fn add(&mut self, tokens: TokenStream) {
+        let tokens: Vec<TokenTree> = tokens.into_iter().collect();
+        for part in tokens.split(|token| is(token, ',')).filter(|part| !part.is_empty()) {
+            match part {
+                [TokenTree::Ident(name), equals, value @ ..] if is(equals, '=') && !value.is_empty() => {
+                    self.named.push((name.clone(), value.iter().cloned().collect()));
+                }
+                _ => self.words.push(part.iter().cloned().collect()),
+            }
+        }
     }
 
     /// The next word.

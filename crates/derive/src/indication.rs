@@ -1,11 +1,14 @@
 //! `#[derive(Indication)]`
 
-use proc_macro2::TokenStream;
-use quote::{format_ident, quote};
+use proc_macro2::{Group, TokenStream};
+use quote::{ToTokens, format_ident, quote};
 use syn::{DeriveInput, Error, LitStr, Result};
 
 use crate::attribute::Attribute;
-use crate::shape::{is_struct, match_self, shapes};
+use crate::shape::{Shape, bindings, is_struct, match_self, shapes};
+
+/// The types of the fields that questions can match without a `fields` list.
+const PLAIN_TYPES: [&str; 9] = ["bool", "u8", "u16", "u32", "u64", "i32", "i64", "ProcessId", "String"];
 
 pub fn derive(input: &DeriveInput) -> Result<TokenStream> {
     let mut operation = None;
@@ -15,6 +18,7 @@ pub fn derive(input: &DeriveInput) -> Result<TokenStream> {
         whole.finish()?;
     }
     let (mut names, mut kinds, mut sentences, mut answers) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+    let (mut signatures, mut values) = (Vec::new(), Vec::new());
     let mut has_answer = false;
     for variant in shapes(input)? {
         let mut attribute = Attribute::read(variant.attributes, "indication", variant.name.span())?;
@@ -24,6 +28,10 @@ pub fn derive(input: &DeriveInput) -> Result<TokenStream> {
         names.push(quote!(#pattern => #name));
         kinds.push(quote!(#pattern => ::orrery::sim::prelude::IndicationKind::#kind));
         sentences.push(quote!(#pattern => #sentence));
+        let (keys, fields): (Vec<_>, Vec<_>) = fields_of(&variant, &mut attribute)?.into_iter().unzip();
+        signatures.push(if keys.is_empty() { name.value() } else { format!("{}({})", name.value(), keys.join(", ")) });
+        let to_value = quote!(::orrery::sim::prelude::ToValue::to_value);
+        values.push(quote!(#pattern => ::std::vec![#((#keys, #to_value(&(#fields)))),*]));
         let response = quote!(::orrery::sim::prelude::ClientResponse);
         let answer = if let Some(value) = attribute.value("ends") {
             let told = quote!(::orrery::sim::prelude::ToValue::to_value(&#value).number());
@@ -50,7 +58,7 @@ pub fn derive(input: &DeriveInput) -> Result<TokenStream> {
             }
         }
     });
-    let answers = match_self(&answers);
+    let (answers, values) = (match_self(&answers), match_self(&values));
     let answer = has_answer.then(|| {
         quote! {
             #[allow(unused_variables)]
@@ -65,6 +73,13 @@ pub fn derive(input: &DeriveInput) -> Result<TokenStream> {
     Ok(quote! {
         #[automatically_derived]
         impl #generics ::orrery::sim::prelude::Indication for #name #arguments #conditions {
+            const SIGNATURES: &'static [&'static str] = &[#(#signatures),*];
+
+            #[allow(unused_variables)]
+            fn named_values(&self) -> ::std::vec::Vec<(&'static str, ::orrery::sim::prelude::Value)> {
+                #values
+            }
+
             #[allow(unused_variables)]
             fn name(&self) -> &'static str {
                 #names
@@ -84,6 +99,20 @@ pub fn derive(input: &DeriveInput) -> Result<TokenStream> {
             #operation
         }
     })
+}
+
+/// The name and the expression of each field that questions can match.
+fn fields_of(variant: &Shape<'_>, attribute: &mut Attribute) -> Result<Vec<(String, TokenStream)>> {
+    let listed = match attribute.value("fields") {
+        Some(list) => Attribute::named_values("fields", &syn::parse2::<Group>(list)?)?,
+        None => Vec::new(),
+    };
+    let is_lone_value = listed.is_empty() && variant.fields.len() == 1;
+    let plain = variant.fields.iter().zip(bindings(variant.fields)).filter_map(|(field, binding)| {
+        let name = field.ident.as_ref().map(ToString::to_string).or(is_lone_value.then(|| "value".to_owned()))?;
+        PLAIN_TYPES.contains(&&*field.ty.to_token_stream().to_string()).then(|| (name, quote!(#binding)))
+    });
+    Ok(plain.chain(listed).collect())
 }
 
 /// `"reads {pair.value}"` as a `format!` of values.

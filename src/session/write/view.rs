@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use orrery_core::internal::{Definition, RunVerdict, program_warnings};
+use orrery_core::internal::{Definition, RunVerdict, SENT_TO, program_warnings};
 use orrery_scene::internal::violation_heading;
 
 use crate::document::scenario_errors;
@@ -272,7 +272,8 @@ fn relevant_lines(traces: Vec<LineTrace>, read_variables: &[&str]) -> Vec<LineTr
     };
     let is_condition = |trace: &LineTrace| trace.value.starts_with("true") || trace.value.starts_with("false");
     let sets_any = traces.iter().any(sets_variable);
-    let is_relevant = |trace: &LineTrace| if sets_any { sets_variable(trace) } else { trace.value.starts_with("to ") };
+    let is_relevant =
+        |trace: &LineTrace| if sets_any { sets_variable(trace) } else { trace.value.starts_with(SENT_TO) };
     let mut relevant: Vec<LineTrace> = Vec::new();
     let mut condition = None;
     for trace in &traces {

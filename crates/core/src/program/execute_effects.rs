@@ -6,7 +6,7 @@ use super::datum::Datum;
 use super::interpreter::{EvalResult, Interpreter};
 use super::limits::MAX_KEYED_TIMERS;
 use super::mistake::{ErrorKind, SourceLocation, fail};
-use super::output::{Output, Report, TIMER_INDEX_BITS, TaggedValues};
+use super::output::{Output, Report, SENT_TO, TIMER_INDEX_BITS, TaggedValues};
 use super::syntax::{Expr, Statement, StatementKind, TimerReference};
 use crate::model::{MILLISECOND, ProcessId, digest_of};
 
@@ -85,9 +85,9 @@ impl<'p> Interpreter<'p, '_> {
         self.trace_line(location, |this| {
             let names: Vec<String> = to.iter().map(|process| this.process_name(*process)).collect();
             if names.is_empty() {
-                "to no one (“send” leaves out the sender)".to_owned()
+                format!("{SENT_TO}no one (“send” leaves out the sender)")
             } else {
-                format!("to {}", names.join(", "))
+                format!("{SENT_TO}{}", names.join(", "))
             }
         });
         if !to.is_empty() {

@@ -320,6 +320,15 @@ impl DynAlgorithm for ProgramAlgorithm {
         }
     }
 
+    fn indication_signatures(&self) -> Vec<&str> {
+        self.program().indications.iter().map(String::as_str).collect()
+    }
+
+    fn indication_values(&self, indication: &dyn DynValue) -> Vec<(&'static str, Value)> {
+        let texts = indication.as_any().downcast_ref().map(|it: &ProgramIndication| it.values(self.program()));
+        texts.into_iter().flatten().map(|text| ("", Value::text(text))).collect()
+    }
+
     fn indication(&self, indication: &dyn DynValue) -> (&'static str, IndicationKind, String) {
         match indication.as_any().downcast_ref() {
             Some(indication) => self.names.describe_indication(self.program(), indication),

@@ -20,6 +20,16 @@ pub enum ProgramIndication {
     Answered(Datum),
 }
 
+impl ProgramIndication {
+    pub fn values(&self, program: &Definition) -> Vec<String> {
+        let values = match self {
+            ProgramIndication::Indicated(payload) => &payload.fields[..],
+            ProgramIndication::Answered(value) => std::slice::from_ref(value),
+        };
+        values.iter().map(|value| value.to_text(&program.symbol_names, MAX_INDICATED_BYTES)).collect()
+    }
+}
+
 /// Names of a program, interned so that recorded events can keep them.
 pub struct InternedNames {
     variables: Vec<&'static str>,
@@ -170,25 +180,16 @@ impl InternedNames {
         program: &Definition,
         indication: &ProgramIndication,
     ) -> (&'static str, IndicationKind, String) {
-        let format_fields = |fields: &[Datum]| {
-            fields
-                .iter()
-                .map(|field| field.to_text(&program.symbol_names, MAX_INDICATED_BYTES))
-                .collect::<Vec<_>>()
-                .join(", ")
-        };
-        let (name, kind, fields) = match indication {
+        let fields = indication.values(program).join(", ");
+        let (name, kind) = match indication {
             ProgramIndication::Answered(Datum::Nothing) => {
                 return ("answer", IndicationKind::Note, "tells its client: done".to_owned());
             }
-            ProgramIndication::Answered(value) => {
-                let value = format_fields(std::slice::from_ref(value));
-                return ("answer", IndicationKind::Note, format!("tells its client {value}"));
+            ProgramIndication::Answered(_) => {
+                return ("answer", IndicationKind::Note, format!("tells its client {fields}"));
             }
             ProgramIndication::Indicated(payload) => {
-                let known = self.indications.get(usize::from(payload.kind)).copied();
-                let (name, kind) = known.unwrap_or(("event", IndicationKind::Note));
-                (name, kind, format_fields(&payload.fields))
+                self.indications.get(usize::from(payload.kind)).copied().unwrap_or(("event", IndicationKind::Note))
             }
         };
         let verb = match kind {

@@ -355,6 +355,14 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
         A::settings_note(&PlanSettings { plan, card: &A::CARD, top_card: None })
     }
 
+    fn indication_signatures(&self) -> Vec<&str> {
+        A::Indication::SIGNATURES.to_vec()
+    }
+
+    fn indication_values(&self, indication: &dyn DynValue) -> Vec<(&'static str, Value)> {
+        downcast::<A::Indication>(indication).named_values()
+    }
+
     fn indication(&self, indication: &dyn DynValue) -> (&'static str, IndicationKind, String) {
         describe_indication::<A::Indication>(indication)
     }

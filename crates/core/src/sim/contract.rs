@@ -339,6 +339,9 @@ impl Indication for NoIndication {
 
 /// Indications of a process to the layer above.
 pub trait Indication: Clone + Eq + Hash + 'static {
+    /// Every name, with the names of its fields, as in `vote(term, candidate)`.
+    const SIGNATURES: &'static [&'static str] = &[];
+
     /// Name, for counting: `leader`, `commit`, `enter`.
     fn name(&self) -> &'static str;
 
@@ -347,6 +350,11 @@ pub trait Indication: Clone + Eq + Hash + 'static {
 
     /// Sentence about the event without its subject: "leads term 3".
     fn sentence(&self) -> String;
+
+    /// The fields that questions can match.
+    fn named_values(&self) -> Vec<(&'static str, Value)> {
+        Vec::new()
+    }
 
     /// Meaning for the client of the process. By default none.
     fn answer(&self) -> Option<ClientResponse> {

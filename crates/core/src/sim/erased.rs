@@ -210,6 +210,14 @@ pub trait DynAlgorithm {
     fn indication(&self, indication: &dyn DynValue) -> (&'static str, IndicationKind, String) {
         self.wrapped().map_or(("event", IndicationKind::Note, String::new()), |inner| inner.indication(indication))
     }
+    /// The name of every indication, with the names of its fields, as in `vote(term, candidate)`.
+    fn indication_signatures(&self) -> Vec<&str> {
+        self.wrapped().map_or(Vec::new(), |inner| inner.indication_signatures())
+    }
+    /// The fields of an indication. In a program, their names are empty.
+    fn indication_values(&self, indication: &dyn DynValue) -> Vec<(&'static str, Value)> {
+        self.wrapped().map_or(Vec::new(), |inner| inner.indication_values(indication))
+    }
     /// The arguments of a program's request, which share the one number that its kind has room for.
     #[doc(hidden)]
     fn declared_arguments(&self, offer: u8) -> Option<&[Argument]> {

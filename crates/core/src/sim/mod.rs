@@ -36,6 +36,7 @@ mod facts;
 mod fault;
 mod fingerprint;
 mod held;
+pub(crate) mod indication_pattern;
 pub(crate) mod known_handler;
 pub(crate) mod linearizable;
 mod linearizations;

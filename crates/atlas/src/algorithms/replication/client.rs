@@ -66,13 +66,18 @@ pub struct Answer {
 
 /// Implements the trait `Indication` for a service's enum that has the variants `Begins(Request)`, `Returns(Answer)`
 /// and `Written(Answer)`, so that all services report their clients alike. Each other variant is given as
-/// `pattern => (name, kind, sentence)`.
+/// `pattern => (name, kind, sentence, field = value, …)`.
 ///
 /// The three are not an enum of their own inside the service's, because nesting them would change the digests of runs.
 macro_rules! impl_service_indication {
-    ($indication:ident { $($variant:pat => ($name:expr, $kind:expr, $sentence:expr),)* }) => {
-        #[allow(unused_variables)] // A pattern binds what any of its three expressions needs.
+    ($indication:ident {
+        $($variant:pat => ($name:literal, $kind:expr, $sentence:expr, $($field:ident = $value:expr),+),)*
+    }) => {
+        #[allow(unused_variables)] // A pattern binds what any of its expressions needs.
         impl $crate::sim::Indication for $indication {
+            const SIGNATURES: &'static [&'static str] =
+                &["begin(write)", "return(value)", "written(value)", $(concat!($name, stringify!(($($field),+)))),*];
+
             fn name(&self) -> &'static str {
                 match self {
                     Self::Begins(_) => "begin",
@@ -88,6 +93,14 @@ macro_rules! impl_service_indication {
                     Self::Begins(_) => Note,
                     Self::Returns(_) | Self::Written(_) => Deliver,
                     $($variant => $kind,)*
+                }
+            }
+
+            fn named_values(&self) -> Vec<(&'static str, Value)> {
+                match self {
+                    Self::Begins(request) => vec![("write", request.written().to_value())],
+                    Self::Returns(answer) | Self::Written(answer) => vec![("value", answer.value.to_value())],
+                    $($variant => vec![$((stringify!($field), $value.to_value())),+],)*
                 }
             }
 
@@ -212,6 +225,10 @@ impl Command {
 }
 
 impl Request {
+    pub(crate) fn written(self) -> Option<u32> {
+        if let Request::Write(value) = self { Some(value) } else { None }
+    }
+
     pub fn text(&self) -> String {
         match self {
             Request::Read => "read".to_owned(),

@@ -5,7 +5,7 @@ use std::fmt::Display;
 use std::hash::Hash;
 
 use super::reason;
-use crate::model::{IndicationKind, ProcessId, Set, Time};
+use crate::model::{IndicationKind, ProcessId, Set, Value};
 use crate::sim::{self, RequestKind};
 
 /// What the user asks of a process.
@@ -75,6 +75,8 @@ pub struct Stamped<S> {
 }
 
 impl<S: Clone + Eq + Hash + Display + 'static> sim::Indication for Stamped<S> {
+    const SIGNATURES: &'static [&'static str] = &["local", "send", "receive(from)"];
+
     fn name(&self) -> &'static str {
         match self.happening {
             ClockEvent::Local => "local",
@@ -85,6 +87,10 @@ impl<S: Clone + Eq + Hash + Display + 'static> sim::Indication for Stamped<S> {
 
     fn mark(&self) -> IndicationKind {
         IndicationKind::Note
+    }
+
+    fn named_values(&self) -> Vec<(&'static str, Value)> {
+        if let ClockEvent::Received(from, _) = self.happening { vec![("from", Value::Process(from))] } else { vec![] }
     }
 
     fn sentence(&self) -> String {

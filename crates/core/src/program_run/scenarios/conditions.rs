@@ -7,6 +7,7 @@ use super::quantity::Quantity;
 use super::reader::Scope;
 use super::statements::{first_word, integer, sentence, split_unquoted, thousandths};
 use crate::measures::RunLimit;
+use crate::sim::indication_pattern::{IndicationPattern, has_words};
 
 /// The event number that stands for the last event of a run.
 pub const LAST_EVENT: u32 = u32::MAX;
@@ -29,6 +30,8 @@ const NETWORK_EVENTS: [(&str, &str); 5] = [
 ];
 const EVENT_FORMS: &str = "an event such as “B receives DATA from A”, “A sends DATA to B”, “B ignores DATA”, “B \
                            indicates deliver”, “A times out”, “A gets a request”, “A crashes”, or “a message is dropped”";
+/// The words that describe a program's indications. Saved programs may quote them in place of a value.
+const DESCRIBING_WORDS: &str = "enters leaves the critical section is elected delivers decides learns aborts notes";
 const PROPERTY_STATES: [(&str, &str); 4] =
     [(" is violated", "violated"), (" holds", "holds"), (" is reached", "reached"), (" waits", "waits")];
 /// Each comparison, the condition that tests it, and whether that has to be negated.
@@ -62,6 +65,7 @@ impl Scope<'_> {
         let with_object = [" receives ", " ignores ", " sends ", " indicates "].into_iter().find_map(split);
         let (subject, mut pattern) = match (plain, with_object) {
             (Some((subject, kind)), _) => (subject, json!({ "kind": kind })),
+            (_, Some((subject, "indicates", object))) => (subject, self.indication(object.trim())?),
             (_, Some((subject, verb, object))) => (subject, self.event_with_object(verb, object)?),
             (None, None) => return Err(malformed(text, EVENT_FORMS)),
         };
@@ -71,12 +75,32 @@ impl Scope<'_> {
         Ok(pattern)
     }
 
+    /// Reads `deliver`, `deliver 2`, or `vote(term = 2)`.
+    fn indication(&self, text: &str) -> Parsed<Value> {
+        let known: Vec<_> = self.algorithm.indication_signatures().into_iter().map(IndicationPattern::parse).collect();
+        let ends_name = |rest: &&str| rest.is_empty() || rest.starts_with([' ', '(']);
+        let named = known.iter().find_map(|it| Some((it.name, text.strip_prefix(it.name).filter(ends_name)?)));
+        let (name, rest) = named.unwrap_or_else(|| text.split_at(text.find([' ', '\t', '(']).unwrap_or(text.len())));
+        let signature = known[position_of("indication", name, known.iter().map(|it| it.name))?];
+        let (name, value) = (signature.name, rest.trim());
+        if value.split_whitespace().any(|word| has_words(DESCRIBING_WORDS, word)) && !rest.starts_with('(') {
+            return Ok(json!({ "says": name, "text": value }));
+        }
+        let says = if rest.starts_with([' ', '\t']) { format!("{name}({value})") } else { format!("{name}{rest}") };
+        let (pattern, fields) = (IndicationPattern::parse(&says), Vec::from_iter(signature.items()));
+        if pattern.name != name {
+            return Err(malformed(text, "a closing parenthesis at the end"));
+        }
+        let is_checked = rest.starts_with('(') || !fields.is_empty();
+        if let Some((field, _)) = pattern.fields().find(|(field, _)| is_checked && !fields.contains(field)) {
+            let known = fields.into_iter().map(str::to_owned).collect();
+            return Err(ScenarioProblem::UnknownName { of: "field", name: field.to_owned(), known });
+        }
+        Ok(json!({ "says": says }))
+    }
+
     fn event_with_object(&self, verb: &str, object: &str) -> Parsed<Value> {
         let (name, rest) = first_word(object);
-        if verb == "indicates" {
-            position_of("indication", name, self.names.indications.iter().map(String::as_str))?;
-            return Ok(if rest.is_empty() { json!({ "says": name }) } else { json!({ "says": name, "text": rest }) });
-        }
         position_of("message", name, self.algorithm.kinds().iter().map(|kind| kind.name))?;
         let (mut pattern, preposition) = match verb {
             "sends" => (json!({ "sends": name }), "to"),

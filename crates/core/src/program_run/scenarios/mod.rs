@@ -89,7 +89,6 @@ struct ProgramNames {
     rules: Vec<String>,
     /// An algorithm in Rust doesn't declare its variables, so they are looked up in the scenario's run.
     variables: Option<Vec<String>>,
-    indications: Vec<String>,
     scenarios: Vec<String>,
 }
 
@@ -101,7 +100,6 @@ impl ProgramNames {
             parameters: card.parameters.iter().map(|each| (each.name.to_owned(), is_time(each.name))).collect(),
             rules: card.variants.iter().map(|each| each.id.to_owned()).collect(),
             variables: None,
-            indications: Vec::new(),
             scenarios: scenarios.iter().map(|each| each.id.name.clone()).collect(),
         }
     }
@@ -111,7 +109,6 @@ impl ProgramNames {
             parameters: definition.parameters.iter().map(|each| (each.name.name.clone(), each.has_unit)).collect(),
             rules: definition.rules.iter().map(|each| each.name.name.clone()).collect(),
             variables: Some(definition.variable_names.clone()),
-            indications: definition.indications.clone(),
             scenarios: definition.scenarios.iter().map(|each| each.id.name.clone()).collect(),
         }
     }

@@ -112,7 +112,7 @@ fn draw_name_and_role(
         RoleStyle::Leader => Tone::TextHue(Hue::Amber),
         _ => Tone::Ink0,
     };
-    let note = if is_stale && !row.role.contains("stale") { "stale" } else { &row.role_note };
+    let note = if is_stale { "stale" } else { &row.role_note };
     let (role, name) = (geometry.role_text(&row.role, note, tone), row.process.to_string());
     match (geometry.is_vertical(), geometry.name_width) {
         (true, _) if name.chars().count() > 3 => {

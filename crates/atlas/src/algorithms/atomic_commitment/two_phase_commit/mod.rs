@@ -301,6 +301,9 @@ impl Phase {
 }
 
 impl sim::Indication for Indication {
+    const SIGNATURES: &'static [&'static str] =
+        &["vote(transaction, answer)", "commit(transaction)", "abort(transaction)"];
+
     fn name(&self) -> &'static str {
         match self {
             Indication::Voted { .. } => "vote",
@@ -314,6 +317,15 @@ impl sim::Indication for Indication {
             Indication::Decided { outcome: Outcome::Abort, .. } => IndicationKind::Abort,
             Indication::Decided { by_coordinator: true, .. } => IndicationKind::Decide,
             Indication::Decided { by_coordinator: false, .. } => IndicationKind::Learn,
+        }
+    }
+
+    fn named_values(&self) -> Vec<(&'static str, Value)> {
+        match self {
+            Self::Voted { transaction, yes } => {
+                vec![("transaction", transaction.to_value()), ("answer", yes.to_value())]
+            }
+            Self::Decided { transaction, .. } => vec![("transaction", transaction.to_value())],
         }
     }
 

@@ -64,7 +64,7 @@ pub enum Message {
 pub struct Request(#[argument("m", 0..=999, default = 7)] pub Content);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
-#[indication("deliver", Deliver, "delivers {_0}")]
+#[indication("deliver", Deliver, "delivers {_0}", fields = (value = _0))]
 pub struct Deliver(Content);
 
 #[derive(Clone, Copy, Debug, Options)]

@@ -37,6 +37,7 @@ pub struct Request(#[argument("m", 0..=999, default = 1)] pub u32);
 /// Delivers this message.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
 #[indication("deliver", Deliver, "delivers {number} ({broadcast_name(*key)})")]
+#[indication(fields = (from = key.0, nth = key.1))]
 pub struct Indication {
     pub key: BroadcastId,
     /// Content of the message.

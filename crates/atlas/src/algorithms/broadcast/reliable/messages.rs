@@ -113,12 +113,18 @@ impl<P: Payload> sim::Request for Broadcast<P> {
 }
 
 impl<P: Payload> sim::Indication for Deliver<P> {
+    const SIGNATURES: &'static [&'static str] = &["deliver(value, from)"];
+
     fn name(&self) -> &'static str {
         "deliver"
     }
 
     fn mark(&self) -> IndicationKind {
         IndicationKind::Deliver
+    }
+
+    fn named_values(&self) -> Vec<(&'static str, Value)> {
+        vec![("value", self.0.payload.value()), ("from", Value::Process(self.0.key.0))]
     }
 
     fn sentence(&self) -> String {

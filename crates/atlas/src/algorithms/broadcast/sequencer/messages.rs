@@ -38,7 +38,9 @@ pub struct Request(#[argument("m", 0..=999, default = 1)] pub u32);
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
 pub enum Indication {
     #[indication("broadcast", Note, "broadcasts {_0.payload} ({broadcast_name(_0.key)})")]
+    #[indication(fields = (value = _0.payload, from = _0.key.0, nth = _0.key.1))]
     Broadcast(Data<u32>),
     #[indication("deliver", Deliver, "delivers {_0.payload} ({broadcast_name(_0.key)})")]
+    #[indication(fields = (value = _0.payload, from = _0.key.0, nth = _0.key.1))]
     Deliver(Data<u32>),
 }

@@ -36,9 +36,10 @@ pub struct Request(#[argument("m", 0..=999, default = 1)] pub u32);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
 pub enum Indication {
-    #[indication("broadcast", Note, "broadcasts {_0.number}")]
+    #[indication("broadcast", Note, "broadcasts {_0.number}", fields = (value = _0.number))]
     Broadcast(Original),
     #[indication("deliver", Deliver, "delivers {_0.number} from {_0.key.0}")]
+    #[indication(fields = (value = _0.number, from = _0.key.0))]
     Deliver(Original),
 }
 

@@ -300,6 +300,8 @@ impl sim::Message for Message {
 }
 
 impl sim::Indication for Decide {
+    const SIGNATURES: &'static [&'static str] = &["decide(attack)"];
+
     fn name(&self) -> &'static str {
         "decide"
     }
@@ -309,6 +311,10 @@ impl sim::Indication for Decide {
             Order::Attack => IndicationKind::Decide,
             Order::Retreat => IndicationKind::Abort,
         }
+    }
+
+    fn named_values(&self) -> Vec<(&'static str, Value)> {
+        vec![("attack", (self.0 == Order::Attack).into())]
     }
 
     fn sentence(&self) -> String {

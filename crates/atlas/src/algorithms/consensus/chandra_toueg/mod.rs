@@ -93,7 +93,7 @@ pub enum Timer {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
-#[indication("decide", Decide, "decides {_0}")]
+#[indication("decide", Decide, "decides {_0}", fields = (value = _0))]
 pub struct Decided(Proposal);
 
 #[derive(Clone, Copy, Debug, Options)]

@@ -71,5 +71,6 @@ pub enum Indication {
     #[indication("commit", Decide, "commits {instance}: {proposal}")]
     Committed { instance: Instance, proposal: Proposal },
     #[indication("execute", Deliver, "executes {instance}: {command}")]
+    #[indication(fields = (leader = instance.leader, number = instance.number))]
     Executed { instance: Instance, command: Command },
 }

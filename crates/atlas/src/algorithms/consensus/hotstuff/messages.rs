@@ -87,6 +87,6 @@ pub enum Timer {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
 pub enum Indication {
     /// The block is final, and its command is executed.
-    #[indication("commit", Decide, "commits {_0.description()}")]
+    #[indication("commit", Decide, "commits {_0.description()}", fields = (view = _0.view(), x = _0.command()))]
     Commits(Block),
 }

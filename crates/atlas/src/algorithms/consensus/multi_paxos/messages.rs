@@ -72,14 +72,15 @@ pub enum Indication {
 }
 
 impl_service_indication!(Indication {
-    Self::Leads(ballot) => ("leader", Elected, format!("leads in ballot {}", ballot.to_value())),
+    Self::Leads(ballot) => ("leader", Elected, format!("leads in ballot {}", ballot.to_value()), ballot = ballot),
     Self::Chosen { place, command, leads } => (
         "chosen",
         if leads.0 { Decide } else { Learn },
         match command {
             Some(command) => format!("knows that {} is chosen for place {place}", command.short()),
             None => format!("knows that place {place} stays empty"),
-        }
+        },
+        slot = place, client = command.map(|it| it.client), write = command.and_then(|it| it.what.written())
     ),
 });
 

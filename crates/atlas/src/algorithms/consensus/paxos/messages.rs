@@ -62,6 +62,8 @@ fn no_verdict_word(_: u16, _: ReplyVerdict) -> &'static str {
 }
 
 impl sim::Indication for Indication {
+    const SIGNATURES: &'static [&'static str] = &["propose(value)", "accept(value, round)", "chosen(value, own)"];
+
     fn name(&self) -> &'static str {
         match self {
             Indication::Proposed(_) => "propose",
@@ -75,6 +77,16 @@ impl sim::Indication for Indication {
             Indication::Proposed(_) | Indication::Accepted { .. } => IndicationKind::Note,
             Indication::Chosen { in_own_ballot: true, .. } => IndicationKind::Decide,
             Indication::Chosen { in_own_ballot: false, .. } => IndicationKind::Learn,
+        }
+    }
+
+    fn named_values(&self) -> Vec<(&'static str, Value)> {
+        match self {
+            Self::Proposed(value) => vec![("value", value.to_value())],
+            Self::Accepted { ballot, value } => vec![("value", value.to_value()), ("round", ballot.round.to_value())],
+            Self::Chosen { value, in_own_ballot } => {
+                vec![("value", value.to_value()), ("own", in_own_ballot.to_value())]
+            }
         }
     }
 

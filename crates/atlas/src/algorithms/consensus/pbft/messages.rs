@@ -121,9 +121,11 @@ pub enum Indication {
 }
 
 impl_service_indication!(Indication {
-    Self::Executes { number, request } =>
-        ("execute", Decide, format!("executes {} as number {number}", request_text(request))),
-    Self::Leads(view) => ("primary", Elected, format!("is the primary of view {view}")),
+    Self::Executes { number, request } => (
+        "execute", Decide, format!("executes {} as number {number}", request_text(request)),
+        number = number, client = request.map(|it| it.client), write = request.and_then(|it| it.what.written())
+    ),
+    Self::Leads(view) => ("primary", Elected, format!("is the primary of view {view}"), view = view),
 });
 
 pub(super) fn request_text(request: &SlotRequest) -> String {

@@ -239,6 +239,16 @@ pub enum Indication {
 }
 
 impl sim::Indication for Indication {
+    const SIGNATURES: &'static [&'static str] = &[
+        "vote(term, candidate)",
+        "leader(term)",
+        "write(index, x, retry)",
+        "commit(index, x, retry)",
+        "apply(index, x, retry)",
+        "ask",
+        "read(x)",
+    ];
+
     fn name(&self) -> &'static str {
         match self {
             Indication::Voted { .. } => "vote",
@@ -258,6 +268,23 @@ impl sim::Indication for Indication {
             Indication::Applied { leading: true, .. } => IndicationKind::Decide,
             Indication::Applied { leading: false, .. } => IndicationKind::Learn,
             Indication::Told { .. } => IndicationKind::Deliver,
+        }
+    }
+
+    fn named_values(&self) -> Vec<(&'static str, Value)> {
+        match self {
+            Self::Voted { term, candidate } => vec![("term", term.to_value()), ("candidate", candidate.to_value())],
+            Self::Elected { term } => vec![("term", term.to_value())],
+            Self::Written { index, entry } | Self::Applied { index, entry, .. } => {
+                let (x, is_retry) = match Command::decode(*entry) {
+                    Command::Write(x) => (Some(x), false),
+                    Command::Repeat(x) => (Some(x), true),
+                    Command::Members { .. } => (None, false),
+                };
+                vec![("index", index.to_value()), ("x", x.to_value()), ("retry", is_retry.to_value())]
+            }
+            Self::Asked { .. } => Vec::new(),
+            Self::Told { value, .. } => vec![("x", value.to_value())],
         }
     }
 

@@ -241,6 +241,8 @@ impl sim::Message for Message {
 }
 
 impl sim::Indication for Indication {
+    const SIGNATURES: &'static [&'static str] = &["proposed", "attack", "hold"];
+
     fn name(&self) -> &'static str {
         match self {
             Indication::Proposed(_) => "proposed",

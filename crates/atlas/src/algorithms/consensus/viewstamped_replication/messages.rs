@@ -115,7 +115,8 @@ pub enum Indication {
 }
 
 impl_service_indication!(Indication {
-    Self::Executes { command, .. } => ("execute", Learn, format!("executes {}", command.short())),
-    Self::Primary(view) => ("primary", Elected, format!("is the primary of view {view}")),
-    Self::Recovered(view) => ("recovered", Note, format!("has recovered in view {view}")),
+    Self::Executes { command, .. } =>
+        ("execute", Learn, format!("executes {}", command.short()), write = command.what.written()),
+    Self::Primary(view) => ("primary", Elected, format!("is the primary of view {view}"), view = view),
+    Self::Recovered(view) => ("recovered", Note, format!("has recovered in view {view}"), view = view),
 });

@@ -69,9 +69,12 @@ pub enum Indication {
 }
 
 impl_service_indication!(Indication {
-    Self::Leads(epoch) => ("leader", Elected, format!("is the leader for epoch {epoch}")),
-    Self::Delivered { transaction, leads, .. } =>
-        ("deliver", if leads.0 { Decide } else { Learn }, format!("delivers {}", transaction_text(transaction))),
+    Self::Leads(epoch) => ("leader", Elected, format!("is the leader for epoch {epoch}"), epoch = epoch),
+    Self::Delivered { transaction, leads, .. } => (
+        "deliver", if leads.0 { Decide } else { Learn }, format!("delivers {}", transaction_text(transaction)),
+        client = transaction.command.client, write = transaction.command.what.written(),
+        epoch = transaction.epoch, counter = transaction.counter
+    ),
 });
 
 /// “E=5 (2.1)”: E writes 5, the first change of epoch 2.

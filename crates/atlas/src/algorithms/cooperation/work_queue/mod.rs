@@ -107,15 +107,16 @@ pub enum Request {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
 pub enum Indication {
-    #[indication("submit", Note, "puts task {_0} into the queue")]
+    #[indication("submit", Note, "puts task {_0} into the queue", fields = (task = _0))]
     Submitted(TaskId),
-    #[indication("expire", Abort, "takes task {_0} back into the queue")]
+    #[indication("expire", Abort, "takes task {_0} back into the queue", fields = (task = _0))]
     Expired(TaskId),
-    #[indication("done", Decide, "notes that task {lease.task} is done")]
+    #[indication("done", Decide, "notes that task {lease.task} is done", fields = (task = lease.task))]
     Done { lease: Lease, by: ProcessId },
     #[indication("store", Learn, "stores the output of task {_0.task} with token {_0.token}")]
+    #[indication(fields = (task = _0.task))]
     Stored(Lease),
-    #[indication("pay", Deliver, "makes the payment of task {_0}")]
+    #[indication("pay", Deliver, "makes the payment of task {_0}", fields = (task = _0))]
     Paid(TaskId),
 }
 

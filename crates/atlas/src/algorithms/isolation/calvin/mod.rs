@@ -116,6 +116,7 @@ pub enum Timer {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
 pub enum Indication {
     #[indication("commit", Decide, "commits {transaction}, and has {balance}")]
+    #[indication(fields = (home = ProcessId(transaction.home), number = transaction.number))]
     Commit { transaction: Transaction, balance: u32 },
     #[indication("abort", Abort, "aborts {transaction}")]
     Abort { transaction: Transaction },

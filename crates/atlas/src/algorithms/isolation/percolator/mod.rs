@@ -103,7 +103,7 @@ pub enum Request {
 pub enum Indication {
     #[indication("transfer", Decide, "has transferred {_0}")]
     Transferred(u32),
-    #[indication("read", Deliver, "has read {_0} and {_1}")]
+    #[indication("read", Deliver, "has read {_0} and {_1}", fields = (first = _0, second = _1))]
     Read(u32, u32),
     #[indication("abort", Abort, "aborts and must retry")]
     Aborted,

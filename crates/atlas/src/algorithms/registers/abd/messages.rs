@@ -41,12 +41,13 @@ pub enum Request {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
 pub enum Indication {
     #[indication("begin", Note, "begins to {request_text(_0)}")]
+    #[indication(fields = (write = if let Request::Write(value) = _0 { Some(value) } else { None }))]
     Begins(Request),
     /// A read returns this value, which carries this tag.
-    #[indication("return", Deliver, "has read {_0.value}", ends = _0.value)]
+    #[indication("return", Deliver, "has read {_0.value}", ends = _0.value, fields = (value = _0.value))]
     Returns(TaggedValue),
     /// A write is done.
-    #[indication("written", Deliver, "has written {_0.value} with tag {_0.tag}", ends)]
+    #[indication("written", Deliver, "has written {_0.value} with tag {_0.tag}", ends, fields = (value = _0.value))]
     Written(TaggedValue),
 }
 

@@ -121,6 +121,7 @@ pub enum Indication {
     Begins { request: Request, number: u64 },
     /// A read ends. If it returns siblings, `Dynamo::client_result` gives them to the history.
     #[indication("return", Deliver, "has read {versions.values()}", ends = versions.single())]
+    #[indication(fields = (values = Vec::from_iter(versions.without_tombstones().iter().map(|it| it.value))))]
     Returns { versions: Siblings, number: u64 },
     #[indication("written", Deliver, "has {written_text(version)}", ends)]
     Written { version: Version, number: u64 },
@@ -128,7 +129,7 @@ pub enum Indication {
     #[indication("fail", Abort, "gives up because too few replicas answered")]
     Fails,
     /// A coordinator numbers what this client writes.
-    #[indication("version", Note, "makes version {version}")]
+    #[indication("version", Note, "makes version {version}", fields = (value = version.value))]
     Creates { client: ProcessId, version: Version },
     #[indication("repair", Learn, "brings {replicas} up to date")]
     Repairs { replicas: Set<ProcessId> },

@@ -93,7 +93,7 @@ pub enum Indication {
     Add { element: u32 },
     #[indication("remove", Note, "removes {element}")]
     Remove { element: u32 },
-    #[indication("merge", Learn, "now has {elements}")]
+    #[indication("merge", Learn, "now has {elements}", fields = (elements = elements))]
     Merge { elements: Elements },
 }
 

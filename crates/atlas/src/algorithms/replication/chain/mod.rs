@@ -93,7 +93,7 @@ pub enum Indication {
 }
 
 impl_service_indication!(Indication {
-    Self::Removed(server) => ("remove", Abort, format!("takes {server} out of the chain")),
+    Self::Removed(server) => ("remove", Abort, format!("takes {server} out of the chain"), server = server),
 });
 
 #[derive(Clone, Copy, Debug, Options)]

@@ -94,8 +94,9 @@ pub enum Indication {
 }
 
 impl_service_indication!(Indication {
-    Self::View(view) => ("view", Decide, format!("makes view {}: {}", view.number, view.members_text())),
-    Self::Primary(view) => ("primary", Elected, format!("is the primary of view {view}")),
+    Self::View(view) =>
+        ("view", Decide, format!("makes view {}: {}", view.number, view.members_text()), view = view.number),
+    Self::Primary(view) => ("primary", Elected, format!("is the primary of view {view}"), view = view),
 });
 
 #[derive(Clone, Copy, Debug, Options)]

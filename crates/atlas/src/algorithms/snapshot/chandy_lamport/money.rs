@@ -43,7 +43,8 @@ pub enum Indication {
     #[indication(
         "snapshot",
         Learn,
-        "has its part of snapshot {snapshot}: a balance of {recorded}, and {money_in_transit(channels)} on its channels"
+        "has its part of snapshot {snapshot}: a balance of {recorded}, and {money_in_transit(channels)} on its channels",
+        fields = (in_transit = money_in_transit(channels))
     )]
     Completed { snapshot: u32, recorded: u32, channels: Map<ProcessId, Vec<u32>> },
 }

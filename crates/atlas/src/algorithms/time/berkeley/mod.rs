@@ -89,7 +89,7 @@ pub enum Request {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Indication)]
 pub enum Indication {
-    #[indication("adjust", Learn, "changes its clock by {signed_duration_text(*_0)}")]
+    #[indication("adjust", Learn, "changes its clock by {signed_duration_text(*_0)}", fields = (ms = _0 / 1000))]
     Adjusted(i64),
 }
 

@@ -86,7 +86,8 @@ pub enum Indication {
     #[indication(
         "reading",
         Learn,
-        "reads the server's clock as {_0.target} ± {Time(_0.err)}, {signed_duration_text(_0.gap())} from its own"
+        "reads the server's clock as {_0.target} ± {Time(_0.err)}, {signed_duration_text(_0.gap())} from its own",
+        fields = (ms = _0.target.0 / 1000)
     )]
     Accepted(Reading),
 }

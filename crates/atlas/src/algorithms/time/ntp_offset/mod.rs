@@ -97,7 +97,8 @@ pub enum Indication {
     #[indication(
         "sample",
         Learn,
-        "finds {_0} ahead by {signed_duration_text(_1.offset)}, with a delay of {Time(_1.delay)}"
+        "finds {_0} ahead by {signed_duration_text(_1.offset)}, with a delay of {Time(_1.delay)}",
+        fields = (server = _0, offset_ms = _1.offset / 1000, delay_ms = _1.delay / 1000)
     )]
     Sampled(ProcessId, Sample),
 }

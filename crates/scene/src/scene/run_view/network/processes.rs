@@ -162,7 +162,7 @@ impl Network<'_> {
         };
         let host = input.world.host(process);
         let is_faulty = row.is_down || host.is_some_and(|host| host.paused || host.is_byzantine());
-        let is_stale = is_stale(input, self.options, process) && !row.role.contains("stale");
+        let is_stale = is_stale(input, self.options, process);
         // “Node 2” needs no second line that says “node.”
         let is_in_name = name.split(' ').next().is_some_and(|word| word.eq_ignore_ascii_case(&row.role));
         let role = if row.role == ViewSpec::new().plain_role || is_in_name { "" } else { &row.role };
