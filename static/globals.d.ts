@@ -22,7 +22,7 @@ interface OrreryFiles {
   takeAttached(): File[] | string | null;
   /** Starts the program that the page has inside itself. */
   startProgram?(): Promise<OrreryProgram>;
-  /** The algorithm that the address names, and its texts. */
+  /** The algorithm that the address names. */
   link?: Promise<string | undefined>;
 }
 

@@ -1,4 +1,4 @@
-//! The scenarios that a program declares, as choices on the page of the charts.
+//! The scenarios of an algorithm, as choices on the page of the charts.
 
 use orrery_atlas::internal::listing;
 
@@ -9,7 +9,7 @@ pub struct ScenarioChoice {
     pub opens_as_charts: bool,
 }
 
-/// The scenarios of a document's program, whether it is in the catalog or a user's own.
+/// The scenarios of a document's algorithm, whether it is in the catalog or a user's own.
 pub fn choices(document: &Document) -> Vec<ScenarioChoice> {
     let choice = |document, opens_as_charts| ScenarioChoice { document, opens_as_charts };
     match listing(&document.algorithm) {

@@ -1,7 +1,6 @@
 //! `orrery list`: the catalogue.
 
 use std::io::Write;
-use std::path::Path;
 use std::rc::Rc;
 
 use orrery_core::internal::{arguments_of, arguments_text, with_process_names};
@@ -13,10 +12,7 @@ use crate::sim::{DynAlgorithm, Plan, PropertyKind, RequestArgument, RequestKind}
 use serde::Serialize;
 
 use super::error::CommandError;
-use super::files::STANDARD_INPUT;
 use super::programs::read_program;
-use super::source::PROGRAM_EXTENSION;
-use super::subject::did_you_mean;
 
 #[derive(Serialize)]
 struct AlgorithmListing<'a> {
@@ -102,12 +98,9 @@ impl Listed {
     }
 
     /// The algorithm with this id, or the program in this file.
-    fn named(name: &String) -> Result<Listed, CommandError> {
+    fn named(name: &str) -> Result<Listed, CommandError> {
         if let Some(entry) = catalog::find(name) {
             return Ok(Listed::of_entry(entry));
-        }
-        if !name.ends_with(PROGRAM_EXTENSION) && name != STANDARD_INPUT && !Path::new(name).is_file() {
-            return Err(CommandError::UnknownAlgorithm { name: name.clone(), suggestion: did_you_mean(name) });
         }
         let (entry, Document { plan, .. }, scenarios) = read_program(name)?;
         let scenarios = scenarios.into_iter().map(|each| (each.id, each.title)).collect();
@@ -117,7 +110,7 @@ impl Listed {
 
 /// Lists the algorithms and programs of these names, or all algorithms.
 pub fn list(names: &[String], json: bool, out: &mut impl Write) -> Result<(), CommandError> {
-    let named = names.iter().map(Listed::named).collect::<Result<Vec<Listed>, _>>()?;
+    let named = names.iter().map(|name| Listed::named(name)).collect::<Result<Vec<Listed>, _>>()?;
     for listed in if names.is_empty() { catalog::listed().map(Listed::of_entry).collect() } else { named } {
         let listing = listing_of(&listed);
         if json {

@@ -1,11 +1,14 @@
 //! Opens program files, and reads their scenarios or those of a built-in algorithm.
 
+use std::path::Path;
+
 use orrery_atlas::internal::{Listing, listing};
 use orrery_core::internal::{ProgramScenario, ScenarioError, definition_of};
 
 use super::error::CommandError;
-use super::files::{self, RecordFile, display_name};
-use super::source::{document_error, error_lines};
+use super::files::{self, RecordFile, STANDARD_INPUT, display_name};
+use super::source::{PROGRAM_EXTENSION, document_error, error_lines};
+use super::subject::did_you_mean;
 use crate::catalog::CatalogEntry;
 use crate::document::{Document, Exercise, checked_scenarios, questions_of};
 use crate::model::strip_bom;
@@ -13,6 +16,9 @@ use crate::program::ProgramError;
 
 /// Reads the program in a file. Returns its entry, its default run, and its scenarios.
 pub fn read_program(path: &str) -> Result<(&'static CatalogEntry, Document, Vec<ProgramScenario>), CommandError> {
+    if !path.ends_with(PROGRAM_EXTENSION) && path != STANDARD_INPUT && !Path::new(path).exists() {
+        return Err(CommandError::UnknownAlgorithm { name: path.to_owned(), suggestion: did_you_mean(path) });
+    }
     let text = files::read_text(path, crate::document::MAX_FILE_BYTES)?;
     let (document, scenarios) = parse(path, &text)?;
     Ok((document.entry().map_err(|error| document_error(path, error))?, document, scenarios))
@@ -20,7 +26,7 @@ pub fn read_program(path: &str) -> Result<(&'static CatalogEntry, Document, Vec<
 
 /// The scenarios of the program in this file, or else of the built-in algorithm with this id.
 pub fn read_scenarios(subject: &str) -> Result<(&'static CatalogEntry, Vec<ProgramScenario>), CommandError> {
-    match listing(subject).filter(|_| !std::path::Path::new(subject).is_file()) {
+    match listing(subject).filter(|_| !Path::new(subject).is_file()) {
         Some(listing) => Ok((&listing.entry, listed_scenarios(listing)?)),
         None => read_program(subject).map(|(entry, _, scenarios)| (entry, scenarios)),
     }

@@ -55,6 +55,15 @@ pub fn start() {
     browser::crash_page::install();
 }
 
+/// Takes the scenarios from the fetched texts. No compiler has seen those, so the page itself reports an error in them.
+fn use_fetched_scenarios() -> Result<(), JsValue> {
+    use orrery_atlas::internal::{listing, use_edited_scenarios};
+    use_edited_scenarios(|id| Some(crate::embedded::fetched(&format!("{id}.orr"))));
+    let error = |id: &str| Some(format!("The scenarios of {id}, {}.", listing(id)?.scenarios().errors.first()?));
+    let first = crate::catalog::loaded().iter().find_map(|entry| error(entry.card.id));
+    first.map_or(Ok(()), |message| Err(js_sys::Error::new(&message).into()))
+}
+
 /// Shows the page, as soon as the parts that its address needs have arrived. The error says why they couldn't be loaded.
 ///
 /// If the address is a link to a run of a built-in algorithm, `static/link.js` provides that algorithm's id.
@@ -62,7 +71,7 @@ pub fn start() {
 pub async fn open(algorithm: Option<String>) -> Result<(), JsValue> {
     if cfg!(feature = "editing") {
         browser::texts::fetch_embedded().await?;
-        orrery_atlas::internal::use_edited_scenarios(|id| Some(crate::embedded::fetched(&format!("{id}.orr"))));
+        use_fetched_scenarios()?;
     }
     let is_loaded = match algorithm.filter(|_| !browser::browser::is_presenting()) {
         _ if parts::is_first_visit() && !browser::browser::has_own_page() => true,

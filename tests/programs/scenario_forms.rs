@@ -54,7 +54,7 @@ fn a_mistake_in_a_rare_fault_says_what_to_write() {
         ("1 ms omit 101% of sends at A", "write “omit 50% of sends at A”"),
         ("1 ms byzantine A lies", "write “byzantine A is silent”"),
         ("1 ms clock A", "write “clock A ahead 5ms”"),
-        ("once A is elected crash A", "write “once A decides: crash A”"),
+        ("once A becomes leader crash A", "write “once A decides: crash A”"),
     ] {
         let error = entry("raft", text).unwrap_err();
         assert!(error.contains(advice), "{text}: {error}");
@@ -111,11 +111,30 @@ fn no_line_of_a_scenario_file_is_dropped_silently() {
         ("scenario a \"A\":\nscenario a \"B\":\n", "line 2: can't read"),
         ("scenario a \"A\" without fig8:\n", "line 1: can't read"),
         ("scenario a \"A\": like b\nscenario b \"B\":\n", "line 1: unknown earlier scenario “b”"),
+        ("scenario a \"A\":\nscenario b \"B\": like a; like a\n", "line 2: “like” appears twice"),
+        ("scenario a \"A\": seed x\nscenario b \"B\": like a\n", "line 1: can't read “x”"),
+        ("scenario a \"A\": no link yet from A to B\n", "line 1: can't read “no link yet"),
         ("scenario a \"A\": set heartbeat = 60\n", "line 1: the parameter “heartbeat” is a time"),
     ] {
         let errors = &read("raft", text).errors;
         assert!(errors.len() == 1 && errors[0].to_string().starts_with(expected), "{text}: {errors:?}");
     }
+}
+
+#[test]
+fn a_scenario_can_change_the_network_and_the_clocks_of_the_one_that_it_is_like() {
+    let text = r#"scenario a "A": delay 20 ms from A to B; clock B ahead 1 ms; variant fig8
+scenario b "B": like a; loss 10%; clock B drift 5 ppm
+scenario c "C": delay 20 ms from A to B; loss 10%; clock B drift 5 ppm"#;
+    let all = &read("raft", text).all;
+    assert_eq!(all[1].declared.plan, all[2].declared.plan);
+}
+
+#[test]
+fn an_ending_after_the_end_of_the_run_is_an_error() {
+    let scenario = &read("chang-roberts", "scenario a \"A\": ending \"Over.\" at 99").all[0].declared;
+    let report = scenario.verify(catalog::find("chang-roberts").unwrap().algorithm(&scenario.plan));
+    assert!(report.errors[0].to_string().ends_with("but it is at 99"), "{:?}", report.errors);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Finds the algorithms, and sorts them into the chapters of the course.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
@@ -31,7 +31,11 @@ impl Atlas {
         let mut chapters = read_chapters(&package.join("src/catalog/chapters.json"))?;
         for family in paths_in(&package.join(ALGORITHMS_IN_PACKAGE))?.iter().filter(|path| path.is_dir()) {
             for folder in paths_in(family)?.into_iter().filter(|path| path.is_dir()) {
-                add_to_chapter(&mut chapters, Algorithm::read(family, folder)?)?;
+                // A family may also have a folder for code that its algorithms share.
+                let is_content = |file: &PathBuf| file.extension().is_some_and(|it| it == "md" || it == "orr");
+                if paths_in(&folder)?.iter().any(is_content) {
+                    add_to_chapter(&mut chapters, Algorithm::read(family, folder)?)?;
+                }
             }
         }
         for chapter in &mut chapters {

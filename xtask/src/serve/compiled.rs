@@ -20,7 +20,7 @@ pub fn catalog_texts(top: &Path) -> Option<Vec<String>> {
     Some(Atlas::read(top).ok()?.algorithms().map(compiled).collect())
 }
 
-/// The lines outside the scenarios.
+/// The lines outside the scenarios. This doesn't ask the parser, because then every task would wait for it to compile.
 fn code(text: &str) -> Vec<&str> {
     let mut is_code = false;
     let lines = text.lines().filter(|line| {

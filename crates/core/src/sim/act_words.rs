@@ -29,7 +29,8 @@ pub enum ParseActionError {
     MissingTime { given: String },
     #[error(
         "unknown fault or request “{given}”; expected one of: crash A, recover A, pause A, resume A, slow A, cut \
-             A-B, heal A-B, split A, B | C, new-disk A, drop A->B #1{requests}"
+             A-B, heal A-B, split A, B | C, new-disk A, fire TIMER at A, clock A ahead 5ms, omit 50% of sends at A, \
+             byzantine A is silent, drop A->B #1{requests}"
     )]
     Unknown { given: String, requests: String },
     #[error("unknown process “{given}”; expected {first} to {last}")]

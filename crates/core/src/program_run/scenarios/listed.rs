@@ -62,7 +62,15 @@ impl ListedScenarios {
     pub fn of_program(text: &str, card: &'static Card, algorithm: Constructor) -> ListedScenarios {
         let plan = Plan::new(card);
         let program = Some(ProgramText::new(text));
-        let definition = definition_of(&Plan { program, ..plan.clone() }).unwrap_or_default();
+        let definition = match definition_of(&Plan { program, ..plan.clone() }) {
+            Ok(definition) => definition,
+            Err(error) => {
+                return ListedScenarios {
+                    all: Vec::new(),
+                    errors: vec![ScenarioError { line: 1, problem: error.into() }],
+                };
+            }
+        };
         let names = ProgramNames::of(&definition);
         let source = ScenarioSource { names, plan, algorithm: &algorithm, validate: &|plan| plan.validate(card) };
         let (declared, errors) = source.read_all(&definition.scenarios);
@@ -75,7 +83,8 @@ impl ListedScenarios {
         let names = ProgramNames::of_card(&*algorithm(&plan), &declarations);
         let source = ScenarioSource { names, plan, algorithm: &algorithm, validate: &|plan| plan.validate(card) };
         let (declared, mut errors) = source.read_all(&declarations);
-        let wanted = "an indented statement, or “scenario ID \"TITLE\":” with a new ID of letters, digits, and hyphens";
+        let wanted = "an indented statement, or “scenario ID \"TITLE\":” with a new ID of letters, digits, and hyphens \
+                      (to disable a rule, use the statement “variant”)";
         let stray = |(line, text)| ScenarioError { line, problem: malformed(text, wanted) };
         errors.extend(stray_lines.into_iter().map(stray));
         let summary = |scenario: &ProgramScenario| format!("{} {}", scenario.situation, scenario.headline);
@@ -115,7 +124,7 @@ impl ListedScenario {
     /// The event at which its ending is shown. A run that opens as charts doesn't end within its diagram's few events.
     pub fn ends_at(&self) -> u32 {
         let unstated = || if self.declared.opens_as_charts { u32::MAX } else { self.opening().settled_at };
-        self.declared.ends_at.unwrap_or_else(unstated)
+        self.declared.ends_at.map_or_else(unstated, |(_, event)| event)
     }
 
     /// Its questions as JSON.

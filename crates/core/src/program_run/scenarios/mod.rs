@@ -71,13 +71,14 @@ struct ScenarioSource<'a> {
 
 impl ScenarioSource<'_> {
     fn read_all(&self, declarations: &[ScenarioDeclaration]) -> (Vec<ProgramScenario>, Vec<ScenarioError>) {
-        let (mut scenarios, mut errors) = (Vec::new(), Vec::new());
+        let (mut scenarios, mut errors, mut failed) = (Vec::new(), Vec::new(), Vec::new());
         for declaration in declarations {
-            match reader::read(self, declaration, &scenarios) {
-                Ok(scenario) => scenarios.push(scenario),
-                Err(found) => errors.extend(found),
-            }
+            let (scenario, found) = reader::read(self, declaration, &scenarios);
+            failed.extend(found.first().map(|_| scenario.line));
+            errors.extend(found);
+            scenarios.push(scenario);
         }
+        scenarios.retain(|scenario| !failed.contains(&scenario.line));
         (scenarios, errors)
     }
 }

@@ -87,11 +87,12 @@ impl ProgramNames {
     }
 }
 
+/// Returns as much of the scenario as can be read, and its errors.
 pub fn read(
     source: &ScenarioSource<'_>,
     declaration: &ScenarioDeclaration,
     earlier: &[ProgramScenario],
-) -> Result<ProgramScenario, Vec<ScenarioError>> {
+) -> (ProgramScenario, Vec<ScenarioError>) {
     let line = declaration.id.location.line;
     let mut scenario = ProgramScenario::new(&declaration.id.name, &declaration.title, line, source.plan.clone());
     let mut errors = Vec::new();
@@ -106,12 +107,17 @@ pub fn read(
     let (mut settings, others): (Vec<_>, Vec<_>) = statements(&declaration.body).into_iter().partition(is_setting);
     // Another scenario and then a preset are the base for the other settings, wherever they are written.
     settings.sort_by_key(|statement| (statement.keyword().0 != "like", statement.keyword().0 != "network"));
-    for statement in settings {
+    for (index, statement) in settings.into_iter().enumerate() {
         let read = change_plan(&mut scenario, source, |scenario| match statement.keyword() {
+            ("like", _) if index > 0 => Err(ScenarioProblem::Repeated { keyword: "like" }),
             ("like", id) => copy_plan(scenario, id, earlier),
             _ => read_setting(scenario, &source.names, statement),
         });
         report(statement.line, read);
+    }
+    // A link of that other scenario keeps its delay, and follows this scenario's network otherwise.
+    for network in scenario.plan.links.iter_mut().filter_map(|link| link.network.as_mut()) {
+        *network = Network { delay: network.delay, ..scenario.plan.network };
     }
     let algorithm = (source.algorithm)(&scenario.plan);
     let mut scope = Scope { names: &source.names, algorithm, plan: scenario.plan.clone(), variables: Vec::new() };
@@ -132,10 +138,7 @@ pub fn read(
     });
     scenario.questions = questions.finish(&scenario, &mut report);
     errors.sort_by_key(|(line, _)| *line);
-    match errors.is_empty() {
-        true => Ok(scenario),
-        false => Err(errors.into_iter().map(|(line, problem)| ScenarioError { line, problem }).collect()),
-    }
+    (scenario, errors.into_iter().map(|(line, problem)| ScenarioError { line, problem }).collect())
 }
 
 /// Makes a change unless it leaves the plan invalid, so that each error is reported on the line that causes it.
@@ -164,7 +167,7 @@ fn read_setting(scenario: &mut ProgramScenario, names: &ProgramNames, statement:
     let (plan, (keyword, rest)) = (&mut scenario.plan, statement.keyword());
     let rest = match (keyword, &split_unquoted(rest, " at ")[..]) {
         ("ending", &[text, event]) if text.ends_with('"') => {
-            scenario.ends_at = Some(integer(event)?);
+            scenario.ends_at = Some((statement.line, integer(event)?));
             text
         }
         _ => rest,
@@ -238,11 +241,17 @@ fn read_with_names(scenario: &mut ProgramScenario, scope: &Scope<'_>, statement:
             let (time, link) = read_link(rest, scope)?;
             plan.links.push(LinkOverride { network: Some(Network { delay: delay(time)?, ..plan.network }), ..link });
         }
-        ("no", rest) if first_word(rest).0 == "link" => plan.links.push(read_link(rest, scope)?.1),
+        ("no", rest) => match read_link(rest, scope)? {
+            ("link", link) => plan.links.push(link),
+            _ => return Err(malformed(statement.text, "“no link from A to B”")),
+        },
         ("clock", rest) => {
             let wanted = "“A ahead 5 ms”, “A behind 5 ms”, or “A drift 100 ppm”";
             let (name, offset, drift) = read_clock(rest).ok_or_else(|| malformed(rest, wanted))?;
-            *plan = plan.clone().clock(scope.process(name)?, offset.unwrap_or(0), drift.unwrap_or(0));
+            let process = scope.process(name)?;
+            // The scope has only the clocks that came with `like`.
+            plan.clocks.retain(|clock| clock.process != process || !scope.plan.clocks.contains(clock));
+            *plan = plan.clone().clock(process, offset.unwrap_or(0), drift.unwrap_or(0));
         }
         ("expect", rest) => read_expectation(scenario, scope, statement.line, rest)?,
         (word, _)

@@ -41,8 +41,8 @@ pub struct ProgramScenario {
     /// What to look for.
     pub look: String,
     pub ending: String,
-    /// The event at which the ending is shown, if the scenario states it.
-    pub(super) ends_at: Option<u32>,
+    /// The event at which the ending is shown, with its line, if the scenario states it.
+    pub(super) ends_at: Option<(u16, u32)>,
     pub questions: Vec<ScenarioQuestion>,
     /// The expected outcome, with its line. Without one, no property may be violated.
     pub(super) expected: Option<(u16, Expectation)>,
@@ -217,6 +217,12 @@ impl ProgramScenario {
                 ScriptEntryStatus::Done => continue,
             };
             errors.push(ScenarioError { line, problem: ScenarioProblem::Skipped(why) });
+        }
+        let (last, is_over) = (world.events() - 1, run.stop_reason() == Some(StopReason::Finished));
+        if let Some((line, event)) = self.ends_at.filter(|&(_, event)| event == 0 || is_over && event > last) {
+            let expected = format!("the ending to be at an event from 1 to {last}");
+            let problem = ScenarioProblem::Unmet { expected, found: format!("it is at {event}") };
+            errors.push(ScenarioError { line, problem });
         }
         let mut statistics = Vec::new();
         for ExpectedRange { line, quantity, min, max } in self.ranges.iter().filter(|_| cutoff.is_none()) {

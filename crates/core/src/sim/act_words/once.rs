@@ -17,7 +17,7 @@ const PHRASES: [(&str, EventPatternKind); 12] = [
     ("delivers", EventPatternKind::Indicated(IndicationKind::Deliver)),
     ("enters", EventPatternKind::Indicated(IndicationKind::Enter)),
     ("leaves", EventPatternKind::Indicated(IndicationKind::Leave)),
-    ("is elected", EventPatternKind::Indicated(IndicationKind::Elected)),
+    ("becomes leader", EventPatternKind::Indicated(IndicationKind::Elected)),
     ("takes a snapshot", EventPatternKind::Indicated(IndicationKind::Snapshot)),
 ];
 

@@ -8,8 +8,8 @@ use crate::sim::erased::UNKNOWN_TIMER;
 
 type Read<T> = Result<T, ParseActionError>;
 
-/// The number of timers that can be named. The keys above them belong to timers with a parameter.
-const NAMED_TIMERS: u32 = 256;
+/// The number of timers that can be named. The keys above them are for a program's own use and its keyed timers.
+const NAMED_TIMERS: u32 = 255;
 
 impl ActionReader<'_> {
     /// Returns `None` if the text doesn't start with the verb of one of these actions.
