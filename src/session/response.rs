@@ -14,8 +14,7 @@ use crate::scene::input::scene_input::Selection;
 use crate::scene::input::timestamps::TimestampKind;
 use crate::session::lecture::presentation::Presentation;
 use crate::session::message::{
-    ChallengeContinuation, Continuation, Input, LectureContinuation, LessonContinuation, Panel, SessionMessage,
-    WriteContinuation,
+    ChallengeContinuation, Continuation, Input, LectureContinuation, LessonContinuation, Panel, WriteContinuation,
 };
 use crate::session::questions::draft::QuestionDraft;
 use crate::session::run::policy::{Guide, Waiting};
@@ -39,11 +38,7 @@ pub(super) enum Effect {
     Notice(Notice),
     /// A private message, usually to the feature that has responded.
     Continue(Continuation),
-    /// A message that goes straight to its feature, as part of the message that caused it.
-    Forward(SessionMessage),
-    /// Like `Forward`, but it also clears the notice and announces where the playhead has moved.
-    Apply(SessionMessage),
-    /// A message that goes through every step, as if the user had sent it.
+    /// A message to any feature. It is part of the input that caused it, whose steps run once around both.
     Send(Input),
 }
 
@@ -183,11 +178,6 @@ impl Response {
         self
     }
 
-    /// Forwards a message to its feature.
-    pub fn forward(message: impl Into<SessionMessage>) -> Response {
-        Response::default().then(message)
-    }
-
     /// Shows a page in place of the run.
     pub fn go_to(page: super::message::route::Page) -> Response {
         Response::send(Input::Go(page.into()))
@@ -203,14 +193,9 @@ impl Response {
         Notice { text, bad: true }.into()
     }
 
-    /// Adds a message that is forwarded after the changes.
-    pub fn then(mut self, message: impl Into<SessionMessage>) -> Response {
-        self.effects.push(Effect::Forward(message.into()));
-        self
-    }
-
-    pub fn apply(message: SessionMessage) -> Response {
-        Response { effects: vec![Effect::Apply(message)] }
+    /// Sends a message after the effects so far.
+    pub fn then(self, input: impl Into<Input>) -> Response {
+        self.and(Response::send(input))
     }
 
     pub fn send(input: impl Into<Input>) -> Response {

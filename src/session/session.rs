@@ -40,6 +40,8 @@ pub struct Session {
     /// Undo and redo history.
     pub(super) undo_stack: UndoStack,
     run_changes: RunChanges,
+    /// Whether an input is on its way through the steps.
+    pub(super) is_handling: bool,
     pub(super) navigation: Navigation,
     /// A command that the side-by-side page hasn't taken yet.
     pub(crate) side_by_side_command: Cell<Option<SideBySideCommand>>,
@@ -81,6 +83,7 @@ impl From<Shown> for Session {
             visible_past: None,
             undo_stack: UndoStack::default(),
             run_changes: RunChanges::default(),
+            is_handling: false,
             navigation: Navigation::default(),
             side_by_side_command: Cell::new(None),
             charts_command: Cell::new(None),
@@ -203,7 +206,7 @@ impl Session {
     }
 
     pub(super) fn parts(&mut self) -> (Stage<'_>, Features<'_>) {
-        let Session { lens_view, visible_past, undo_stack, run_changes, workspace, feedback, .. } = self;
+        let Session { lens_view, undo_stack, run_changes, workspace, feedback, .. } = self;
         let Workspace {
             shown,
             shares_undone,
@@ -224,7 +227,7 @@ impl Session {
             assignments: _,
         } = workspace;
         (
-            Stage { shown, feedback, undo_stack, shares_undone, awaited, lens_view, visible_past, run_changes },
+            Stage { shown, feedback, undo_stack, shares_undone, awaited, lens_view, run_changes },
             Features {
                 explore,
                 checks,

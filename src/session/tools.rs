@@ -12,8 +12,7 @@ use crate::session::events::cut::restore_cut;
 use crate::session::interfere::split::update_split;
 use crate::session::lecture::edit::StepSources;
 use crate::session::message::{
-    CausalityMessage, Input, LabMessage, LessonMessage, OpenMessage, Picture, PinMessage, PlayMessage, PresentMessage,
-    QuestionMessage, RunMessage, SessionMessage, Tool,
+    CausalityMessage, Input, LabMessage, LessonMessage, OpenMessage, PlayMessage, PresentMessage, RunMessage,
 };
 use crate::session::opening::replay::{begin_reading_link, replay_slice, stop_opening};
 use crate::session::questions::draft::set_draft_ending;
@@ -26,10 +25,9 @@ use crate::session::setup::script::edit_script;
 use crate::session::shown::Shown;
 use crate::session::update::storage::update_work;
 use crate::session::view::arena::update_arena;
-use crate::session::view::drawer::{follow_with_drawer, open_tool, refuse_tools};
+use crate::session::view::drawer::{follow_with_drawer, open_tool};
 use crate::session::view::lens::update_lens;
 use crate::session::view::options::update_view;
-use crate::session::view::pins::update_pins;
 use crate::session::watch::changed::notify_change_outcome;
 use crate::session::watch::playground::{self, update::update_playground};
 use crate::{catalog, document};
@@ -43,16 +41,16 @@ struct Tools {
     /// Hands a message to its tool.
     handle: fn(&mut Session, Input),
     /// After any message: lessons and challenges judge what was done.
-    after_message: fn(&mut Session, &SessionMessage),
+    after_message: fn(&mut Session, &Input),
 }
 
 /// Entry points into the playground, which arrives together with the code for links.
 #[derive(Clone, Copy)]
 pub(super) struct Playground {
     pub update: fn(&mut Stage<'_>, PlayMessage),
-    /// Handles a released message that means something else in a playground, and returns whether it did.
-    pub intercept: fn(&mut Session, &SessionMessage) -> bool,
-    /// Catches up with what a released message has done.
+    /// Handles a message that means something else in a playground, and returns whether it did.
+    pub intercept: fn(&mut Session, &Input) -> bool,
+    /// Catches up with what a message has done.
     pub follow: fn(&mut Stage<'_>, bool),
 }
 
@@ -85,7 +83,7 @@ pub(crate) fn enable_drawer() {
     enable_links();
     STAND_IN.set(Tools {
         handle: |session, input| match input {
-            Input::Tool(tool) => show_tool(session, tool),
+            Input::Tool(tool) => open_tool(&mut session.stage(), tool),
             input => open_link_only(session, input),
         },
         after_message: |session, message| follow_with_drawer(&mut session.stage(), message),
@@ -104,15 +102,13 @@ pub(super) fn playground() -> Option<Playground> {
 }
 
 /// A presenter's remote moves between the key events of a playground, unless that is an untouched step of a lecture.
-fn intercept_in_playground(session: &mut Session, message: &SessionMessage) -> bool {
+fn intercept_in_playground(session: &mut Session, message: &Input) -> bool {
     let lectures = &session.workspace.lectures;
     let is_in_lecture = lectures.lecture_progress().is_some() && !lectures.is_improvising(session);
     let stage = &mut session.stage();
     match message {
-        SessionMessage::Present(PresentMessage::On) if !is_in_lecture => {
-            update_playground(stage, PlayMessage::NextNews)
-        }
-        SessionMessage::Present(PresentMessage::Back) if !is_in_lecture => {
+        Input::Present(PresentMessage::On) if !is_in_lecture => update_playground(stage, PlayMessage::NextNews),
+        Input::Present(PresentMessage::Back) if !is_in_lecture => {
             update_playground(stage, PlayMessage::PreviousNews);
         }
         _ => return playground::update::intercept(stage, message),
@@ -121,7 +117,7 @@ fn intercept_in_playground(session: &mut Session, message: &SessionMessage) -> b
 }
 
 fn open_link_only(session: &mut Session, input: Input) {
-    let Some(SessionMessage::Run(RunMessage::Opening(message))) = input.released() else {
+    let Input::Run(RunMessage::Opening(message)) = &input else {
         return refuse_until_loaded(session, input);
     };
     match message {
@@ -150,20 +146,11 @@ pub(super) fn handle(session: &mut Session, input: Input) {
 }
 
 /// Lets the tools react to any message. No lesson or challenge can be open before they are loaded.
-pub(super) fn after_message(session: &mut Session, message: &SessionMessage) {
+pub(super) fn after_message(session: &mut Session, message: &Input) {
     (TOOLS.get().unwrap_or(STAND_IN.get()).after_message)(session, message);
 }
 
-fn show_tool(session: &mut Session, tool: Tool) {
-    if session.withholds_tools() {
-        return refuse_tools(&mut session.stage());
-    }
-    open_tool(&mut session.stage(), tool);
-    // The page may be drawing a shorter copy of the run, which has to learn of this too.
-    session.update(QuestionMessage::SetDensity(session.view.density));
-}
-
-fn refresh_tools(session: &mut Session, message: &SessionMessage) {
+fn refresh_tools(session: &mut Session, message: &Input) {
     ask(session, |features, shown| features.work.follow_message(message, shown));
     notify_change_outcome(&mut session.stage(), message);
     ask(session, |features, shown| features.lectures.continue_lecture_after(message, shown, features.learning));
@@ -186,19 +173,14 @@ fn ask(session: &mut Session, feature: impl FnOnce(&mut Features<'_>, &Shown) ->
 fn dispatch_input(session: &mut Session, input: Input) {
     let (stage, features) = &mut session.parts();
     let response = match input {
-        Input::Released(message) => return dispatch_to_tool(session, message),
         Input::FileArrived => return session.resume_pending_lesson(),
         Input::GuidesArrived(files) => return features.explore.set_guides(&files),
         Input::Charts(command) => return session.charts_command.set(Some(command)),
-        Input::Play(message) => return update_playground(stage, message),
         Input::ShowWhy(property) => {
             stage.causality.explained = None;
-            toggle_explanation(stage, property);
-            update_pins(stage, PinMessage::Picture(Picture::Timeline));
-            open_tool(stage, Tool::Check);
-            return playground::update::follow(stage, true);
+            return toggle_explanation(stage, property);
         }
-        Input::Tool(tool) => return show_tool(session, tool),
+        Input::Tool(tool) => return open_tool(stage, tool),
         Input::Show { sight, is_run_on_screen } => return session.show_sight(sight, is_run_on_screen),
         Input::RestoreCut(counts) => return restore_cut(stage, &counts),
         Input::Assignment(message) => return session.update_assignment(message),
@@ -206,7 +188,6 @@ fn dispatch_input(session: &mut Session, input: Input) {
         Input::Problem(message) => features.learning.update_problem(message, stage),
         Input::Sheet(message) => features.learning.update_sheet(message, stage),
         Input::ShowLessonIdea => features.learning.show_idea(),
-        Input::Pin(message) => return update_pins(stage, message),
         Input::SideBySide(command) => return session.side_by_side_command.set(Some(command)),
         Input::PlayOnTo(text) => {
             set_draft_ending(stage, text);
@@ -215,37 +196,31 @@ fn dispatch_input(session: &mut Session, input: Input) {
         Input::Speaker(message) => features.lectures.update_speaker(message, stage, features.learning),
         Input::Scenario(message) => features.writing.update_scenario(message, stage),
         Input::Work(message) => update_work(session, message),
-    };
-    session.respond(response);
-}
 
-fn dispatch_to_tool(session: &mut Session, message: SessionMessage) {
-    let (stage, features) = &mut session.parts();
-    let response = match message {
         // These have no state but the run and its view.
-        SessionMessage::Split(message) => return update_split(stage, message),
-        SessionMessage::Field(field, text) => return set_field(stage, field, &text),
-        SessionMessage::Script(message) => return edit_script(stage, message),
-        SessionMessage::Diagram(message) => return stage.update_diagram(message),
-        SessionMessage::View(message) => return update_view(stage, message),
-        SessionMessage::Arena(message) => return update_arena(stage, message),
-        SessionMessage::Causality(CausalityMessage::Explain(property)) => return toggle_explanation(stage, property),
-        SessionMessage::Causality(CausalityMessage::ExplainNext) => return explain_next_violation(stage),
-        SessionMessage::Causality(message) => return update_causality(stage, message),
-        SessionMessage::Compare(message) => return update_comparison(stage, message),
-        SessionMessage::Lens(message) => return update_lens(stage, message),
-        SessionMessage::Exercise(message) => return update_exercise(stage, message),
+        Input::Split(message) => return update_split(stage, message),
+        Input::Field(field, text) => return set_field(stage, field, &text),
+        Input::Script(message) => return edit_script(stage, message),
+        Input::Diagram(message) => return stage.update_diagram(message),
+        Input::View(message) => return update_view(stage, message),
+        Input::Arena(message) => return update_arena(stage, message),
+        Input::Causality(CausalityMessage::Explain(property)) => return toggle_explanation(stage, property),
+        Input::Causality(CausalityMessage::ExplainNext) => return explain_next_violation(stage),
+        Input::Causality(message) => return update_causality(stage, message),
+        Input::Compare(message) => return update_comparison(stage, message),
+        Input::Lens(message) => return update_lens(stage, message),
+        Input::Exercise(message) => return update_exercise(stage, message),
 
         // These may be for any of several features.
-        SessionMessage::Run(message) => return session.update_run(message),
-        SessionMessage::Lesson(LessonMessage::Loaded(id, text)) => {
+        Input::Run(message) => return session.update_run(message),
+        Input::Lesson(LessonMessage::Loaded(id, text)) => {
             return session.on_lesson_loaded(&id, text.as_deref());
         }
 
         // These only read the run, and return what should happen.
-        SessionMessage::Lesson(message) => features.learning.update(message, stage),
-        SessionMessage::Challenge(message) => features.challenges.update(message, stage, features.learning),
-        SessionMessage::Lecture(message) => {
+        Input::Lesson(message) => features.learning.update(message, stage),
+        Input::Challenge(message) => features.challenges.update(message, stage, features.learning),
+        Input::Lecture(message) => {
             let (learning, drawing) = (&*features.learning, &*features.drawing);
             let sources = StepSources {
                 learning,
@@ -257,30 +232,32 @@ fn dispatch_to_tool(session: &mut Session, message: SessionMessage) {
             };
             features.lectures.update(message, stage, &sources)
         }
-        SessionMessage::Present(message) => features.lectures.update_presentation(message, stage, features.learning),
-        SessionMessage::Write(message) => features.writing.update(message, stage, features.learning),
-        SessionMessage::Keymap(message) => stage.view.keymap.update(message),
-        SessionMessage::Explore(message) => features.explore.update(message, stage),
-        SessionMessage::Lab(LabMessage::Search(moves)) => features.explore.open_lab_search(moves),
-        SessionMessage::Lab(message) => features.labs.update(message, stage),
-        SessionMessage::Sweep(message) => features.sweeps.update(message, stage),
-        SessionMessage::History(message) => features.histories.update(message, stage),
-        SessionMessage::Events(message) => features.events.update(message, stage),
-        SessionMessage::Draw(message) => features.drawing.update_and_save(message, stage, &mut features.work.drawings),
-        SessionMessage::Read(message) => features.reading.update(message),
-        SessionMessage::Check(message) => {
+        Input::Present(message) => features.lectures.update_presentation(message, stage, features.learning),
+        Input::Write(message) => features.writing.update(message, stage, features.learning),
+        Input::Keymap(message) => stage.view.keymap.update(message),
+        Input::Explore(message) => features.explore.update(message, stage),
+        Input::Lab(LabMessage::Search(moves)) => features.explore.open_lab_search(moves),
+        Input::Lab(message) => features.labs.update(message, stage),
+        Input::Sweep(message) => features.sweeps.update(message, stage),
+        Input::History(message) => features.histories.update(message, stage),
+        Input::Events(message) => features.events.update(message, stage),
+        Input::Draw(message) => features.drawing.update_and_save(message, stage, &mut features.work.drawings),
+        Input::Read(message) => features.reading.update(message),
+        Input::Check(message) => {
             let response = features.checks.update(message, stage);
             session.respond(response);
             // The search may be one that the editor has started.
             return ask(session, |features, shown| features.writing.open_found_bug(shown, features.checks));
         }
 
-        SessionMessage::Playback(_)
-        | SessionMessage::Select(_)
-        | SessionMessage::Act(_)
-        | SessionMessage::Branch(_)
-        | SessionMessage::Question(_)
-        | SessionMessage::Panel(_) => unreachable!("applied by every session"),
+        Input::Playback(_)
+        | Input::Select(_)
+        | Input::Act(_)
+        | Input::Branch(_)
+        | Input::Question(_)
+        | Input::Panel(_)
+        | Input::Pin(_)
+        | Input::Play(_) => unreachable!("applied by every session"),
     };
     session.respond(response);
 }

@@ -30,7 +30,7 @@ use crate::session::watch::playground::clock::shows_load;
 use crate::session::write::act::is_writing;
 use crate::session::{
     Density, Drawer, ExploreMessage, Input, Keymap, LectureMessage, OpenMessage, PanelMessage, PinMessage, PlayMessage,
-    PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, SPEEDS, Session, SessionMessage, Tool,
+    PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, SPEEDS, Session, Tool,
 };
 
 /// The session, shared with the frame loop and the page's JavaScript interface.
@@ -154,7 +154,7 @@ impl Component for App {
         } else if let Some(algorithm) = address::named_algorithm().filter(|_| route.is_none()) {
             address::open_algorithm(&mut session, algorithm);
         } else if address::names_home() {
-            session.go_home();
+            session.handle(Input::Go(Page::Home.into()));
         } else if tool.is_none() && embed.is_none_or(|embed| embed.views.is_none()) {
             session.ask_opening_question();
         }
@@ -381,8 +381,11 @@ impl Component for App {
         let shared = self.session.clone();
         // Events of the visible run have other numbers in the whole run.
         let dispatch = ctx.link().callback(move |input: Input| {
-            let renumbered = input.released().map(|message| shared.borrow().to_whole_run(message.clone()));
-            AppMessage::Session(renumbered.map_or(input, Input::Released))
+            AppMessage::Session(match input {
+                Input::Playback(message) => shared.borrow().to_whole_run(message.into()).into(),
+                Input::Select(message) => shared.borrow().to_whole_run(message.into()).into(),
+                input => input,
+            })
         });
         let link = ctx.link();
         let is_presenting = session.view.presenting.is_some();
@@ -441,7 +444,7 @@ impl Component for App {
 impl App {
     /// Performs a message for the session. Returns whether the page has to be rendered again.
     fn receive(&mut self, ctx: &Context<Self>, message: Input) -> bool {
-        let is_tick = matches!(message.released(), Some(SessionMessage::Playback(PlaybackMessage::Tick(_))));
+        let is_tick = matches!(message, Input::Playback(PlaybackMessage::Tick(_)));
         if is_tick && !self.session.borrow().playback.playing {
             // The frame asked for this before the click that paused the run or opened another one was handled.
             return false;
@@ -464,7 +467,7 @@ impl App {
             return;
         }
         if parts::must_wait(&input) {
-            if !matches!(input.released(), Some(SessionMessage::Explore(ExploreMessage::Type(_)))) {
+            if !matches!(input, Input::Explore(ExploreMessage::Type(_))) {
                 self.waiting_for_tools.clear();
             }
             self.waiting_for_tools.push(input);
@@ -472,9 +475,7 @@ impl App {
         }
         self.connect_store();
         let input = match input {
-            Input::Released(SessionMessage::Run(RunMessage::Open(text))) => {
-                RunMessage::Opening(OpenMessage::Begin(text)).into()
-            }
+            Input::Run(RunMessage::Open(text)) => RunMessage::Opening(OpenMessage::Begin(text)).into(),
             other => own_page::without_hidden_run(other),
         };
         let preferences = PreferenceChanges::before(&input, &self.session.borrow());

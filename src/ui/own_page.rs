@@ -113,13 +113,11 @@ fn lecture_key(session: &Session, key: &str, shift: bool) -> Option<Input> {
 
 /// Makes a lecture get the page that the user sees, instead of the run under it.
 pub fn without_hidden_run(input: Input) -> Input {
-    match input.released() {
-        Some(SessionMessage::Lecture(LectureMessage::AddShown)) if browser::has_own_page() => {
-            match browser::is_comparing() {
-                true => Input::SideBySide(SideBySideCommand::AddToLecture),
-                false => Input::Charts(ChartsCommand::AddToLecture),
-            }
-        }
+    match input {
+        Input::Lecture(LectureMessage::AddShown) if browser::has_own_page() => match browser::is_comparing() {
+            true => Input::SideBySide(SideBySideCommand::AddToLecture),
+            false => Input::Charts(ChartsCommand::AddToLecture),
+        },
         _ => input,
     }
 }

@@ -129,6 +129,6 @@ impl Session {
 #[doc(hidden)]
 impl SessionMessage {
     pub fn needs_tools(&self) -> bool {
-        self.handling().needs_tools
+        crate::session::Input::from(self.clone()).handling().needs_tools
     }
 }

@@ -3,7 +3,7 @@
 use crate::lesson::{Challenge, Task, TaskStatus};
 use crate::session::Phase;
 use crate::session::challenge::opening::{Challenges, OpenChallenge};
-use crate::session::message::{ChallengeContinuation, LessonContinuation, SessionMessage};
+use crate::session::message::{ChallengeContinuation, Input, LessonContinuation};
 use crate::session::response::{PlaybackChange, Response, SessionChange};
 use crate::session::shown::Shown;
 use crate::trace::Decision;
@@ -31,15 +31,15 @@ impl OpenChallenge {
 
 impl Challenges {
     /// Judges the open challenge again after a message.
-    pub(in crate::session) fn rejudge_challenge(&mut self, message: &SessionMessage, shown: &Shown) -> Response {
+    pub(in crate::session) fn rejudge_challenge(&mut self, message: &Input, shown: &Shown) -> Response {
         if !shown.is_in_challenge() {
             return Response::default();
         }
         // The notice about a fork would cover the goal. A refusal is kept.
-        if matches!(message, SessionMessage::Challenge(_)) {
+        if matches!(message, Input::Challenge(_)) {
             return SessionChange::DismissInformation.into();
         }
-        let is_act = matches!(message, SessionMessage::Act(_));
+        let is_act = matches!(message, Input::Act(_));
         let mut response = Response::of(is_act.then_some(SessionChange::DismissInformation));
         let Some((open, challenge)) = self.shown_challenge(shown) else { return response };
         let is_other_run = message.handling().changes_run && !is_act;

@@ -171,7 +171,6 @@ pub(in crate::session) fn restore_cut(stage: &mut Stage<'_>, counts: &[u32]) {
     let cut = Frontier(counts.iter().zip(&whole_run.0).map(|(count, all)| (*count).min(*all).max(1)).collect());
     drop(order);
     cut_at_state(stage, cut);
-    stage.caches.causal_overlay.clear();
 }
 
 fn set_cut(stage: &mut Stage<'_>, cut: Frontier, process: ProcessId) {

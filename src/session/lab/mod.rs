@@ -43,7 +43,7 @@ impl Labs {
             (LabMessage::Play(lab_move), Some(lab)) => self.badges |= lab.play(lab_move),
             (LabMessage::Undo, Some(lab)) => lab.undo(),
             (LabMessage::TogglePresentation, Some(lab)) => {
-                return Response::default().then(PresentMessage::Toggle).then(LabMessage::Show(lab.kind));
+                return Response::send(PresentMessage::Toggle).then(LabMessage::Show(lab.kind));
             }
         }
         self.link = self.open.as_ref().map(Lab::link).unwrap_or_default();

@@ -9,8 +9,8 @@ use crate::session::lecture::place::{RunIdentity, StepProgress};
 use crate::session::lecture::presentation::{begin_presentation, change_presentation};
 use crate::session::lesson::learning::Learning;
 use crate::session::message::{
-    Continuation, LabMessage, LectureContinuation, LessonContinuation, LessonMessage, Panel, QuestionMessage,
-    RunMessage, SessionMessage,
+    Continuation, Input, LabMessage, LectureContinuation, LessonContinuation, LessonMessage, Panel, QuestionMessage,
+    RunMessage,
 };
 use crate::session::questions::asked::next_question;
 use crate::session::questions::story::remote_control_stops;
@@ -136,13 +136,14 @@ impl LectureLibrary {
     /// Shows the step that was waiting for a file, if `message` says that a file has arrived.
     pub(in crate::session) fn continue_lecture_after(
         &self,
-        message: &SessionMessage,
+        message: &Input,
         shown: &Shown,
         learning: &Learning,
     ) -> Response {
         match message {
-            SessionMessage::Question(QuestionMessage::Loaded(..))
-            | SessionMessage::Lesson(LessonMessage::Loaded(..)) => self.show_waiting_step(shown, learning),
+            Input::Question(QuestionMessage::Loaded(..)) | Input::Lesson(LessonMessage::Loaded(..)) => {
+                self.show_waiting_step(shown, learning)
+            }
             _ => Response::default(),
         }
     }
@@ -201,7 +202,7 @@ impl LectureLibrary {
         let next_own_question =
             own_question(shown).and_then(|_| next_question(shown)).filter(|next| next.scenario.is_empty());
         match (active.map(|active| (active.phase, active.stop_event)), next_own_question) {
-            (Some((Phase::Coming | Phase::Running, _)), _) => Response::forward(QuestionMessage::Arrive),
+            (Some((Phase::Coming | Phase::Running, _)), _) => Response::send(QuestionMessage::Arrive),
             // The steps before the question are told one by one.
             (Some((Phase::Open, stop)), _) if event < stop => Continuation::NextStoryStep.into(),
             (Some((Phase::Open, _)), _) => QuestionChange::FrameOrReveal.into(),
@@ -281,7 +282,7 @@ fn show_item(item: &LectureItem, shown: &Shown) -> Response {
         LectureItem::Run(excerpt) => show_excerpt(excerpt),
         LectureItem::Lesson(path) => {
             let (id, beat) = parse_lesson_step(path);
-            Response::forward(LessonMessage::OpenAt(id.to_owned(), beat))
+            Response::send(LessonMessage::OpenAt(id.to_owned(), beat))
         }
         LectureItem::SharedLink { link, .. } if link.starts_with(LAB_LINK_PREFIX) => {
             Response::of(SessionChange::LeaveQuestion).then(LabMessage::Open(link.clone()))
@@ -297,7 +298,7 @@ fn show_item(item: &LectureItem, shown: &Shown) -> Response {
                 .and(PlaybackChange::SetPlaying(false))
                 .and(DrawingPanel::from_link(link).is_none().then(|| Response::refuse(refusal.to_owned())))
         }
-        LectureItem::SharedLink { link, .. } => Response::forward(RunMessage::Open(link.clone()))
+        LectureItem::SharedLink { link, .. } => Response::send(RunMessage::Open(link.clone()))
             .and(PlaybackChange::RecordAhead)
             .and(SessionChange::SetDensity(Density::Simple)),
     }

@@ -7,26 +7,26 @@ use crate::question::notes_in;
 use crate::session::Phase;
 use crate::session::lesson::learning::{Learning, OpenBeat};
 use crate::session::lesson::reach::is_out_of_reach;
-use crate::session::message::{LessonContinuation, Panel, PanelMessage, SessionMessage};
+use crate::session::message::{Input, LessonContinuation, Panel, PanelMessage};
 use crate::session::response::{PlaybackChange, Response, ViewChange};
 use crate::session::shown::Shown;
 
 impl Learning {
     /// Grades the open beat again after a message.
-    pub(in crate::session) fn regrade_lesson(&mut self, message: &SessionMessage, shown: &Shown) -> Response {
+    pub(in crate::session) fn regrade_lesson(&mut self, message: &Input, shown: &Shown) -> Response {
         if !matches!(shown.view.panel, Panel::Learn | Panel::Search) {
             // Once the summary of a lesson is closed, Practice shows its lists again.
             self.finished_lesson = None;
             self.idea.take_if(|_| shown.waiting.pending_beat.is_none());
         }
-        if matches!(message, SessionMessage::Lesson(_)) || self.open.is_none() {
+        if matches!(message, Input::Lesson(_)) || self.open.is_none() {
             return Response::default();
         }
         let Some(mut open) = self.take_beat(shown) else { return Response::default() };
         self.record_answer(&mut open, shown);
         let is_judged = message.handling().changes_run && open.phase == Phase::Open;
         let outcome = if is_judged { self.judge_task(&mut open, shown) } else { None };
-        if message.handling().changes_run || matches!(message, SessionMessage::Playback(_)) {
+        if message.handling().changes_run || matches!(message, Input::Playback(_)) {
             self.refresh_reach(&mut open, shown);
         }
         let response = match outcome {

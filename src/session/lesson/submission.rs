@@ -90,7 +90,7 @@ impl Learning {
         }
         (self.submissions, self.finished_lesson) = (gradebook, None);
         // Files that failed to load earlier get another chance.
-        Response::forward(QuestionMessage::RetryLoading)
+        Response::send(QuestionMessage::RetryLoading)
             .and(Response::go_to(Page::Grades))
             .and(LessonContinuation::GradeSubmissions)
     }

@@ -7,7 +7,7 @@ use crate::scene::input::scene_input::Selection;
 use crate::session::message::{
     ActMessage, AssignmentMessage, CheckMessage, DiagramMessage, ExploreMessage, Input, LessonMessage, OpenMessage,
     PanelMessage, PlayMessage, PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, SelectionMessage,
-    SessionMessage, SweepMessage, ViewMessage, WriteMessage,
+    SpeakerMessage, SweepMessage, ViewMessage, WorkMessage, WriteMessage,
 };
 
 /// The row of most messages, from which the others differ.
@@ -60,68 +60,66 @@ pub struct Handling {
 impl Input {
     pub fn handling(&self) -> Handling {
         match self {
-            Input::Released(message) => message.handling(),
+            Input::Work(WorkMessage::Refresh | WorkMessage::SaveUnsubmitted(_))
+            | Input::Speaker(SpeakerMessage::Restore(_) | SpeakerMessage::NotesClosed { .. }) => {
+                Handling { keeps_notice: true, ..FULL_PAGE }
+            }
             Input::Work(_) | Input::Speaker(_) | Input::Scenario(_) | Input::PlayOnTo(_) => FULL_PAGE,
-            Input::SideBySide(_) => Handling { changes_address: false, ..FULL_PAGE },
-            Input::FileArrived | Input::Show { .. } | Input::RestoreCut(_) => TOOL,
-            Input::Assignment(AssignmentMessage::News(_)) => Handling { changes_address: false, ..SEARCH },
+            Input::SideBySide(_) | Input::Charts(_) => Handling { changes_address: false, ..FULL_PAGE },
+            Input::Assignment(AssignmentMessage::News(_)) => {
+                Handling { keeps_notice: true, changes_address: false, ..SEARCH }
+            }
             Input::Assignment(AssignmentMessage::SetSpecification(_)) => Handling { edits_program: true, ..TOOL },
-            Input::Assignment(_) => TOOL,
-            Input::Pin(_) => FIRST_VISIT,
-            Input::GuidesArrived(_) => Handling { keeps_notice: true, changes_address: false, ..TOOL },
-            Input::Charts(_) => Handling { changes_address: false, ..FULL_PAGE },
-            Input::Problem(_) | Input::ShowLessonIdea | Input::ShowWhy(_) | Input::Tool(_) | Input::Go(_) => TOOL,
-            Input::Sheet(_) => TOOL,
+            Input::Pin(_) => Handling { keeps_notice: true, ..FIRST_VISIT },
             Input::Play(message) => playground_row(message),
-        }
-    }
-}
-
-impl SessionMessage {
-    pub(crate) fn handling(&self) -> Handling {
-        match self {
-            SessionMessage::Playback(message) => playback_row(message),
-            SessionMessage::Select(message) => selection_row(message),
-            SessionMessage::Act(ActMessage::Choose(number)) => {
-                Handling { answer: u16::from(*number).checked_sub(1), ..ACT }
+            Input::Playback(message) => playback_row(message),
+            Input::Select(message) => selection_row(message),
+            Input::Act(ActMessage::Choose(number)) => Handling { answer: u16::from(*number).checked_sub(1), ..ACT },
+            Input::Act(_) | Input::Branch(_) => ACT,
+            Input::Script(_) => Handling { changes_run: true, is_act: true, ..TOOL },
+            Input::Run(message) => run_row(message),
+            Input::Diagram(message) => Handling { moves_diagram: !matches!(message, DiagramMessage::Follow), ..TOOL },
+            Input::View(message) => view_row(message),
+            Input::Arena(_) | Input::Causality(_) | Input::Compare(_) => TOOL,
+            Input::Question(message) => question_row(message),
+            Input::Present(message) => presentation_row(message),
+            Input::Panel(message) => panel_row(message),
+            Input::Lesson(LessonMessage::Loaded(..)) | Input::FileArrived | Input::RestoreCut(_) => {
+                Handling { keeps_notice: true, ..TOOL }
             }
-            SessionMessage::Act(_) | SessionMessage::Branch(_) => ACT,
-            SessionMessage::Script(_) => Handling { changes_run: true, is_act: true, ..TOOL },
-            SessionMessage::Run(message) => run_row(message),
-            SessionMessage::Diagram(message) => {
-                Handling { moves_diagram: !matches!(message, DiagramMessage::Follow), ..TOOL }
-            }
-            SessionMessage::View(message) => view_row(message),
-            SessionMessage::Arena(_) | SessionMessage::Causality(_) | SessionMessage::Compare(_) => TOOL,
-            SessionMessage::Question(message) => question_row(message),
-            SessionMessage::Present(message) => presentation_row(message),
-            SessionMessage::Panel(message) => panel_row(message),
-            SessionMessage::Lesson(LessonMessage::Loaded(..)) => Handling { keeps_notice: true, ..TOOL },
-            SessionMessage::Explore(ExploreMessage::Learn(_)) => {
+            Input::Explore(ExploreMessage::Learn(_)) | Input::GuidesArrived(_) => {
                 Handling { keeps_notice: true, changes_address: false, ..TOOL }
             }
-            SessionMessage::Check(CheckMessage::News(..)) | SessionMessage::Sweep(SweepMessage::Came { .. }) => {
+            Input::Check(CheckMessage::News(..)) | Input::Sweep(SweepMessage::Came { .. }) => {
                 Handling { changes_address: false, ..SEARCH }
             }
-            SessionMessage::Check(_) | SessionMessage::Sweep(_) => SEARCH,
-            SessionMessage::History(_) => FULL_PAGE,
-            SessionMessage::Write(WriteMessage::SetText(_) | WriteMessage::ApplyCorrection | WriteMessage::Undo) => {
+            Input::Check(_) | Input::Sweep(_) => SEARCH,
+            Input::History(_) => FULL_PAGE,
+            Input::Write(WriteMessage::SetText(_) | WriteMessage::ApplyCorrection | WriteMessage::Undo) => {
                 Handling { edits_program: true, ..TOOL }
             }
-            SessionMessage::Split(..)
-            | SessionMessage::Field(..)
-            | SessionMessage::Lens(..)
-            | SessionMessage::Lesson(..)
-            | SessionMessage::Lecture(..)
-            | SessionMessage::Challenge(..)
-            | SessionMessage::Lab(..)
-            | SessionMessage::Exercise(..)
-            | SessionMessage::Keymap(..)
-            | SessionMessage::Explore(..)
-            | SessionMessage::Events(..)
-            | SessionMessage::Draw(..)
-            | SessionMessage::Read(..)
-            | SessionMessage::Write(..) => TOOL,
+            Input::Split(..)
+            | Input::Field(..)
+            | Input::Lens(..)
+            | Input::Lesson(..)
+            | Input::Lecture(..)
+            | Input::Challenge(..)
+            | Input::Lab(..)
+            | Input::Exercise(..)
+            | Input::Keymap(..)
+            | Input::Explore(..)
+            | Input::Events(..)
+            | Input::Draw(..)
+            | Input::Read(..)
+            | Input::Write(..)
+            | Input::Assignment(_)
+            | Input::Problem(_)
+            | Input::Sheet(_)
+            | Input::ShowLessonIdea
+            | Input::Show { .. }
+            | Input::ShowWhy(_)
+            | Input::Tool(_)
+            | Input::Go(_) => TOOL,
         }
     }
 }
@@ -143,7 +141,7 @@ fn playback_row(message: &PlaybackMessage) -> Handling {
 fn playground_row(message: &PlayMessage) -> Handling {
     match message {
         PlayMessage::Open(_) | PlayMessage::Continue => TOOL,
-        PlayMessage::StartAgain | PlayMessage::Press(_) => ACT,
+        PlayMessage::StartAgain | PlayMessage::Press(_) => Handling { changes_run: true, ..MOVE },
         PlayMessage::SeekTime(_) | PlayMessage::GoLive | PlayMessage::NextNews | PlayMessage::PreviousNews => MOVE,
         PlayMessage::SetSpeed(_) | PlayMessage::HoldTarget(_) => {
             Handling { keeps_notice: true, changes_address: false, ..FIRST_VISIT }

@@ -66,7 +66,6 @@ pub use drawer::{Drawer, Sight, Tool};
 pub use drawing::DrawMessage;
 pub use events::{CausalityMessage, EventFilterMessage};
 pub use explore::{ExploreMessage, ExplorePage};
-pub use handling::Handling;
 pub use input::Input;
 pub use interfere::{ActMessage, FORM_ACTIONS, FormAction, QuickAction, SelectionMessage, SplitMessage};
 pub use lab::{LabMessage, TooLateMessage};
@@ -88,7 +87,7 @@ pub use view::{
 pub use work::{ItemKind, WorkMessage};
 pub use write::WriteMessage;
 
-/// Any input to the session.
+/// A message that a program can send to a session.
 #[derive(Clone, Debug, PartialEq)]
 pub enum SessionMessage {
     /// Moves the playhead.
@@ -152,48 +151,5 @@ pub enum SessionMessage {
     /// Files with a run that a program has recorded.
     Read(ReadMessage),
     /// An algorithm that the person writes.
-    Write(WriteMessage),
-}
-
-/// Implements `From` for each group of messages, so that callers need not wrap them.
-macro_rules! groups {
-    ($($group:ident($message:ident),)*) => {
-        $(impl From<$message> for SessionMessage {
-            fn from(message: $message) -> SessionMessage {
-                SessionMessage::$group(message)
-            }
-        })*
-    };
-}
-
-groups! {
-    Playback(PlaybackMessage),
-    Select(SelectionMessage),
-    Act(ActMessage),
-    Run(RunMessage),
-    Branch(BranchMessage),
-    Script(ScriptMessage),
-    Diagram(DiagramMessage),
-    View(ViewMessage),
-    Arena(ArenaMessage),
-    Causality(CausalityMessage),
-    Compare(CompareMessage),
-    Lens(LensMessage),
-    Question(QuestionMessage),
-    Lesson(LessonMessage),
-    Lecture(LectureMessage),
-    Challenge(ChallengeMessage),
-    Lab(LabMessage),
-    Exercise(ExerciseMessage),
-    Present(PresentMessage),
-    Keymap(KeymapMessage),
-    Panel(PanelMessage),
-    Explore(ExploreMessage),
-    Check(CheckMessage),
-    Sweep(SweepMessage),
-    History(HistoryMessage),
-    Events(EventFilterMessage),
-    Draw(DrawMessage),
-    Read(ReadMessage),
     Write(WriteMessage),
 }

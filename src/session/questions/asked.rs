@@ -8,7 +8,7 @@ use orrery_scene::internal::is_move;
 use crate::catalog::{self, CatalogEntry};
 use crate::document::{Density, Exercise};
 use crate::question::{GivenAnswer, GradedAnswer, MAX_ANSWERS, Question, QuestionRef, notes_in};
-use crate::session::message::{QuestionMessage, SessionMessage};
+use crate::session::message::{Input, QuestionMessage};
 use crate::session::questions::draft::QuestionDraft;
 use crate::session::questions::drawn_cut::move_answer_cut;
 use crate::session::questions::exercise::{go_to_own_question, notes, open_pending_question};
@@ -65,7 +65,7 @@ pub(in crate::session) fn next_question(shown: &Shown) -> Option<QuestionRef> {
 
 /// Turns a digit into an answer to the open question. While voting, an answer first becomes a vote; repeating it
 /// reveals the outcome.
-pub(in crate::session) fn interpret_as_answer(shown: &Shown, message: SessionMessage) -> SessionMessage {
+pub(in crate::session) fn interpret_as_answer(shown: &Shown, message: Input) -> Input {
     let Some(active) = shown.questions.active.as_ref().filter(|active| active.phase == Phase::Open) else {
         return message;
     };
@@ -319,8 +319,8 @@ pub(in crate::session) fn refresh_notes(stage: &mut Stage<'_>) {
 }
 
 /// Updates the question's stop and phase after a message that may have changed the run or moved the playhead.
-pub(in crate::session) fn refresh_question(stage: &mut Stage<'_>, message: &SessionMessage) {
-    let is_act = matches!(message, SessionMessage::Act(_));
+pub(in crate::session) fn refresh_question(stage: &mut Stage<'_>, message: &Input) {
+    let is_act = matches!(message, Input::Act(_));
     let changes_run = message.handling().changes_run;
     // The answer was about the run as it was, so the headline now follows the user's move instead.
     if is_act && stage.offers_moves() && is_move(stage.recording(), stage.playback.event) {

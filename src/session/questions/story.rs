@@ -74,7 +74,7 @@ pub(in crate::session) fn next_story_step(stage: &mut Stage<'_>) -> Response {
     }
     if let (None, true, Some(suggestion)) = (next, stage.is_watched(), suggest_next_run(stage)) {
         // At the end of one run the next one begins.
-        return Response::apply(suggestion.choice.message);
+        return Response::send(suggestion.choice.message);
     }
     // A question that follows in this run is a step too, and stops the story.
     if let (Some((Phase::Told, ..)), Some(next)) = (active, next)
@@ -104,7 +104,7 @@ fn skip_question(stage: &mut Stage<'_>) -> Response {
     frame_answers(stage, false);
     match (next_question(stage), suggest_next_run(stage)) {
         (Some(next), _) => go_to_question(stage, next),
-        (None, Some(suggestion)) => return Response::apply(suggestion.choice.message),
+        (None, Some(suggestion)) => return Response::send(suggestion.choice.message),
         (None, None) => stage.notify("This is the end of the scenario.".to_owned()),
     }
     Response::default()
@@ -149,7 +149,7 @@ pub(in crate::session) fn previous_story_step(stage: &mut Stage<'_>) -> Response
         && earlier.is_none_or(|step| step <= stop)
     {
         // Back before the answer, the question is open again.
-        return Response::default().then(QuestionMessage::Again);
+        return Response::send(QuestionMessage::Again);
     }
     match previous_scenario(stage).filter(|_| event == 0 && stage.view.presenting.is_some()) {
         Some(previous) => stage.open_run(previous),

@@ -22,14 +22,14 @@ pub(in crate::session) struct Stage<'a> {
     pub shares_undone: &'a mut bool,
     /// The question that is to be asked as soon as its file has arrived.
     pub awaited: &'a mut Option<QuestionRef>,
-    pub lens_view: &'a mut Option<LensView>,
-    pub visible_past: &'a mut Option<Box<Shown>>,
+    pub lens_view: &'a Option<LensView>,
     pub run_changes: &'a mut RunChanges,
 }
 
 /// What has happened to the run that some feature must follow. The run only takes note, and the session passes it on.
 #[derive(Default)]
 pub(in crate::session) struct RunChanges {
+    pub is_replaced: bool,
     pub has_other_algorithm: bool,
     pub has_opened_document: bool,
 }
@@ -98,7 +98,7 @@ impl Stage<'_> {
         }
         (next.run.opening, next.run.left) = (self.run.opening.take(), std::mem::take(&mut self.run.left));
         (next.guide, next.waiting) = (self.guide, std::mem::take(&mut self.waiting));
-        (*self.lens_view, *self.visible_past) = (None, None);
+        self.run_changes.is_replaced = true;
         let previous = std::mem::replace(self.shown, next);
         name_processes(self.recording().process_names());
         self.announce_playhead();

@@ -25,7 +25,7 @@ impl Session {
                 return self.stage().refuse("Open a programming assignment under Practice first.".to_owned());
             }
             AssignmentMessage::CopyLink(reader) => return self.copy_assignment_link(reader),
-            _ => self.feedback.notice = None,
+            _ => {}
         }
         let Workspace { assignments, shown, .. } = &mut self.workspace;
         let response = assignments.update(message, shown);

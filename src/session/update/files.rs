@@ -82,7 +82,7 @@ impl Session {
                     .waiting
                     .pending_link
                     .take()
-                    .map(|link| Response::forward(ChallengeMessage::OpenLink(link)))
+                    .map(|link| Response::send(ChallengeMessage::OpenLink(link)))
                     .into(),
                 _ => features.learning.open_lesson(lesson, beat, stage),
             };
@@ -98,7 +98,7 @@ impl Session {
         store(self);
         // No lesson can be waiting before the tools are loaded.
         if tools::are_loaded() {
-            self.handle(Input::FileArrived);
+            self.route(Input::FileArrived);
         }
         if !had_failed && self.has_load_failed() {
             // A panel would cover the message about the failure.

@@ -8,7 +8,7 @@ use crate::scene::input::time_scale::TimeAxis;
 use crate::session::events::causality::CausalityState;
 use crate::session::interfere::selection::SelectionState;
 use crate::session::lookup::first_interesting_event;
-use crate::session::message::{CausalityMessage, PlaybackMessage, SelectionMessage, SessionMessage};
+use crate::session::message::{CausalityMessage, Input, PlaybackMessage, SelectionMessage, SessionMessage};
 use crate::session::questions::asked::questions_so_far;
 use crate::session::run::ahead::Lookahead;
 use crate::session::run::other_fork::ComparisonState;
@@ -22,40 +22,58 @@ use crate::sim::EventRow;
 use crate::trace::{BranchTree, KnownRun, Recording};
 
 impl Session {
+    pub(super) fn apply_within_limits(&mut self, input: Input) {
+        match (self.lens.process, self.reveal_limit()) {
+            (Some(process), _) => self.apply_through_lens(process, input),
+            (None, _) if self.apply_to_past(&input) => {}
+            (None, Some(limit)) => self.apply_up_to(limit, input),
+            (None, None) => self.apply(input),
+        }
+    }
+
+    /// Rebuilds the shorter copy of the run that the page draws, if it needs one.
+    pub(super) fn refresh_visible(&mut self, is_manual: bool) {
+        if let Some(process) = self.lens.process {
+            self.visible_past = None;
+            self.refresh_lens(process, is_manual);
+        } else {
+            self.lens_view = None;
+            self.refresh_past();
+        }
+    }
+
     /// Applies a message while a lens is on. Messages that would reveal more than the process knows are changed.
-    pub(in crate::session) fn apply_through_lens(&mut self, process: ProcessId, message: SessionMessage) {
+    fn apply_through_lens(&mut self, process: ProcessId, message: Input) {
         let any_event = |_: &EventRow| true;
         match message {
-            SessionMessage::Playback(PlaybackMessage::Step(by)) => {
+            Input::Playback(PlaybackMessage::Step(by)) => {
                 self.feedback.notice = None;
                 for _ in 0..by.unsigned_abs() {
                     self.seek_event_of_process(process, by > 0, any_event);
                 }
             }
-            SessionMessage::Playback(PlaybackMessage::NextInteresting) => {
+            Input::Playback(PlaybackMessage::NextInteresting) => {
                 self.seek_event_of_process(process, true, EventRow::is_interesting)
             }
-            SessionMessage::Playback(PlaybackMessage::PreviousInteresting) => {
+            Input::Playback(PlaybackMessage::PreviousInteresting) => {
                 self.seek_event_of_process(process, false, EventRow::is_interesting)
             }
-            SessionMessage::Playback(PlaybackMessage::Newest) => {
+            Input::Playback(PlaybackMessage::Newest) => {
                 let last = self.recording().causal_order().events_of(process).last().copied();
-                self.apply(SessionMessage::Playback(PlaybackMessage::Seek(last.unwrap_or(0))));
+                self.apply(Input::Playback(PlaybackMessage::Seek(last.unwrap_or(0))));
             }
-            SessionMessage::Playback(PlaybackMessage::Tick(_)) => {
+            Input::Playback(PlaybackMessage::Tick(_)) => {
                 self.apply(message);
                 // Playing also stops at a key event, without a notice, and there the run does go on.
                 if !self.playback.playing && self.feedback.notice.is_some() {
                     self.notify_process_idle(process);
                 }
             }
-            SessionMessage::Select(SelectionMessage::Next(_))
-                if matches!(self.selection.selection, Selection::Message(_)) =>
-            {
+            Input::Select(SelectionMessage::Next(_)) if matches!(self.selection.selection, Selection::Message(_)) => {
                 self.selection.selection = Selection::Process(process);
                 self.apply(message);
             }
-            SessionMessage::Causality(CausalityMessage::Pin) => {
+            Input::Causality(CausalityMessage::Pin) => {
                 let last_known =
                     self.lens_view.as_ref().and_then(|lens_view| lens_view.known_run.events.last().copied());
                 let event = match self.selection.selection {
@@ -64,16 +82,16 @@ impl Session {
                 };
                 self.causality.pinned = if self.causality.pinned == event { None } else { event };
             }
-            SessionMessage::Causality(CausalityMessage::Cone) => self.view.looks.cone = !self.view.looks.cone,
-            SessionMessage::Causality(CausalityMessage::Show(_)) => self.apply(message),
-            SessionMessage::Causality(_) => {
+            Input::Causality(CausalityMessage::Cone) => self.view.looks.cone = !self.view.looks.cone,
+            Input::Causality(CausalityMessage::Show(_)) => self.apply(message),
+            Input::Causality(_) => {
                 let text = "You can only make a cut or slide an event when the whole run is visible, so click \
                             “See everything” first."
                     .to_owned();
                 self.stage().refuse(text);
             }
             message if message.handling().moves_diagram => {
-                if let (SessionMessage::Diagram(message), Some(lens_view)) = (message, &mut self.lens_view) {
+                if let (Input::Diagram(message), Some(lens_view)) = (message, &mut self.lens_view) {
                     lens_view.shown.update_diagram(message);
                     let diagram = lens_view.shown.diagram.clone();
                     self.diagram = diagram;
@@ -102,11 +120,11 @@ impl Session {
             let is_wanted = |own_event: &&u32| recording.row(**own_event).is_some_and(&filter);
             let event = lane[..current_index].iter().rfind(is_wanted).copied().unwrap_or(0);
             drop(order);
-            return self.apply(SessionMessage::Playback(PlaybackMessage::Seek(event)));
+            return self.apply(Input::Playback(PlaybackMessage::Seek(event)));
         }
         let from = self.playback.event + 1;
         match self.stage().search_ahead(from, own_event) {
-            Lookahead::Found(event) => self.apply(SessionMessage::Playback(PlaybackMessage::Seek(event))),
+            Lookahead::Found(event) => self.apply(Input::Playback(PlaybackMessage::Seek(event))),
             Lookahead::RunEnded | Lookahead::LimitReached => {
                 self.playback.playing = false;
                 self.notify_process_idle(process);
@@ -116,7 +134,7 @@ impl Session {
 
     /// Recomputes what the process can know. Unless `is_manual`, the last result is reused if the process has no new
     /// event.
-    pub(in crate::session) fn refresh_lens(&mut self, process: ProcessId, is_manual: bool) {
+    fn refresh_lens(&mut self, process: ProcessId, is_manual: bool) {
         let previous = self.lens_view.take();
         let own_event = |recording: &Recording| {
             let order = recording.causal_order();
@@ -170,8 +188,8 @@ impl Session {
     }
 
     /// Applies a message, but keeps the playhead at or before `limit`.
-    pub(in crate::session) fn apply_within_limit(&mut self, limit: u32, message: SessionMessage) {
-        let SessionMessage::Playback(playback) = message else { return self.apply(message) };
+    fn apply_up_to(&mut self, limit: u32, message: Input) {
+        let Input::Playback(playback) = message else { return self.apply(message) };
         let event = self.playback.event;
         let events_left = limit.saturating_sub(event);
         let seek = |event: u32| PlaybackMessage::Seek(event.min(limit));
@@ -190,15 +208,15 @@ impl Session {
             }
             other => other,
         };
-        self.apply(SessionMessage::Playback(allowed));
+        self.apply(Input::Playback(allowed));
     }
 
     /// Applies zooming and scrolling to the truncated run while the future is hidden. Returns whether the message was
     /// handled.
-    pub(in crate::session) fn apply_to_past(&mut self, message: &SessionMessage) -> bool {
+    fn apply_to_past(&mut self, message: &Input) -> bool {
         // The page draws the whole run up to the current step, and not the truncated one.
         let moves_past = message.handling().moves_diagram && self.drawer.is_none();
-        let (SessionMessage::Diagram(message), Some(past), true) = (message, &mut self.visible_past, moves_past) else {
+        let (Input::Diagram(message), Some(past), true) = (message, &mut self.visible_past, moves_past) else {
             return false;
         };
         past.update_diagram(message.clone());
@@ -208,7 +226,7 @@ impl Session {
     }
 
     /// Recomputes the truncated run that is shown while the future is hidden.
-    pub(in crate::session) fn refresh_past(&mut self) {
+    fn refresh_past(&mut self) {
         let old_past = self.visible_past.take();
         if !self.hides_future() {
             return;

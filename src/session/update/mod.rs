@@ -11,6 +11,8 @@ mod panels;
 mod respond;
 mod route;
 mod sights;
+#[cfg(test)]
+mod step_tests;
 mod steps;
 // Outside the browser, only tests save work.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]

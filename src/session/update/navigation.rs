@@ -4,13 +4,18 @@
 
 use crate::question::QuestionRef;
 use crate::session::message::route::{Page, Route};
-use crate::session::message::{DrawMessage, Input, Panel, PanelMessage, QuestionMessage};
+use crate::session::message::{DrawMessage, Input, Panel, QuestionMessage};
 use crate::session::session::Session;
 use crate::session::view::drawer::show_panel;
 
 /// Whether this dialog lies over the current page. Every other panel is a page itself, or belongs to the run.
 fn keeps_page(panel: Panel) -> bool {
     matches!(panel, Panel::Search | Panel::Keys | Panel::Exercise)
+}
+
+fn opening_question() -> QuestionMessage {
+    let (algorithm, scenario) = (Some("two-phase-commit".to_owned()), "both-voted-yes".to_owned());
+    QuestionMessage::Open(QuestionRef { algorithm, scenario, index: 0 })
 }
 
 impl Session {
@@ -23,9 +28,9 @@ impl Session {
     }
 
     /// Opens the run that a script finds at the site's own address.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
     pub(crate) fn ask_opening_question(&mut self) {
-        let (algorithm, scenario) = (Some("two-phase-commit".to_owned()), "both-voted-yes".to_owned());
-        self.update(QuestionMessage::Open(QuestionRef { algorithm, scenario, index: 0 }));
+        self.update(opening_question());
     }
 
     /// Records that the user didn't ask for the current run, so that no page mentions it.
@@ -40,9 +45,9 @@ impl Session {
         self.follow_with_route();
     }
 
-    pub(crate) fn go_home(&mut self) {
-        self.ask_opening_question();
-        self.feedback.spoken.clear();
+    pub(super) fn go_home(&mut self) {
+        self.route(opening_question().into());
+        self.navigation.run_serial = self.run.opened;
         self.disown_run();
         (self.view.panel, self.navigation.route) = (Panel::None, Page::Home.into());
     }
@@ -56,8 +61,8 @@ impl Session {
             Page::Home => return self.go_home(),
             // Its address doesn't say which lecture it was.
             Page::TitleSlide => return self.go_to(Page::Teach.into()),
-            Page::Draw if self.workspace.drawing.text.is_empty() => self.update(DrawMessage::Show),
-            page => self.update(PanelMessage::Show(page.panel())),
+            Page::Draw if self.workspace.drawing.text.is_empty() => self.route(DrawMessage::Show.into()),
+            page => self.open_panel(page.panel()),
         }
         if route.page == Page::Grades {
             self.check_class();
@@ -100,7 +105,7 @@ impl Session {
         let page = match (self.view.panel, self.navigation.route.page) {
             (Panel::None, _) if lectures.open.as_ref().is_some_and(|open| open.step_number == 0) => Page::TitleSlide,
             (Panel::None, Page::TitleSlide) if has_nothing_to_show => {
-                return self.handle(Input::Go(Page::Teach.into()));
+                return self.route(Input::Go(Page::Teach.into()));
             }
             (Panel::None, Page::Home) if has_nothing_to_show => return,
             (Panel::None, _) if learning.is_at_problem(self) => Page::Problem,

@@ -45,7 +45,7 @@ impl Session {
         } else if stage.view.presenting.is_some_and(|it| it.has_overlay() || stage.open_tool().is_none())
             && !has_popover
         {
-            self.handle(Input::Speaker(SpeakerMessage::Escape));
+            self.route(Input::Speaker(SpeakerMessage::Escape));
         } else if stage.selection.program_line.take().is_none()
             && stage.causality.slide.take().is_none()
             && stage.causality.explained.take().is_none()

@@ -32,9 +32,7 @@ impl Session {
                     let response = deliver(continuation, stage, features);
                     self.respond(response);
                 }
-                Effect::Forward(message) => self.route(message),
-                Effect::Apply(message) => self.apply(message),
-                Effect::Send(input) => self.handle(input),
+                Effect::Send(input) => self.route(input),
             }
         }
     }

@@ -2,30 +2,35 @@
 
 use crate::session::interfere::act::update_act;
 use crate::session::interfere::selection::update_selection;
-use crate::session::message::{ChallengeMessage, LessonMessage, QuestionMessage, SessionMessage};
+use crate::session::message::route::Page;
+use crate::session::message::{ChallengeMessage, Input, LessonMessage, QuestionMessage};
 use crate::session::questions::asked::{skip_playback, update_question};
 use crate::session::session::Session;
 use crate::session::tools;
+use crate::session::view::pins::update_pins;
 use crate::session::watch::marks::next_milestone;
 
 impl Session {
     /// Hands a message to its feature. Those of a first visit are called here, and all others through [`tools`].
-    pub(super) fn route(&mut self, message: SessionMessage) {
+    pub(super) fn route(&mut self, message: Input) {
         let (stage, features) = &mut self.parts();
         match message {
-            SessionMessage::Playback(message) => stage.update_playback(message, next_milestone),
-            SessionMessage::Select(message) => update_selection(stage, message),
-            SessionMessage::Act(message) => update_act(stage, message),
-            SessionMessage::Branch(message) => stage.update_branches(message),
-            SessionMessage::Question(QuestionMessage::Arrive) => {
+            Input::Playback(message) => stage.update_playback(message, next_milestone),
+            Input::Select(message) => update_selection(stage, message),
+            Input::Act(message) => update_act(stage, message),
+            Input::Branch(message) => stage.update_branches(message),
+            Input::Question(QuestionMessage::Arrive) => {
                 match features.learning.task_outcome_event(stage).filter(|_| stage.reveal_limit().is_none()) {
                     Some(outcome) => stage.seek(outcome),
                     None => skip_playback(stage),
                 }
             }
-            SessionMessage::Question(message) => self.route_question(message),
-            SessionMessage::Panel(message) => self.update_panel(message),
-            message => tools::handle(self, message.into()),
+            Input::Question(message) => self.route_question(message),
+            Input::Panel(message) => self.update_panel(message),
+            Input::Pin(message) => update_pins(stage, message),
+            Input::Play(message) if let Some(playground) = tools::playground() => (playground.update)(stage, message),
+            Input::Go(route) if route.page == Page::Home && !tools::are_loaded() => self.go_home(),
+            message => tools::handle(self, message),
         }
         self.pass_on_run_changes();
     }
@@ -50,6 +55,9 @@ impl Session {
         }
         if std::mem::take(&mut stage.run_changes.has_opened_document) {
             features.writing.forget_open_program();
+        }
+        if std::mem::take(&mut stage.run_changes.is_replaced) {
+            (self.lens_view, self.visible_past) = (None, None);
         }
     }
 }

@@ -7,7 +7,7 @@ use crate::session::message::{
 use crate::session::session::Session;
 
 /// A run at its start has no events to stamp or cut, so it moves on by this many.
-const FIRST_EVENTS: i32 = 5;
+const FIRST_EVENTS: u32 = 5;
 /// The example is cut at an event after which a message is in flight, and shown up to its last event.
 const EXAMPLE_CUT: u32 = 3;
 const EXAMPLE_END: u32 = 6;
@@ -20,25 +20,28 @@ impl Session {
                 Sight::VectorTimestamps | Sight::Cut => ("vector-clock", "six-events"),
                 Sight::Checker => ("two-phase-commit", "cohort-timeout-abort"),
             };
-            self.update(RunMessage::Load { algorithm: algorithm.to_owned(), scenario: Some(scenario.to_owned()) });
+            self.route(
+                RunMessage::Load { algorithm: algorithm.to_owned(), scenario: Some(scenario.to_owned()) }.into(),
+            );
         }
         if sight == Sight::Checker {
-            return self.update(PanelMessage::Show(Panel::Check));
+            return self.route(PanelMessage::Show(Panel::Check).into());
         }
-        self.update(PanelMessage::Show(Panel::None));
-        self.handle(Input::Tool(Tool::Causality));
+        self.route(PanelMessage::Show(Panel::None).into());
+        self.route(Input::Tool(Tool::Causality));
         if needs_example {
-            self.update(PlaybackMessage::Seek(EXAMPLE_CUT));
+            self.route(PlaybackMessage::Seek(EXAMPLE_CUT).into());
         } else if self.playback.event == 0 {
-            self.update(PlaybackMessage::Step(FIRST_EVENTS));
+            let steps = self.reveal_limit().map_or(FIRST_EVENTS, |limit| limit.min(FIRST_EVENTS));
+            self.route(PlaybackMessage::Step(steps as i32).into());
         }
         if sight == Sight::VectorTimestamps {
-            self.update(ViewMessage::SetTimestamps(TimestampKind::Vector));
+            self.route(ViewMessage::SetTimestamps(TimestampKind::Vector).into());
         } else if self.causality.cut.is_none() {
-            self.update(CausalityMessage::CutHere);
+            self.route(CausalityMessage::CutHere.into());
         }
         if needs_example {
-            self.update(PlaybackMessage::Seek(EXAMPLE_END));
+            self.route(PlaybackMessage::Seek(EXAMPLE_END).into());
         }
     }
 }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::history::counted;
 use crate::session::DrawingPanel;
-use crate::session::message::{AssignmentMessage, ItemKind, Panel, PanelMessage, WorkMessage};
+use crate::session::message::{AssignmentMessage, ItemKind, Panel, WorkMessage};
 use crate::session::response::{Response, SessionChange};
 use crate::session::session::Session;
 use crate::session::update::kinds::KINDS;
@@ -36,10 +36,7 @@ pub(in crate::session) fn update_work(session: &mut Session, message: WorkMessag
                 return SessionChange::ShowPanel(Panel::Draw).into();
             }
         }
-        WorkMessage::UndoDelete(ItemKind::Program) => {
-            features.writing.undo_delete();
-            return Response::forward(PanelMessage::Dismiss);
-        }
+        WorkMessage::UndoDelete(ItemKind::Program) => _ = features.writing.undo_delete(),
         WorkMessage::Open(ItemKind::Solution, index) => return Response::send(AssignmentMessage::OpenSaved(index)),
         WorkMessage::Delete(ItemKind::Solution, index) => session.workspace.assignments.saved.delete(index),
         WorkMessage::UndoDelete(ItemKind::Solution) => session.workspace.assignments.saved.undo_delete(),
@@ -135,7 +132,7 @@ fn import(session: &mut Session, text: &str) {
     added.extend(has_new_progress.then(|| "your progress".to_owned()));
     session.workspace.work.is_exported &= added.is_empty();
     sync(session, true);
-    session.handle(WorkMessage::Show.into());
+    session.route(WorkMessage::Show.into());
     let summary = match added.as_slice() {
         [] if added_ticks.is_err() => "Nothing was imported.".to_owned(),
         [] => "The file contains nothing new.".to_owned(),

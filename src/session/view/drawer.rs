@@ -3,8 +3,8 @@
 use crate::document::Density;
 use crate::scene::input::scene_input::Selection;
 use crate::session::message::{
-    CausalityMessage, CompareMessage, Drawer, HistoryMessage, Panel, PanelMessage, Picture, PinMessage,
-    QuestionMessage, SessionMessage, Tool, ViewMessage,
+    CausalityMessage, CompareMessage, Drawer, HistoryMessage, Input, Panel, PanelMessage, Picture, PinMessage,
+    QuestionMessage, Sight, Tool, ViewMessage,
 };
 use crate::session::run::stage::Stage;
 use crate::session::view::pins::update_pins;
@@ -29,7 +29,7 @@ pub(in crate::session) fn open_tool(stage: &mut Stage<'_>, tool: Tool) {
     }
 }
 
-pub(in crate::session) fn refuse_tools(stage: &mut Stage<'_>) {
+fn refuse_tools(stage: &mut Stage<'_>) {
     stage.refuse("The tools could give the answer away, so answer the question first.".to_owned());
 }
 
@@ -50,18 +50,19 @@ pub(super) fn toggle_code_tool(stage: &mut Stage<'_>, is_source: bool) {
 }
 
 /// Refuses a message that needs a tool while the tools are withheld. Returns whether it did.
-pub(in crate::session) fn refuse_if_withheld(stage: &mut Stage<'_>, message: &SessionMessage) -> bool {
+pub(in crate::session) fn refuse_if_withheld(stage: &mut Stage<'_>, message: &Input) -> bool {
     let needs_tool = match message {
-        SessionMessage::Panel(PanelMessage::Show(panel)) => tool_of_panel(*panel).is_some(),
-        SessionMessage::View(message) => matches!(
+        Input::Panel(PanelMessage::Show(panel)) => tool_of_panel(*panel).is_some(),
+        Input::View(message) => matches!(
             message,
             ViewMessage::NextAxis | ViewMessage::NextTimestamps | ViewMessage::ToggleTracks | ViewMessage::ToggleSource
         ),
-        SessionMessage::Causality(CausalityMessage::NoCut) => false,
-        SessionMessage::Question(QuestionMessage::ToggleDensity)
-        | SessionMessage::Causality(_)
-        | SessionMessage::Compare(_)
-        | SessionMessage::History(HistoryMessage::Show) => true,
+        Input::Causality(CausalityMessage::NoCut) => false,
+        Input::Question(QuestionMessage::ToggleDensity)
+        | Input::Causality(_)
+        | Input::Compare(_)
+        | Input::ShowWhy(_)
+        | Input::History(HistoryMessage::Show) => true,
         _ => false,
     };
     let is_refused = needs_tool && stage.withholds_tools();
@@ -72,11 +73,11 @@ pub(in crate::session) fn refuse_if_withheld(stage: &mut Stage<'_>, message: &Se
 }
 
 /// Brings the drawer in step with a message that has been applied.
-pub(in crate::session) fn follow_with_drawer(stage: &mut Stage<'_>, message: &SessionMessage) {
+pub(in crate::session) fn follow_with_drawer(stage: &mut Stage<'_>, message: &Input) {
     if stage.drawer.is_none() {
         return;
     }
-    if matches!(message, SessionMessage::Playback(_)) && matches!(stage.selection.selection, Selection::Event(_)) {
+    if matches!(message, Input::Playback(_)) && matches!(stage.selection.selection, Selection::Event(_)) {
         // After a step, the tools are about that step again.
         stage.selection.selection = Selection::Nothing;
     }
@@ -85,7 +86,7 @@ pub(in crate::session) fn follow_with_drawer(stage: &mut Stage<'_>, message: &Se
         if !panel.is_result() {
             stage.view.panel = Panel::None;
             open_tool(stage, tool);
-        } else if matches!(message, SessionMessage::Question(_)) && stage.open_tool().is_none() {
+        } else if matches!(message, Input::Question(_)) && stage.open_tool().is_none() {
             // The drawer has just closed.
             stage.view.panel = Panel::None;
         } else if !stage.withholds_tools() {
@@ -108,13 +109,15 @@ pub(in crate::session) fn follow_with_drawer(stage: &mut Stage<'_>, message: &Se
 }
 
 /// Whether only the Timeline shows what this message does.
-fn is_about_timeline(message: &SessionMessage) -> bool {
+fn is_about_timeline(message: &Input) -> bool {
     use ViewMessage::{Lane, NextAxis, NextTimestamps, SetAxis, Turn};
     matches!(
         message,
-        SessionMessage::Diagram(_)
-            | SessionMessage::View(Lane(_) | NextAxis | NextTimestamps | SetAxis(_) | Turn)
-            | SessionMessage::Causality(CausalityMessage::CutHere | CausalityMessage::State(_))
+        Input::Diagram(_)
+            | Input::ShowWhy(_)
+            | Input::Show { sight: Sight::Cut, .. }
+            | Input::View(Lane(_) | NextAxis | NextTimestamps | SetAxis(_) | Turn)
+            | Input::Causality(CausalityMessage::CutHere | CausalityMessage::State(_))
     )
 }
 
@@ -138,18 +141,17 @@ fn tool_of_panel(panel: Panel) -> Option<Tool> {
 }
 
 /// The tool that explains what this message has turned on.
-fn tool_of_effect(stage: &Stage<'_>, message: &SessionMessage) -> Option<Tool> {
+fn tool_of_effect(stage: &Stage<'_>, message: &Input) -> Option<Tool> {
     match message {
-        SessionMessage::Causality(CausalityMessage::Explain(_) | CausalityMessage::ExplainNext) => {
+        Input::Causality(CausalityMessage::Explain(_) | CausalityMessage::ExplainNext) => {
             stage.causality.explained.map(|_| Tool::Check)
         }
-        SessionMessage::Causality(CausalityMessage::NoCut) => None,
-        SessionMessage::Causality(_) | SessionMessage::View(ViewMessage::NextAxis | ViewMessage::NextTimestamps) => {
-            Some(Tool::Causality)
-        }
-        SessionMessage::Compare(CompareMessage::Other(_)) => None,
-        SessionMessage::Compare(_) => stage.comparison.compare.map(|_| Tool::Forks),
-        SessionMessage::View(ViewMessage::ToggleTracks) => Some(Tool::Settings),
+        Input::Causality(CausalityMessage::NoCut) => None,
+        Input::Causality(_) | Input::View(ViewMessage::NextAxis | ViewMessage::NextTimestamps) => Some(Tool::Causality),
+        Input::ShowWhy(_) => Some(Tool::Check),
+        Input::Compare(CompareMessage::Other(_)) => None,
+        Input::Compare(_) => stage.comparison.compare.map(|_| Tool::Forks),
+        Input::View(ViewMessage::ToggleTracks) => Some(Tool::Settings),
         _ => None,
     }
 }

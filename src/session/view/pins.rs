@@ -10,9 +10,4 @@ pub(in crate::session) fn update_pins(stage: &mut Stage<'_>, message: PinMessage
         PinMessage::Lane(process) => pins.toggle_lane(process),
         PinMessage::Picture(picture) => pins.picture = Some(picture),
     }
-    // The page may be drawing a shorter copy of the run.
-    let through_lens = stage.lens_view.iter_mut().map(|lens_view| &mut lens_view.shown.pins);
-    for copy in through_lens.chain(stage.visible_past.iter_mut().map(|past| &mut past.pins)) {
-        copy.clone_from(pins);
-    }
 }

@@ -5,7 +5,7 @@ use std::cell::Cell;
 use crate::model::ProcessId;
 use crate::scene::input::geometry::{DiagramGeometry, Viewport, follow};
 use crate::scene::input::scene_input::SceneInput;
-use crate::session::message::{DiagramMessage, PlaybackMessage, SessionMessage};
+use crate::session::message::{DiagramMessage, Input, PlaybackMessage};
 use crate::session::shown::Shown;
 use crate::session::state::looks::{MAX_STEP_PX, Zoom};
 
@@ -269,8 +269,8 @@ fn next_zoom_level(step_px: f32, larger: bool) -> f32 {
 
 impl Shown {
     /// On the page, the now line stays put, so scrolling the Timeline means moving through the run.
-    pub(in crate::session) fn scrolling_as_playback(&self, message: SessionMessage) -> SessionMessage {
-        let (SessionMessage::Diagram(scroll), Some(_)) = (&message, self.drawer) else { return message };
+    pub(in crate::session) fn scrolling_as_playback(&self, message: Input) -> Input {
+        let (Input::Diagram(scroll), Some(_)) = (&message, self.drawer) else { return message };
         let (steps, length) = self.last_extent().map_or((0.0, 1.0), |extent| (extent.places, extent.size.0));
         match *scroll {
             DiagramMessage::Page(quarters) => {

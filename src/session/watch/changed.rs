@@ -3,7 +3,7 @@
 use orrery_scene::internal::moves_up_to;
 
 use crate::scene::words::telling;
-use crate::session::message::SessionMessage;
+use crate::session::message::Input;
 use crate::session::run::other_fork::PAST_CHANGED_NOTICE;
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
@@ -63,10 +63,10 @@ pub(in crate::session) fn original_view(shown: &Shown, milestones: &[u32]) -> Op
 }
 
 /// Puts the outcome of a change of the past into the notice, if both futures are drawn anyway.
-pub(in crate::session) fn notify_change_outcome(stage: &mut Stage<'_>, message: &SessionMessage) {
+pub(in crate::session) fn notify_change_outcome(stage: &mut Stage<'_>, message: &Input) {
     let is_drawn = !stage.is_narrated() && !stage.hides_future() && stage.lens.process.is_none();
     if is_drawn
-        && matches!(message, SessionMessage::Act(_))
+        && matches!(message, Input::Act(_))
         && is_at_fork_start(stage)
         && let Some(rest) =
             stage.feedback.notice.as_ref().and_then(|notice| notice.text.strip_prefix(PAST_CHANGED_NOTICE))

@@ -28,7 +28,7 @@ impl SavedWork {
     ) -> Response {
         match message {
             WorkMessage::Show => {
-                return Response::forward(ReadMessage::Clear).and(SessionChange::ShowPanel(Panel::Open));
+                return Response::send(ReadMessage::Clear).and(SessionChange::ShowPanel(Panel::Open));
             }
             WorkMessage::Open(ItemKind::Program, index) => return Response::send(WriteMessage::OpenSaved(index)),
             WorkMessage::Open(ItemKind::Question, index) => return self.questions.continue_question(index, shown),

@@ -1,7 +1,7 @@
 //! The state of saving, and which saved item the user is working on.
 
 use crate::session::drawing::saved::SavedDrawing;
-use crate::session::message::{BranchMessage, SessionMessage, WriteContinuation};
+use crate::session::message::{BranchMessage, Input, WorkMessage, WriteContinuation};
 use crate::session::response::Response;
 use crate::session::shown::Shown;
 use crate::session::work::actions::FileRequest;
@@ -50,18 +50,20 @@ impl SavedWork {
     }
 
     /// After any message: keeps track of which saved program and which unfinished question the user is working on.
-    pub(in crate::session) fn follow_message(&mut self, message: &SessionMessage, shown: &Shown) -> Response {
+    pub(in crate::session) fn follow_message(&mut self, message: &Input, shown: &Shown) -> Response {
         let is_new_run = std::mem::replace(&mut self.checked_run, shown.run.opened) != shown.run.opened;
         match message {
-            SessionMessage::Exercise(message) => {
+            Input::Exercise(message) => {
                 self.questions.follow(message, shown);
                 Response::default()
             }
-            SessionMessage::Branch(BranchMessage::Undo | BranchMessage::Redo) if is_writing(shown) => {
+            Input::Branch(BranchMessage::Undo | BranchMessage::Redo) if is_writing(shown) => {
                 WriteContinuation::SaveAfterUndo.into()
             }
             // An example stays an example, even if the user has a draft that began as the same text.
-            SessionMessage::Write(_) | SessionMessage::Check(_) => Response::default(),
+            Input::Write(_) | Input::Check(_) | Input::Work(WorkMessage::Open(..) | WorkMessage::Delete(..)) => {
+                Response::default()
+            }
             _ => is_new_run.then_some(WriteContinuation::Recognize).into(),
         }
     }

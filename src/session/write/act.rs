@@ -118,7 +118,7 @@ impl WritingPanel {
             WriteMessage::FindBug(faults) => return self.find_bug(faults, shown),
             WriteMessage::AllowOvertaking => {
                 let allow = SessionMessage::Field(FieldId::Links(None, LinkField::Order), "0".to_owned());
-                return Response::apply(allow).then(WriteMessage::FindBug(String::new()));
+                return Response::send(allow).then(WriteMessage::FindBug(String::new()));
             }
             WriteMessage::BackToRun => return self.close_found_bug(shown),
             WriteMessage::Explain(property) => {
@@ -196,7 +196,7 @@ impl WritingPanel {
         let has_errors = parse_definition(&text).is_err();
         // Text above the limit can't become a program by a small fix, so it is refused as usual.
         if (is_program(&text) && !has_errors) || text.len() > MAX_SOURCE_BYTES {
-            return Response::forward(RunMessage::Open(text));
+            return Response::send(RunMessage::Open(text));
         }
         let saved = self.leave_program(shown);
         (self.saved.open_name, self.is_choosing_program) = (None, false);
@@ -284,7 +284,7 @@ impl WritingPanel {
         }
         let undo = match self.invalid_draft(shown) {
             Some(_) => self.discard_draft(shown),
-            None => Response::forward(BranchMessage::Undo),
+            None => Response::send(BranchMessage::Undo),
         };
         undo.and(WriteContinuation::SaveAfterUndo)
     }
@@ -302,7 +302,7 @@ fn show_editor() -> Response {
 /// Leaves the lesson if one is open.
 pub(super) fn leave_lesson(learning: &Learning) -> Response {
     // Leaving a problem leads to Practice, which must not cover the editor.
-    let leave = |_| Response::forward(LessonMessage::Leave).and(SessionChange::SetPanel(Panel::None));
+    let leave = |_| Response::send(LessonMessage::Leave).and(SessionChange::SetPanel(Panel::None));
     learning.open.as_ref().map(leave).into()
 }
 

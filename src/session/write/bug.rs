@@ -47,7 +47,7 @@ impl WritingPanel {
         Response::of(PlaybackChange::SetPlaying(false))
             .and(Continuation::ResetChecker)
             .then(CheckMessage::Budget(budget))
-            .and((faults == KEEP_GOING).then(|| Response::forward(CheckMessage::States(MAX_STATES.to_string()))))
+            .and((faults == KEEP_GOING).then(|| Response::send(CheckMessage::States(MAX_STATES.to_string()))))
             .then(CheckMessage::Start)
             .and(WriteContinuation::SearchStarted)
     }
@@ -101,7 +101,7 @@ impl WritingPanel {
         let (states, original_run) = (check.news.states, shown.document().to_json().unwrap_or_default());
         let bug = FoundBug { state_count: states, is_undecided: stuck.is_some(), original_run };
         (self.found_bug, self.search_number) = (Some(bug), None);
-        Response::forward(CheckMessage::Open(goal))
+        Response::send(CheckMessage::Open(goal))
             .and(WriteContinuation::BugOpened { open_name: self.saved.open_name.clone() })
     }
 

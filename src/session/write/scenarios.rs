@@ -41,7 +41,7 @@ impl WritingPanel {
         (self.edited_line, self.found_bug) = (None, None);
         Response::of(SessionChange::ReplaceRun { run: Box::new(next), extends_last_edit: false })
             .and(WriteContinuation::SaveEdit)
-            .and(asked.map(|_| Response::forward(QuestionMessage::Ask)))
+            .and(asked.map(|_| Response::send(QuestionMessage::Ask)))
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::browser;
 use crate::session::watch::playground::clock::LIVE_SPEEDS;
-use crate::session::{Input, PlayMessage, PlaybackMessage, PresentMessage, Session, SessionMessage, ViewMessage};
+use crate::session::{Input, PlayMessage, PlaybackMessage, PresentMessage, Session, ViewMessage};
 use crate::ui::audience::screen;
 
 const SPEED_KEY: &str = "orrery.speed";
@@ -47,17 +47,13 @@ pub struct PreferenceChanges {
 impl PreferenceChanges {
     pub fn before(input: &Input, session: &Session) -> PreferenceChanges {
         use PlaybackMessage::{Faster, SetSpeed, Slower};
-        let message = input.released();
         PreferenceChanges {
-            sets_theme: matches!(
-                message,
-                Some(SessionMessage::View(ViewMessage::SetTheme(_) | ViewMessage::NextTheme))
-            ),
-            sets_keys: matches!(message, Some(SessionMessage::Keymap(_))),
+            sets_theme: matches!(input, Input::View(ViewMessage::SetTheme(_) | ViewMessage::NextTheme)),
+            sets_keys: matches!(input, Input::Keymap(_)),
             sets_speed: matches!(input, Input::Play(PlayMessage::SetSpeed(_)))
-                || matches!(message, Some(SessionMessage::Playback(Faster | Slower | SetSpeed(_)))),
+                || matches!(input, Input::Playback(Faster | Slower | SetSpeed(_))),
             was_presenting: session.view.presenting.is_some(),
-            advances_presentation: matches!(message, Some(SessionMessage::Present(PresentMessage::On))),
+            advances_presentation: matches!(input, Input::Present(PresentMessage::On)),
         }
     }
 

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::progress;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::lesson::problem::{ProblemView, Walk};
-use crate::session::{BeatView, Input, LessonMessage, Phase, PlaybackMessage, ProblemMessage, Session, SessionMessage};
+use crate::session::{BeatView, Input, LessonMessage, Phase, PlaybackMessage, ProblemMessage, Session};
 use crate::ui::calm::foot::step_controls;
 use crate::ui::learn::{lesson_menu, next_button};
 use crate::ui::widgets::buttons::on_click_send;
@@ -83,7 +83,7 @@ pub fn task_notes(view: &ProblemView<'_>, dispatch: &Callback<Input>) -> Html {
 
 fn walk_controls(view: &ProblemView<'_>, walk: Walk, dispatch: &Callback<Input>) -> Html {
     let to_walk = dispatch.reform(|input: Input| match input {
-        Input::Released(SessionMessage::Playback(message)) => ProblemMessage::Playback(message).into(),
+        Input::Playback(message) => ProblemMessage::Playback(message).into(),
         other => other,
     });
     step_controls(walk.step == 0, walk.is_playing, walk.step + 1 == view.state.walked_steps().len(), &to_walk)

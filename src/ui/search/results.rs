@@ -8,7 +8,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::route::Page;
 use crate::session::{
     Destination, ExploreMessage, Input, LabMessage, Panel, PanelMessage, QuestionMessage, ResultRow, Session,
-    SessionMessage, SideBySideCommand, ViewMessage, WriteMessage,
+    SideBySideCommand, ViewMessage, WriteMessage,
 };
 use crate::ui::app::SharedSession;
 use crate::ui::browser::{address, browser};
@@ -141,20 +141,22 @@ fn open(destination: &Destination, shared: &SharedSession, dispatch: &Callback<I
 
 /// Whether a command works from any page, so that the run under that page can stay hidden.
 pub fn needs_no_run(command: &Input) -> bool {
-    use SessionMessage::{Challenge, Draw, Lesson, Read, View};
     match command {
         Input::Go(_)
         | Input::Problem(_)
         | Input::Assignment(_)
         | Input::Work(_)
-        | Input::Released(Lesson(_) | Challenge(_) | Draw(_) | Read(_)) => true,
-        Input::Released(SessionMessage::Lab(message)) => !matches!(message, LabMessage::TooLate(_)),
-        Input::Released(SessionMessage::Panel(message)) => {
+        | Input::Lesson(_)
+        | Input::Challenge(_)
+        | Input::Draw(_)
+        | Input::Read(_) => true,
+        Input::Lab(message) => !matches!(message, LabMessage::TooLate(_)),
+        Input::Panel(message) => {
             matches!(message, PanelMessage::Show(Panel::Learn | Panel::Open))
         }
         Input::SideBySide(command) => matches!(command, SideBySideCommand::ShowList),
-        Input::Released(SessionMessage::Write(message)) => *message == WriteMessage::Show,
-        Input::Released(View(message)) => matches!(message, ViewMessage::NextTheme),
+        Input::Write(message) => *message == WriteMessage::Show,
+        Input::View(message) => matches!(message, ViewMessage::NextTheme),
         _ => false,
     }
 }

@@ -9,7 +9,9 @@ use crate::model::Time;
 use crate::scene::input::scene_input::Selection;
 use crate::session::interfere::act::update_act;
 use crate::session::lookup::time_of;
-use crate::session::message::{ActMessage, PlayButton, PlayMessage, PlaybackMessage, QuickAction, SessionMessage};
+use crate::session::message::{
+    ActMessage, Input, PlayButton, PlayMessage, PlaybackMessage, QuickAction, SessionMessage,
+};
 use crate::session::run::stage::Stage;
 use crate::session::watch::playground::buttons::target;
 use crate::session::watch::view::is_violated_at;
@@ -41,21 +43,20 @@ pub(in crate::session) fn update_playground(stage: &mut Stage<'_>, message: Play
         }
         PlayMessage::Press(pressed) => press(stage, pressed),
     }
-    follow(stage, false);
 }
 
-/// Handles a released message if it means something else in a playground, and returns whether it does.
-pub(in crate::session) fn intercept(stage: &mut Stage<'_>, message: &SessionMessage) -> bool {
+/// Handles a message if it means something else in a playground, and returns whether it does.
+pub(in crate::session) fn intercept(stage: &mut Stage<'_>, message: &Input) -> bool {
     let is_unaimed = stage.selection.selection == Selection::Nothing && stage.selection.group.is_empty();
     if matches!(
         message,
-        SessionMessage::Playback(PlaybackMessage::Start | PlaybackMessage::Seek(_) | PlaybackMessage::Step(..0))
+        Input::Playback(PlaybackMessage::Start | PlaybackMessage::Seek(_) | PlaybackMessage::Step(..0))
     ) {
         // Going back must have an effect even if it ends at the current event.
         set_waited(stage, 0);
     }
     match message {
-        SessionMessage::Playback(PlaybackMessage::TogglePlay) => {
+        Input::Playback(PlaybackMessage::TogglePlay) => {
             stage.playback.playing = !stage.playback.playing;
             stage.live.iter_mut().for_each(|live| live.stops_at_news = false);
             // A picture that stands still should have the headline that belongs to it.
@@ -67,29 +68,29 @@ pub(in crate::session) fn intercept(stage: &mut Stage<'_>, message: &SessionMess
                 tell(stage, event);
             }
         }
-        SessionMessage::Playback(PlaybackMessage::Faster) => {
+        Input::Playback(PlaybackMessage::Faster) => {
             set_speed(stage, LIVE_SPEEDS[(speed_index(stage) + 1).min(LIVE_SPEEDS.len() - 1)]);
         }
-        SessionMessage::Playback(PlaybackMessage::Slower) => {
+        Input::Playback(PlaybackMessage::Slower) => {
             set_speed(stage, LIVE_SPEEDS[speed_index(stage).saturating_sub(1)]);
         }
-        SessionMessage::Playback(PlaybackMessage::Newest) => update_playground(stage, PlayMessage::GoLive),
-        SessionMessage::Playback(PlaybackMessage::Step(steps)) => {
+        Input::Playback(PlaybackMessage::Newest) => update_playground(stage, PlayMessage::GoLive),
+        Input::Playback(PlaybackMessage::Step(steps)) => {
             stage.step(*steps);
             if is_wait(stage.recording(), stage.playback.event) {
                 stage.step(steps.signum());
             }
         }
-        SessionMessage::Act(ActMessage::Quick(QuickAction::Revive)) if is_unaimed && is_any_down(&stage.world()) => {
+        Input::Act(ActMessage::Quick(QuickAction::Revive)) if is_unaimed && is_any_down(&stage.world()) => {
             press(stage, PlayButton::CrashOrRestart);
         }
-        SessionMessage::Act(ActMessage::Quick(QuickAction::Kill)) if is_unaimed => {
+        Input::Act(ActMessage::Quick(QuickAction::Kill)) if is_unaimed => {
             press(stage, PlayButton::CrashOrRestart);
         }
-        SessionMessage::Act(ActMessage::Quick(QuickAction::Isolate)) if is_unaimed => {
+        Input::Act(ActMessage::Quick(QuickAction::Isolate)) if is_unaimed => {
             press(stage, PlayButton::PartitionOrHeal);
         }
-        SessionMessage::Act(ActMessage::Quick(QuickAction::Request)) if is_unaimed => {
+        Input::Act(ActMessage::Quick(QuickAction::Request)) if is_unaimed => {
             press(stage, PlayButton::MainRequest);
         }
         _ => return false,

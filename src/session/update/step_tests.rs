@@ -1,0 +1,67 @@
+//! Tests that every kind of input goes through the same steps.
+
+use crate::model::ProcessId;
+use crate::session::commands::input_commands::input_commands;
+use crate::session::message::*;
+use crate::session::{Density, Session, Shown};
+
+fn on_page() -> Session {
+    let mut session = Session::landing();
+    (session.drawer, session.view.density) = (Some(Drawer::default()), Density::Simple);
+    session
+}
+
+#[test]
+fn the_visible_copy_of_the_run_follows_every_input() {
+    let view = |shown: &Shown| (shown.view.panel, shown.open_tool(), shown.pins.clone(), shown.playback.playing);
+    let limits: [Input; 2] = [LensMessage::SeeAs(Some(ProcessId(0))).into(), QuestionMessage::HideFuture.into()];
+    let others = [Input::Pin(PinMessage::Lane(ProcessId(1))), Input::Tool(Tool::Code), Input::ShowWhy(0)];
+    for input in input_commands().into_iter().map(|command| command.input).chain(others) {
+        for limit in &limits {
+            let mut session = on_page();
+            session.handle(limit.clone());
+            session.handle(input.clone());
+            assert_eq!(view(session.visible()), view(&session), "{input:?} after {limit:?}");
+            let is_copy = !std::ptr::eq(session.visible(), &*session);
+            assert_eq!(is_copy, session.hides_future() || session.lens.process.is_some(), "{input:?} after {limit:?}");
+        }
+    }
+}
+
+#[test]
+fn a_notice_ends_with_the_next_action_but_not_with_news_from_the_browser() {
+    let mut session = on_page();
+    for (input, stays) in [
+        (Input::Sheet(SheetMessage::TogglePersonal), false),
+        (WorkMessage::UndoDelete(ItemKind::Program).into(), false),
+        (AssignmentMessage::Show(Pane::Task).into(), false),
+        (WorkMessage::Refresh.into(), true),
+        (Input::RestoreCut(Vec::new()), true),
+        (Input::Speaker(SpeakerMessage::NotesClosed { was_blocked: false }), true),
+    ] {
+        session.update(PanelMessage::Say("Copied.".to_owned()));
+        session.handle(input.clone());
+        assert_eq!(session.feedback.notice.is_some(), stays, "{input:?}");
+    }
+}
+
+#[test]
+fn an_open_question_refuses_an_explanation_however_it_is_asked_for() {
+    for input in [CausalityMessage::Explain(0).into(), Input::ShowWhy(0)] {
+        let mut session = on_page();
+        session.ask_opening_question();
+        session.handle(input.clone());
+        assert_eq!(session.causality.explained, None, "{input:?}");
+        assert!(session.feedback.notice.is_some_and(|notice| notice.bad), "{input:?}");
+    }
+}
+
+#[test]
+fn the_example_of_a_cut_keeps_its_cut_when_it_replaces_a_fork() {
+    let mut session = on_page();
+    session.update(SelectionMessage::Next(1));
+    session.update(ActMessage::Quick(QuickAction::Kill));
+    assert_eq!(session.run.branch, 1);
+    session.handle(Input::Show { sight: Sight::Cut, is_run_on_screen: false });
+    assert_eq!((session.causality.cut.is_some(), session.open_tool()), (true, Some(Tool::Causality)));
+}
