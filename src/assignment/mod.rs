@@ -17,4 +17,4 @@ pub use orrery_core::internal::{
 };
 pub use source::AssignmentSource;
 #[cfg(target_arch = "wasm32")]
-pub use {built_in::BuiltIn, orrery_core::internal::Signature};
+pub use orrery_core::internal::Signature;

@@ -105,11 +105,9 @@ pub fn render() {
 }
 
 /// Tells the style sheets whether a lesson's strip is above the page. Asking with `:has()` would slow down every step.
-fn note_strip() -> Option<bool> {
-    let page = browser::element("page")?;
-    let mut children = std::iter::successors(page.first_element_child(), web_sys::Element::next_element_sibling);
-    let has_strip = children.any(|child| child.matches(".lesson, .exam-back") == Ok(true));
-    page.toggle_attribute_with_force("data-has-strip", has_strip).ok()
+fn note_strip(app: &App) -> Option<bool> {
+    let has_strip = (tools::loaded()?.has_lesson_strip)(app);
+    browser::element("page")?.toggle_attribute_with_force("data-has-strip", has_strip).ok()
 }
 
 /// Opens Charts beside a playground that is about load, if the window has room for them.
@@ -231,7 +229,7 @@ impl Component for App {
 
     fn rendered(&mut self, ctx: &Context<Self>, is_first_render: bool) {
         self.rendered_at = browser::now_ms();
-        note_strip();
+        note_strip(self);
         let page = (self.session.borrow().current_route().page, self.session.borrow().shows_loading());
         let is_new_page = self.last_page.replace(page) != Some(page);
         if is_new_page {

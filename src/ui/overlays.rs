@@ -29,9 +29,15 @@ pub fn top_strip(app: &App, dispatch: &Callback<Input>) -> Html {
     html! {
         <>
             if !full_session.view.panel.is_modal() { { work::warning(&full_session, dispatch) } }
-            if full_session.current_route().page == Page::Run { { learn::lesson_strip(&full_session, dispatch) } }
+            if has_lesson_strip(app) { { learn::lesson_strip(&full_session, dispatch) } }
         </>
     }
+}
+
+pub fn has_lesson_strip(app: &App) -> bool {
+    let session = app.session.borrow();
+    let is_plain_run = session.current_route().page == Page::Run && session.view.presenting.is_none();
+    is_plain_run && app.embed.is_none() && session.workspace.learning.offers_way_back(&session)
 }
 
 /// Presenter's controls over the pictures.

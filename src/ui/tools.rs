@@ -84,6 +84,7 @@ pub struct Drawer {
 pub struct Tools {
     /// Strip above the page.
     pub top_strip: fn(&App, &Callback<Input>) -> Html,
+    pub has_lesson_strip: fn(&App) -> bool,
     /// A result that takes the place of the picture.
     pub result: fn(&App, &Callback<Input>) -> Option<Html>,
     /// Presenter's controls over the pictures.
@@ -221,6 +222,7 @@ pub fn install_tools() {
     WATCHING.set(watching().map(|plain| Watching { watch_parts: challenge::watch_parts, ..plain }));
     TOOLS.set(Some(&Tools {
         top_strip: overlays::top_strip,
+        has_lesson_strip: overlays::has_lesson_strip,
         result: super::panels::panels::result,
         presenter_overlay: overlays::presenter_overlay,
         page: super::places::page,

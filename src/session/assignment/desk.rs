@@ -1,16 +1,19 @@
 //! The open assignment with the user's program, which is saved after every edit.
 
+use std::rc::Rc;
+
 use serde::{Deserialize, Serialize};
 
 use super::check::Check;
 use super::view::captions;
 use crate::assignment::{
-    Assignment, AssignmentError, AssignmentProblem, AssignmentSource, Replay, SourceFile, StageFailure, StageRun,
-    is_assignment,
+    Assignment, AssignmentError, AssignmentProblem, AssignmentSource, BUILT_IN, Replay, SourceFile, StageFailure,
+    StageRun, is_assignment,
 };
 use crate::lesson::{ASSIGNMENT_LINK_PREFIX, ProgramWork, assignment_link, read_assignment_link};
 use crate::model::Map;
 use crate::program::ProgramError;
+use crate::session::cache::Cache;
 use crate::session::message::route::Page;
 use crate::session::message::{AssignmentMessage, Pane, PlaybackMessage, StageTask};
 use crate::session::response::Response;
@@ -20,7 +23,7 @@ use crate::session::write::difference::LineMapping;
 use crate::session::write::lines::executed_lines;
 use crate::store::{Shelf, is_replacement};
 
-/// The first line of a teacher's copy. It also keeps the copy from counting as the built-in assignment.
+/// The first line of a teacher's copy. It also keeps the copy from counting as the original.
 const ADAPTED_NOTE: &str = "# Students can read this file, but they can't change it.\n";
 
 /// A solution as it is stored.
@@ -70,6 +73,18 @@ pub struct Assignments {
     pub class: Vec<Check>,
     /// Counts the assignments that were opened, so that each gets an editor of its own.
     pub opened: u32,
+    listed: Cache<Vec<Solution>, Vec<Listed>>,
+}
+
+/// An assignment under Practice and Teach.
+#[derive(PartialEq)]
+pub struct Listed {
+    pub title: String,
+    pub source: AssignmentSource,
+    pub address: String,
+    /// Whether the address also works for other people.
+    pub has_link: bool,
+    pub status: String,
 }
 
 pub struct Desk {
@@ -116,7 +131,26 @@ impl Assignments {
         own.chain(self.class.iter().filter_map(|check| check.tasks().next()))
     }
 
-    pub fn solution_of(&self, assignment: &AssignmentSource) -> Option<&Solution> {
+    /// The assignments that the user has written or received, and then the built-in ones.
+    pub fn listed(&self) -> Rc<Vec<Listed>> {
+        self.listed.get_or_compute(self.saved.items().to_vec(), || {
+            let saved = self.saved.items().iter().map(|it| (it.title.as_str(), it.assignment.as_shared()));
+            let own =
+                saved.filter(|(_, it)| matches!(it, AssignmentSource::Own(text) if Assignment::read(text).is_ok()));
+            let built_in = BUILT_IN.iter().map(|it| (it.title, AssignmentSource::BuiltIn(it.id.to_owned())));
+            let mut all: Vec<Listed> = Vec::new();
+            for (title, source) in own.chain(built_in) {
+                if all.iter().all(|known| known.source != source) {
+                    let (address, has_link) = (address_of(&source), assignment_link(&source).is_ok());
+                    let status = self.solution_of(&source).map(Solution::status).unwrap_or_default();
+                    all.push(Listed { title: title.to_owned(), source, address, has_link, status });
+                }
+            }
+            all
+        })
+    }
+
+    fn solution_of(&self, assignment: &AssignmentSource) -> Option<&Solution> {
         let key = assignment.key();
         self.saved.items().iter().find(|solution| solution.assignment.as_shared().key() == key)
     }
@@ -153,13 +187,17 @@ impl Assignments {
         response
     }
 
+    /// A link finds its solution by the assignment's text, so a copy needs a text under which no work is saved yet.
     fn adapt(&mut self) -> Response {
-        let Some(original) = self.open.as_ref().map(|desk| desk.solution.clone()) else { return Response::default() };
-        let text = original.specification();
-        let note = if matches!(original.assignment, AssignmentSource::BuiltIn(_)) { ADAPTED_NOTE } else { "" };
-        let assignment = AssignmentSource::Own(format!("{note}{text}"));
-        let copy = Solution { is_author: true, ..Solution::blank(assignment) };
-        self.open_and_save(copy).and(Response::send(AssignmentMessage::Show(Pane::Specification)))
+        let Some(text) = self.open.as_ref().map(|desk| desk.solution.specification()) else {
+            return Response::default();
+        };
+        let mut copies = (1 + u32::from(text.contains(ADAPTED_NOTE))..).map(|number| {
+            let note = if number == 1 { ADAPTED_NOTE.to_owned() } else { format!("# Copy {number}\n") };
+            Desk::new(Solution { is_author: true, ..Solution::blank(AssignmentSource::Own(note + text)) }).solution
+        });
+        let copy = copies.find(|copy| self.solution_of(&copy.assignment.as_shared()).is_none_or(|saved| saved == copy));
+        copy.map(|copy| self.open_and_save(copy).then(AssignmentMessage::Show(Pane::Specification))).into()
     }
 }
 

@@ -2,6 +2,7 @@
 
 use crate::assignment::{Assignment, run_document};
 use crate::lesson::{Gradebook, ProgramWork, assignment_link};
+use crate::model::Map;
 use crate::session::assignment::check::Check;
 use crate::session::message::route::Page;
 use crate::session::message::{AssignmentMessage, LinkFor, StageNews, StageTask};
@@ -76,10 +77,12 @@ impl Session {
     /// Starts to check the programs in the table of grades, and forgets those that are no longer in it.
     pub(super) fn check_class(&mut self) {
         let mut earlier = std::mem::take(&mut self.workspace.assignments.class);
+        let mut stage_counts = Map::new();
         let check = |work: ProgramWork| match earlier.iter().position(|check| check.work == work) {
             Some(index) => Some(earlier.remove(index)),
             None => {
-                let stage_count = Assignment::read(work.assignment.text()?).ok()?.stages.len();
+                let count = || Some(Assignment::read(work.assignment.text()?).ok()?.stages.len());
+                let stage_count = (*stage_counts.get_or_insert_with(work.assignment.key(), count))?;
                 Some(Check::new(work, stage_count))
             }
         };

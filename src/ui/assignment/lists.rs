@@ -1,13 +1,15 @@
 //! Programming assignments under Practice and Teach, and the form that grades a folder of programs.
 
+use std::rc::Rc;
+
 use web_sys::{File, HtmlSelectElement};
 use yew::html::Scope;
 use yew::prelude::*;
 
-use crate::assignment::{Assignment, AssignmentSource, BUILT_IN, BuiltIn};
+use crate::assignment::{AssignmentSource, BUILT_IN};
 use crate::history::counted;
-use crate::lesson::{ProgramWork, assignment_link};
-use crate::session::assignment::desk::{Solution, address_of};
+use crate::lesson::ProgramWork;
+use crate::session::assignment::desk::{Listed, address_of};
 use crate::session::{AssignmentMessage, Input, PanelMessage, Session};
 use crate::ui::app::App;
 use crate::ui::browser::browser;
@@ -20,36 +22,16 @@ const MAX_FILES: usize = 2_000;
 /// No program is this long, so a larger file isn't even read.
 const MAX_FILE_BYTES: f64 = 1e6;
 
-fn source(built_in: &BuiltIn) -> AssignmentSource {
-    AssignmentSource::BuiltIn(built_in.id.to_owned())
-}
-
-/// The titles of the assignments that the user has written or received, and then of the built-in ones.
-fn all(session: &Session) -> Vec<(String, AssignmentSource)> {
-    let mut own = Vec::new();
-    for Solution { title, assignment, .. } in session.workspace.assignments.saved.items() {
-        let assignment = &assignment.as_shared();
-        let is_usable = matches!(assignment, AssignmentSource::Own(text) if Assignment::read(text).is_ok());
-        if is_usable && !own.iter().any(|(_, known)| known == assignment) {
-            own.push((title.clone(), assignment.clone()));
-        }
-    }
-    own.into_iter().chain(BUILT_IN.iter().map(|it| (it.title.to_owned(), source(it)))).collect()
-}
-
-fn open_link(title: String, assignment: &AssignmentSource, dispatch: &Callback<Input>) -> Html {
-    let fragment = address_of(assignment);
-    app_link(dispatch, fragment.clone(), AssignmentMessage::Open(fragment), title)
+fn open_link(Listed { title, address, .. }: &Listed, dispatch: &Callback<Input>) -> Html {
+    app_link(dispatch, address.clone(), AssignmentMessage::Open(address.clone()), title.clone())
 }
 
 pub fn practice_column(session: &Session, algorithm: Option<&str>, dispatch: &Callback<Input>) -> Html {
-    let is_listed = |assignment: &AssignmentSource| {
-        algorithm.is_none_or(|id| BUILT_IN.iter().any(|it| it.algorithm == id && source(it) == *assignment))
+    let is_wanted = |listed: &&Listed| {
+        algorithm.is_none_or(|id| BUILT_IN.iter().any(|it| it.algorithm == id && it.id == listed.source.key()))
     };
-    let rows = all(session).into_iter().filter(|(_, it)| is_listed(it)).map(|(title, assignment)| {
-        let status = session.workspace.assignments.solution_of(&assignment).map(Solution::status);
-        row(open_link(title, &assignment, dispatch), status.unwrap_or_default())
-    });
+    let all = session.workspace.assignments.listed();
+    let rows = all.iter().filter(is_wanted).map(|listed| row(open_link(listed, dispatch), listed.status.clone()));
     column("Programming assignments", rows.collect())
 }
 
@@ -59,16 +41,15 @@ pub fn teach_list(session: &Session, link: &Scope<App>, dispatch: &Callback<Inpu
         send.emit(AssignmentMessage::Open(address_of(&AssignmentSource::BuiltIn(EXAMPLE.to_owned()))).into());
         send.emit(AssignmentMessage::Adapt.into());
     };
-    let rows = all(session).into_iter().map(|(title, assignment)| {
-        let fragment = assignment_link(&assignment).ok();
-        let copy =
-            fragment.map(|fragment| copy_button(link, "Copy link", &format!("{title} (programming)"), &fragment));
-        html! { <li>{ open_link(title, &assignment, dispatch) }{ copy }</li> }
+    let all = session.workspace.assignments.listed();
+    let rows = all.iter().map(|listed @ Listed { title, address, has_link, .. }| {
+        let copy = has_link.then(|| copy_button(link, "Copy link", &format!("{title} (programming)"), address));
+        html! { <li>{ open_link(listed, dispatch) }{ copy }</li> }
     });
     html! {
         <section aria-label="Programming assignments">
             <h2>{ "Programming assignments" }</h2>
-            <GradeFiles assignments={all(session)} dispatch={dispatch.clone()} />
+            <GradeFiles assignments={all.clone()} dispatch={dispatch.clone()} />
             <ul class="rows">{ for rows }</ul>
             <p class="lesson-doors"><button type="button" class="boxed" onclick={write}>{ "Write your own assignment" }</button></p>
             <p class="hint">{ "Solutions to the built-in ones are public, so change the task if you give credit for it." }</p>
@@ -78,7 +59,7 @@ pub fn teach_list(session: &Session, link: &Scope<App>, dispatch: &Callback<Inpu
 
 #[derive(PartialEq, Properties)]
 struct Props {
-    assignments: Vec<(String, AssignmentSource)>,
+    assignments: Rc<Vec<Listed>>,
     dispatch: Callback<Input>,
 }
 
@@ -88,8 +69,8 @@ fn GradeFiles(props: &Props) -> Html {
     let (chosen, assignments, dispatch) = (list.clone(), props.assignments.clone(), props.dispatch.clone());
     let on_chosen = Callback::from(move |files: Vec<File>| {
         let index = chosen.cast::<HtmlSelectElement>().and_then(|list| usize::try_from(list.selected_index()).ok());
-        let Some((_, assignment)) = index.and_then(|index| assignments.get(index)).cloned() else { return };
-        wasm_bindgen_futures::spawn_local(grade_class(assignment, files, dispatch.clone()));
+        let Some(listed) = index.and_then(|index| assignments.get(index)) else { return };
+        wasm_bindgen_futures::spawn_local(grade_class(listed.source.clone(), files, dispatch.clone()));
     });
     html! {
         <div class="tile grade-files">
@@ -97,7 +78,7 @@ fn GradeFiles(props: &Props) -> Html {
             <p>{ "Paste submission links above, or choose the assignment and then your students' .orr files." }</p>
             <div class="lesson-doors">
                 <select ref={list} aria-label="Assignment to grade">
-                    for (index, (title, _)) in props.assignments.iter().enumerate() { <option selected={index == 0}>{ title.clone() }</option> }
+                    for (index, Listed { title, .. }) in props.assignments.iter().enumerate() { <option selected={index == 0}>{ title.clone() }</option> }
                 </select>
                 { file_button("Choose a folder", Choosing::Folder, on_chosen.clone()) }
                 { file_button("Choose programs", Choosing::Files, on_chosen) }

@@ -71,30 +71,29 @@ fn is_stacked(shown: &Shown) -> bool {
     shown.compared_fork().is_some_and(|setup| !setup.overlaid)
 }
 
+fn is_single_timeline(shown: &Shown) -> bool {
+    shown.picture() == Picture::Timeline && !is_stacked(shown)
+}
+
 fn has_zoom_control(shown: &Shown) -> bool {
-    (shown.open_tool().is_some() || shown.diagram.zoom != Zoom::Usual) && !is_stacked(shown)
+    (shown.open_tool().is_some() || shown.diagram.zoom != Zoom::Usual) && is_single_timeline(shown)
 }
 
 /// The classes that tell the rest of the page which of these controls are there.
 pub fn page_classes(shown: &Shown) -> Classes {
-    if shown.picture() != Picture::Timeline || is_stacked(shown) {
-        return Classes::new();
-    }
     classes!(has_zoom_control(shown).then_some("has-zoom"), has_own_cut(shown).then_some("has-cut"))
 }
 
 /// Whether the user has drawn a cut, as opposed to being asked for one.
 fn has_own_cut(shown: &Shown) -> bool {
     shown.causality.cut.is_some()
+        && is_single_timeline(shown)
         && !shown.withholds_tools()
         && shown.question_view().is_none_or(|question| question.cut.is_none())
 }
 
 /// The controls that lie over the Timeline.
 pub fn controls(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    if shown.picture() != Picture::Timeline || is_stacked(shown) {
-        return html! {};
-    }
     let send = |message: DiagramMessage| on_click_send(dispatch, message);
     html! {
         <>

@@ -31,7 +31,7 @@ impl LessonFocus {
 
 /// The way back to the open lesson, above a run that isn't part of it.
 pub fn lesson_strip(session: &Session, dispatch: &Callback<Input>) -> Html {
-    let Some(beat) = session.beat_view().filter(|beat| beat.is_elsewhere) else { return html! {} };
+    let Some(beat) = session.beat_view() else { return html! {} };
     if let Some(strip) = problem::back_strip(session, &beat, dispatch) {
         return strip;
     }

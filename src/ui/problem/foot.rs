@@ -107,10 +107,7 @@ pub fn on_walk_key(dispatch: &Callback<Input>) -> Callback<KeyboardEvent> {
 
 /// What goes above another run while a problem is open. `None` leaves that to the problem's lesson.
 pub fn back_strip(session: &Session, beat: &BeatView, dispatch: &Callback<Input>) -> Option<Html> {
-    let view = session.workspace.learning.problem_view()?;
-    if view.state.opened_run != Some(session.run.opened) {
-        return view.is_practice.then(Html::default);
-    }
+    session.workspace.learning.problem_view().filter(|view| view.state.opened_run == Some(session.run.opened))?;
     let onclick = on_click_send(dispatch, LessonMessage::Go(beat.place as u16));
     Some(html! {
         <section class="exam-back" aria-label="Open problem" inert={session.view.panel.is_modal()}>

@@ -5,6 +5,7 @@ use crate::lesson::Homework;
 use crate::lesson::practice::{MIX_LINK, Mark, Table};
 use crate::session::Phase;
 use crate::session::lesson::learning::Learning;
+use crate::session::shown::Shown;
 
 pub struct ProblemView<'a> {
     pub state: &'a OpenProblem,
@@ -33,6 +34,14 @@ pub struct ProblemView<'a> {
 }
 
 impl Learning {
+    /// Whether the user has left the open lesson for another run. Only a solution's run leads back to mere practice.
+    pub(crate) fn offers_way_back(&self, shown: &Shown) -> bool {
+        self.open.as_ref().is_some_and(|open| open.run_serial != shown.run.opened)
+            && self
+                .problem_view()
+                .is_none_or(|view| !view.is_practice || view.state.opened_run == Some(shown.run.opened))
+    }
+
     pub(crate) fn problem_view(&self) -> Option<ProblemView<'_>> {
         let open = self.open.as_ref()?;
         let state = open.problem.as_ref()?;

@@ -18,6 +18,8 @@ mod cases;
 mod lessons;
 
 mod sequences;
+#[cfg(test)]
+mod solutions;
 
 /// A browser's storage, which can be full or refuse access.
 #[derive(Default)]
