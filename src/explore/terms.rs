@@ -1,9 +1,16 @@
 //! Finds the names of glossary concepts in a text, so that the page can show their definitions there.
 
+use std::cell::RefCell;
+
 use super::concepts::{Concept, Glossary};
 
 /// A part of a text, and the concept that it names, if it names one.
 pub type Piece<'a> = (&'a str, Option<Concept>);
+
+thread_local! {
+    /// The glossary that was searched last, with its concepts.
+    static PARSED: RefCell<(Glossary, Vec<Concept>)> = RefCell::default();
+}
 
 impl Glossary {
     /// Splits a text into plain pieces and names of concepts. A concept is found in the singular or the plural, at its
@@ -20,7 +27,12 @@ impl Glossary {
             None => true,
         };
         let may_be_named = |concept: &Concept| may_occur(concept.name) || concept.name.contains(" and ");
-        let mut concepts: Vec<Concept> = self.concepts().filter(may_be_named).collect();
+        let mut concepts: Vec<Concept> = PARSED.with_borrow_mut(|(glossary, all)| {
+            if glossary != self {
+                (*glossary, *all) = (*self, self.concepts().collect());
+            }
+            all.iter().copied().filter(may_be_named).collect()
+        });
         // Longest first, so that “perfect failure detector” wins over “failure detector”.
         concepts.sort_by_key(|concept| std::cmp::Reverse(concept.name.len()));
         for concept in concepts {

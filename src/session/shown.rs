@@ -141,6 +141,8 @@ pub(super) struct Caches {
     pub endings: EndingCache,
     /// The phases and the table's sizes for the run view.
     pub outline: OutlineCache,
+    /// The scenario after the one with this id.
+    pub next_scenario: Cache<&'static str, Option<BuiltinScenario>>,
     /// Comparison of two branches.
     pub comparison: RefCell<Option<Rc<ComparisonCache>>>,
 }

@@ -1,5 +1,7 @@
 //! Custom key bindings: each command may have one key in place of its default keys.
 
+use std::rc::Rc;
+
 use crate::model::Map;
 use crate::session::commands::command::{Command, commands};
 use crate::session::commands::former;
@@ -36,6 +38,11 @@ const IGNORED_KEYS: [&str; 12] = [
 /// Longest name of a key, in characters.
 const MAX_KEY_CHARS: usize = 24;
 
+thread_local! {
+    /// Every key press searches them.
+    static COMMANDS: Rc<Vec<Command>> = Rc::new(commands());
+}
+
 impl Keymap {
     /// The keys of a command, first the one that is shown.
     pub fn keys<'a>(&'a self, command: &'a Command) -> Vec<&'a str> {
@@ -66,7 +73,7 @@ impl Keymap {
             return Some(SessionMessage::Act(ActMessage::Choose(digit - b'0')));
         }
         let normalised = normalise_case(key);
-        let commands = commands();
+        let commands = COMMANDS.with(Rc::clone);
         let bound_to = |wanted: &str| commands.iter().find(|command| self.keys(command).contains(&wanted));
         let found = if shift {
             bound_to(&format!("Shift+{normalised}"))

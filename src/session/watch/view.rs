@@ -244,9 +244,9 @@ fn suggest_summary(shown: &Shown) -> SuggestionView {
 /// The run that follows in the list of this algorithm.
 pub(crate) fn suggest_next_run(shown: &Shown) -> Option<SuggestionView> {
     let (entry, shipped) = (shown.run.entry, shown.run.shipped.as_ref()?);
-    let scenarios = (entry.scenarios)();
-    let index = scenarios.iter().position(|other| other.id == shipped.id)?;
-    let next = scenarios.get(index + 1)?;
+    let find_next = || (entry.scenarios)().into_iter().skip_while(|other| other.id != shipped.id).nth(1);
+    let next = shown.caches.next_scenario.get_or_compute(shipped.id, find_next);
+    let next = (*next).as_ref()?;
     let (algorithm, scenario) = (Some(entry.card.id.to_owned()), next.id.to_owned());
     let message: SessionMessage = QuestionMessage::Open(QuestionRef { algorithm, scenario, index: 0 }).into();
     let choice = MenuChoice::new(next.title.to_owned(), GlyphKind::IconPlay, message);

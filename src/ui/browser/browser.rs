@@ -1,5 +1,7 @@
 //! The browser's facilities that the page uses, each behind one small function that cannot fail loudly.
 
+use std::cell::RefCell;
+
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::*;
@@ -14,7 +16,11 @@ const KEYMAP_KEY: &str = "orrery.keys";
 const PRESENT_KEY: &str = "orrery.presenting";
 
 pub fn document() -> Option<web_sys::Document> {
-    web_sys::window()?.document()
+    thread_local! {
+        /// A step needs it dozens of times.
+        static DOCUMENT: Option<web_sys::Document> = web_sys::window().and_then(|window| window.document());
+    }
+    DOCUMENT.with(Option::clone)
 }
 
 fn document_root() -> Option<Element> {
@@ -26,17 +32,22 @@ pub fn media_query(query: &str) -> Option<web_sys::MediaQueryList> {
     web_sys::window().and_then(|window| window.match_media(query).ok().flatten())
 }
 
-pub fn matches_media(query: &str) -> bool {
-    media_query(query).is_some_and(|list| list.matches())
+pub fn matches_media(query: &'static str) -> bool {
+    thread_local! {
+        /// Every step asks, and the browser keeps the answers up to date.
+        static ASKED: RefCell<Vec<(&'static str, web_sys::MediaQueryList)>> = const { RefCell::new(Vec::new()) };
+    }
+    ASKED.with_borrow_mut(|asked| {
+        if asked.iter().all(|(known, _)| *known != query) {
+            asked.extend(media_query(query).map(|list| (query, list)));
+        }
+        asked.iter().any(|(known, list)| *known == query && list.matches())
+    })
 }
 
 /// Whether the person's system asks for reduced motion.
 pub fn prefers_reduced_motion() -> bool {
-    thread_local! {
-        /// Every step asks, and the browser keeps the answer up to date.
-        static QUERY: Option<web_sys::MediaQueryList> = media_query("(prefers-reduced-motion: reduce)");
-    }
-    QUERY.with(|query| query.as_ref().is_some_and(web_sys::MediaQueryList::matches))
+    matches_media("(prefers-reduced-motion: reduce)")
 }
 
 /// The theme in force, as `theme.js` or a later choice has set it.

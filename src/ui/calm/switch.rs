@@ -3,13 +3,17 @@
 use yew::prelude::*;
 
 use crate::session::{Input, Picture, PinMessage, Shown};
+use crate::ui::widgets::cached::cached;
 
 /// The switch, unless a question is open. Where space is short, the style sheet hides its words.
 pub fn picture_switch(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     if !shown.has_picture_switch() {
         return html! {};
     }
-    let current = shown.picture();
+    cached(shown.picture(), dispatch, buttons)
+}
+
+fn buttons(&current: &Picture, dispatch: &Callback<Input>) -> Html {
     let button = |picture: Picture| {
         let (name, icon) = match picture {
             Picture::Timeline => ("Timeline", "M1 3H15M1 13H15M4 3L8 13L12 3"),

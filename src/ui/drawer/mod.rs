@@ -46,13 +46,19 @@ pub fn contents(session: &Session, tool: Tool, dispatch: &Callback<Input>) -> Ht
             { cached(tool, dispatch, tabs) }
             // The key resets the scroll position and the folds for another tool or another run.
             <section key={format!("{}-{}", tool.id(), session.run.opened)} class={classes!("tool", format!("is-{}", tool.id()))} aria-label={name}>
-                <div class="tool-head">
-                    <h2>{ name }</h2>
-                    { button(dispatch, QuestionMessage::ToggleDensity.into(), "", "Close the tools", icon(GlyphKind::IconClose)) }
-                </div>
+                { cached(tool, dispatch, head) }
                 <div class="tool-body">{ body }</div>
             </section>
         </>
+    }
+}
+
+fn head(tool: &Tool, dispatch: &Callback<Input>) -> Html {
+    html! {
+        <div class="tool-head">
+            <h2>{ name_and_icon(*tool).0 }</h2>
+            { button(dispatch, QuestionMessage::ToggleDensity.into(), "", "Close the tools", icon(GlyphKind::IconClose)) }
+        </div>
     }
 }
 

@@ -14,7 +14,7 @@ use crate::session::view::inspector::inspector;
 use crate::session::view::lens::clock_text;
 use crate::session::{EventFilter, EventFilterMessage, Input, PlaybackMessage, Session, Shown};
 use crate::ui::browser::browser;
-use crate::ui::calm::{process_names, with_bold, with_names};
+use crate::ui::calm::{process_names, with_bold};
 use crate::ui::widgets::buttons::{on_click_send, text_button};
 use crate::ui::widgets::cached::cached;
 
@@ -32,10 +32,14 @@ pub fn steps(session: &Session, dispatch: &Callback<Input>) -> Html {
             { next_up(shown, dispatch) }
             // It is folded because it may give away how the run ends.
             if let Some(scenario) = shown.run.shipped.as_ref().filter(|scenario| !scenario.look.is_empty()) {
-                <details class="tool-fold"><summary>{ "What to look for" }</summary><p>{ with_names(shown, scenario.look) }</p></details>
+                { cached((scenario.look, process_names(shown)), dispatch, advice) }
             }
         </>
     }
+}
+
+fn advice((text, names): &(&str, Rc<[String]>), _: &Callback<Input>) -> Html {
+    html! { <details class="tool-fold"><summary>{ "What to look for" }</summary><p>{ with_bold(names, text) }</p></details> }
 }
 
 fn so_far(shown: &Shown, dispatch: &Callback<Input>) -> Html {

@@ -11,6 +11,7 @@ use crate::session::{CausalityMessage, DiagramMessage, Input, Picture, Shown, Zo
 use crate::ui::browser::browser;
 use crate::ui::calm::{TIMELINE_ID, cut_handle_id};
 use crate::ui::widgets::buttons::on_click_send;
+use crate::ui::widgets::cached::cached;
 
 /// The id of the text that says how much of the run is in view.
 const SPAN_ID: &str = "visible-span";
@@ -94,21 +95,25 @@ fn has_own_cut(shown: &Shown) -> bool {
 
 /// The controls that lie over the Timeline.
 pub fn controls(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let send = |message: DiagramMessage| on_click_send(dispatch, message);
     html! {
         <>
             { cut_handles(shown, dispatch) }
-            if has_zoom_control(shown) {
-                <div class="zoom-control" role="group" aria-label="Zoom">
-                    <button type="button" aria-label="Zoom out" onclick={send(DiagramMessage::Zoom(-1))}>{ "−" }</button>
-                    <button type="button" class="visible-span" title="Go back to the usual zoom" onclick={send(DiagramMessage::Follow)}>
-                        <span id={SPAN_ID}></span><span class="unseen">{ " in view. Go back to the usual zoom" }</span>
-                    </button>
-                    <button type="button" aria-label="Zoom in" onclick={send(DiagramMessage::Zoom(1))}>{ "+" }</button>
-                    <button type="button" aria-pressed={(shown.diagram.zoom == Zoom::Whole).to_string()} onclick={send(DiagramMessage::Fit)}>{ "Fit" }</button>
-                </div>
-            }
+            if has_zoom_control(shown) { { cached(shown.diagram.zoom == Zoom::Whole, dispatch, zoom_control) } }
         </>
+    }
+}
+
+fn zoom_control(is_whole: &bool, dispatch: &Callback<Input>) -> Html {
+    let send = |message: DiagramMessage| on_click_send(dispatch, message);
+    html! {
+        <div class="zoom-control" role="group" aria-label="Zoom">
+            <button type="button" aria-label="Zoom out" onclick={send(DiagramMessage::Zoom(-1))}>{ "−" }</button>
+            <button type="button" class="visible-span" title="Go back to the usual zoom" onclick={send(DiagramMessage::Follow)}>
+                <span id={SPAN_ID}></span><span class="unseen">{ " in view. Go back to the usual zoom" }</span>
+            </button>
+            <button type="button" aria-label="Zoom in" onclick={send(DiagramMessage::Zoom(1))}>{ "+" }</button>
+            <button type="button" aria-pressed={is_whole.to_string()} onclick={send(DiagramMessage::Fit)}>{ "Fit" }</button>
+        </div>
     }
 }
 

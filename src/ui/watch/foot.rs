@@ -53,7 +53,7 @@ pub fn footer(shown: &Session, view: &WatchView, dispatch: &Callback<Input>) -> 
                 { continue_button(shown, view, onward.first().copied(), dispatch) }
             </div>
             <div class="foot-time">{ playback_controls(shown, dispatch) }</div>
-            if shown.open_tool().is_some() { { scenario_speed(shown, dispatch) } }
+            if shown.open_tool().is_some() { { cached(shown.view.speed, dispatch, scenario_speed) } }
             { story_timeline(shown, view, dispatch) }
         </footer>
     }
@@ -78,17 +78,22 @@ fn continue_button(shown: &Shown, view: &WatchView, onward: Option<&MenuChoice>,
 }
 
 pub fn playback_controls(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    let (at_start, is_playing) = (shown.playback.event == 0, shown.playback.playing);
+    let speed = (is_playing && shown.open_tool().is_none()).then_some(shown.view.speed);
+    cached((at_start, is_playing, speed), dispatch, playback_buttons)
+}
+
+fn playback_buttons(&(at_start, is_playing, speed): &(bool, bool, Option<usize>), dispatch: &Callback<Input>) -> Html {
     let button =
         |message, class, label, disabled, glyph| playback_button(dispatch, message, class, label, disabled, glyph);
-    let at_start = shown.playback.event == 0;
-    let (play_glyph, label) = match shown.playback.playing {
+    let (play_glyph, label) = match is_playing {
         true => (GlyphKind::IconPause, "Pause"),
         false => (GlyphKind::IconPlay, "Play to the next key event"),
     };
     html! {
         <>
-            if shown.playback.playing && shown.open_tool().is_none() {
-                { speed_button(shown, dispatch) }
+            if let Some(speed) = speed {
+                { speed_button(speed, dispatch) }
             } else {
                 { button(PlaybackMessage::Start, "go only-wide", "Go to the start", at_start, GlyphKind::IconStart) }
             }
@@ -100,8 +105,7 @@ pub fn playback_controls(shown: &Shown, dispatch: &Callback<Input>) -> Html {
 }
 
 /// Speed while the run plays. Each press takes the next one.
-fn speed_button(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let speed_index = shown.view.speed;
+fn speed_button(speed_index: usize, dispatch: &Callback<Input>) -> Html {
     let (name, next_speed) = match WATCHED_SPEEDS.iter().position(|(speed, _)| *speed == speed_index) {
         Some(offered_index) => {
             (WATCHED_SPEEDS[offered_index].1, WATCHED_SPEEDS[(offered_index + 1) % WATCHED_SPEEDS.len()].0)
@@ -114,9 +118,9 @@ fn speed_button(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     }
 }
 
-fn scenario_speed(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+fn scenario_speed(&speed: &usize, dispatch: &Callback<Input>) -> Html {
     const NAMES: [&str; SPEEDS.len()] = ["¼×", "½×", "1×", "2×", "4×", "10×", "50×", "250×", "1,000×"];
-    let index = shown.view.speed.min(NAMES.len() - 1);
+    let index = speed.min(NAMES.len() - 1);
     let choose = dispatch.reform(|index| PlaybackMessage::SetSpeed(index).into());
     speed_slider(format!("{} speed", NAMES[index]), index, NAMES.len(), choose)
 }
@@ -136,20 +140,28 @@ pub fn speed_slider(name: String, index: usize, count: usize, choose: Callback<u
 
 /// The key steps of the run on a line, which is filled up to the current step.
 pub fn story_timeline(shown: &Session, view: &WatchView, dispatch: &Callback<Input>) -> Html {
-    let (event, names) = (shown.visible().playback.event, process_names(shown));
+    // The line looks the same at every step after the last key step.
+    let end = view.milestones.last().map_or(0, |stop| stop.event + 1);
+    cached((view.milestones.clone(), shown.visible().playback.event.min(end), process_names(shown)), dispatch, stops)
+}
+
+fn stops(
+    &(ref milestones, event, ref names): &(Vec<MilestoneView>, u32, Rc<[String]>),
+    dispatch: &Callback<Input>,
+) -> Html {
     let stop = |(index, stop): (usize, &MilestoneView)| {
         let class = classes!("mark", stop.is_past.then_some("past"), stop.is_current.then_some("here"));
         html! {
             <li key={stop.event} {class}>
-                if let Some(next) = view.milestones.get(index + 1) {
+                if let Some(next) = milestones.get(index + 1) {
                     <progress max={(next.event - stop.event).to_string()} value={event.min(next.event).saturating_sub(stop.event).to_string()} aria-hidden="true"></progress>
                 }
                 { cached((stop.clone(), stop.event == event, names.clone()), dispatch, stop_button) }
             </li>
         }
     };
-    let stops: Vec<String> = view.milestones.iter().map(|stop| stop.event.to_string()).collect();
-    html! { <ol id={TIMELINE_ID} data-stops={stops.join(" ")} class={classes!("story", (stops.len() > MAX_LABELS_IN_ROW).then_some("is-crowded"))} aria-label="Key events">{ for view.milestones.iter().enumerate().map(stop) }</ol> }
+    let stops: Vec<String> = milestones.iter().map(|stop| stop.event.to_string()).collect();
+    html! { <ol id={TIMELINE_ID} data-stops={stops.join(" ")} class={classes!("story", (stops.len() > MAX_LABELS_IN_ROW).then_some("is-crowded"))} aria-label="Key events">{ for milestones.iter().enumerate().map(stop) }</ol> }
 }
 
 fn stop_button((stop, is_now, names): &(MilestoneView, bool, Rc<[String]>), dispatch: &Callback<Input>) -> Html {
@@ -175,16 +187,13 @@ fn menu_item(choice: &MenuChoice, dispatch: &Callback<Input>) -> Html {
     }
 }
 
+fn choice_group((name, choices): &(&'static str, Vec<MenuChoice>), dispatch: &Callback<Input>) -> Html {
+    let items = choices.iter().map(|choice| cached(choice.clone(), dispatch, menu_item));
+    html! { <><b>{ *name }</b><ul>{ for items }</ul></> }
+}
+
 /// The menu of changes to the run. Where there is room, the first suggestion is a button of its own beside it.
 fn what_if_menu(shown: &Shown, suggested: &[&MenuChoice], dispatch: &Callback<Input>) -> Html {
-    let choice_group = |(name, choices): (&'static str, Vec<MenuChoice>)| {
-        html! {
-            <li key={name}>
-                <b>{ name }</b>
-                <ul>{ for choices.into_iter().map(|choice| cached(choice, dispatch, menu_item)) }</ul>
-            </li>
-        }
-    };
     let suggestions = (!suggested.is_empty()).then(|| ("Suggestions", suggested.iter().copied().cloned().collect()));
     html! {
         <div class="what-if-pair">
@@ -194,7 +203,9 @@ fn what_if_menu(shown: &Shown, suggested: &[&MenuChoice], dispatch: &Callback<In
             <details class="foot-menu what-if" onkeydown={menu::close_on_escape}>
                 <summary class="wide boxed has-menu" aria-label="What if…?"><span>{ "What if…?" }</span></summary>
                 <ul class="foot-list what-if-list" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>
-                    { for suggestions.into_iter().chain(what_if_choices(shown)).map(choice_group) }
+                    for group @ (name, _) in suggestions.into_iter().chain(what_if_choices(shown)) {
+                        <li key={name}>{ cached(group, dispatch, choice_group) }</li>
+                    }
                     if shown.recording().plan().recorded.is_none() {
                         <li><button type="button" onclick={on_click_send(dispatch, Input::Play(PlayMessage::Continue))}>
                             { sized_icon(GlyphKind::IconPlay, 16, "") }<span>{ "Continue in the playground" }</span>
