@@ -1,7 +1,6 @@
 //! Tests that every kind of input goes through the same steps.
 
 use crate::model::ProcessId;
-use crate::session::commands::input_commands::input_commands;
 use crate::session::message::*;
 use crate::session::{Density, Session, Shown};
 
@@ -15,8 +14,20 @@ fn on_page() -> Session {
 fn the_visible_copy_of_the_run_follows_every_input() {
     let view = |shown: &Shown| (shown.view.panel, shown.open_tool(), shown.pins.clone(), shown.playback.playing);
     let limits: [Input; 2] = [LensMessage::SeeAs(Some(ProcessId(0))).into(), QuestionMessage::HideFuture.into()];
-    let others = [Input::Pin(PinMessage::Lane(ProcessId(1))), Input::Tool(Tool::Code), Input::ShowWhy(0)];
-    for input in input_commands().into_iter().map(|command| command.input).chain(others) {
+    let inputs = [
+        WorkMessage::Show.into(),
+        Input::Play(PlayMessage::Open(None)),
+        Input::Play(PlayMessage::Continue),
+        Input::Go(route::Page::Teach.into()),
+        Input::Go(route::Page::Home.into()),
+        ProblemMessage::New.into(),
+        AssignmentMessage::GradeFiles(Vec::new()).into(),
+        Input::Show { sight: Sight::Checker, is_run_on_screen: true },
+        Input::Pin(PinMessage::Lane(ProcessId(1))),
+        Input::Tool(Tool::Code),
+        Input::ShowWhy(0),
+    ];
+    for input in inputs {
         for limit in &limits {
             let mut session = on_page();
             session.handle(limit.clone());
