@@ -3,32 +3,45 @@
 use orrery_scene::internal::{StateTable, TableCell, TableColumn, TableRow};
 use yew::prelude::*;
 
+use crate::session::Input;
+use crate::ui::widgets::cached::cached;
+
 pub fn hidden_table(table: &StateTable) -> Html {
+    // A step changes only one or two rows.
+    let dispatch = Callback::noop();
+    let row = |row: &TableRow| cached((row.clone(), table.columns.len()), &dispatch, table_row);
+    // A row refers to processes by number, so all rows are drawn again when a name changes.
+    let names: String = table.rows.iter().map(|row| row.process.to_string()).collect();
+    html! {
+        <div class="unseen">
+            <table key={names} aria-label="State of the processes">
+                { cached(table.columns.clone(), &dispatch, |columns, _| headings(columns)) }
+                <tbody>{ for table.rows.iter().map(row) }</tbody>
+            </table>
+        </div>
+    }
+}
+
+fn headings(columns: &[TableColumn]) -> Html {
     let heading = |TableColumn { column, note }: &TableColumn| {
         let parts = [column.heading, note, if column.is_on_disk { "on disk" } else { "" }];
         html! { <th scope="col">{ join(&parts) }</th> }
     };
-    let row = |row: &TableRow| {
-        let pairs: Vec<String> = row.pairs.iter().map(|(name, cell)| format!("{name} {}", cell_text(cell))).collect();
-        html! {
-            <tr>
-                <th scope="row">{ row.process.to_string() }</th>
-                <td>{ join(&[&row.role, &row.role_note]) }</td>
-                if pairs.is_empty() {
-                    { for row.cells.iter().map(|cell| html! { <td>{ cell_text(cell) }</td> }) }
-                } else {
-                    <td colspan={table.columns.len().max(1).to_string()}>{ pairs.join("; ") }</td>
-                }
-            </tr>
-        }
-    };
+    html! { <thead><tr><th scope="col">{ "Process" }</th><th scope="col">{ "Role" }</th>{ for columns.iter().map(heading) }</tr></thead> }
+}
+
+fn table_row((row, column_count): &(TableRow, usize), _: &Callback<Input>) -> Html {
+    let pairs: Vec<String> = row.pairs.iter().map(|(name, cell)| format!("{name} {}", cell_text(cell))).collect();
     html! {
-        <div class="unseen">
-            <table aria-label="State of the processes">
-                <thead><tr><th scope="col">{ "Process" }</th><th scope="col">{ "Role" }</th>{ for table.columns.iter().map(heading) }</tr></thead>
-                <tbody>{ for table.rows.iter().map(row) }</tbody>
-            </table>
-        </div>
+        <tr>
+            <th scope="row">{ row.process.to_string() }</th>
+            <td>{ join(&[&row.role, &row.role_note]) }</td>
+            if pairs.is_empty() {
+                { for row.cells.iter().map(|cell| html! { <td>{ cell_text(cell) }</td> }) }
+            } else {
+                <td colspan={column_count.max(&1).to_string()}>{ pairs.join("; ") }</td>
+            }
+        </tr>
     }
 }
 
