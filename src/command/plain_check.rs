@@ -4,6 +4,7 @@ use std::io::Write;
 use std::sync::Arc;
 use std::time::Duration;
 
+use orrery_atlas::internal::is_external;
 use orrery_core::internal::{Finding, Freedom, PlainCheck, PlainLimits, Subject, with_commas};
 
 use super::arguments::CheckArguments;
@@ -49,7 +50,8 @@ pub fn check(
     };
     let algorithm = build(&document.plan);
     let (plan, scenarios) = (document.plan.clone(), scenarios_to_play(entry, &document.plan));
-    let subject = Subject { plan, build: Arc::new(build), properties: properties.clone(), scenarios };
+    let is_external = is_external(entry.card.id);
+    let subject = Subject { plan, build: Arc::new(build), properties: properties.clone(), scenarios, is_external };
     let states = options.states.map_or(u64::MAX, u64::from);
     let mut check =
         PlainCheck::new(subject, PlainLimits { states, bytes: MAX_BYTES, threads: thread_count(options.threads) });

@@ -10,6 +10,7 @@ mod generated;
 mod idle_events;
 mod lasso;
 mod memo;
+pub mod own_package;
 mod plain;
 mod search;
 mod symmetry;

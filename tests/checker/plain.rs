@@ -243,7 +243,7 @@ fn check_and_run_take_the_same_words_for_the_network() {
 /// No algorithm can solve the two generals' problem, so that violation is real.
 #[test]
 fn no_built_in_algorithm_raises_a_false_alarm() {
-    for entry in catalog::listed().filter(|entry| entry.card.id != "two-generals") {
+    for entry in catalog::ALL.iter().filter(|entry| entry.card.id != "two-generals") {
         let output = orrery(&["check", entry.card.id, "--seed", "2", "--max-states", "6000", "--threads", "1"]);
         assert_eq!(output.status.code(), Some(0), "{}: {}", entry.card.id, String::from_utf8_lossy(&output.stdout));
     }

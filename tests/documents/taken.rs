@@ -213,8 +213,7 @@ fn the_first_of_two_ends_counts_and_times_are_taken_as_people_write_them() {
 /// Written in other packages as `fn main() -> ExitCode { orrery::command::main([ENTRY]) }`.
 #[test]
 fn algorithms_of_other_packages_have_the_whole_command() {
-    use crate::simulator::programs::greeting::ENTRY;
-    catalog::register_custom([ENTRY]);
+    crate::checker::own_package::register();
     let told = |words: &[&str]| {
         let mut out = Vec::new();
         let status = command::run_words(words.iter().map(|word| (*word).into()), &mut out);

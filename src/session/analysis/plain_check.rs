@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use orrery_atlas::internal::listed_scenario;
+use orrery_atlas::internal::{is_external, listed_scenario};
 use orrery_core::internal::{Coverage, Finding, Freedom, PlainCheck, PlainLimits, Subject};
 use serde::{Deserialize, Serialize};
 
@@ -161,6 +161,7 @@ impl RunningPlainCheck {
             build: Arc::new(|plan: &Plan| entry.algorithm(plan)),
             properties: properties.clone(),
             scenarios: scenarios_to_play(entry, &document.plan),
+            is_external: is_external(entry.card.id),
         };
         let check = PlainCheck::new(subject, PlainLimits { states: u64::from(states), bytes: MAX_BYTES, threads: 1 });
         Ok(RunningPlainCheck { check, properties, max_millis, is_out_of_time: false })

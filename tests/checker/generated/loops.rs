@@ -102,6 +102,7 @@ fn verdict(text: &str) -> Verdict {
         build: Arc::new(algorithm_of),
         properties: vec![0, PROPERTY],
         scenarios: vec![],
+        is_external: false,
     };
     let mut check = PlainCheck::new(subject, PlainLimits { states: 12_000, bytes: 1 << 30, threads: 1 });
     while !check.run_for(1_000) {}

@@ -48,8 +48,13 @@ fn first_world(plan: Plan) -> World {
 /// Runs a plain check. If it finds nothing, visits the states within its claims and returns `None`.
 fn check(program: &Generated, property: &str, visit: &mut dyn FnMut(&str, &World)) -> Option<Finding> {
     let plan = plan_of(program, property);
-    let subject =
-        Subject { plan: plan.clone(), build: Arc::new(algorithm_of), properties: vec![0, PROPERTY], scenarios: vec![] };
+    let subject = Subject {
+        plan: plan.clone(),
+        build: Arc::new(algorithm_of),
+        properties: vec![0, PROPERTY],
+        scenarios: vec![],
+        is_external: false,
+    };
     let mut check = PlainCheck::new(subject, PlainLimits { states: CHECKED_STATES, bytes: 1 << 30, threads: 1 });
     while !check.run_for(1_000) {}
     if let Some(finding) = check.finding() {

@@ -66,7 +66,13 @@ impl StageCheck {
         let method = with_process_names(algorithm.process_names().unwrap_or_default(), || match stage.max_states {
             None => Method::Run(Box::new(FixedRun::new(plan, stage))),
             Some(states) if plan.script.is_empty() => {
-                let subject = Subject { plan, build: Arc::new(algorithm_of), properties, scenarios: Vec::new() };
+                let subject = Subject {
+                    plan,
+                    build: Arc::new(algorithm_of),
+                    properties,
+                    scenarios: Vec::new(),
+                    is_external: false,
+                };
                 let limits = PlainLimits { states: states.into(), bytes: usize::MAX, threads: 1 };
                 Method::Search(Box::new(PlainCheck::new(subject, limits)))
             }

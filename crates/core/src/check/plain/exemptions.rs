@@ -10,7 +10,7 @@ use super::settle::FEW_STEPS;
 use super::stages::Stage;
 use crate::check::SchedulingMode;
 use crate::faults::Fault;
-use crate::model::{FailureModel, ProcessId, Synchrony, Time};
+use crate::model::{FailureModel, LinkGuarantee, ProcessId, Synchrony, Time};
 use crate::sim::{Action, Cause, LivenessProgress, Step, World};
 
 /// The phrases under "NOT explored".
@@ -123,16 +123,14 @@ impl List<'_> {
 
     /// Adds the faults that the algorithm tolerates, but one of its properties doesn't.
     fn add_properties(&mut self, rules: &Rules) {
+        let is_fair_loss = self.world.algorithm().card().links == LinkGuarantee::FairLoss;
         for goal in &rules.goals {
             let name = quoted_name(self.world, goal.property);
             self.add(
                 goal.failures < rules.failures,
                 format!("{name} with the failures that this property doesn't tolerate"),
             );
-            self.add(
-                rules.hints.is_reliable_when_timed && rules.pace == SchedulingMode::Clock,
-                format!("{name} with lost or duplicated messages"),
-            );
+            self.add(is_fair_loss && !rules.duplicates, format!("{name} with lost or duplicated messages"));
         }
     }
 

@@ -81,7 +81,7 @@ impl Rules {
 
     fn new(subject: &Subject, world: &World, pace: SchedulingMode) -> Rules {
         let (algorithm, plan) = (world.algorithm(), &subject.plan);
-        let (card, hints) = (algorithm.card(), algorithm.search_hints());
+        let (card, hints) = (algorithm.card(), subject.hints(world, pace));
         let reads_clock = hints.clock_matters.unwrap_or(algorithm.reads_clock());
         let goal = |&property: &u8| {
             let info = algorithm.properties().get(usize::from(property))?;

@@ -4,12 +4,12 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use super::values::Pick;
-use crate::check::apply_initial_faults;
-use crate::faults::When;
-use crate::model::Time;
+use crate::check::{SchedulingMode, apply_initial_faults};
+use crate::faults::{Fault, When};
+use crate::model::{ProcessId, Time};
 use crate::sim::act::Act;
 use crate::sim::directive::Directive;
-use crate::sim::{DynAlgorithm, Plan, ScriptEntry, ScriptEntryStatus, Step, World};
+use crate::sim::{Action, DynAlgorithm, Plan, ScriptEntry, ScriptEntryStatus, SearchHints, Step, World};
 
 type BuildAlgorithm = dyn Fn(&Plan) -> Rc<dyn DynAlgorithm> + Send + Sync;
 
@@ -23,6 +23,8 @@ pub struct Subject {
     pub properties: Vec<u8>,
     /// Other runs to play before the search, with their titles.
     pub scenarios: Vec<(String, Plan)>,
+    /// Whether the algorithm comes from another package, where it can't declare a `Premise`.
+    pub is_external: bool,
 }
 
 impl Subject {
@@ -31,6 +33,34 @@ impl Subject {
         let is_automatic = |act| matches!(act, Some(Directive::AutomaticRequests { .. }));
         self.plan.script.retain(|entry| !is_automatic(Act::of(&entry.act).directive()));
         self
+    }
+
+    /// The algorithm's hints. An external one gets every premise, because it may rely on any of them.
+    pub(super) fn hints(&self, world: &World, pace: SchedulingMode) -> SearchHints {
+        let hints = world.algorithm().search_hints();
+        if !self.is_external {
+            return hints;
+        }
+        SearchHints {
+            max_crashes: hints.max_crashes.or_else(|| Some(self.tolerated_crashes(world.plan()))),
+            has_minimum_delay: true,
+            is_reliable_when_timed: true,
+            restarts_when_quiet: pace == SchedulingMode::Clock,
+            is_open_ended: true,
+            ..hints
+        }
+    }
+
+    /// The size of a minority, unless the algorithm's assumptions about its settings allow fewer crashes.
+    fn tolerated_crashes(&self, plan: &Plan) -> u8 {
+        let unmet = |plan: &Plan| plan.all_unmet_assumptions(&*(self.build)(plan)).len();
+        let (unmet_without_crashes, mut plan) = (unmet(plan), plan.clone());
+        let minority = (plan.processes.saturating_sub(1) / 2).clamp(1, 3);
+        let tolerated = ProcessId::all(minority).take_while(|&process| {
+            plan.script.push(ScriptEntry { when: When::At(Time::ZERO), act: Action::Fault(Fault::Crash { process }) });
+            unmet(&plan) == unmet_without_crashes
+        });
+        tolerated.count() as u8
     }
 
     /// The start of the run with this plan.

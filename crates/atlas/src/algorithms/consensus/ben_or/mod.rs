@@ -78,13 +78,13 @@ impl Algorithm for BenOr {
 
     const CARD: Card = card::CARD;
     const ASSUMPTIONS: &'static [SettingsAssumption] = &[
-        Premise::MaxCrashes(|settings| max_failures(settings) as i64).assumed(),
-        Premise::OpenEnded.assumed(),
         SettingsAssumption::new(
             "assumes that at most “failures” processes crash and that fewer than half do, but more crash in this run",
             &["everybody decides"],
             |settings| settings.faulty_processes().len() > max_failures(settings),
         ),
+        Premise::MaxCrashes(|settings| max_failures(settings) as i64).assumed(),
+        Premise::OpenEnded.assumed(),
     ];
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {

@@ -127,13 +127,13 @@ impl Algorithm for Raft {
         "with pre-vote or leases, a leader steps down if it doesn’t hear from a majority",
     ];
     const ASSUMPTIONS: &'static [SettingsAssumption] = &[
-        Premise::Majority.assumed(),
-        Premise::OpenEnded.assumed(),
         SettingsAssumption::new(
             "assumes that all clocks run at the same rate when “lease” is 1, but in this run they don’t",
             &["reads are current"],
             |settings| settings.number("lease") == 1 && !settings.clocks_have_same_rate(),
         ),
+        Premise::Majority.assumed(),
+        Premise::OpenEnded.assumed(),
     ];
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {

@@ -101,13 +101,13 @@ impl Algorithm for ViewstampedReplication {
         ..Hints::DEFAULT
     };
     const ASSUMPTIONS: &'static [SettingsAssumption] = &[
-        Premise::MaxCrashes(|settings| i64::from(ReplicaGroup::from_settings(settings).0 - 1) / 2).assumed(),
-        Premise::OpenEnded.assumed(),
         SettingsAssumption::new(
             "assumes that the timeout is longer than the time between heartbeats",
             &["every operation ends", "replicas catch up"],
             |settings| settings.number("timeout") <= settings.number("heartbeat"),
         ),
+        Premise::MaxCrashes(|settings| i64::from(ReplicaGroup::from_settings(settings).0 - 1) / 2).assumed(),
+        Premise::OpenEnded.assumed(),
     ];
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {

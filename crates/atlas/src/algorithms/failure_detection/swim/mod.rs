@@ -103,13 +103,13 @@ impl Algorithm for Swim {
 
     const CARD: Card = card::CARD;
     const ASSUMPTIONS: &'static [SettingsAssumption] = &[
-        Premise::ReliableWhenTimed.assumed(),
-        Premise::OpenEnded.assumed(),
         SettingsAssumption::new(
             "assumes that a period is at least three times the timeout so that helpers can reply in time",
             &["accuracy", "suspicions end"],
             |settings| settings.number("period") < 3 * settings.number("timeout"),
         ),
+        Premise::ReliableWhenTimed.assumed(),
+        Premise::OpenEnded.assumed(),
     ];
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {

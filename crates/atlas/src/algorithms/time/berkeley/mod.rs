@@ -128,8 +128,6 @@ impl Algorithm for Berkeley {
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints { reads_clock: true, ..Hints::DEFAULT };
     const ASSUMPTIONS: &'static [SettingsAssumption] = &[
-        Premise::MinimumDelay.assumed(),
-        Premise::OpenEnded.assumed(),
         SettingsAssumption::new("assumes that no message takes less than d_min", &["precision"], |settings| {
             settings.shortest_delay() < settings.micros("min-delay")
         }),
@@ -138,6 +136,8 @@ impl Algorithm for Berkeley {
             &["every clock is adjusted"],
             |settings| settings.longest_delay().is_some_and(|delay| 2 * delay > settings.micros("patience")),
         ),
+        Premise::MinimumDelay.assumed(),
+        Premise::OpenEnded.assumed(),
     ];
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {

@@ -124,8 +124,6 @@ impl Algorithm for Cristian {
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints { reads_clock: true, ..Hints::DEFAULT };
     const ASSUMPTIONS: &'static [SettingsAssumption] = &[
-        Premise::MinimumDelay.assumed(),
-        Premise::OpenEnded.assumed(),
         SettingsAssumption::new(
             "assumes that no message takes less than d_min",
             &["reading within its error"],
@@ -136,6 +134,8 @@ impl Algorithm for Cristian {
             &["every client reads the time"],
             |settings| 2 * settings.shortest_delay() > settings.micros("max-rtt"),
         ),
+        Premise::MinimumDelay.assumed(),
+        Premise::OpenEnded.assumed(),
     ];
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
