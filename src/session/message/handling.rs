@@ -6,8 +6,8 @@ use crate::question::GivenAnswer;
 use crate::scene::input::scene_input::Selection;
 use crate::session::message::{
     ActMessage, AssignmentMessage, CheckMessage, DiagramMessage, ExploreMessage, Input, LessonMessage, OpenMessage,
-    PanelMessage, PlayMessage, PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, SelectionMessage,
-    SpeakerMessage, SweepMessage, ViewMessage, WorkMessage, WriteMessage,
+    PanelMessage, PlayMessage, PlaybackMessage, PresentMessage, ProblemMessage, QuestionMessage, RunMessage,
+    SelectionMessage, SpeakerMessage, SweepMessage, ViewMessage, WorkMessage, WriteMessage,
 };
 
 /// The row of most messages, from which the others differ.
@@ -84,7 +84,10 @@ impl Input {
             Input::Question(message) => question_row(message),
             Input::Present(message) => presentation_row(message),
             Input::Panel(message) => panel_row(message),
-            Input::Lesson(LessonMessage::Loaded(..)) | Input::FileArrived | Input::RestoreCut(_) => {
+            Input::Lesson(LessonMessage::Loaded(..))
+            | Input::FileArrived
+            | Input::RestoreCut(_)
+            | Input::Problem(ProblemMessage::Playback(PlaybackMessage::Tick(_))) => {
                 Handling { keeps_notice: true, ..TOOL }
             }
             Input::Explore(ExploreMessage::Learn(_)) | Input::GuidesArrived(_) => {

@@ -76,3 +76,16 @@ fn the_example_of_a_cut_keeps_its_cut_when_it_replaces_a_fork() {
     session.handle(Input::Show { sight: Sight::Cut, is_run_on_screen: false });
     assert_eq!((session.causality.cut.is_some(), session.open_tool()), (true, Some(Tool::Causality)));
 }
+
+#[test]
+fn a_solution_that_plays_by_itself_keeps_the_notice() {
+    let mut session = on_page();
+    session.update(RunMessage::Open(crate::lesson::practice::MIX_LINK.to_owned()));
+    assert!(session.workspace.learning.problem_view().is_some());
+    session.handle(ProblemMessage::ShowSolution.into());
+    session.update(PanelMessage::Say("Copied.".to_owned()));
+    for (message, notice) in [(PlaybackMessage::Tick(1), Some("Copied.")), (PlaybackMessage::Step(1), None)] {
+        session.handle(ProblemMessage::Playback(message).into());
+        assert_eq!(session.feedback.notice.as_ref().map(|notice| notice.text.as_str()), notice);
+    }
+}
