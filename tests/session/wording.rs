@@ -207,22 +207,55 @@ fn saved_patterns_still_match_text_and_only_they_notice_rewording() {
 }
 
 #[test]
+fn a_name_may_have_parentheses() {
+    for name in ["decide(v)", "commit (fast path)", "done()"] {
+        assert!(IndicationPattern::parse(name).matches(name, &[]), "{name}");
+        assert!(!IndicationPattern::parse(name).matches("decide(w)", &[]), "{name}");
+    }
+}
+
+#[test]
+fn a_derived_indication_may_have_fields_of_any_type() {
+    use orrery::sim::prelude::Indication;
+
+    #[derive(Clone, PartialEq, Eq, Hash)]
+    struct ProcessId;
+
+    #[derive(Clone, PartialEq, Eq, Hash, Indication)]
+    #[indication("done", Note, "is done")]
+    struct Done<T: Clone + Eq + std::hash::Hash + 'static> {
+        by: ProcessId,
+        payload: T,
+        change: i16,
+        key: String,
+    }
+
+    let fields = Done { by: ProcessId, payload: (), change: -3, key: "k".to_owned() }.named_values();
+    let texts = Vec::from_iter(fields.iter().map(|(name, value)| format!("{name} = {value}")));
+    assert_eq!(texts, ["by = none", "change = -3", "key = k"]);
+}
+
+#[test]
 fn a_scenario_names_an_indication_and_its_values() {
     let grade = |event: &str| {
         let text = format!(
-            "language 2\non request go: indicate deliver(me, {{3, 20}})\nscenario one \"One\":\n    1 ms go at A\n    \
+            "language 2\non request go:\n    indicate deliver(me, {{3, 20}})\n    indicate ready(5)\n\
+             scenario one \"One\":\n    1 ms go at A\n    \
              question \"What happens?\":\n        given \"A gets a request.\"\n        explain \"It does.\"\n        \
              answer \"This\" if A indicates {event}\n        answer \"Nothing\" otherwise\n        why \"It does.\"\n"
         );
         let output = crate::support::shell::orrery(&["test", &crate::support::shell::file("indicates.orr", &text)]);
         (output.status.success(), String::from_utf8([output.stdout, output.stderr].concat()).unwrap())
     };
-    for event in ["deliver", "deliver 20", "deliver A, {3, 20}", "deliver(A)", "deliver delivers A"] {
+    let quoting = ["deliver delivers A", "ready ready", "ready “ready” 5"];
+    for event in ["deliver", "deliver 20", "deliver A, {3, 20}", "deliver(A)"].into_iter().chain(quoting) {
         let (is_right, report) = grade(event);
         assert!(is_right, "{event}: {report}");
     }
     for (event, error) in [
         ("deliver 2", "Nothing"),
+        ("ready (5)", "Nothing"),
+        ("ready = 5", "Nothing"),
         ("delivery", "unknown indication “delivery”; expected one of: deliver"),
         ("deliver(x = 1)", "unknown field “x”"),
         ("deliver(A", "expected a closing parenthesis"),

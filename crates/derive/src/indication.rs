@@ -7,9 +7,6 @@ use syn::{DeriveInput, Error, LitStr, Result};
 use crate::attribute::Attribute;
 use crate::shape::{Shape, bindings, is_struct, match_self, shapes};
 
-/// The types of the fields that questions can match without a `fields` list.
-const PLAIN_TYPES: [&str; 9] = ["bool", "u8", "u16", "u32", "u64", "i32", "i64", "ProcessId", "String"];
-
 pub fn derive(input: &DeriveInput) -> Result<TokenStream> {
     let mut operation = None;
     if !is_struct(input) {
@@ -110,7 +107,15 @@ fn fields_of(variant: &Shape<'_>, attribute: &mut Attribute) -> Result<Vec<(Stri
     let is_lone_value = listed.is_empty() && variant.fields.len() == 1;
     let plain = variant.fields.iter().zip(bindings(variant.fields)).filter_map(|(field, binding)| {
         let name = field.ident.as_ref().map(ToString::to_string).or(is_lone_value.then(|| "value".to_owned()))?;
-        PLAIN_TYPES.contains(&&*field.ty.to_token_stream().to_string()).then(|| (name, quote!(#binding)))
+        // The author may have a type of their own with the same name, which needn't implement `ToValue`.
+        let if_really = |known| quote!(<dyn ::std::any::Any>::downcast_ref::<#known>(#binding));
+        let value = match &*field.ty.to_token_stream().to_string() {
+            "bool" | "u8" | "u16" | "u32" | "u64" | "i8" | "i16" | "i32" | "i64" => quote!(#binding),
+            "ProcessId" => if_really(quote!(::orrery::sim::prelude::ProcessId)),
+            "String" => if_really(quote!(::std::string::String)),
+            _ => return None,
+        };
+        Some((name, value))
     });
     Ok(plain.chain(listed).collect())
 }

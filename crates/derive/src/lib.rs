@@ -77,8 +77,8 @@ pub fn request(input: TokenStream) -> TokenStream {
 /// happened, without the subject. In braces stands a field, or what is made of it: `{pair.value}`, `{signed(*by)}`.
 /// Fields without names are `_0`, `_1` … and all are references.
 ///
-/// Questions can match every field that is an integer, a `bool`, a `ProcessId`, or a `String`. A lone field without a
-/// name is called `value`. `fields = (round = ballot.round)` adds others.
+/// Questions can match a named field whose type is written as `u8` to `u64`, `i8` to `i64`, `bool`, `ProcessId`, or
+/// `String`. A lone field without a name is called `value`. `fields = (round = ballot.round)` adds others.
 ///
 /// For the client of the process: `ends` ends its operation, `ends = value` with the value that it is told, and
 /// `does = Release` is an operation of its own. `#[indication(operation = path)]` on the enum names a function that

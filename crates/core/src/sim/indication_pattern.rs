@@ -10,12 +10,14 @@ pub struct IndicationPattern<'a> {
     pub name: &'a str,
     /// The text between the parentheses.
     values: &'a str,
+    /// The whole text, which may itself be a name that has parentheses.
+    text: &'a str,
 }
 
 impl<'a> IndicationPattern<'a> {
     pub fn parse(text: &'a str) -> IndicationPattern<'a> {
         let (name, values) = text.strip_suffix(')').and_then(|text| text.split_once('(')).unwrap_or((text, ""));
-        IndicationPattern { name: name.trim(), values: values.trim() }
+        IndicationPattern { name: name.trim(), values: values.trim(), text }
     }
 
     /// The items between the parentheses. A comma inside brackets belongs to its item.
@@ -40,6 +42,9 @@ impl<'a> IndicationPattern<'a> {
 
     /// Whether an indication has these fields. Values without names may occur anywhere in it, also in a collection.
     pub fn matches(self, name: &str, fields: &[(&str, Value)]) -> bool {
+        if name != self.name {
+            return name == self.text;
+        }
         let values: Vec<String> = fields.iter().map(|(_, value)| value.to_string()).collect();
         let is_met = |(field, wanted): &(&str, &str)| {
             fields
@@ -47,9 +52,8 @@ impl<'a> IndicationPattern<'a> {
                 .zip(&values)
                 .any(|((name, _), value)| name == field && (*wanted == UNKNOWN || wanted == value))
         };
-        name == self.name
-            && (self.fields().filter(is_met).count() == self.items().count()
-                || has_words(&format!("({})", values.join(", ")), self.values))
+        self.fields().filter(is_met).count() == self.items().count()
+            || has_words(&format!("({})", values.join(", ")), self.values)
     }
 }
 

@@ -83,16 +83,18 @@ impl Scope<'_> {
         let (name, rest) = named.unwrap_or_else(|| text.split_at(text.find([' ', '\t', '(']).unwrap_or(text.len())));
         let signature = known[position_of("indication", name, known.iter().map(|it| it.name))?];
         let (name, value) = (signature.name, rest.trim());
-        if value.split_whitespace().any(|word| has_words(DESCRIBING_WORDS, word)) && !rest.starts_with('(') {
+        let fields = Vec::from_iter(signature.items());
+        let quotes_description = value.contains(['(', ')', '=', '“', '”'])
+            || value.split_whitespace().any(|word| has_words(DESCRIBING_WORDS, word) || has_words(name, word));
+        if quotes_description && fields.is_empty() && !rest.starts_with('(') {
             return Ok(json!({ "says": name, "text": value }));
         }
         let says = if rest.starts_with([' ', '\t']) { format!("{name}({value})") } else { format!("{name}{rest}") };
-        let (pattern, fields) = (IndicationPattern::parse(&says), Vec::from_iter(signature.items()));
+        let pattern = IndicationPattern::parse(&says);
         if pattern.name != name {
             return Err(malformed(text, "a closing parenthesis at the end"));
         }
-        let is_checked = rest.starts_with('(') || !fields.is_empty();
-        if let Some((field, _)) = pattern.fields().find(|(field, _)| is_checked && !fields.contains(field)) {
+        if let Some((field, _)) = pattern.fields().find(|(field, _)| !fields.contains(field)) {
             let known = fields.into_iter().map(str::to_owned).collect();
             return Err(ScenarioProblem::UnknownName { of: "field", name: field.to_owned(), known });
         }

@@ -39,6 +39,7 @@ impl Command {
         }
     }
 
+    /// Questions look for `x=2` in the variable `log`, so the form of a write must never change.
     pub fn text(self) -> String {
         let server_names = |group: Group| group.servers().map(|server| server.to_string()).collect::<String>();
         match self {
