@@ -11,10 +11,10 @@ pub use built_in::BUILT_IN;
 #[cfg(not(target_arch = "wasm32"))]
 pub use built_in::built_in;
 pub use grade::{grade_stages, run_document};
+#[cfg(target_arch = "wasm32")]
+pub use orrery_core::internal::Signature;
 pub use orrery_core::internal::{
     Assignment, AssignmentError, AssignmentProblem, Replay, SourceFile, Stage, StageCheck, StageFailure, StageOutcome,
     StageProgress, StageRun, is_assignment, is_graded_run,
 };
 pub use source::AssignmentSource;
-#[cfg(target_arch = "wasm32")]
-pub use orrery_core::internal::Signature;

@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
+use crate::guide::mistake::unknown;
 use crate::{ALGORITHMS_IN_PACKAGE, Algorithm, CHAPTERS, Error, paths_in, read_required};
 
 /// All algorithms, by chapter.
@@ -68,7 +69,8 @@ fn add_to_chapter(chapters: &mut [Chapter], algorithm: Algorithm) -> Result<(), 
         return Err(Error::new(file, format!("{} already has the id {id:?}; choose another", other.folder.display())));
     }
     let Some(chapter) = chapters.iter_mut().find(|chapter| chapter.title == title) else {
-        return Err(Error::new(file, format!("unknown chapter {title:?}; use one from {CHAPTERS}, or add it there")));
+        let problem = unknown("chapter", &title, chapters.iter().map(|chapter| format!("{:?}", chapter.title)));
+        return Err(Error::new(file, format!("{problem}; or add it to {CHAPTERS}")));
     };
     chapter.algorithms.push(algorithm);
     Ok(())

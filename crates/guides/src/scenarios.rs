@@ -1,13 +1,15 @@
-//! Checks the scenarios of an entry, with their questions and their stories.
+//! Checks the scenarios of an entry, with their questions and their stories, and the names that the entry refers to.
 
 use std::ffi::OsString;
 use std::process::ExitCode;
 
+use orrery::catalog;
 use orrery::command::run_words;
+use orrery::sim::{DynAlgorithm, Plan};
 use orrery_atlas::internal::Listing;
-use orrery_core::internal::ListedScenario;
+use orrery_core::internal::{ListedScenario, setting_labels};
 
-use crate::mistake::{Mistake, Mistakes};
+use crate::mistake::{Mistake, Mistakes, unknown};
 
 const MAX_HEADLINE_CHARS: usize = 60;
 const MAX_ENDING_CHARS: usize = 90;
@@ -25,6 +27,7 @@ pub fn check(listing: &'static Listing) -> (String, Vec<Mistake>) {
     if scenarios.first().is_some_and(|first| first.declared.opens_as_charts) {
         mistakes.add(1, "the first scenario can't use “open as charts”, because the entry opens with it step by step");
     }
+    check_names(&*listing.entry.algorithm(&Plan::new(listing.entry.card)), &mut mistakes);
     (String::from_utf8_lossy(&output).into_owned(), mistakes.into_sorted())
 }
 
@@ -33,6 +36,19 @@ pub fn titles(listing: &Listing) -> String {
     let declared = listing.scenarios().all.iter().map(|scenario| &scenario.declared);
     let runs: serde_json::Map<_, _> = declared.map(|run| (run.id.clone(), run.title.as_str().into())).collect();
     serde_json::json!({ "name": listing.entry.card.name, "runs": runs }).to_string()
+}
+
+/// These names are easily left over from the folder that an entry was copied from.
+fn check_names(algorithm: &dyn DynAlgorithm, mistakes: &mut Mistakes) {
+    let card = algorithm.card();
+    let known = || card.variants.iter().map(|rule| rule.id).chain(card.parameters.iter().map(|it| it.name));
+    for label in setting_labels(algorithm).filter(|label| known().all(|id| id != label.id)) {
+        mistakes.add(1, format!("settings.tsv has a row for an {}", unknown("setting", label.id, known())));
+    }
+    let next = algorithm.facts().next_algorithm;
+    if !next.is_empty() && catalog::find(next).is_none() {
+        mistakes.add(1, format!("the next algorithm, \"{next}\", doesn't exist; `orrery list` prints the IDs"));
+    }
 }
 
 fn check_scenario(scenario: &'static ListedScenario, mistakes: &mut Mistakes) {
@@ -55,5 +71,24 @@ fn check_scenario(scenario: &'static ListedScenario, mistakes: &mut Mistakes) {
     if declared.stated_events().is_none() && scenario.builtin().events > MAX_WATCHED_EVENTS {
         let fix = "shorten it with a \"run\" line, or add \"open as charts\"";
         mistakes.add(line, format!("this scenario has more than {MAX_WATCHED_EVENTS} events; {fix}"));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use orrery::sim::ViewSpec;
+    use orrery_atlas::internal::listed_program;
+    use orrery_core::internal::ListedProgram;
+
+    use super::*;
+
+    #[test]
+    fn names_that_are_left_over_from_another_entry_are_refused() {
+        let view = ViewSpec::new().settings("id\tname\ntimeout\tTimeout\nstale\tStale");
+        let copy = ListedProgram { next: "nowhere", view, ..*listed_program("reliable-link").unwrap() };
+        let (plan, mut mistakes) = (Plan::new(copy.card), Mistakes::default());
+        check_names(&*Box::leak(Box::new(copy)).algorithm(&plan), &mut mistakes);
+        let [setting, next] = &mistakes.into_sorted()[..] else { panic!("expected two mistakes") };
+        assert!(setting.problem.contains("unknown setting \"stale\"") && next.problem.contains("\"nowhere\""));
     }
 }

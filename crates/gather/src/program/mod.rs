@@ -16,7 +16,7 @@ use crate::guide_index::plain;
 use crate::{Algorithm, Error, read};
 
 pub struct Program {
-    /// Everything but its view.
+    /// Its view has only the names of its settings.
     pub listed: ListedProgram,
     /// Its `ViewSpec`, as Rust.
     pub view: String,
@@ -24,15 +24,16 @@ pub struct Program {
 
 impl Program {
     pub fn read(algorithm: &Algorithm) -> Result<Program, Error> {
+        let settings = read(&algorithm.folder.join("settings.tsv"))?.unwrap_or_default();
         let listed = ListedProgram {
             card: Box::leak(Box::new(card(algorithm)?)),
             text: algorithm.text.clone().leak(),
             takeaway: algorithm.required("takeaway")?.leak(),
             next: algorithm.required("next")?.leak(),
             former: former_text::read_all(&algorithm.folder)?.leak(),
-            view: ViewSpec::new(),
+            view: ViewSpec::new().settings(settings.leak()),
         };
-        Ok(Program { listed, view: view(algorithm)? })
+        Ok(Program { view: view(algorithm, &listed)?, listed })
     }
 }
 
@@ -71,7 +72,7 @@ fn card(algorithm: &Algorithm) -> Result<Card, Error> {
     })
 }
 
-fn view(algorithm: &Algorithm) -> Result<String, Error> {
+fn view(algorithm: &Algorithm, listed: &ListedProgram) -> Result<String, Error> {
     let error = |problem: &str| Error::new(&algorithm.guide_file(), problem);
     let network = match algorithm.optional("network").unwrap_or_default().split_whitespace().collect::<Vec<_>>()[..] {
         [] => String::new(),
@@ -79,8 +80,9 @@ fn view(algorithm: &Algorithm) -> Result<String, Error> {
         ["overlay", variable] => format!(".overlay({variable:?})"),
         _ => return Err(error("\"network\" must be \"chain\", or \"overlay\" and a variable")),
     };
-    let settings = read(&algorithm.folder.join("settings.tsv"))?.unwrap_or_default();
-    let playground = playground::builder_calls(&algorithm.optional("playground").unwrap_or_default());
+    let settings = listed.view.settings;
+    let parameters: Vec<&str> = listed.card.parameters.iter().map(|parameter| parameter.name).collect();
+    let playground = playground::builder_calls(&algorithm.optional("playground").unwrap_or_default(), &parameters);
     let playground = playground.map_err(|problem| error(&problem))?;
     Ok(format!("ViewSpec::new(){network}.settings({settings:?}).playground({playground})"))
 }

@@ -1,10 +1,16 @@
 //! Reads the line `playground:` in the front matter of a program's guide.
 
+use crate::guide::mistake::unknown;
+
 /// The `PlaygroundSpec` that the line stands for, as Rust. Its clauses are separated by semicolons.
-pub(crate) fn builder_calls(line: &str) -> Result<String, String> {
+pub(crate) fn builder_calls(line: &str, parameters: &[&str]) -> Result<String, String> {
     let mut clauses = line.split(';').map(str::trim).filter(|clause| !clause.is_empty());
     let invalid = |clause| format!("invalid clause \"{clause}\" in \"playground:\"; see docs/adding-an-algorithm.md");
     clauses.try_fold("PlaygroundSpec::new()".to_owned(), |spec, clause| {
+        let mut set = clause.strip_prefix("set ").unwrap_or_default().split(',').filter_map(parameter);
+        if let Some((name, _)) = set.find(|(name, _)| !parameters.contains(name)) {
+            return Err(format!("\"playground:\" sets an {}", unknown("parameter", name, parameters)));
+        }
         let (kind, name) = match clause.split_once(' ') {
             Some(("successes", name)) => ("Successes", name),
             Some(("queue", name)) => ("Queue", name),
@@ -53,10 +59,11 @@ mod tests {
 
     #[test]
     fn clauses_become_calls_and_an_unknown_one_is_named() {
-        let calls = builder_calls("manual; set period = 100; open 5 ms elect at B");
+        let calls = builder_calls("manual; set period = 100; open 5 ms elect at B", &["period"]);
         let expected =
             r#"PlaygroundSpec::new().manual().parameters(&[("period", 100)]).opening(&[(5, ProcessId(1), "elect")])"#;
         assert_eq!(calls.as_deref(), Ok(expected));
-        assert!(builder_calls("manual; often").is_err_and(|error| error.contains("\"often\"")));
+        assert!(builder_calls("set rate = 1", &["period"]).is_err_and(|error| error.ends_with("one of: period")));
+        assert!(builder_calls("manual; often", &[]).is_err_and(|error| error.contains("\"often\"")));
     }
 }

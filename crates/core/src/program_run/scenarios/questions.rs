@@ -67,6 +67,10 @@ impl QuestionReader {
             Some(question) => read_part(&mut question.form, (keyword, rest), scope, scenario),
             None => Err(ScenarioProblem::Orphan { keyword, parent: "a question" }),
         };
+        // The answer that a “why” belongs to is missing if it had an error itself.
+        if self.has_failed && !self.questions.is_empty() && matches!(result, Err(ScenarioProblem::Orphan { .. })) {
+            return Ok(());
+        }
         self.has_failed |= result.is_err();
         result
     }
