@@ -115,6 +115,10 @@ fn no_line_of_a_scenario_file_is_dropped_silently() {
         ("scenario a \"A\": seed x\nscenario b \"B\": like a\n", "line 1: can't read “x”"),
         ("scenario a \"A\": no link yet from A to B\n", "line 1: can't read “no link yet"),
         ("scenario a \"A\": question \"Q\"; answer \"Y\" if Z crashes; why \"W\"\n", "line 1: unknown process"),
+        (
+            r#"scenario a "A": question "Q"; answer "X" if A crashes; why "V"; answer "Y" if Z crashes; why "W""#,
+            "line 1: unknown process",
+        ),
         ("scenario a \"A\": set heartbeat = 60\n", "line 1: the parameter “heartbeat” is a time"),
     ] {
         let errors = &read("raft", text).errors;

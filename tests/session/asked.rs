@@ -12,7 +12,7 @@ use orrery::session::{
 };
 use orrery::sim::Action;
 use orrery::trace::ExchangePattern;
-use orrery_scene::internal::{ColumnChoice, Outline, QuestionMarks, RunOptions, network_view};
+use orrery_scene::internal::{ColumnChoice, Outline, QuestionMarks, RunOptions, network_view, run_view};
 
 use crate::support::entries;
 use crate::support::run_view::SCREENS;
@@ -106,11 +106,15 @@ pub fn network(input: &SceneInput<'_>, question: Option<QuestionMarks>) -> Displ
 fn shown(whole: &Session) -> String {
     let session = whole.visible();
     let picture = |view| outside::picture(session, view, Theme::Light, (1200.0, 500.0)).expect("a picture");
-    // The page draws Network from the whole recording, so the picture itself must not look ahead.
+    // The page draws both pictures from the whole recording, so they must not look ahead.
     let drawn = whole.calm_run();
     let question = Some(QuestionMarks { stop: drawn.playback.event, ..QuestionMarks::default() });
-    let network = network(&drawn.scene_input(drawn.playback.event as f32, None, 1.0), question);
-    let list = format!("{:?} {:?} {network:?}", picture("arena"), picture("space-time"));
+    let input = drawn.scene_input(drawn.playback.event as f32, None, 1.0);
+    let outline = Outline::of(input.recording, &ColumnChoice::default(), input.event);
+    let options = RunOptions { question, ..RunOptions::default() };
+    let timeline = run_view(&input, &outline, &options, SCREENS[0].1).list;
+    let network = network(&input, options.question);
+    let list = format!("{:?} {:?} {timeline:?} {network:?}", picture("arena"), picture("space-time"));
     let words = format!("{} {} {}", session.run.title, whole.feedback.spoken, session.arena_label());
     let panels = format!(
         "{:?} {:?} {:?} {:?}",

@@ -9,8 +9,10 @@ pub fn is_exempt(exemptions: &[(&str, &str)], case: &str) -> bool {
 pub fn assert_only_exempt_fail(exemptions: &[(&str, &str)], failures: impl IntoIterator<Item = (String, String)>) {
     let (exempt, others): (Vec<_>, Vec<_>) = failures.into_iter().partition(|(case, _)| is_exempt(exemptions, case));
     let mut faults: Vec<String> = others.iter().map(|(case, what)| format!("{case}: {what}")).collect();
+    // A run of only some algorithms doesn't meet the cases of the others.
+    let is_whole_catalog = std::env::var_os("ALGORITHMS").is_none();
     for (case, reason) in exemptions {
-        if exempt.iter().all(|(failed, _)| failed != case) {
+        if is_whole_catalog && exempt.iter().all(|(failed, _)| failed != case) {
             faults.push(format!("{case} no longer needs its exemption, so remove it"));
         } else if reason.is_empty() {
             faults.push(format!("{case} is exempt without a reason"));

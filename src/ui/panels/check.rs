@@ -222,7 +222,9 @@ fn property_result(
     let (reply, result) = (verdict.reply, verdict.describe());
     let result = match reply {
         PropertyReply::Found { steps: 0, .. } => format!("{result}. Search from the start to see how it happens."),
-        PropertyReply::Found { round: Some(cycle), .. } => format!("{result}; after event {cycle}, it loops forever"),
+        PropertyReply::Found { round: Some(cycle), from, .. } => {
+            format!("{result}; after event {}, it loops forever", from + cycle)
+        }
         PropertyReply::Unknown(_) if check.running => "nothing found so far".to_owned(),
         _ => result,
     };

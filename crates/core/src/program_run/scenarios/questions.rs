@@ -67,9 +67,10 @@ impl QuestionReader {
             Some(question) => read_part(&mut question.form, (keyword, rest), scope, scenario),
             None => Err(ScenarioProblem::Orphan { keyword, parent: "a question" }),
         };
-        // The answer that a “why” belongs to is missing if it had an error itself.
-        if self.has_failed && !self.questions.is_empty() && matches!(result, Err(ScenarioProblem::Orphan { .. })) {
-            return Ok(());
+        if keyword == "answer" && result.is_err() {
+            // The “why” under it still needs an answer to belong to.
+            let answers = self.questions.last_mut().and_then(|question| question.form["answers"].as_array_mut());
+            answers.into_iter().for_each(|answers| answers.push(json!({})));
         }
         self.has_failed |= result.is_err();
         result
