@@ -58,9 +58,16 @@ pub fn start() {
 /// Takes the scenarios from the fetched texts. No compiler has seen those, so the page itself reports an error in them.
 fn use_fetched_scenarios() -> Result<(), JsValue> {
     use orrery_atlas::internal::{listing, use_edited_scenarios};
-    use_edited_scenarios(|id| Some(crate::embedded::fetched(&format!("{id}.orr"))));
-    let error = |id: &str| Some(format!("The scenarios of {id}, {}.", listing(id)?.scenarios().errors.first()?));
-    let first = crate::catalog::loaded().iter().find_map(|entry| error(entry.card.id));
+    fn text_of(id: &str) -> Option<&'static str> {
+        Some(crate::embedded::fetched(&format!("{id}.orr")))
+    }
+    use_edited_scenarios(text_of);
+    let first = crate::catalog::loaded().iter().find_map(|entry| {
+        let id = entry.card.id;
+        // The build has checked the programs that it compiled in, and parsing them all would delay every reload.
+        let unchecked = listing(id).filter(|it| it.program.is_none() || text_of(id) != Some(it.text))?;
+        Some(format!("The scenarios of {id}, {}.", unchecked.scenarios().errors.first()?))
+    });
     first.map_or(Ok(()), |message| Err(js_sys::Error::new(&message).into()))
 }
 
