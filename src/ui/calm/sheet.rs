@@ -139,7 +139,10 @@ impl CalmPicture {
 
     /// Paints the picture and positions the elements that lie over it.
     pub fn paint(&mut self, full_session: &Session) {
+        let (mut drawn, last_size) = (None, (self.surface.list.width, self.surface.list.height));
         if std::mem::take(&mut self.needs_fitting) {
+            // A step rarely resizes the canvas. Moving its buttons before anything is measured saves a second layout.
+            drawn = (last_size.0 > 0.0).then(|| self.draw_with_buttons(full_session, last_size));
             fit::fit_text();
         }
         let size = self.surface.size();
@@ -147,7 +150,8 @@ impl CalmPicture {
             return;
         }
         let shown = full_session.calm_run();
-        let RunPicture { list, geometry, min_width, .. } = self.draw(full_session, size);
+        let RunPicture { list, geometry, min_width, .. } =
+            drawn.filter(|_| size == last_size).unwrap_or_else(|| self.draw_with_buttons(full_session, size));
         (self.playhead_px, self.is_vertical) = (geometry.now, geometry.is_vertical());
         self.surface.show(list, &self.colours, Tone::Panel, browser::pixel_ratio());
         let min_width = if self.is_vertical { min_width } else { 0.0 };
@@ -161,7 +165,6 @@ impl CalmPicture {
             return;
         }
         self.move_handles();
-        marks::update(&self.surface.list.hits, &mut self.mark_buttons);
         let acting = shown.recording().row(shown.playback.event).and_then(|row| row.at_process());
         let lane = geometry.lanes.iter().find(|(process, _)| Some(*process) == acting).map(|(_, lane)| *lane);
         let event = Some(shown.playback.event);
@@ -172,6 +175,14 @@ impl CalmPicture {
         {
             scroll_to_lane(lane);
         }
+    }
+
+    fn draw_with_buttons(&mut self, full_session: &Session, size: (f32, f32)) -> RunPicture {
+        let picture = self.draw(full_session, size);
+        if !self.motion.is_animating() {
+            marks::update(&picture.list.hits, &mut self.mark_buttons);
+        }
+        picture
     }
 
     fn draw(&self, full_session: &Session, size: (f32, f32)) -> RunPicture {
