@@ -5,7 +5,7 @@ interface OrreryProgram {
   default(options: { module_or_path: string | BufferSource | WebAssembly.Module }): Promise<unknown>;
   loadTools(): Promise<unknown>;
   sweepPrepare(...job: unknown[]): boolean;
-  checkPrepare(...job: unknown[]): boolean;
+  taskPrepare(...job: unknown[]): boolean;
 }
 
 /** Where the page gets its files: `files.js` asks the server, and `single-file.js` unpacks them. */

@@ -14,6 +14,7 @@ pub mod scenarios;
 pub mod settings;
 pub mod state;
 pub mod sweep;
+pub mod sweep_batch;
 pub mod sweep_words;
 pub mod table;
 #[cfg(test)]

@@ -1,14 +1,18 @@
 //! A sweep that is played a slice at a time. Every point gets its first run before any gets its second.
 
-use orrery_core::internal::{MeasuredRun, RunLimit, RunSummary, SweepPoint};
+use std::ops::Range;
+use std::rc::Rc;
+
+use orrery_core::internal::{RunLimit, RunSummary, SweepPoint};
 use orrery_scene::internal::{ChartChoices, SweepCurve};
 
 use super::error::ChartError;
 use super::link::damaged;
 use super::settings::MAX_CURVES;
 use super::state::{ChartState, SweepSetup};
+use super::sweep_batch::Batch;
 use crate::catalog::CatalogEntry;
-use crate::model::Time;
+use crate::model::{Map, Time};
 use crate::sim::Plan;
 
 const MAX_RUNS: u64 = 2_000;
@@ -22,8 +26,14 @@ pub struct SweepJob {
     pub curves: Vec<SweepCurve>,
     pub finished_runs: usize,
     pub all_runs: usize,
-    current: Option<MeasuredRun>,
+    current: Option<Batch>,
+    /// The runs that have ended before an earlier one, by their numbers.
+    early: Map<usize, RunSummary>,
+    /// Tells this job apart from one that replaces it.
+    pub identity: Rc<()>,
     pub is_stopped: bool,
+    /// Whether workers play the runs, so that the page doesn't have to.
+    pub has_workers: bool,
 }
 
 impl SweepJob {
@@ -59,7 +69,10 @@ impl SweepJob {
             finished_runs: 0,
             all_runs: all_runs as usize,
             current: None,
+            early: Map::new(),
+            identity: Rc::default(),
             is_stopped: false,
+            has_workers: false,
         })
     }
 
@@ -96,21 +109,33 @@ impl SweepJob {
         self.plans[point].clone().seed(seed)
     }
 
-    /// Plays at most this many events of the next run. Returns whether that has finished it.
-    pub fn advance(&mut self, events: u32) -> bool {
-        let (point, round) = (self.finished_runs % self.plans.len(), self.finished_runs / self.plans.len());
-        let (seed, (_, _, limit, from)) = (self.setup().seeds.0 + round as u64, &self.source);
-        let mut run = self.current.take().unwrap_or_else(|| {
-            let plan = self.plan(point, seed);
-            MeasuredRun::new(self.entry.algorithm(&plan), plan, Vec::new(), *limit)
-        });
-        if !run.advance(events) {
-            self.current = Some(run);
-            return false;
+    fn plan_of_run(&self, number: usize) -> Plan {
+        self.plan(number % self.plans.len(), self.setup().seeds.0 + (number / self.plans.len()) as u64)
+    }
+
+    /// The runs with these numbers, for a worker.
+    pub fn batch(&self, numbers: Range<usize>) -> Batch {
+        let (_, _, limit, from) = self.source;
+        let plans = numbers.map(|number| (number, self.plan_of_run(number))).collect();
+        Batch::new(self.entry, plans, limit, from)
+    }
+
+    /// Plays at most this many events of the next run. Returns its number and its summary if that has finished it.
+    pub fn advance(&mut self, events: u32) -> Option<(usize, RunSummary)> {
+        let batch = self.current.take().unwrap_or_else(|| self.batch(self.finished_runs..self.finished_runs + 1));
+        self.current.insert(batch).advance(events)
+    }
+
+    /// Takes a finished run. Runs may arrive twice or in any order, but the curves get each one once and in order.
+    pub fn receive(&mut self, number: usize, summary: RunSummary) {
+        if number >= self.finished_runs {
+            self.early.insert(number, summary);
         }
-        let (summary, (curve, index)) = (RunSummary::of(seed, run.measurements(), *from), self.place(point));
-        self.curves[curve].points[index].runs.push(summary);
-        self.finished_runs += 1;
-        true
+        while let Some(summary) = self.early.remove(&self.finished_runs) {
+            let (curve, index) = self.place(self.finished_runs % self.plans.len());
+            self.curves[curve].points[index].runs.push(summary);
+            self.finished_runs += 1;
+            self.current = None;
+        }
     }
 }

@@ -117,6 +117,26 @@ fn a_sweep_can_be_stopped_and_its_points_open_their_runs() {
 }
 
 #[test]
+fn a_sweep_has_the_same_points_in_whatever_order_its_batches_end() {
+    let messages = || [ChartMessage::Show(View::Sweep), ChartMessage::SweepValues("20, 80".to_owned())];
+    let (alone, mut shared) = (after(storm(1), messages()), storm(1));
+    messages().into_iter().for_each(|message| shared.update(message).unwrap());
+    shared.set_has_workers(true);
+    for numbers in [12..18, 0..5, 3..12] {
+        let text = serde_json::to_string(&shared.sweep().unwrap().batch(numbers)).unwrap();
+        let mut batch: super::sweep_batch::Batch = serde_json::from_str(&text).unwrap();
+        while !batch.is_over() {
+            let answer = serde_json::to_string(&batch.advance(1_000)).unwrap();
+            if let Some((number, summary)) = serde_json::from_str(&answer).unwrap() {
+                shared.receive_run(number, summary);
+            }
+        }
+    }
+    let runs = |viewer: &Viewer| [0, 1].map(|point| viewer.sweep().unwrap().point(point).runs.clone());
+    assert_eq!(runs(&finished(shared)), runs(&alone));
+}
+
+#[test]
 fn every_state_comes_back_from_its_link() {
     let mut viewer = storm(1);
     let messages = [

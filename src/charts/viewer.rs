@@ -3,7 +3,9 @@
 use std::rc::Rc;
 
 use orrery_atlas::internal::program_of;
-use orrery_core::internal::{MeasuredRun, PlanChange, RunLimit, StopReason, SweptSetting, read_values, round_step};
+use orrery_core::internal::{
+    MeasuredRun, PlanChange, RunLimit, RunSummary, StopReason, SweptSetting, read_values, round_step,
+};
 use orrery_scene::internal::{ChartChoices, Plotted, Split, TimeCharts};
 
 use super::error::ChartError;
@@ -20,7 +22,7 @@ use crate::sim::{DynAlgorithm, MeasureKind, Plan};
 use crate::trace::Decision;
 
 /// The number of events that are played between two looks at the clock.
-const EVENTS_PER_SLICE: u32 = 250;
+pub const EVENTS_PER_SLICE: u32 = 250;
 /// A sweep gets nine seeds if its runs have at most this many events, and five otherwise.
 const SHORT_RUN_EVENTS: u32 = 30_000;
 
@@ -326,7 +328,7 @@ impl Viewer {
     }
 
     pub fn is_working(&self) -> bool {
-        self.pending.is_some() || self.sweep().is_some_and(SweepJob::is_running)
+        self.pending.is_some() || self.sweep().is_some_and(|sweep| sweep.is_running() && !sweep.has_workers)
     }
 
     /// How far the runs of this view have come, if they are still being played. A sweep reports its own progress.
@@ -344,7 +346,20 @@ impl Viewer {
             return self.advance_pending();
         }
         let Some(sweep) = self.sweep.as_mut().filter(|sweep| sweep.is_running()) else { return };
-        if sweep.advance(EVENTS_PER_SLICE) && !sweep.is_running() {
+        if let Some((number, summary)) = sweep.advance(EVENTS_PER_SLICE) {
+            self.receive_run(number, summary);
+        }
+    }
+
+    pub fn set_has_workers(&mut self, has_workers: bool) {
+        self.sweep.iter_mut().for_each(|sweep| sweep.has_workers = has_workers);
+    }
+
+    /// Takes a finished run of the sweep.
+    pub fn receive_run(&mut self, number: usize, summary: RunSummary) {
+        let Some(sweep) = self.sweep.as_mut().filter(|sweep| sweep.is_running()) else { return };
+        sweep.receive(number, summary);
+        if !sweep.is_running() {
             self.want_runs(false);
         }
     }

@@ -6,7 +6,7 @@
 
 use std::cell::Cell;
 
-use js_sys::Promise;
+use js_sys::{Function, Promise};
 use orrery_scene::internal::{LiveClock, Outline, RunOptions, RunPicture};
 use wasm_bindgen::prelude::*;
 use yew::html::Scope;
@@ -28,7 +28,7 @@ use super::side_by_side;
 use super::watch;
 use super::work;
 use super::workers::jobs::ToolJobs;
-use super::workers::{check_runner, jobs, sweep_runner};
+use super::workers::{jobs, sweep_runner, task};
 use super::write;
 use crate::document::read_plain_link;
 use crate::embedded::embedded_text;
@@ -130,8 +130,10 @@ pub struct Tools {
     /// In a worker: see the functions of the same names.
     pub sweep_prepare: fn(&str, u32) -> bool,
     pub sweep_run: fn(u32, u32) -> String,
-    pub check_prepare: fn(&str) -> bool,
-    pub check_work: fn(f64) -> String,
+    pub task_prepare: fn(&str) -> bool,
+    pub task_work: fn(f64) -> bool,
+    pub task_news: fn() -> String,
+    pub task_receive: fn(String, Function),
 }
 
 thread_local! {
@@ -250,8 +252,10 @@ pub fn install_tools() {
         calm_png: export::calm_png,
         sweep_prepare: sweep_runner::prepare,
         sweep_run: sweep_runner::run,
-        check_prepare: check_runner::prepare,
-        check_work: check_runner::advance_search,
+        task_prepare: task::prepare,
+        task_work: task::work,
+        task_news: task::news,
+        task_receive: task::receive,
     }));
 }
 
@@ -267,14 +271,28 @@ pub fn sweep_run(first: u32, count: u32) -> String {
     loaded().map_or(String::new(), |tools| (tools.sweep_run)(first, count))
 }
 
-/// In a worker: takes the task of a search. Returns whether it could be read.
-#[wasm_bindgen(js_name = checkPrepare)]
-pub fn check_prepare(task: &str) -> bool {
-    loaded().is_some_and(|tools| (tools.check_prepare)(task))
+/// In a worker: takes a task. Returns whether it could be read.
+#[wasm_bindgen(js_name = taskPrepare)]
+pub fn task_prepare(task: &str) -> bool {
+    loaded().is_some_and(|tools| (tools.task_prepare)(task))
 }
 
-/// In a worker: searches for `millis` milliseconds. Returns the progress as JSON; empty if there is nothing to do.
-#[wasm_bindgen(js_name = checkWork)]
-pub fn check_work(millis: f64) -> String {
-    loaded().map_or(String::new(), |tools| (tools.check_work)(millis))
+/// In a worker: works for about `millis` milliseconds. Returns whether there is more to do.
+#[wasm_bindgen(js_name = taskWork)]
+pub fn task_work(millis: f64) -> bool {
+    loaded().is_some_and(|tools| (tools.task_work)(millis))
+}
+
+/// In a worker: the task's progress as JSON, or nothing.
+#[wasm_bindgen(js_name = taskNews)]
+pub fn task_news() -> String {
+    loaded().map_or(String::new(), |tools| (tools.task_news)())
+}
+
+/// In a worker: takes a message from another worker, which `reply` identifies and sends messages to.
+#[wasm_bindgen(js_name = taskReceive)]
+pub fn task_receive(message: String, reply: Function) {
+    if let Some(tools) = loaded() {
+        (tools.task_receive)(message, reply);
+    }
 }

@@ -10,6 +10,7 @@ import { command, DIST, HAS_GPU_PROCESS, SINGLE_FILE, onDisk, jsonLines, marks a
 import { shippedTitles } from "./texts.mjs";
 import { assignments } from "./bench-assignments.mjs";
 import { playgroundFrames } from "./bench-playground.mjs";
+import { checksOnCores } from "./bench-workers.mjs";
 import { problems } from "./bench-problems.mjs";
 import { shippedStory } from "./texts.mjs";
 
@@ -799,6 +800,7 @@ function print(rows) {
 }
 
 const playground = (site) => playgroundFrames(site, RUNS);
+const workers = (site) => checksOnCores(site, RUNS);
 
 const MEASURES = [
   download,
@@ -813,6 +815,7 @@ const MEASURES = [
   watching,
   playground,
   assignments,
+  workers,
   problems,
   sweep,
   slider,

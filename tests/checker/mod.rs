@@ -1,5 +1,6 @@
 //! Tests of the model checker.
 
+mod assistants;
 mod check;
 mod check_page;
 mod conformance;

@@ -4,7 +4,8 @@
 //! needs is declared `pub` in a `pub(crate)` module and listed here instead.
 
 pub use crate::check::plain::{
-    Coverage, Extent, Finding, Freedom, PlainCheck, PlainLimits, Subject, script_so_far, with_commas,
+    Coverage, Extent, Finding, Freedom, PlainAssistant, PlainCheck, PlainLimits, ReportInbox, Subject, script_so_far,
+    with_commas,
 };
 pub use crate::check::threads::{MAX_SEARCH_THREADS, SearchThreads};
 pub use crate::former::contract::HasBehaviour;

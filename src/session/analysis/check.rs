@@ -1,11 +1,11 @@
 //! Panel of the model checker: the options of a search, its progress, its results, and opening a counterexample.
 
-use orrery_core::internal::script_so_far;
+use orrery_core::internal::{Subject, script_so_far};
 use serde::{Deserialize, Serialize};
 
 use super::check_options::{SearchOptions, start_world};
 use super::check_verdict::Verdict;
-use super::plain_check::{FoundRun, PlainNews, RunningPlainCheck, StuckRun, with_fork_script};
+use super::plain_check::{FoundRun, PlainNews, RunningPlainCheck, StuckRun, subject_of, with_fork_script};
 use crate::catalog;
 use crate::check::{
     BUDGET_NAMES, Budget, CheckRequest, Counterexample, NothingPromised, PropertyResult, ReplayStep, SchedulingMode,
@@ -147,7 +147,8 @@ fn limit_name(stop: Option<StopReason>) -> Option<String> {
 /// A search under way, in a worker or in the page itself.
 pub struct RunningCheck {
     search: RunningSearch,
-    elapsed_ms: u64,
+    elapsed_ms: f64,
+    is_over: bool,
 }
 
 enum RunningSearch {
@@ -170,16 +171,24 @@ impl CheckTask {
     /// Parses a task from JSON and starts its search.
     pub fn begin(text: &str) -> Result<RunningCheck, String> {
         let task: CheckTask = serde_json::from_str(text).map_err(|error| error.to_string())?;
-        let search = if task.options()?.is_plain() {
-            let document = document::open(&task.document).map_err(|error| error.to_string())?.document;
+        let search = if task.is_plain() {
+            let subject = task.subject()?;
             let max_millis = (task.states == DEFAULT_MAX_STATES).then_some(PLAIN_MILLIS);
-            RunningSearch::Plain(Box::new(RunningPlainCheck::new(&document, task.properties, task.states, max_millis)?))
+            RunningSearch::Plain(Box::new(RunningPlainCheck::new(subject, task.states, max_millis)))
         } else {
             let (world, request) = task.request()?;
             let check = StagedCheck::new(world.clone(), request);
             RunningSearch::Narrow(Box::new(NarrowSearch { properties: task.properties, world, check }))
         };
-        Ok(RunningCheck { search, elapsed_ms: 0 })
+        Ok(RunningCheck { search, elapsed_ms: 0.0, is_over: false })
+    }
+
+    pub(crate) fn is_plain(&self) -> bool {
+        self.options().is_ok_and(|options| options.is_plain())
+    }
+
+    pub(crate) fn subject(&self) -> Result<Subject, String> {
+        subject_of(&self.document, &self.properties)
     }
 
     fn options(&self) -> Result<SearchOptions, String> {
@@ -208,21 +217,31 @@ impl CheckTask {
 impl RunningCheck {
     /// Searches for `millis` milliseconds by the clock `now`, or until the search is over.
     pub fn work(&mut self, millis: f64, now: impl Fn() -> f64) -> CheckProgress {
+        self.advance(millis, now);
+        match &mut self.search {
+            RunningSearch::Plain(search) => search.progress(self.elapsed_ms as u64, self.is_over),
+            RunningSearch::Narrow(search) => search.progress(self.elapsed_ms as u64, self.is_over),
+        }
+    }
+
+    /// Like [`RunningCheck::work`], but only returns whether the search is over.
+    pub(crate) fn advance(&mut self, millis: f64, now: impl Fn() -> f64) -> bool {
         let began = now();
-        let mut over = false;
         let mut spent = now() - began;
-        while !over && spent < millis {
-            over = match &mut self.search {
-                RunningSearch::Plain(search) => search.work(self.elapsed_ms + spent as u64),
+        while !self.is_over && spent < millis {
+            self.is_over = match &mut self.search {
+                RunningSearch::Plain(search) => search.work((self.elapsed_ms + spent) as u64),
                 RunningSearch::Narrow(search) => search.check.run_for(200),
             };
             spent = now() - began;
         }
-        self.elapsed_ms += spent as u64;
-        match &mut self.search {
-            RunningSearch::Plain(search) => search.progress(self.elapsed_ms, over),
-            RunningSearch::Narrow(search) => search.progress(self.elapsed_ms, over),
-        }
+        self.elapsed_ms += spent;
+        self.is_over
+    }
+
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn plain_check(&mut self) -> Option<&mut orrery_core::internal::PlainCheck> {
+        if let RunningSearch::Plain(search) = &mut self.search { Some(&mut search.check) } else { None }
     }
 }
 
@@ -539,7 +558,7 @@ impl CheckJob {
         match message {
             CheckMessage::Cancel => self.running = false,
             CheckMessage::News(number, mut progress) if number == self.number && self.running => {
-                if self.task.options().is_ok_and(|options| options.is_plain()) {
+                if self.task.is_plain() {
                     self.task.plain_news = PlainNews::take_from(&mut progress);
                 }
                 self.running = !progress.over;

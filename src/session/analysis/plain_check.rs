@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use super::check::found_reply;
 use super::check_options::MAX_BYTES;
 use crate::catalog::CatalogEntry;
-use crate::document::{Document, scenarios_of};
+use crate::document::{self, Document, scenarios_of};
 use crate::session::message::{CheckProgress, CoverageReply, PropertyReply};
 use crate::sim::{Action, ExpectedOutcome, Plan, ScriptEntry};
 
@@ -146,25 +146,30 @@ pub(crate) fn plain_reply(check: &PlainCheck, property: u8, limit: Option<&str>,
 
 /// A plain check that is running in the page or in a worker.
 pub(super) struct RunningPlainCheck {
-    check: PlainCheck,
+    pub check: PlainCheck,
     properties: Vec<u8>,
     /// The time after which it stops, in milliseconds.
     max_millis: Option<u64>,
     is_out_of_time: bool,
 }
 
+pub(super) fn subject_of(document: &str, properties: &[u8]) -> Result<Subject, String> {
+    let document = document::open(document).map_err(|error| error.to_string())?.document;
+    let entry = document.entry().map_err(|error| error.to_string())?;
+    Ok(Subject {
+        build: Arc::new(|plan: &Plan| entry.algorithm(plan)),
+        properties: properties.to_vec(),
+        scenarios: scenarios_to_play(entry, &document.plan),
+        is_external: is_external(entry.card.id),
+        plan: document.plan,
+    })
+}
+
 impl RunningPlainCheck {
-    pub fn new(document: &Document, properties: Vec<u8>, states: u32, max_millis: Option<u64>) -> Result<Self, String> {
-        let entry = document.entry().map_err(|error| error.to_string())?;
-        let subject = Subject {
-            plan: document.plan.clone(),
-            build: Arc::new(|plan: &Plan| entry.algorithm(plan)),
-            properties: properties.clone(),
-            scenarios: scenarios_to_play(entry, &document.plan),
-            is_external: is_external(entry.card.id),
-        };
+    pub fn new(subject: Subject, states: u32, max_millis: Option<u64>) -> Self {
+        let properties = subject.properties.clone();
         let check = PlainCheck::new(subject, PlainLimits { states: u64::from(states), bytes: MAX_BYTES, threads: 1 });
-        Ok(RunningPlainCheck { check, properties, max_millis, is_out_of_time: false })
+        RunningPlainCheck { check, properties, max_millis, is_out_of_time: false }
     }
 
     /// Does a slice of work, unless the time is up. Returns whether the check is over.

@@ -125,10 +125,11 @@ impl Assignments {
         }
     }
 
-    /// The stages to check next, most urgent first. Each program of a class has only one, so no work is wasted.
+    /// The stages to check next, most urgent first. A class's later stages may be wasted, so they come last.
     pub fn tasks(&self) -> impl Iterator<Item = StageTask> {
         let own = self.open.iter().filter_map(|desk| desk.check.as_ref()).flat_map(Check::tasks);
-        own.chain(self.class.iter().filter_map(|check| check.tasks().next()))
+        let later = self.class.iter().flat_map(|check| check.tasks().skip(1));
+        own.chain(self.class.iter().filter_map(|check| check.tasks().next())).chain(later)
     }
 
     /// The assignments that the user has written or received, and then the built-in ones.

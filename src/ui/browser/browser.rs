@@ -360,9 +360,11 @@ pub fn sync_selects() {
     }
 }
 
-/// Number of workers for a sweep, from 1 to 8: the processor cores that the browser reports.
+/// The number of workers to use, which is one for each core up to a limit. A phone may report eight cores, but most of
+/// them are slow, and it has little memory.
 pub fn worker_count() -> u32 {
-    web_sys::window().map_or(0.0, |window| window.navigator().hardware_concurrency()).clamp(1.0, 8.0) as u32
+    let most = if matches_media("(pointer: coarse)") { 3 } else { 8 };
+    web_sys::window().map_or(0, |window| window.navigator().hardware_concurrency() as u32).clamp(1, most)
 }
 
 /// The address of the program's own script, which a worker loads too.

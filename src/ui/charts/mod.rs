@@ -18,6 +18,7 @@ use super::browser::{browser, clipboard, location, sheets};
 use super::own_page::{self, Props, WRITE_DELAY_MS, after, is_question_open, say, split_address};
 use super::panels::share;
 use super::widgets::buttons::on_click_send;
+use super::workers::chart_runner::ChartRunners;
 use crate::charts::error::ChartError;
 use crate::charts::state::{ChartState, View};
 use crate::charts::viewer::{ChartMessage, Viewer};
@@ -89,6 +90,7 @@ pub struct Charts {
     is_over_run: bool,
     is_page_new: bool,
     rendered_at: f64,
+    runners: ChartRunners,
     work_timer: Option<Timeout>,
     tick_timer: Option<Timeout>,
     write_timer: Option<Timeout>,
@@ -110,6 +112,7 @@ impl Component for Charts {
             is_over_run: false,
             is_page_new: false,
             rendered_at: 0.0,
+            runners: ChartRunners::default(),
             work_timer: None,
             tick_timer: None,
             write_timer: None,
@@ -358,12 +361,16 @@ impl Charts {
     /// Plays runs for about this many milliseconds. Returns whether there is more to do.
     fn work(&mut self, ctx: &Context<Self>, budget: f64) -> bool {
         self.work_timer = None;
-        let (Some(Ok(viewer)), deadline) = (&mut self.page, browser::now_ms() + budget) else { return false };
+        let (Some(Ok(viewer)), deadline) = (&mut self.page, browser::now_ms() + budget) else {
+            self.runners = ChartRunners::default();
+            return false;
+        };
+        self.runners.sync(viewer, &ctx.link().callback(|()| Message::Work));
         while viewer.is_working() && browser::now_ms() < deadline {
             viewer.work();
         }
         self.work_timer = viewer.is_working().then(|| after(ctx, 0, Message::Work));
-        viewer.is_working()
+        viewer.is_working() || viewer.sweep().is_some_and(|sweep| sweep.is_running())
     }
 
     fn run_command(&mut self, ctx: &Context<Self>, command: ChartsCommand) {

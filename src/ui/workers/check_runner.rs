@@ -1,5 +1,4 @@
-//! Runs a search in a worker that loads the same program as the page, or in the page itself in slices where there is
-//! none.
+//! Runs a task in a worker, or in the page itself in slices where there is none.
 
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
@@ -7,68 +6,15 @@ use std::rc::{Rc, Weak};
 use gloo_timers::callback::Timeout;
 use yew::Callback;
 
+use super::task::{RunningTask, Task};
 use super::web_worker::WebWorker;
-use crate::assignment::StageCheck;
-use crate::session::{CheckJob, CheckMessage, CheckProgress, CheckTask, Input, RunningCheck, StageNews, StageTask};
+use crate::session::{CheckJob, CheckMessage, CheckProgress, Input};
 use crate::ui::browser::browser;
 
 /// Time between two reports of progress, ms.
 const REPORT_INTERVAL_MS: f64 = 150.0;
 /// Length of a slice of work in the page's own thread, ms: half a frame.
 const SLICE_MS: f64 = 8.0;
-
-thread_local! {
-    static JOB: RefCell<Option<Job>> = const { RefCell::new(None) };
-}
-
-/// A search of the open run, or a stage of an assignment.
-enum Job {
-    Search(Box<RunningCheck>),
-    Stage(Box<StageCheck>),
-}
-
-impl Job {
-    fn begin(task: &str) -> Option<Job> {
-        Some(match serde_json::from_str(task) {
-            Ok(StageTask { work, stage }) => {
-                Job::Stage(Box::new(StageCheck::new(work.assignment.text()?, &work.source, stage).ok()?))
-            }
-            Err(_) => Job::Search(Box::new(CheckTask::begin(task).ok()?)),
-        })
-    }
-
-    /// Works for about this long. Returns the progress as JSON, and whether the job is over.
-    fn work(&mut self, millis: f64) -> (String, bool) {
-        match self {
-            Job::Search(search) => {
-                let progress = search.work(millis, browser::now_ms);
-                (serde_json::to_string(&progress).unwrap_or_default(), progress.over)
-            }
-            Job::Stage(stage) => {
-                let deadline = browser::now_ms() + millis;
-                let news = loop {
-                    match stage.work() {
-                        Some(outcome) => break StageNews::Done(Box::new(outcome)),
-                        None if browser::now_ms() >= deadline => break StageNews::Searching(stage.progress()),
-                        None => {}
-                    }
-                };
-                (serde_json::to_string(&news).unwrap_or_default(), matches!(news, StageNews::Done(_)))
-            }
-        }
-    }
-}
-
-/// In a worker: takes the task of a search. Returns whether it could be read.
-pub fn prepare(task: &str) -> bool {
-    JOB.set(Job::begin(task));
-    JOB.with_borrow(Option::is_some)
-}
-
-/// In a worker: searches for `millis` milliseconds. Returns the progress as JSON; empty if there is nothing to do.
-pub fn advance_search(millis: f64) -> String {
-    JOB.with_borrow_mut(|job| job.as_mut().map(|job| job.work(millis).0)).unwrap_or_default()
-}
 
 /// Takes the progress as JSON, which is empty if the search has failed. Returns whether the search is over.
 pub type Report = Callback<String, bool>;
@@ -79,11 +25,13 @@ pub struct CheckRunner(Rc<Search>);
 struct Search {
     task: RefCell<(String, Report)>,
     worker: RefCell<Option<WebWorker>>,
+    /// The workers that take jobs from the first one. They talk to it directly, so a busy page doesn't hold them up.
+    assistants: RefCell<Vec<WebWorker>>,
     /// Whether the worker has ever answered. If it fails after that, the same search would take the page down too.
     has_answered: Cell<bool>,
     is_finished: Cell<bool>,
     /// The search and the timer of its next slice, when it runs in the page's own thread.
-    in_page: RefCell<(Option<Job>, Option<Timeout>)>,
+    in_page: RefCell<(Option<RunningTask>, Option<Timeout>)>,
     /// Time of the last report, when the page itself does the search.
     reported_at: Cell<f64>,
 }
@@ -99,13 +47,20 @@ impl CheckRunner {
             dispatch.emit(message.into());
             is_over
         });
-        CheckRunner::start(check.task.to_text(), report)
+        let runner = CheckRunner::start(&Task::Search(check.task.clone()), report);
+        if let Some(driver) = runner.0.worker.borrow().as_ref().filter(|_| check.task.is_plain()) {
+            let task = Task::Assist(check.task.clone()).to_text();
+            let start = |_| driver.start_assistant(&task);
+            runner.0.assistants.replace((1..browser::worker_count()).map_while(start).collect());
+        }
+        runner
     }
 
-    pub fn start(task: String, report: Report) -> CheckRunner {
+    pub fn start(task: &Task, report: Report) -> CheckRunner {
         let search = Rc::new(Search {
-            task: RefCell::new((task, report)),
+            task: RefCell::new((task.to_text(), report)),
             worker: RefCell::default(),
+            assistants: RefCell::default(),
             has_answered: Cell::default(),
             is_finished: Cell::default(),
             in_page: RefCell::default(),
@@ -121,7 +76,8 @@ impl CheckRunner {
         self.0.is_finished.get()
     }
 
-    pub fn restart(&self, task: String, report: Report) {
+    pub fn restart(&self, task: &Task, report: Report) {
+        let task = task.to_text();
         self.0.worker.borrow_mut().take_if(|worker| worker.prepare(&[task.as_str().into()]).is_none());
         self.0.task.replace((task, report));
         self.0.is_finished.set(false);
@@ -168,23 +124,23 @@ impl Search {
     /// callback.
     fn fall_back_to_page(self: &Rc<Self>) {
         self.defer(|search| {
-            search.worker.borrow_mut().take();
-            search.in_page.borrow_mut().0 = Job::begin(&search.task.borrow().0);
+            search.worker.take();
+            search.assistants.take();
+            search.in_page.borrow_mut().0 = RunningTask::begin(&search.task.borrow().0);
             search.run_slice();
         });
     }
 
     fn run_slice(self: Rc<Self>) {
-        let progress = self.in_page.borrow_mut().0.as_mut().map(|job| job.work(SLICE_MS));
-        let (answer, is_over) = progress.unwrap_or((String::new(), true));
-        if !is_over {
-            self.defer(Search::run_slice);
-            if browser::now_ms() - self.reported_at.get() < REPORT_INTERVAL_MS {
+        let has_more = self.in_page.borrow_mut().0.as_mut().is_some_and(|task| task.work(SLICE_MS));
+        if !has_more || browser::now_ms() - self.reported_at.get() >= REPORT_INTERVAL_MS {
+            self.reported_at.set(browser::now_ms());
+            let news = self.in_page.borrow_mut().0.as_mut().map(RunningTask::news);
+            if self.report(news.unwrap_or_default()) {
                 return;
             }
         }
-        self.reported_at.set(browser::now_ms());
-        self.report(answer);
+        self.defer(Search::run_slice);
     }
 
     fn defer(self: &Rc<Self>, work: impl FnOnce(Rc<Search>) + 'static) {

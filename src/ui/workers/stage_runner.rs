@@ -3,6 +3,7 @@
 use yew::Callback;
 
 use super::check_runner::{CheckRunner, Report};
+use super::task::Task;
 use crate::session::route::Page;
 use crate::session::{AssignmentMessage, Input, Session, StageNews, StageTask};
 use crate::ui::browser::browser;
@@ -30,14 +31,13 @@ impl StageRunners {
             if self.0.iter().any(|(running, _)| running.as_ref() == Some(&task)) {
                 continue;
             }
-            let (text, report) =
-                (serde_json::to_string(&task).unwrap_or_default(), report(task.clone(), dispatch.clone()));
+            let (stage, report) = (Task::Stage(task.clone()), report(task.clone(), dispatch.clone()));
             match self.0.iter_mut().find(|(running, _)| running.is_none()) {
                 Some((running, runner)) => {
                     *running = Some(task);
-                    runner.restart(text, report);
+                    runner.restart(&stage, report);
                 }
-                None => self.0.push((Some(task), CheckRunner::start(text, report))),
+                None => self.0.push((Some(task), CheckRunner::start(&stage, report))),
             }
         }
     }

@@ -31,6 +31,18 @@ impl WebWorker {
         self.worker.post_message(&message).ok()
     }
 
+    /// Starts a worker that assists this one. Once it has loaded, it answers with a port, which this worker then gets.
+    pub fn start_assistant(&self, task: &str) -> Option<WebWorker> {
+        let driver = self.worker.clone();
+        let assistant = WebWorker::new(&[task.into()], move |ports| {
+            if ports.length() > 0 {
+                let _ = driver.post_message_with_transfer(&ports, &ports);
+            }
+        })?;
+        assistant.worker.post_message(&"assist".into()).ok()?;
+        Some(assistant)
+    }
+
     /// Sends the worker its next task, in numbers.
     pub fn post_task(&self, numbers: &[f64]) {
         let message: Array = numbers.iter().map(|number| JsValue::from(*number)).collect();

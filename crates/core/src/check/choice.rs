@@ -1,5 +1,7 @@
 //! Choices of a search, and the steps that make them happen.
 
+use serde::{Deserialize, Serialize};
+
 use super::budget::BudgetItem;
 use super::query::SchedulingMode;
 use crate::model::ProcessId;
@@ -7,7 +9,7 @@ use crate::sim::{Action, Cause, Step, World};
 
 /// Choice of a search. Messages are named by their content, not by their numbers, which differ between runs that lead
 /// to the same state.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum SearchChoice {
     Run(HandlerTrigger),
     /// Crashes the process whose handler runs next, once `after` of its effects have taken place.
@@ -30,7 +32,7 @@ pub enum SearchChoice {
 }
 
 /// Event that runs a handler.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum HandlerTrigger {
     /// Next event of the clock or the script.
     Clock,

@@ -1,5 +1,7 @@
 //! Search through the states of a transition system, with its limits.
 
+use serde::{Deserialize, Serialize};
+
 use super::breadth_first::{Frontier, Helpers};
 use super::cycles::TransitionGraph;
 use super::expander::{Expander, Finding};
@@ -45,7 +47,7 @@ pub enum StopReason {
 }
 
 /// Progress of a search.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SearchProgress {
     /// Number of distinct states, the initial ones included.
     pub states: u32,
@@ -59,7 +61,7 @@ pub struct SearchProgress {
 }
 
 /// Path to a violation or a witness of a property.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FoundPath<C> {
     /// Index of the initial state.
     pub start: usize,

@@ -1,9 +1,11 @@
 //! Numbers with three decimal places, and how they are written for people.
 
+use serde::{Deserialize, Serialize};
+
 use crate::model::{MILLISECOND, SECOND};
 
 /// A number in thousandths. A duration is a number of microseconds.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Amount(pub i128);
 
 impl Amount {

@@ -3,6 +3,8 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
+use serde::{Deserialize, Serialize};
+
 use super::collector::Collector;
 use super::measurements::Measurements;
 use crate::model::Time;
@@ -26,7 +28,7 @@ pub(crate) fn is_only_measuring() -> bool {
 }
 
 /// Where a run stops, unless it ends by itself.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RunLimit {
     /// The greatest number of events, including the start.
     pub events: u32,

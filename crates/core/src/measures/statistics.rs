@@ -1,5 +1,7 @@
 //! Summarizes a measure over a window of time: totals and rates, means, and percentiles.
 
+use serde::{Deserialize, Serialize};
+
 use super::amount::Amount;
 use super::measurements::{Measurements, Reading, Series};
 use crate::model::{SECOND, Time};
@@ -13,7 +15,7 @@ pub struct Window {
 }
 
 /// One number that describes a measure.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Statistic {
     Total,
     PerSecond,
@@ -72,7 +74,7 @@ impl Statistic {
 }
 
 /// The statistics of one measure. Those that aren't defined, such as the mean of no samples, are missing.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MeasureSummary(pub Vec<(Statistic, Amount)>);
 
 impl MeasureSummary {

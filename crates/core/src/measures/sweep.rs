@@ -2,6 +2,8 @@
 
 use thiserror::Error;
 
+use serde::{Deserialize, Serialize};
+
 use super::amount::{Amount, round_step, rounded_quotient};
 use super::measurements::Measurements;
 use super::outage::{OUTAGE_LENGTH, ScriptedOutage};
@@ -114,7 +116,7 @@ pub fn read_values(text: &str) -> Result<Vec<i64>, SweepValuesError> {
 }
 
 /// The numbers that a sweep keeps of one run.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RunSummary {
     pub seed: u64,
     pub events: u32,

@@ -3,15 +3,16 @@
 use std::sync::Arc;
 
 use super::coverage::Explored;
+use super::job::{Job, JobResult, Work, walks_with};
 use super::one_search::SearchOutcome;
 use super::rules::Rules;
 use super::stages::{Bounds, MAX_LEVEL, Stage};
 use super::values::Width;
-use super::workers::{Job, JobResult, WALKS_PER_JOB, Work, Workers};
+use super::workers::{QUEUE_LENGTH, Workers};
 use crate::model::Map;
 
-/// About one random run is played for this many of a round's states.
-const STATES_PER_WALK: u64 = 8;
+/// About one job of random runs is needed for this many of a round's states.
+const STATES_PER_WALKS_JOB: u64 = 256;
 
 /// A stage for one kind of scheduling, with the level that it has reached.
 #[derive(Clone, Copy)]
@@ -58,6 +59,17 @@ impl Track {
     }
 }
 
+/// Whether a search will probably repeat an earlier one, because it only allows more values and there are no more.
+fn is_twin(earlier: &Job, later: &Job, explored: &[Explored]) -> bool {
+    let (Work::Search { bounds: first, .. }, Work::Search { rules, bounds, states }) = (earlier.work, later.work)
+    else {
+        return false;
+    };
+    let has_more_values = |search: &Explored| search.wants_values && search.asked.width == first.width;
+    earlier.work == Work::Search { rules, bounds: Bounds { width: first.width, ..bounds }, states }
+        && (first == bounds || !explored.iter().any(has_more_values))
+}
+
 /// The rest of the current round.
 pub(super) struct Agenda<'a> {
     pub rules: &'a [Arc<Rules>],
@@ -78,26 +90,26 @@ impl Agenda<'_> {
         Job { work, unreached: self.unreached.clone() }
     }
 
-    /// The job that includes the next random run, or a job that comes this many later.
-    pub fn walks_job(&self, later: u64) -> Job {
-        let after = (self.random_runs / WALKS_PER_JOB + later) * WALKS_PER_JOB;
+    pub fn walks_job(&self, after: u64) -> Job {
         Job { work: Work::Walks { after }, unreached: self.unreached.clone() }
     }
 
     /// Follows each track as far as the workers have got. Returns their outcomes, and the jobs that are likely to be
     /// needed next, with the most urgent one first.
-    pub fn look_ahead(&self, workers: &Workers) -> (Vec<(Stage, SearchOutcome)>, Vec<Job>) {
+    pub fn look_ahead<'a>(&self, workers: &'a Workers) -> (Vec<(Track, &'a SearchOutcome)>, Vec<Job>) {
         let (mut explored, mut outcomes, mut jobs) = (self.explored.to_vec(), Vec::new(), Vec::new());
         for (index, mut track) in self.tracks.iter().copied().enumerate() {
             let mut turn_work = if index == 0 { self.turn_work } else { 0 };
             while let Some(bounds) = track.next_bounds(&self.rules[track.rules], &explored, self.round) {
                 let job = self.search_job(&track, bounds);
                 let Some(JobResult::Search(outcome)) = workers.result(&job) else {
-                    jobs.push(job);
+                    if !jobs.iter().any(|earlier| is_twin(earlier, &job, &explored)) {
+                        jobs.push(job);
+                    }
                     break;
                 };
-                explored.push(outcome.explored(track.stage, self.round));
-                outcomes.push((track.stage, outcome.clone()));
+                explored.push(outcome.explored(&self.rules[track.rules], track.stage, self.round));
+                outcomes.push((track, &**outcome));
                 turn_work += outcome.work();
                 if !outcome.is_final || turn_work > self.round_states {
                     break;
@@ -106,8 +118,9 @@ impl Agenda<'_> {
             }
         }
         // Random runs that this round doesn't need are used in the next one.
-        let walk_jobs = (self.round_states / STATES_PER_WALK / WALKS_PER_JOB).min(256) + workers.count() as u64;
-        jobs.extend((0..walk_jobs).map(|later| self.walks_job(later)));
+        let walk_jobs = (self.round_states / STATES_PER_WALKS_JOB).min(256) + (QUEUE_LENGTH * workers.count()) as u64;
+        let batches = std::iter::successors(Some(walks_with(self.random_runs)), |runs| Some(walks_with(runs.end)));
+        jobs.extend(batches.take(walk_jobs as usize).map(|runs| self.walks_job(runs.start)));
         (outcomes, jobs)
     }
 }

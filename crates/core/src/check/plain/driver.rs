@@ -6,6 +6,7 @@ use super::agenda::{Agenda, Track};
 use super::coverage::{Coverage, Explored, Extent, with_commas};
 use super::exemptions::note_initial_skips;
 use super::fewer_crashes::with_fewer_crashes;
+use super::job::{Job, JobResult, Setup, Work, walks_with};
 use super::notes::{Notes, Remarks, STEPS_PER_STATE};
 use super::one_search::{SearchOutcome, StageSearch};
 use super::ordinary::{self, OrdinaryViolation};
@@ -15,8 +16,9 @@ use super::stages::{MAX_LEVEL, Stage};
 use super::subject::Subject;
 use super::system::{MAX_MESSAGES, SearchSpec};
 use super::trace::{Finding, messages};
+use super::transport::{ReportInbox, start_thread};
 use super::walk::walk;
-use super::workers::{Job, JobResult, WALKS_PER_JOB, Work, Workers};
+use super::workers::Workers;
 use crate::check::memo::Memo;
 use crate::check::{SearchProgress, StagedCheck};
 use crate::sim::World;
@@ -78,25 +80,28 @@ pub struct PlainCheck {
     /// The first run that was given up before it reached a liveness property.
     endless_run: Option<Finding>,
     memo: Memo,
-    workers: Option<Workers>,
-    /// Whether the last activity waited for the workers instead of getting something done.
-    is_waiting: bool,
+    workers: Workers,
+    /// The job whose result the last slice of work needed and didn't have.
+    awaited: Option<Job>,
 }
 
 impl PlainCheck {
     pub fn new(subject: Subject, limits: PlainLimits) -> PlainCheck {
-        let subject = subject.without_automatic_requests();
-        let rules: Vec<Arc<Rules>> = Rules::all(&subject).into_iter().map(Arc::new).collect();
+        let setup = Setup::new(subject, limits.bytes);
+        let mut workers = Workers::new(setup.clone());
+        if cfg!(not(target_family = "wasm")) {
+            (1..limits.threads).filter_map(|_| start_thread(setup.clone())).for_each(|thread| workers.add(thread));
+        }
+        let Setup { subject, rules, .. } = setup;
         let starts = [false, true].map(|reorders| subject.search_world(reorders));
         let is_searchable = messages(&starts[0]).count() <= MAX_MESSAGES;
         let tracks_of = |stage| (0..rules.len()).map(move |rules| Track { rules, stage, level: 0 });
         let tracks = Stage::ALL.into_iter().filter(|_| is_searchable).flat_map(tracks_of).collect();
-        let (subject, notes) = (Arc::new(subject), Notes::default());
+        let notes = Notes::default();
         rules.iter().for_each(|rules| note_initial_skips(&starts[0], rules, &mut notes.remarks()));
-        let has_workers = cfg!(not(target_family = "wasm")) && limits.threads > 1;
         PlainCheck {
-            workers: has_workers.then(|| Workers::start(limits.threads, &subject, &rules, limits.bytes)).flatten(),
-            is_waiting: false,
+            workers,
+            awaited: None,
             memo: Memo::default(),
             activity: if rules.is_empty() { Activity::Over } else { Activity::Ordinary(0) },
             subject,
@@ -116,13 +121,20 @@ impl PlainCheck {
         }
     }
 
+    /// Lets a [`super::PlainAssistant`] take part from now on. `send` has to take orders to it without reordering them.
+    pub fn add_assistant(&mut self, send: Box<dyn Fn(&str)>) -> ReportInbox {
+        let (inbox, transport) = ReportInbox::open(send);
+        self.workers.add(transport);
+        inbox
+    }
+
     /// Does about as much work as it takes to explore this many states. Returns whether the check is over.
     pub fn run_for(&mut self, states: u32) -> bool {
         let until = self.work() + u64::from(states);
-        self.is_waiting = false;
+        self.awaited = None;
         let algorithm = self.starts[0].algorithm().clone();
         let fuel_before = algorithm.fuel_used();
-        while self.work() < until && !self.is_waiting && !matches!(self.activity, Activity::Over) {
+        while self.work() < until && self.awaited.is_none() && !matches!(self.activity, Activity::Over) {
             if self.work() >= self.limits.states && !matches!(self.activity, Activity::Shortening(_)) {
                 self.stop();
                 break;
@@ -139,7 +151,11 @@ impl PlainCheck {
                 break;
             }
         }
-        matches!(self.activity, Activity::Over)
+        let is_over = matches!(self.activity, Activity::Over);
+        if is_over {
+            self.cancel_jobs();
+        }
+        is_over
     }
 
     /// Ends the check, and keeps what it has found and explored so far.
@@ -147,12 +163,13 @@ impl PlainCheck {
         match std::mem::replace(&mut self.activity, Activity::Over) {
             Activity::Searching(search) => {
                 let outcome = search.finish(&mut self.memo);
-                self.finish_search(self.tracks[self.track].stage, &outcome);
+                self.finish_search(self.tracks[self.track], &outcome);
             }
             Activity::Choosing if self.work() < self.limits.states => self.finish_workers(),
             Activity::Shortening(mut shortening) => self.finish_ordinary(shortening.0, Some(&mut shortening.1)),
             _ => {}
         }
+        self.cancel_jobs();
     }
 
     pub fn finding(&self) -> Option<&Finding> {
@@ -167,10 +184,15 @@ impl PlainCheck {
     /// The number of states, the number of transitions, the greatest depth, and the most bytes of memory. Each step of
     /// a single run counts as a transition.
     pub fn totals(&self) -> (u64, u64, u32, usize) {
+        self.totals_with(self.awaited.as_ref().and_then(|job| self.workers.progress(job)))
+    }
+
+    /// `awaited` is a worker's progress with the current search. It depends on timing, so no decision may use it.
+    fn totals_with(&self, awaited: Option<SearchProgress>) -> (u64, u64, u32, usize) {
         let (states, transitions, depth, bytes) = match &self.activity {
             Activity::Searching(search) => totals_of(search.progress()),
             Activity::Shortening(shortening) => shortening.1.totals(),
-            _ => (0, 0, 0, 0),
+            _ => awaited.map_or((0, 0, 0, 0), totals_of),
         };
         let earlier = self.totals;
         (earlier.0 + states, earlier.1 + transitions + self.notes.steps(), earlier.2.max(depth), earlier.3.max(bytes))
@@ -226,7 +248,7 @@ impl PlainCheck {
     /// The part of the limit of states that has been used.
     pub(crate) fn work(&self) -> u64 {
         let search_steps = if let Activity::Searching(search) = &self.activity { search.spec.notes.steps() } else { 0 };
-        self.totals().0 + (self.notes.steps() + search_steps) / STEPS_PER_STATE
+        self.totals_with(None).0 + (self.notes.steps() + search_steps) / STEPS_PER_STATE
     }
 
     fn round_states(&self) -> u64 {
@@ -264,6 +286,9 @@ impl PlainCheck {
                 return Activity::Choosing;
             }
         };
+        if self.can_share_searches() {
+            self.share_out_jobs();
+        }
         let Some(violation) = ordinary::play(&subject, plan, title, self.longer_run(), &self.rules[0], &self.notes)
         else {
             return Activity::Ordinary(number + 1);
@@ -318,20 +343,41 @@ impl PlainCheck {
         }
     }
 
-    /// Gives the workers the jobs that come next, and waits a moment if the first one isn't done.
-    fn keep_workers_busy(&mut self, first: &Job) {
-        let Some(mut workers) = self.workers.take() else { return };
-        let agenda = self.agenda();
-        workers.forget(|work| match *work {
-            Work::Search { states, .. } => states < agenda.round_states,
-            Work::Walks { after } => after + WALKS_PER_JOB <= agenda.random_runs,
-        });
-        workers.want(&agenda.look_ahead(&workers).1);
-        self.is_waiting = workers.result(first).is_none();
-        if self.is_waiting {
-            workers.wait();
+    /// Whether there are other workers, and enough memory for each one to run a search of this round.
+    fn can_share_searches(&self) -> bool {
+        let expected = self.round_states().saturating_mul(BYTES_PER_STATE * self.workers.count() as u64);
+        self.workers.count() > 1 && expected.max(self.workers.peak_bytes as u64) <= self.limits.bytes as u64
+    }
+
+    /// Gives the workers the jobs that come next.
+    fn share_out_jobs(&mut self) {
+        if !self.workers.receive() {
+            return;
         }
-        self.workers = Some(workers);
+        let (round_states, random_runs) = (self.round_states(), self.random_runs);
+        self.workers.forget(|work| match *work {
+            Work::Search { states, .. } => states < round_states,
+            Work::Walks { after } => walks_with(after).end <= random_runs,
+        });
+        let jobs = self.agenda().look_ahead(&self.workers).1;
+        self.workers.want(jobs, &mut self.memo);
+    }
+
+    fn cancel_jobs(&mut self) {
+        self.awaited = None;
+        self.workers.want(Vec::new(), &mut self.memo);
+    }
+
+    /// Returns whether this job is done. If it isn't, does a slice of any job that is likely to be needed.
+    fn await_job(&mut self, job: &Job) -> bool {
+        if self.workers.result(job).is_none() {
+            self.share_out_jobs();
+        }
+        if self.workers.result(job).is_none() {
+            self.workers.work(&mut self.memo);
+            self.awaited = Some(job.clone());
+        }
+        self.awaited.is_none()
     }
 
     /// Starts the current track's next search that an earlier one hasn't covered, or moves on.
@@ -350,17 +396,17 @@ impl PlainCheck {
         let (track, work_left) = (*track, self.limits.states.saturating_sub(self.work()));
         let PlainLimits { bytes, threads, .. } = self.limits;
         // All threads share a search that is cut short by the limit, or that is too large to run beside others.
-        let bytes_of_all = self.round_states().saturating_mul(BYTES_PER_STATE * threads as u64);
-        if self.workers.is_some() && work_left > self.round_states() && bytes_of_all <= bytes as u64 {
+        if self.can_share_searches() && work_left > self.round_states() {
             let job = self.agenda().search_job(&track, bounds);
-            self.keep_workers_busy(&job);
-            match self.workers.as_ref().and_then(|workers| workers.result(&job)) {
+            if !self.await_job(&job) {
+                return Activity::Choosing;
+            }
+            match self.workers.result(&job) {
                 Some(JobResult::Search(outcome)) if outcome.work() < work_left => return self.go_on(&outcome.clone()),
-                Some(_) => {}
-                None => return Activity::Choosing,
+                _ => {}
             }
         }
-        self.workers.iter_mut().for_each(|workers| workers.want(&[]));
+        self.cancel_jobs();
         let notes = Arc::new(Notes::giving_up_on(&self.notes.remarks().unreached));
         let spec = SearchSpec { subject: self.subject.clone(), rules: self.rules[track.rules].clone(), bounds, notes };
         let states = self.round_states().min(work_left.max(1));
@@ -381,7 +427,7 @@ impl PlainCheck {
 
     /// Records the current track's search, and goes on to its next level or to the next track.
     fn go_on(&mut self, outcome: &SearchOutcome) -> Activity {
-        self.finish_search(self.tracks[self.track].stage, outcome);
+        self.finish_search(self.tracks[self.track], outcome);
         if outcome.is_final {
             self.tracks[self.track].level += 1;
         } else {
@@ -391,22 +437,24 @@ impl PlainCheck {
     }
 
     /// Records what a search has found and covered.
-    fn finish_search(&mut self, stage: Stage, outcome: &SearchOutcome) {
+    fn finish_search(&mut self, track: Track, outcome: &SearchOutcome) {
+        let rules = self.rules[track.rules].clone();
         self.add_totals(totals_of(outcome.progress));
-        self.notes.add(&outcome.spec.notes);
-        if let Some(trace) = outcome.trace() {
-            self.record(trace.into_finding(&self.subject, &outcome.spec.rules));
+        self.notes.add(&outcome.notes);
+        if let Some(trace) = outcome.trace(&self.subject, &rules) {
+            self.record(trace.into_finding(&self.subject, &rules));
         }
-        self.explored.push(outcome.explored(stage, self.round));
+        self.explored.push(outcome.explored(&rules, track.stage, self.round));
     }
 
     /// Records the searches that the workers have finished or begun before their turn.
     fn finish_workers(&mut self) {
-        let Some(mut workers) = self.workers.take() else { return };
-        workers.interrupt();
-        for (stage, outcome) in self.agenda().look_ahead(&workers).0 {
+        self.workers.accept_partial_work();
+        let ahead = self.agenda().look_ahead(&self.workers).0;
+        let ahead: Vec<_> = ahead.into_iter().map(|(track, outcome)| (track, outcome.clone())).collect();
+        for (track, outcome) in ahead {
             if self.finding.is_none() {
-                self.finish_search(stage, &outcome);
+                self.finish_search(track, &outcome);
             }
         }
     }
@@ -420,14 +468,14 @@ impl PlainCheck {
                 None => Activity::Over,
             };
         }
-        let (job, index) = (self.agenda().walks_job(0), (self.random_runs % WALKS_PER_JOB) as usize);
-        if self.workers.as_ref().is_some_and(|workers| index == 0 || workers.result(&job).is_none()) {
-            self.keep_workers_busy(&job);
+        let after = walks_with(self.random_runs).start;
+        let (job, index) = (self.agenda().walks_job(after), (self.random_runs - after) as usize);
+        if self.workers.count() > 1 && !self.await_job(&job) {
+            return Activity::Walking(until);
         }
-        let played = match self.workers.as_ref().map(|workers| workers.result(&job)) {
-            Some(Some(JobResult::Walks(runs))) => runs.get(index),
-            Some(_) => return Activity::Walking(until),
-            None => None,
+        let played = match self.workers.result(&job) {
+            Some(JobResult::Walks(runs)) => runs.get(index),
+            _ => None,
         };
         let rules = &self.rules[(self.random_runs % self.rules.len() as u64) as usize];
         self.random_runs += 1;

@@ -9,7 +9,8 @@
 //! `settle.rs` decides whether a liveness property can still come true. A violation is shortened and replayed
 //! (`trace.rs`) and explained (`freedoms.rs`). If there is none, `coverage.rs` says what was explored, and
 //! `exemptions.rs` says what wasn't.
-//! With several threads, `workers.rs` runs the searches that `agenda.rs` expects before their turn.
+//! With several threads or web workers (`transport.rs`), `workers.rs` shares out the jobs (`job.rs`) that `agenda.rs`
+//! expects before their turn.
 
 mod awaited;
 mod agenda;
@@ -18,6 +19,7 @@ mod driver;
 mod exemptions;
 mod fewer_crashes;
 mod freedoms;
+mod job;
 mod notes;
 mod one_search;
 mod ordinary;
@@ -27,6 +29,7 @@ mod stages;
 mod subject;
 mod system;
 mod trace;
+mod transport;
 mod values;
 mod walk;
 mod workers;
@@ -37,3 +40,4 @@ pub use freedoms::Freedom;
 pub use subject::{Subject, script_so_far};
 pub use trace::Finding;
 pub(crate) use trace::with_loop;
+pub use transport::{PlainAssistant, ReportInbox};

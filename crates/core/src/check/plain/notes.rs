@@ -3,6 +3,8 @@
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
+use serde::{Deserialize, Serialize};
+
 use crate::model::{Map, Set};
 use crate::sim::World;
 use crate::sim::verdict::{RunVerdict, Skip, Undecided};
@@ -10,7 +12,7 @@ use crate::sim::verdict::{RunVerdict, Skip, Undecided};
 /// A step of a run takes about as long as this fraction of a state.
 pub(super) const STEPS_PER_STATE: u64 = 4;
 
-#[derive(Default)]
+#[derive(Default, Serialize, Deserialize)]
 pub(super) struct Flag(AtomicBool);
 
 impl Flag {
@@ -23,7 +25,7 @@ impl Flag {
     }
 }
 
-#[derive(Default)]
+#[derive(Default, Serialize, Deserialize)]
 pub(super) struct Notes {
     /// A request was possible, but the bound on requests was used up.
     pub wants_requests: Flag,
@@ -41,7 +43,7 @@ pub(super) struct Notes {
 }
 
 /// Observations that the verdict reports.
-#[derive(Clone, Default)]
+#[derive(Clone, Default, Serialize, Deserialize)]
 pub(super) struct Remarks {
     /// For each line with a draw: the most outcomes that were tried, and how many there are.
     pub draws: Map<u16, (u64, u64)>,
@@ -59,6 +61,21 @@ pub(super) struct Remarks {
     pub skipped: Set<(u8, String)>,
     /// The most requests that a random run was allowed to make.
     pub most_requests: u32,
+}
+
+impl Clone for Notes {
+    fn clone(&self) -> Notes {
+        let copy = |flag: &Flag| Flag(flag.get().into());
+        Notes {
+            wants_requests: copy(&self.wants_requests),
+            wants_timers: copy(&self.wants_timers),
+            wants_values: copy(&self.wants_values),
+            has_gaps: copy(&self.has_gaps),
+            has_requests: copy(&self.has_requests),
+            steps: self.steps().into(),
+            remarks: Mutex::new(self.remarks().clone()),
+        }
+    }
 }
 
 impl Notes {

@@ -1,10 +1,14 @@
-//! One search of a plain check, and its outcome as plain data that can leave its thread.
+//! One search of a plain check, and its outcome as plain data that can leave its worker.
 
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize};
+
 use super::coverage::Explored;
-use super::notes::STEPS_PER_STATE;
+use super::notes::{Notes, STEPS_PER_STATE};
+use super::rules::Rules;
 use super::stages::{Bounds, Stage};
+use super::subject::Subject;
 use super::system::{Move, PlainSystem, SearchSpec};
 use super::trace::Trace;
 use super::values::Width;
@@ -25,9 +29,10 @@ pub(super) struct StageSearch {
 }
 
 /// What a search has found and covered.
-#[derive(Clone)]
+#[derive(Clone, Serialize, Deserialize)]
 pub(super) struct SearchOutcome {
-    pub spec: SearchSpec,
+    bounds: Bounds,
+    pub notes: Notes,
     pub progress: SearchProgress,
     /// Whether more states would have made no difference to the search.
     pub is_final: bool,
@@ -75,12 +80,18 @@ impl StageSearch {
 
     pub fn finish(mut self, memo: &mut Memo) -> SearchOutcome {
         *memo = std::mem::take(self.search.system.memo_mut());
+        self.outcome()
+    }
+
+    /// What the search has found and covered so far.
+    pub fn outcome(&mut self) -> SearchOutcome {
         let search = &mut self.search;
         let goal_count = self.spec.rules.goals_within(&self.spec.bounds).len();
         let shortest =
             (0..search.system.goals().len()).filter_map(|goal| Some((search.path_length(goal)?, goal))).min();
         SearchOutcome {
-            spec: self.spec.clone(),
+            bounds: self.spec.bounds,
+            notes: Notes::clone(&self.spec.notes),
             progress: search.progress(),
             is_final: shortest.is_none() && search.is_complete_to_depth(),
             is_exhausted: shortest.is_none() && search.is_exhausted(),
@@ -93,13 +104,14 @@ impl StageSearch {
 impl SearchOutcome {
     /// The work that the search took, in states.
     pub fn work(&self) -> u64 {
-        u64::from(self.progress.states) + self.spec.notes.steps().div_ceil(STEPS_PER_STATE)
+        u64::from(self.progress.states) + self.notes.steps().div_ceil(STEPS_PER_STATE)
     }
 
     /// The run that violates a property, if the search found one.
-    pub fn trace(&self) -> Option<Trace> {
-        let ((index, path), SearchSpec { rules, bounds, notes, .. }) = (self.found.as_ref()?, &self.spec);
-        let mut system = PlainSystem::new(self.spec.clone());
+    pub fn trace(&self, subject: &Arc<Subject>, rules: &Arc<Rules>) -> Option<Trace> {
+        let ((index, path), bounds, notes) = (self.found.as_ref()?, self.bounds, Arc::new(self.notes.clone()));
+        let spec = SearchSpec { subject: subject.clone(), rules: rules.clone(), bounds, notes: notes.clone() };
+        let mut system = PlainSystem::new(spec);
         let (goal, (start, moves)) = (system.goals()[*index], system.replay(path)?);
         let is_everything = bounds.reorders == rules.reorders && !notes.wants_values.get() && rules.jumps.is_empty();
         let budget = (bounds.budget(rules), goal.is_safety && is_everything && !bounds.loops);
@@ -107,8 +119,8 @@ impl SearchOutcome {
     }
 
     /// What the search has covered, if it ran for this stage in this round.
-    pub fn explored(&self, stage: Stage, round: u32) -> Explored {
-        let SearchSpec { rules, bounds, notes, .. } = &self.spec;
+    pub fn explored(&self, rules: &Rules, stage: Stage, round: u32) -> Explored {
+        let SearchOutcome { bounds, notes, .. } = self;
         let is_complete = self.is_exhausted && !notes.has_gaps.get();
         let unless_wanted = |is_wanted: bool, bound: u8| if is_wanted || !is_complete { bound } else { UNLIMITED };
         let covered = Bounds {

@@ -1,5 +1,7 @@
 //! The stages of a plain check, and the bounds of their searches.
 
+use serde::{Deserialize, Serialize};
+
 use super::rules::Rules;
 use super::values::Width;
 use crate::check::{Budget, BudgetItem, SchedulingMode, UNLIMITED};
@@ -13,7 +15,7 @@ pub(super) const MAX_LEVEL: u8 = LAST_LINEAR_LEVEL + 4;
 const MAX_REQUESTS_WITH_LARGE_RANGES: u8 = 2;
 
 /// The bounds of one search.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Bounds {
     /// Whether messages can overtake each other even though the plan's links keep them in order.
     pub reorders: bool,

@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize};
+
 use super::notes::Notes;
 use super::rules::{Goal, Rules};
 use super::settle::{Patience, is_open, looks_stuck};
@@ -43,7 +45,7 @@ pub(super) struct SearchSpec {
     pub notes: Arc<Notes>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(super) enum Move {
     /// A choice of the world system. If its handler draws, `draws` is the index of a combination of outcomes.
     Choice { choice: SearchChoice, draws: Option<u16> },

@@ -1,5 +1,7 @@
 //! The values that a search tries for the argument of a request and for a random draw.
 
+use serde::{Deserialize, Serialize};
+
 use super::notes::Notes;
 use super::rules::Rules;
 use crate::model::ProcessId;
@@ -18,7 +20,7 @@ const MAX_ARGUMENT_COMBINATIONS: u64 = 256;
 const MAX_DRAWS: usize = 24;
 
 /// How many of the possible values a search tries.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) enum Width {
     /// The default argument, and the draws that the seed gives.
     Seeded,

@@ -1,176 +1,146 @@
-//! Threads that run the searches and random runs of a plain check before their turn.
+//! Shares out the searches and random runs of a plain check, so that workers do them before their turn.
 //!
 //! Most searches of a plain check are too small to share between threads, but they hardly depend on each other. So the
-//! driver guesses which jobs it will need next, and the workers do those. A job's result depends only on its [`Job`],
-//! and the driver still takes the results in its own order, so a wrong guess wastes time but never changes the verdict.
+//! driver guesses which jobs it will need next. It still takes the results in its own order, so a wrong guess wastes
+//! time but never changes the verdict. The driver is a worker too, and it never waits for its assistants: with nothing
+//! else to do, it repeats the most urgent job. An assistant may therefore join late, fall silent, or die.
 
-use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
-use std::sync::mpsc::{Receiver, Sender, channel};
-use std::sync::{Arc, Mutex};
-use std::time::Duration;
-
-use super::notes::{Flag, Notes};
-use super::one_search::{SearchOutcome, StageSearch};
-use super::rules::Rules;
-use super::stages::Bounds;
-use super::subject::Subject;
-use super::system::SearchSpec;
-use super::walk::walk;
+use super::job::{Job, JobQueue, JobResult, Report, Setup, Work};
+use super::transport::Transport;
+use crate::check::SearchProgress;
 use crate::check::memo::Memo;
-use crate::check::parallel::STACK_BYTES;
-use crate::model::Map;
-use crate::sim::World;
 
-/// The number of random runs in one job.
-pub(super) const WALKS_PER_JOB: u64 = 32;
-/// How long the driver waits for a result before it lets its caller look at the time.
-const PATIENCE: Duration = Duration::from_millis(20);
+/// An assistant has jobs in reserve, because the driver only reads reports between its own slices, and a slice
+/// can be a whole run.
+pub(super) const QUEUE_LENGTH: usize = 24;
 
-#[derive(Clone, Copy, PartialEq)]
-pub(super) enum Work {
-    /// A search under the rules with this index, which may have this many states.
-    Search { rules: usize, bounds: Bounds, states: u64 },
-    /// The random runs that follow this many earlier ones.
-    Walks { after: u64 },
+struct Assistant {
+    transport: Box<dyn Transport>,
+    /// Its unfinished jobs, beginning with the one that it is doing.
+    jobs: Vec<Job>,
 }
-
-#[derive(Clone, PartialEq)]
-pub(super) struct Job {
-    pub work: Work,
-    /// The liveness properties that earlier runs have given up on.
-    pub unreached: Map<u8, u32>,
-}
-
-pub(super) enum JobResult {
-    Search(SearchOutcome),
-    /// The notes of the runs before the first one that has something to report. The driver plays the others itself.
-    Walks(Vec<Notes>),
-}
-
-/// What all workers know about the check.
-struct Setup {
-    subject: Arc<Subject>,
-    rules: Vec<Arc<Rules>>,
-    bytes: usize,
-}
-
-struct Assignment {
-    job: Job,
-    /// Tells the worker to stop early. It also identifies the assignment.
-    is_canceled: Arc<Flag>,
-    result: Option<JobResult>,
-}
-
-type Report = (Arc<Flag>, std::thread::Result<JobResult>);
 
 pub(super) struct Workers {
-    count: usize,
-    jobs: Sender<(Job, Arc<Flag>)>,
-    reports: Receiver<Report>,
-    assignments: Vec<Assignment>,
+    own: JobQueue,
+    assistants: Vec<Assistant>,
+    /// The best report of each job.
+    reports: Vec<Report>,
+    /// Whether a job has ended, or an assistant has come or gone, since the jobs were shared out.
+    has_news: bool,
+    /// The most memory that unfinished searches have used at the same time.
+    pub peak_bytes: usize,
 }
 
 impl Workers {
-    /// Starts the threads. Returns `None` if fewer than two can start.
-    pub fn start(count: usize, subject: &Arc<Subject>, rules: &[Arc<Rules>], bytes: usize) -> Option<Workers> {
-        let setup = Arc::new(Setup { subject: subject.clone(), rules: rules.to_vec(), bytes });
-        let ((jobs, job_receiver), (report_sender, reports)) = (channel(), channel());
-        let job_receiver = Arc::new(Mutex::new(job_receiver));
-        let has_started = |_: &usize| {
-            let (setup, jobs, reports) = (setup.clone(), job_receiver.clone(), report_sender.clone());
-            std::thread::Builder::new().stack_size(STACK_BYTES).spawn(move || work(&setup, &jobs, &reports)).is_ok()
-        };
-        let count = (0..count).filter(has_started).count();
-        (count > 1).then(|| Workers { count, jobs, reports, assignments: Vec::new() })
+    pub fn new(setup: Setup) -> Workers {
+        Workers {
+            own: JobQueue::new(setup),
+            assistants: Vec::new(),
+            reports: Vec::new(),
+            has_news: false,
+            peak_bytes: 0,
+        }
     }
 
+    pub fn add(&mut self, transport: Box<dyn Transport>) {
+        self.assistants.push(Assistant { transport, jobs: Vec::new() });
+        self.has_news = true;
+    }
+
+    /// The number of workers, including the driver.
     pub fn count(&self) -> usize {
-        self.count
+        1 + self.assistants.len()
     }
 
     pub fn result(&self, job: &Job) -> Option<&JobResult> {
-        self.assignments.iter().find(|assignment| assignment.job == *job)?.result.as_ref()
+        self.reports.iter().find(|report| report.is_done && report.job == *job).map(|report| &report.result)
+    }
+
+    /// How far this search has come.
+    pub fn progress(&self, job: &Job) -> Option<SearchProgress> {
+        self.reports.iter().find(|report| report.job == *job).and_then(progress_of)
+    }
+
+    /// Reads the assistants' reports. Returns whether it is time to share out the jobs again.
+    pub fn receive(&mut self) -> bool {
+        let (count, mut reports) = (self.count(), Vec::new());
+        self.assistants.retain_mut(|assistant| {
+            let Some(arrived) = assistant.transport.receive() else { return false };
+            assistant.jobs.retain(|job| !arrived.iter().any(|report| report.is_done && report.job == *job));
+            reports.extend(arrived);
+            true
+        });
+        reports.into_iter().for_each(|report| self.keep(report));
+        self.has_news |= self.count() < count;
+        self.has_news || self.own.current().is_none()
+    }
+
+    fn keep(&mut self, report: Report) {
+        self.has_news |= report.is_done;
+        let rank = |report: &Report| (report.is_done, progress_of(report).map(|progress| progress.generated));
+        match self.reports.iter_mut().find(|known| known.job == report.job) {
+            Some(known) if rank(known) < rank(&report) => *known = report,
+            Some(_) => {}
+            None => self.reports.push(report),
+        }
+        let running = self.reports.iter().filter(|report| !report.is_done).filter_map(progress_of);
+        self.peak_bytes = self.peak_bytes.max(running.fold(0, |sum, progress| progress.bytes.saturating_add(sum)));
     }
 
     /// Makes the workers do the first of these jobs that have no result yet, and cancels any job that isn't listed.
-    pub fn want(&mut self, jobs: &[Job]) {
-        self.assignments.retain(|assignment| {
-            let is_wanted = assignment.result.is_some() || jobs.contains(&assignment.job);
-            if !is_wanted {
-                assignment.is_canceled.set();
-            }
-            is_wanted
-        });
-        for job in jobs {
-            let running = self.assignments.iter().filter(|assignment| assignment.result.is_none()).count();
-            if running < self.count && self.assignments.iter().all(|assignment| assignment.job != *job) {
-                let is_canceled = Arc::<Flag>::default();
-                // The workers only end once this sender is dropped.
-                let _ = self.jobs.send((job.clone(), is_canceled.clone()));
-                self.assignments.push(Assignment { job: job.clone(), is_canceled, result: None });
+    pub fn want(&mut self, mut jobs: Vec<Job>, memo: &mut Memo) {
+        self.has_news = false;
+        jobs.retain(|job| self.result(job).is_none());
+        self.reports.retain(|report| report.is_done || jobs.contains(&report.job));
+        let begun = [self.own.current()].into_iter().chain(self.assistants.iter().map(|it| it.jobs.first()));
+        let queues = share_out(&jobs, begun.collect());
+        for (assistant, queue) in self.assistants.iter_mut().zip(&queues[1..]) {
+            if assistant.jobs != *queue {
+                assistant.transport.send(queue);
+                assistant.jobs.clone_from(queue);
             }
         }
+        self.own.replace(queues[0].first().or(jobs.first()).into_iter().cloned().collect(), memo);
     }
 
     /// Forgets the results of the jobs that won't be needed again.
     pub fn forget(&mut self, is_past: impl Fn(&Work) -> bool) {
-        self.assignments.retain(|assignment| assignment.result.is_none() || !is_past(&assignment.job.work));
+        self.reports.retain(|report| !is_past(&report.job.work));
     }
 
-    /// Waits a moment for a job to end.
-    pub fn wait(&mut self) {
-        let Ok((flag, result)) = self.reports.recv_timeout(PATIENCE) else { return };
-        let result = result.unwrap_or_else(|panic| resume_unwind(panic));
-        if let Some(assignment) = self.assignments.iter_mut().find(|it| Arc::ptr_eq(&it.is_canceled, &flag)) {
-            assignment.result = Some(result);
+    /// Does a slice of the driver's own job.
+    pub fn work(&mut self, memo: &mut Memo) {
+        if let Some(report) = self.own.work(memo) {
+            self.keep(report);
         }
     }
 
-    /// Stops the running jobs, and keeps what they have done so far as their results.
-    pub fn interrupt(&mut self) {
-        self.assignments.iter().for_each(|assignment| assignment.is_canceled.set());
-        while self.assignments.iter().any(|assignment| assignment.result.is_none()) {
-            self.wait();
-        }
+    /// Takes what the unfinished searches have reported so far as their results.
+    pub fn accept_partial_work(&mut self) {
+        self.receive();
+        self.reports.iter_mut().for_each(|report| report.is_done = true);
     }
 }
 
-impl Drop for Workers {
-    fn drop(&mut self) {
-        self.want(&[]);
+fn progress_of(report: &Report) -> Option<SearchProgress> {
+    match &report.result {
+        JobResult::Search(outcome) => Some(outcome.progress),
+        JobResult::Walks(_) => None,
     }
 }
 
-fn work(setup: &Setup, jobs: &Mutex<Receiver<(Job, Arc<Flag>)>>, reports: &Sender<Report>) {
-    let (mut starts, mut memo) = (None, Memo::default());
-    while let Some((job, is_canceled)) = jobs.lock().ok().and_then(|jobs| jobs.recv().ok()) {
-        let result = catch_unwind(AssertUnwindSafe(|| run(setup, &job, &is_canceled, &mut starts, &mut memo)));
-        if reports.send((is_canceled, result)).is_err() {
-            return;
+/// A queue for each worker, given the job that it has begun. The driver comes first, and it needs no reserve.
+fn share_out(jobs: &[Job], begun: Vec<Option<&Job>>) -> Vec<Vec<Job>> {
+    let mut open = jobs.iter().filter(|job| !begun.contains(&Some(job)));
+    let first_jobs = begun.iter().map(|job| job.filter(|job| jobs.contains(job)).or_else(|| open.next()));
+    let mut queues: Vec<Vec<Job>> = first_jobs.map(|job| job.into_iter().cloned().collect()).collect();
+    let is_searching = |queue: &[Job]| matches!(queue.first(), Some(Job { work: Work::Search { .. }, .. }));
+    for _ in 1..QUEUE_LENGTH {
+        // Random runs end sooner than searches, so the most urgent jobs wait behind those.
+        for is_slow in [false, true] {
+            let alike = queues[1..].iter_mut().filter(|queue| is_searching(queue) == is_slow);
+            alike.for_each(|queue| queue.extend(open.next().cloned()));
         }
     }
-}
-
-fn run(setup: &Setup, job: &Job, is_canceled: &Flag, starts: &mut Option<[World; 2]>, memo: &mut Memo) -> JobResult {
-    let Setup { subject, rules, bytes } = setup;
-    match job.work {
-        Work::Search { rules: index, bounds, states } => {
-            let notes = Arc::new(Notes::giving_up_on(&job.unreached));
-            let spec = SearchSpec { subject: subject.clone(), rules: rules[index].clone(), bounds, notes };
-            let mut search = StageSearch::new(spec, states, *bytes, 1, memo);
-            while !is_canceled.get() && !search.advance(states) {}
-            JobResult::Search(search.finish(memo))
-        }
-        Work::Walks { after } => {
-            let starts = starts.get_or_insert_with(|| [false, true].map(|reorders| subject.search_world(reorders)));
-            let play = |earlier: u64| {
-                let notes = Notes::giving_up_on(&job.unreached);
-                let trace = walk(earlier + 1, starts, &rules[(earlier % rules.len() as u64) as usize], &notes);
-                trace.is_none().then_some(notes)
-            };
-            JobResult::Walks(
-                (after..after + WALKS_PER_JOB).take_while(|_| !is_canceled.get()).map_while(play).collect(),
-            )
-        }
-    }
+    queues
 }
