@@ -4,7 +4,6 @@ use super::datum::Datum;
 use super::keywords::Operator;
 use super::mistake::ErrorKind;
 use super::suggestion::nearest_name;
-use crate::model::Map;
 
 /// Offset of an element in a list of this length; a negative index counts from the end.
 /// The index of a record can also be the symbol of a field.
@@ -106,19 +105,9 @@ pub fn mutate_at(
 pub fn set_entry(object: &mut Datum, index: &Datum, value: Datum, symbol_names: &[String]) -> Result<(), ErrorKind> {
     if let Datum::List(list) = &*object {
         let offset = list_offset(object, list.items.len(), index, symbol_names)?;
-        let set = |items: &mut Vec<Datum>| {
-            if let Some(item) = items.get_mut(offset) {
-                *item = value;
-            }
-            Ok(())
-        };
-        return object.mutate_list(set).unwrap_or(Ok(()));
+        return object.replace_element(offset, value);
     }
-    let set = |items: &mut Map<Datum, Datum>| {
-        items.insert(index.clone(), value);
-        Ok(())
-    };
-    let changed = object.mutate_map(set);
+    let changed = object.replace_entry(index, Some(value)).map(|old| old.map(drop));
     changed.unwrap_or_else(|| {
         Err(ErrorKind::WrongType { wanted: "a list or a map", found: object.describe(symbol_names) })
     })

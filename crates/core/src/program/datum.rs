@@ -3,9 +3,10 @@
 //! A value never changes once it is in a variable or a message: a mutation copies a shared collection first. Each
 //! collection caches its size, so that it stays within the limits even if it holds the same shared value many times.
 
+use std::any::Any;
 use std::cmp::Ordering;
 use std::hash::{Hash, Hasher};
-use std::rc::Rc;
+use std::rc::{Rc, Weak};
 
 use super::limits::{MAX_VALUE_DEPTH, MAX_VALUE_SIZE_2};
 use super::mistake::ErrorKind;
@@ -71,7 +72,36 @@ fn measure<'a>(parts: impl Iterator<Item = &'a Datum>) -> Result<(u32, u8), Erro
         let (size_of_part, depth_of_part) = part.size_and_depth();
         (size, depth) = (size.saturating_add(size_of_part), depth.max(depth_of_part + 1));
     }
+    within_limits(size, depth)
+}
+
+fn within_limits(size: u32, depth: u8) -> Result<(u32, u8), ErrorKind> {
     if size > MAX_VALUE_SIZE_2 || depth > MAX_VALUE_DEPTH { Err(ErrorKind::ValueTooLarge) } else { Ok((size, depth)) }
+}
+
+/// The size and depth of no part at all.
+const NO_PART: (u32, u8) = (0, 0);
+
+/// Like [`measure`], for a collection in which one part has replaced another. It only looks at the `parts` if a deepest
+/// one is gone, and only until it finds another.
+fn remeasure<'a>(
+    (size, depth): (u32, u8),
+    removed: (u32, u8),
+    added: (u32, u8),
+    parts: impl Iterator<Item = &'a Datum>,
+) -> Result<(u32, u8), ErrorKind> {
+    let mut deepest = added.1;
+    if removed.1 + 1 < depth || removed.1 <= added.1 {
+        deepest = deepest.max(depth - 1);
+    } else {
+        for part in parts {
+            deepest = deepest.max(part.size_and_depth().1);
+            if deepest == removed.1 {
+                break;
+            }
+        }
+    }
+    within_limits((size + added.0).saturating_sub(removed.0), deepest + 1)
 }
 
 impl Datum {
@@ -148,15 +178,9 @@ impl Datum {
         let list = Rc::make_mut(list);
         let length = list.items.len();
         Some(change(&mut list.items).and_then(|result| {
-            let (size, depth) = element.unwrap_or(&result).size_and_depth();
-            let has_grown = list.items.len() > length;
-            if has_grown && depth < list.depth && list.size + size <= MAX_VALUE_SIZE_2 {
-                list.size += size;
-            } else if !has_grown && list.items.iter().any(|item| item.size_and_depth().1 + 1 == list.depth) {
-                list.size -= size;
-            } else {
-                (list.size, list.depth) = measure(list.items.iter())?;
-            }
+            let part = element.unwrap_or(&result).size_and_depth();
+            let (removed, added) = if list.items.len() > length { (NO_PART, part) } else { (part, NO_PART) };
+            (list.size, list.depth) = remeasure((list.size, list.depth), removed, added, list.items.iter())?;
             Ok(result)
         }))
     }
@@ -173,6 +197,79 @@ impl Datum {
             (set.size, set.depth) = (size, depth);
         }
         Some(Ok(()))
+    }
+
+    /// Removes an element from a set. Returns whether it was there.
+    pub(super) fn remove_from_set(&mut self, element: &Datum) -> Result<bool, ErrorKind> {
+        let Datum::Set(set) = self else { return Ok(false) };
+        let set = Rc::make_mut(set);
+        let was_there = set.items.remove(element);
+        if was_there {
+            (set.size, set.depth) =
+                remeasure((set.size, set.depth), element.size_and_depth(), NO_PART, set.items.iter())?;
+        }
+        Ok(was_there)
+    }
+
+    /// Replaces an element of a list, if there is one at this offset.
+    pub(super) fn replace_element(&mut self, offset: usize, value: Datum) -> Result<(), ErrorKind> {
+        let Datum::List(list) = self else { return Ok(()) };
+        let (list, added) = (Rc::make_mut(list), value.size_and_depth());
+        let Some(item) = list.items.get_mut(offset) else { return Ok(()) };
+        let removed = std::mem::replace(item, value).size_and_depth();
+        (list.size, list.depth) = remeasure((list.size, list.depth), removed, added, list.items.iter())?;
+        Ok(())
+    }
+
+    /// Like [`Datum::mutate_map`], for setting or removing one entry. Returns its old value.
+    pub(super) fn replace_entry(
+        &mut self,
+        key: &Datum,
+        value: Option<Datum>,
+    ) -> Option<Result<Option<Datum>, ErrorKind>> {
+        let entry = |value: &Datum| (key.size() + value.size(), key.size_and_depth().1.max(value.size_and_depth().1));
+        let added = value.as_ref().map_or(NO_PART, entry);
+        let replace = |items: &mut Map<Datum, Datum>| match value {
+            Some(value) => items.insert(key.clone(), value),
+            None => items.remove(key),
+        };
+        let map = match self {
+            Datum::Map(map) if map.items.len() > 1 => Rc::make_mut(map),
+            // It may be the empty set, or become it.
+            _ => return self.mutate_map(|items| Ok(replace(items))),
+        };
+        let old = replace(&mut map.items);
+        let parts = map.items.iter().flat_map(|(key, value)| [key, value]);
+        Some(remeasure((map.size, map.depth), old.as_ref().map_or(NO_PART, entry), added, parts).map(|measured| {
+            (map.size, map.depth) = measured;
+            old
+        }))
+    }
+
+    /// Makes a list or a set equal to `grown`, which came from it by `append` or `add` alone.
+    pub(super) fn catch_up_with(&mut self, grown: &Datum) {
+        match (self, grown) {
+            (Datum::List(list), Datum::List(grown)) => {
+                let list = Rc::make_mut(list);
+                list.items.extend_from_slice(&grown.items[list.items.len()..]);
+                (list.size, list.depth) = (grown.size, grown.depth);
+            }
+            (Datum::Set(set), Datum::Set(grown)) => {
+                let (set, all) = (Rc::make_mut(set), grown.items.iter().as_slice());
+                for _ in set.items.len()..all.len() {
+                    // Both are sorted, so they agree up to the first missing element and nowhere after it.
+                    let own = set.items.iter().as_slice();
+                    let (mut from, mut to) = (0, own.len());
+                    while from < to {
+                        let middle = from.midpoint(to);
+                        (from, to) = if own[middle] == all[middle] { (middle + 1, to) } else { (from, middle) };
+                    }
+                    set.items.insert(all[from].clone());
+                }
+                (set.size, set.depth) = (grown.size, grown.depth);
+            }
+            (other, _) => other.clone_from(grown),
+        }
     }
 
     /// Mutates a set in place, copying it first if it is shared. `None` if the value is no set.
@@ -211,6 +308,7 @@ impl Datum {
         Some(result.and_then(|result| measured.map(|_| result)))
     }
 
+    #[inline]
     fn size_and_depth(&self) -> (u32, u8) {
         match self {
             Datum::List(list) => (list.size, list.depth),
@@ -233,6 +331,15 @@ impl Datum {
             Datum::Set(set) => Some(set.items.iter().cloned().collect()),
             Datum::Map(map) => Some(map.items.keys().cloned().collect()),
             _ => None,
+        }
+    }
+
+    /// Like [`Datum::elements`], but it only copies a list or a set that is shared. Other values are handed back.
+    pub(super) fn into_elements(self) -> Result<Vec<Datum>, Datum> {
+        match self {
+            Datum::List(list) => Ok(Rc::unwrap_or_clone(list).items),
+            Datum::Set(set) => Ok(Rc::unwrap_or_clone(set).items.into_iter().collect()),
+            other => other.elements().ok_or(other),
         }
     }
 
@@ -274,11 +381,39 @@ impl Datum {
 
     /// Whether two values may be tested for equality: they are of the same type, or one is `None`.
     pub fn is_comparable(&self, other: &Datum) -> bool {
-        let kind = |datum: &Datum| match datum {
-            Datum::Map(_) => std::mem::discriminant(&Datum::empty()),
-            datum => std::mem::discriminant(datum),
-        };
-        matches!((self, other), (Datum::Nothing, _) | (_, Datum::Nothing)) || kind(self) == kind(other)
+        match (self, other) {
+            (Datum::Nothing, _) | (_, Datum::Nothing) => true,
+            (Datum::Set(_) | Datum::Map(_), Datum::Set(_) | Datum::Map(_)) => true,
+            _ => std::mem::discriminant(self) == std::mem::discriminant(other),
+        }
+    }
+
+    /// The result of `<=`, which tests for a subset if both values are sets.
+    pub(super) fn is_at_most(&self, other: &Datum) -> Option<bool> {
+        match (self, other) {
+            (Datum::Set(a), Datum::Set(b)) => Some(a.items.is_subset(&b.items)),
+            (a, b) => a.compare(b).map(Ordering::is_le),
+        }
+    }
+
+    /// The number of values that share this collection.
+    pub(super) fn owner_count(&self) -> usize {
+        match self {
+            Datum::List(list) => Rc::strong_count(list),
+            Datum::Set(set) => Rc::strong_count(set),
+            Datum::Map(map) => Rc::strong_count(map),
+            _ => 0,
+        }
+    }
+
+    /// The identity of a collection. While it is kept, any change gives the collection another one.
+    pub(crate) fn downgrade(&self) -> Option<Weak<dyn Any>> {
+        match self {
+            Datum::List(list) => Some(Rc::downgrade(list) as Weak<dyn Any>),
+            Datum::Set(set) => Some(Rc::downgrade(set) as Weak<dyn Any>),
+            Datum::Map(map) => Some(Rc::downgrade(map) as Weak<dyn Any>),
+            _ => None,
+        }
     }
 }
 

@@ -4,8 +4,9 @@ use super::collections::{combine_collections, get_item, slice_list};
 use super::datum::Datum;
 use super::interpreter::{EvalResult, Interpreter};
 use super::keywords::{Comparison, Operator, ReadMethod};
+use super::limits::MAX_EVAL_DEPTH;
 use super::mistake::{ErrorKind, SourceLocation, fail};
-use super::syntax::{CollectionForm, Comprehension, Expr, ExprKind, Storage};
+use super::syntax::{CollectionForm, Comprehension, ComprehensionLoop, Expr, ExprKind, Storage};
 use crate::model::Map;
 
 impl<'p> Interpreter<'p, '_> {
@@ -178,7 +179,10 @@ impl<'p> Interpreter<'p, '_> {
     fn eval_short_circuit(&mut self, parts: &'p [Expr], decisive: bool) -> EvalResult<Datum> {
         let mut value = Datum::Bool(!decisive);
         for part in parts {
-            value = self.eval(part)?;
+            value = match self.compare_in_place(part) {
+                Some(truth) => Datum::Bool(truth),
+                None => self.eval(part)?,
+            };
             if self.to_bool(&value, part.location)? == decisive {
                 break;
             }
@@ -197,15 +201,7 @@ impl<'p> Interpreter<'p, '_> {
     pub fn eval_elements(&mut self, expr: &'p Expr) -> EvalResult<Vec<Datum>> {
         let value = self.eval(expr)?;
         self.spend_fuel(expr.location, value.size() / 8)?;
-        value.elements().map_or_else(
-            || {
-                fail(
-                    expr.location,
-                    ErrorKind::WrongType { wanted: "a list, set, or map", found: self.describe(&value) },
-                )
-            },
-            Ok,
-        )
+        value.into_elements().or_else(|other| self.fail_wrong_type(expr.location, "a list, set, or map", &other))
     }
 
     fn eval_binary(&mut self, first: &'p Expr, rest: &'p [(Operator, Expr)]) -> EvalResult<Datum> {
@@ -215,6 +211,32 @@ impl<'p> Interpreter<'p, '_> {
             value = self.apply_operator(*operator, &value, &other, expr.location)?;
         }
         Ok(value)
+    }
+
+    /// Evaluates the most common kind of condition, such as `phase == idle`, without copying its operands. It returns
+    /// `None` and charges nothing if the expression has another form or would fail.
+    pub(super) fn compare_in_place(&mut self, expr: &'p Expr) -> Option<bool> {
+        let ExprKind::Compare(left, rest) = &expr.kind else { return None };
+        let [(comparison, right)] = rest.as_slice() else { return None };
+        let (left, right) = (self.peek(left)?, self.peek(right)?);
+        let fuel_used = self.fuel_used.saturating_add(3 + left.size().min(right.size()) / 8);
+        if fuel_used > self.max_fuel || self.eval_depth >= MAX_EVAL_DEPTH {
+            return None;
+        }
+        let truth = compare(*comparison, left, right)?;
+        self.fuel_used = fuel_used;
+        Some(truth)
+    }
+
+    /// The value of a constant, a local, or a variable of the process.
+    #[inline]
+    fn peek(&self, expr: &'p Expr) -> Option<&Datum> {
+        match &expr.kind {
+            ExprKind::Constant(value) => Some(value),
+            ExprKind::Variable(Storage::Local(slot)) => self.locals.get(self.frame_base + usize::from(*slot))?.as_ref(),
+            ExprKind::Variable(Storage::Process(slot)) => self.variables.get(usize::from(*slot)),
+            _ => None,
+        }
     }
 
     fn eval_comparisons(&mut self, first: &'p Expr, rest: &'p [(Comparison, Expr)]) -> EvalResult<Datum> {
@@ -237,25 +259,13 @@ impl<'p> Interpreter<'p, '_> {
         right: &Datum,
         location: SourceLocation,
     ) -> EvalResult<bool> {
-        let is_at_most = |a: &Datum, b: &Datum| match (a, b) {
-            (Datum::Set(a), Datum::Set(b)) => Some(a.items.is_subset(&b.items)),
-            (a, b) => a.compare(b).map(std::cmp::Ordering::is_le),
-        };
-        let result = match comparison {
-            Comparison::Equal | Comparison::Unequal if !left.is_comparable(right) => {
-                let (left, right) = (self.describe(left), self.describe(right));
-                return fail(location, ErrorKind::NeverEqual { left, right });
+        match (compare(comparison, left, right), comparison) {
+            (Some(truth), _) => Ok(truth),
+            (None, Comparison::Equal | Comparison::Unequal) => {
+                fail(location, ErrorKind::NeverEqual { left: self.describe(left), right: self.describe(right) })
             }
-            Comparison::Equal => Some(left == right),
-            Comparison::Unequal => Some(left != right),
-            Comparison::AtMost => is_at_most(left, right),
-            Comparison::AtLeast => is_at_most(right, left),
-            Comparison::Less => is_at_most(left, right).map(|is_at_most| is_at_most && left != right),
-            Comparison::Greater => is_at_most(right, left).map(|is_at_most| is_at_most && left != right),
-            Comparison::In => right.contains(left),
-            Comparison::NotIn => right.contains(left).map(|has| !has),
-        };
-        result.map_or_else(|| self.operand_error(comparison.symbol(), left, right, location), Ok)
+            (None, _) => self.operand_error(comparison.symbol(), left, right, location),
+        }
     }
 
     /// Fails because an operator is not defined for these operands.
@@ -329,31 +339,43 @@ impl<'p> Interpreter<'p, '_> {
     }
 
     fn eval_comprehension(&mut self, location: SourceLocation, comprehension: &'p Comprehension) -> EvalResult<Datum> {
-        let mut entries = Vec::new();
-        self.run_comprehension_loops(comprehension, 0, &mut |this| {
-            let key = comprehension.key.as_ref().map_or(Ok(Datum::Nothing), |key| this.eval(key))?;
-            entries.push((key, this.eval(&comprehension.value)?));
-            Ok(())
+        let Some((innermost, outer)) = comprehension.loops.split_last() else { return Ok(Datum::Nothing) };
+        let (mut keys, mut values) = (Vec::new(), Vec::new());
+        self.run_comprehension_loops(outer, &mut |this| {
+            let length = values.len();
+            let push = |value: &Datum| {
+                values.push(value.clone());
+                Some(())
+            };
+            if comprehension.key.is_none() && this.scan(innermost, &comprehension.value, push).is_some() {
+                return Ok(());
+            }
+            values.truncate(length);
+            this.run_comprehension_loops(std::slice::from_ref(innermost), &mut |this| {
+                if let Some(key) = &comprehension.key {
+                    keys.push(this.eval(key)?);
+                }
+                values.push(this.eval(&comprehension.value)?);
+                Ok(())
+            })
         })?;
         with_location(
             location,
             match comprehension.form {
-                CollectionForm::List => Datum::list(entries.into_iter().map(|(_, value)| value).collect()),
-                CollectionForm::Set => Datum::set(entries.into_iter().map(|(_, value)| value).collect()),
-                CollectionForm::Map => Datum::map(entries.into_iter().collect()),
+                CollectionForm::List => Datum::list(values),
+                CollectionForm::Set => Datum::set(values.into_iter().collect()),
+                CollectionForm::Map => Datum::map(keys.into_iter().zip(values).collect()),
             },
         )
     }
 
-    /// Runs the loops of a comprehension from the one at `depth` inwards, and calls `visit` whenever all of their
-    /// variables have values that meet the conditions.
+    /// Runs nested loops, and calls `visit` whenever all of their variables have values that meet the conditions.
     pub(super) fn run_comprehension_loops(
         &mut self,
-        comprehension: &'p Comprehension,
-        depth: usize,
-        visit: &mut impl FnMut(&mut Self) -> EvalResult<()>,
+        loops: &'p [ComprehensionLoop],
+        visit: &mut dyn FnMut(&mut Self) -> EvalResult<()>,
     ) -> EvalResult<()> {
-        let Some(clause) = comprehension.loops.get(depth) else { return visit(self) };
+        let Some((clause, inner)) = loops.split_first() else { return visit(self) };
         'items: for item in self.eval_elements(&clause.iterable)? {
             self.bind_loop_variables(&clause.names, item)?;
             for condition in &clause.conditions {
@@ -361,9 +383,27 @@ impl<'p> Interpreter<'p, '_> {
                     continue 'items;
                 }
             }
-            self.run_comprehension_loops(comprehension, depth + 1, visit)?;
+            self.run_comprehension_loops(inner, visit)?;
         }
         Ok(())
+    }
+}
+
+/// The result of a comparison, or `None` if it isn't defined for these values.
+#[inline]
+pub fn compare(comparison: Comparison, left: &Datum, right: &Datum) -> Option<bool> {
+    let is_at_most = |a: &Datum, b: &Datum, is_strict: bool| match (a, b) {
+        (Datum::Number(a), Datum::Number(b)) => Some(a < b || a == b && !is_strict),
+        _ => a.is_at_most(b).map(|is_at_most| is_at_most && !(is_strict && a == b)),
+    };
+    match comparison {
+        Comparison::Equal | Comparison::Unequal => {
+            left.is_comparable(right).then(|| (left == right) == (comparison == Comparison::Equal))
+        }
+        Comparison::AtMost | Comparison::Less => is_at_most(left, right, comparison == Comparison::Less),
+        Comparison::AtLeast | Comparison::Greater => is_at_most(right, left, comparison == Comparison::Greater),
+        Comparison::In => right.contains(left),
+        Comparison::NotIn => right.contains(left).map(|has| !has),
     }
 }
 

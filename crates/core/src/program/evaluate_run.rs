@@ -79,6 +79,7 @@ impl<'p> Interpreter<'p, '_> {
             let found = format!("{}, which has no “{}”", self.process_name(process), name.name);
             return fail(name.location, ErrorKind::WrongType { wanted: "a process with this variable", found });
         }
+        self.surroundings.note_read(slot);
         let value = match self.surroundings.variables(process) {
             Some(variables) => variables.get(usize::from(slot)).cloned(),
             None => self.surroundings.surviving_value(process, slot),

@@ -4,6 +4,7 @@ use super::collections::{mutate_at, set_entry};
 use super::datum::Datum;
 use super::interpreter::{EvalResult, Interpreter};
 use super::mistake::{ErrorKind, SourceLocation, fail};
+use super::spares::grow_with_spare;
 use super::syntax::{AssignTarget, Expr, Local, Statement, StatementKind, Storage};
 
 /// How a block ends.
@@ -230,7 +231,13 @@ impl<'p> Interpreter<'p, '_> {
             return Err(error);
         }
         let before = (is_durable && grown.is_none()).then(|| value.clone());
-        let result = change(&mut value);
+        let is_first_change = self.note_change(storage);
+        let result = match grown {
+            Some([]) if is_durable || matches!(storage, Storage::Observer(_)) => {
+                grow_with_spare(&mut value, is_first_change, change)
+            }
+            _ => change(&mut value),
+        };
         let is_too_large = value.size() > self.max_value_size();
         // The error stops the process, but its variables are still shown, so they must stay within the limit.
         let (result, value) =

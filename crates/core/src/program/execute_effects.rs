@@ -100,14 +100,20 @@ impl<'p> Interpreter<'p, '_> {
     /// Evaluates the receivers of a `send`. The sender is one of them if and only if `includes_me` is true.
     fn eval_receivers(&mut self, to: &'p Expr, includes_me: bool) -> EvalResult<Vec<ProcessId>> {
         let value = self.eval(to)?;
-        let addressees = match (&value, value.elements()) {
-            (Datum::Process(_), _) => vec![value],
-            (_, Some(elements)) => elements,
-            (_, None) => return self.fail_wrong_type(to.location, "a process, or a set of processes,", &value),
+        let keys: Vec<Datum>;
+        let addressees = match &value {
+            Datum::Process(_) => std::slice::from_ref(&value),
+            Datum::List(list) => &list.items,
+            Datum::Set(set) => set.items.iter().as_slice(),
+            Datum::Map(map) => {
+                keys = map.items.keys().cloned().collect();
+                &keys
+            }
+            _ => return self.fail_wrong_type(to.location, "a process, or a set of processes,", &value),
         };
         let me = self.surroundings.me();
         let mut receivers: Vec<ProcessId> = me.filter(|_| includes_me).into_iter().collect();
-        for receiver in &addressees {
+        for receiver in addressees {
             match receiver {
                 Datum::Process(process) if process.0 >= self.setup.process_count => {
                     return fail(to.location, ErrorKind::NoProcess { process: process.letter() });

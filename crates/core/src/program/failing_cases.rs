@@ -32,7 +32,7 @@ impl<'p> Interpreter<'p, '_> {
             let mut found = FailingCases::default();
             let Some((loops, bad)) = this.failing_loops(&property.condition, false)? else { return Ok(found) };
             found.variables = loops.loops.iter().flat_map(|clause| &clause.names).collect();
-            this.run_comprehension_loops(loops, 0, &mut |this| this.note_case(&loops.value, bad, &mut found))?;
+            this.run_comprehension_loops(&loops.loops, &mut |this| this.note_case(&loops.value, bad, &mut found))?;
             before_repeating();
             for case in &found.cases {
                 for (variable, value) in found.variables.iter().zip(case) {

@@ -108,6 +108,11 @@ impl<'p> Interpreter<'p, '_> {
 
     /// Counts the true elements of a collection. Returns that count and the number of all elements.
     fn count_true(&mut self, expr: &'p Expr) -> EvalResult<(i64, i64)> {
+        if let Some((true_count, total)) = self.scan_truths(expr) {
+            // These are the steps for the list that the scan didn't have to build.
+            self.spend_fuel(expr.location, (total + 1) / 8)?;
+            return Ok((true_count.into(), total.into()));
+        }
         let (mut true_count, mut total) = (0, 0);
         for item in self.eval_elements(expr)? {
             let truth = self.to_bool(&item, expr.location)?;

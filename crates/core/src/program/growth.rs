@@ -3,8 +3,6 @@
 //! Whether a collection is shared at the start of an event depends on who keeps earlier worlds, so the first copy in an
 //! event is free. After that, only the event itself can have shared it, and that is the same in every run.
 
-use std::rc::Rc;
-
 use super::collections::get_item;
 use super::datum::Datum;
 use super::interpreter::Interpreter;
@@ -32,22 +30,31 @@ impl Interpreter<'_, '_> {
             }
             self.growing.push(Growing { variable, path: path.to_vec() });
         }
-        // The collections around it are measured again.
+        // The collections around it count as traversed.
         let (mut cost, mut inner) = (0, value.clone());
-        let mut is_shared = owner_count(&inner) > 2;
+        let mut is_shared = inner.owner_count() > 2;
         for index in path {
             cost += inner.element_count().unwrap_or(0);
             let Ok(next) = get_item(&inner, index, &self.program.symbol_names) else { return value.size() };
             inner = next;
-            is_shared |= owner_count(&inner) > 2;
+            is_shared |= inner.owner_count() > 2;
         }
         if has_grown && is_shared { value.size() } else { cost }
     }
 
     /// Notes that a variable changes in another way than by growing.
     pub(super) fn stop_growing(&mut self, storage: Storage) {
+        self.note_change(storage);
         let variable = self.identity_of(storage);
         self.growing.retain(|known| known.variable != variable);
+    }
+
+    /// Notes that a variable changes. Returns whether it is sure to have held its value since the event began.
+    pub(super) fn note_change(&mut self, storage: Storage) -> bool {
+        let (Storage::Process(slot) | Storage::Observer(slot)) = storage else { return false };
+        let before = self.changed;
+        self.changed |= 1 << (slot % 64);
+        self.changed != before
     }
 
     fn identity_of(&self, storage: Storage) -> (Storage, usize) {
@@ -55,14 +62,5 @@ impl Interpreter<'_, '_> {
             Storage::Local(slot) => (Storage::Local(0), self.frame_base + usize::from(slot)),
             other => (other, 0),
         }
-    }
-}
-
-fn owner_count(value: &Datum) -> usize {
-    match value {
-        Datum::List(list) => Rc::strong_count(list),
-        Datum::Set(set) => Rc::strong_count(set),
-        Datum::Map(map) => Rc::strong_count(map),
-        _ => 0,
     }
 }

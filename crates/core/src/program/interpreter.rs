@@ -28,6 +28,12 @@ pub trait Surroundings {
     fn note_choice(&self, _position: u32, _text: &dyn Fn() -> String) {}
     /// The variables of a process, for properties. Returns `None` while it is down.
     fn variables(&self, process: ProcessId) -> Option<&[Datum]>;
+    /// Learns that the code depends on this variable of some process.
+    fn note_read(&mut self, _slot: u16) {}
+    /// Whether a loop over processes may ask for their variables in any order: see `scan.rs`.
+    fn allows_scans(&self) -> bool {
+        false
+    }
     /// Whether the code is judged with the state that survives a crash. Only properties are.
     fn sees_survivors(&self) -> bool {
         false
@@ -90,7 +96,7 @@ pub struct Interpreter<'p, 's> {
     line_starts: Vec<SourceLocation>,
     /// Fuel spent so far, in evaluation steps.
     pub fuel_used: u32,
-    max_fuel: u32,
+    pub(super) max_fuel: u32,
     /// The fuel that `say` statements have spent. It has its own limit, so that narration can't make an event fail.
     pub narration_fuel: u32,
     /// The steps that count toward the budget of the run but not toward that of the event, such as sending a large value.
@@ -100,9 +106,11 @@ pub struct Interpreter<'p, 's> {
     /// The line of the first handler that ran, or 0 if none has.
     pub first_line: u16,
     pub(super) growing: Vec<Growing>,
+    /// One bit for each variable that the event has changed, apart from locals. Several variables can share a bit.
+    pub(super) changed: u64,
     /// Whether to skip the list of executed lines, because no one will see this event.
     pub is_quiet: bool,
-    eval_depth: u16,
+    pub(super) eval_depth: u16,
     pub(super) call_depth: u16,
     /// The number of constants that are being evaluated.
     pub(super) constant_depth: u16,
@@ -143,6 +151,7 @@ impl<'p, 's> Interpreter<'p, 's> {
             has_read_observer: Cell::new(false),
             first_line: 0,
             growing: Vec::new(),
+            changed: 0,
             is_quiet: false,
             eval_depth: 0,
             call_depth: 0,
@@ -185,6 +194,10 @@ impl<'p, 's> Interpreter<'p, 's> {
         arguments: &[Datum],
         body: impl FnOnce(&mut Self) -> EvalResult<T>,
     ) -> EvalResult<T> {
+        // One allocation is usually enough for all the frames of an event.
+        if local_count > 0 {
+            self.locals.reserve(8);
+        }
         let outer_base = std::mem::replace(&mut self.frame_base, self.locals.len());
         self.locals.extend(arguments.iter().cloned().map(Some));
         self.locals.resize(self.frame_base + usize::from(local_count).max(arguments.len()), None);
@@ -248,6 +261,7 @@ impl<'p, 's> Interpreter<'p, 's> {
             return;
         }
         if !self.executed_lines.contains(&location.line) {
+            self.executed_lines.reserve(12);
             self.executed_lines.push(location.line);
         }
         if self.line_traces.is_none() {
@@ -323,6 +337,9 @@ impl<'p, 's> Interpreter<'p, 's> {
     }
 
     pub(super) fn eval_bool(&mut self, expr: &'p Expr) -> EvalResult<bool> {
+        if let Some(truth) = self.compare_in_place(expr) {
+            return Ok(truth);
+        }
         let value = self.eval(expr)?;
         self.to_bool(&value, expr.location)
     }

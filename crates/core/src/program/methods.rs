@@ -7,6 +7,7 @@ use super::interpreter::{EvalResult, Interpreter};
 use super::keywords::{MutatingMethod, ReadMethod};
 use super::mistake::{ErrorKind, SourceLocation, fail};
 use super::syntax::{AssignTarget, Expr};
+use crate::model::Map;
 
 impl<'p> Interpreter<'p, '_> {
     /// Calls a method that changes nothing.
@@ -18,7 +19,8 @@ impl<'p> Interpreter<'p, '_> {
         arguments: &[Datum],
     ) -> EvalResult<Datum> {
         self.spend_fuel(location, object.size() / 8)?;
-        let pairs: Vec<(&Datum, &Datum)> = match object {
+        let no_entries = Map::new();
+        let pairs = match object {
             _ if matches!(method, ReadMethod::Index | ReadMethod::Count) => {
                 return self.search_list(location, object, method, arguments.first().unwrap_or(&Datum::Nothing));
             }
@@ -26,20 +28,20 @@ impl<'p> Interpreter<'p, '_> {
                 let found = arguments.first().and_then(|key| map.items.get(key));
                 return Ok(found.or(arguments.get(1)).cloned().unwrap_or(Datum::Nothing));
             }
-            Datum::Map(map) => map.items.iter().collect(),
-            Datum::Set(set) if set.items.is_empty() => Vec::new(),
+            Datum::Map(map) => &map.items,
+            Datum::Set(set) if set.items.is_empty() => &no_entries,
             other => {
                 return fail(location, ErrorKind::WrongType { wanted: "a map", found: self.describe(other) });
             }
         };
         let found = match (method, arguments) {
             (ReadMethod::Get, _) => return Ok(arguments.get(1).cloned().unwrap_or(Datum::Nothing)),
-            (ReadMethod::Values, _) => Datum::list(pairs.into_iter().map(|(_, value)| value.clone()).collect()),
+            (ReadMethod::Values, _) => Datum::list(pairs.iter().map(|(_, value)| value.clone()).collect()),
             (ReadMethod::Items, _) => {
                 let pair = |(key, value): (&Datum, &Datum)| Datum::list(vec![key.clone(), value.clone()]);
-                pairs.into_iter().map(pair).collect::<Result<Vec<_>, _>>().and_then(Datum::list)
+                pairs.iter().map(pair).collect::<Result<Vec<_>, _>>().and_then(Datum::list)
             }
-            _ => Datum::list(pairs.into_iter().map(|(key, _)| key.clone()).collect()),
+            _ => Datum::list(pairs.iter().map(|(key, _)| key.clone()).collect()),
         };
         with_location(location, found)
     }
@@ -110,17 +112,19 @@ fn apply_method(
             *object = Datum::empty();
             return Ok(Datum::Nothing);
         }
-        (MutatingMethod::Pop, Datum::Map(_) | Datum::Set(_)) => object.mutate_map(|map| {
-            let found = map.remove(&first_argument()).or_else(|| arguments.get(1).cloned());
-            found.ok_or_else(|| ErrorKind::NoEntry { key: first_argument().to_source(symbol_names) })
-        }),
+        (MutatingMethod::Pop, Datum::Map(_) | Datum::Set(_)) => {
+            object.replace_entry(&first_argument(), None).map(|old| {
+                let found = old?.or_else(|| arguments.get(1).cloned());
+                found.ok_or_else(|| ErrorKind::NoEntry { key: first_argument().to_source(symbol_names) })
+            })
+        }
         (MutatingMethod::Add, _) => object.add_to_set(first_argument()).map(|added| added.map(|()| Datum::Nothing)),
-        (MutatingMethod::Discard | MutatingMethod::Remove, Datum::Set(_)) => object.mutate_set(|set| {
-            if !set.remove(&first_argument()) && method == MutatingMethod::Remove {
+        (MutatingMethod::Discard | MutatingMethod::Remove, Datum::Set(_)) => {
+            if !object.remove_from_set(&first_argument())? && method == MutatingMethod::Remove {
                 return Err(ErrorKind::ElementNotFound { key: first_argument().to_source(symbol_names) });
             }
-            Ok(Datum::Nothing)
-        }),
+            return Ok(Datum::Nothing);
+        }
         (MutatingMethod::Discard, _) => None,
         _ => {
             let element = arguments.last().filter(|_| method != MutatingMethod::Pop);

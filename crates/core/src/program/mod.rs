@@ -63,6 +63,8 @@ mod pooling;
 mod requests;
 mod resolve_calls;
 mod resolve_effects;
+mod scan;
+mod spares;
 pub(crate) mod scenario_text;
 pub(crate) mod setup;
 pub(crate) mod warning;

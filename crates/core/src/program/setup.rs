@@ -42,7 +42,11 @@ impl Setup {
     }
 
     pub fn members(&self, role: u8) -> impl Iterator<Item = ProcessId> + use<> {
-        self.members.get(usize::from(role)).cloned().unwrap_or_default().map(ProcessId)
+        self.member_range(role).map(ProcessId)
+    }
+
+    pub fn member_range(&self, role: u8) -> Range<u16> {
+        self.members.get(usize::from(role)).cloned().unwrap_or_default()
     }
 
     /// The position of a process in its role, or among all processes if there are no roles. The first is number 1.

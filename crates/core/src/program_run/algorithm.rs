@@ -1,10 +1,11 @@
 //! Implementation of [`DynAlgorithm`] that interprets a program.
 
 use std::any::Any;
-use std::cell::{Cell, OnceCell};
+use std::cell::{Cell, OnceCell, RefCell};
 use std::panic::Location;
 use std::rc::Rc;
 
+use super::evaluations::Evaluations;
 use super::events::{HandlerCall, Outcome, PROCESSING_TIMER, Turn};
 use super::facts::{ProgramWithFacts, line_label, measures, search_hints};
 use super::interning::view_of;
@@ -76,6 +77,7 @@ pub struct ProgramAlgorithm {
     pub initial_observer: ObserverState,
     /// The observer that takes its place if the program is a submission.
     assignment_observer: Option<AssignmentObserver>,
+    pub evaluations: RefCell<Evaluations>,
     /// Only the checker asks for this.
     pub matters: OnceCell<Matters>,
     /// Location in the Rust source that is reported for every line of a program.
@@ -83,7 +85,7 @@ pub struct ProgramAlgorithm {
 }
 
 impl ProgramAlgorithm {
-    fn new(program: Rc<Definition>, setup: Setup, listed: Option<&ListedProgram>) -> ProgramAlgorithm {
+    pub(super) fn new(program: Rc<Definition>, setup: Setup, listed: Option<&ListedProgram>) -> ProgramAlgorithm {
         enable_quantities();
         let named = ProcessId::all(if program.roles.is_empty() { 0 } else { setup.process_count });
         ProgramAlgorithm {
@@ -96,6 +98,7 @@ impl ProgramAlgorithm {
             line_labels: (1..).zip(program.text.lines()).map(|(number, text)| line_label(number, text)).collect(),
             initial_observer: super::properties::initial_observer_state(&program, &setup),
             assignment_observer: program.specification.as_ref().map(|it| AssignmentObserver::new(it, &setup)),
+            evaluations: RefCell::default(),
             matters: OnceCell::new(),
             rust_location: Location::caller(),
             program_with_facts: ProgramWithFacts::from_program(program, listed),

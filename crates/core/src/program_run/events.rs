@@ -113,6 +113,11 @@ impl<'a> Turn<'a> {
 
     /// Lets outputs take effect up to the first `busy for`, and holds back the rest.
     fn emit(&mut self, outputs: Vec<Output>) {
+        let is_plain = |output: &Output| !matches!(output, Output::Busy { .. } | Output::Report(_));
+        if !self.state.is_busy && self.outcome.outputs.is_empty() && outputs.iter().all(is_plain) {
+            self.outcome.outputs = outputs;
+            return;
+        }
         for output in outputs {
             match output {
                 _ if self.state.is_busy => self.state.held.push(output),

@@ -9,6 +9,7 @@
 pub(crate) mod algorithm;
 mod client_store;
 pub(crate) mod draws;
+mod evaluations;
 mod events;
 mod holdings;
 mod facts;
@@ -22,6 +23,7 @@ mod relevance;
 mod sayings;
 pub(crate) mod scenarios;
 pub(crate) mod settings;
+mod stamps;
 mod table;
 pub(crate) mod tracing;
 mod words;

@@ -15,16 +15,8 @@ impl ProgramAlgorithm {
     /// The work isn't counted, because looking at a run must not use up its budget.
     pub fn draw_picture(&self, global: &DynGlobalState<'_>, epoch: Time) -> Option<StatePicture> {
         let (program, setup) = (self.program(), &self.setup);
-        let all = PropertySurroundings {
-            program,
-            setup,
-            global,
-            sees_survivors: true,
-            crashed_read: None,
-            work: 0,
-            reads: None,
-        };
-        let observer_variables = &mut observer_variables(global);
+        let all = PropertySurroundings::new(program, setup, global);
+        let observer_variables = &mut observer_variables(global).to_vec();
         let memory = Memory { variables: &mut Vec::new(), agenda: &mut Agenda::default(), observer_variables };
         let mut surroundings = PictureSurroundings { all, epoch };
         Interpreter::new(program, setup, &mut surroundings, memory).draw_picture(program.picture.as_ref()?)

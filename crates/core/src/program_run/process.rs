@@ -1,12 +1,12 @@
 //! State of a process that runs a program, and the interpreter's environments for handlers and properties.
 
 use std::any::Any;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use super::draws::{SiteCounts, draw};
-use crate::model::{ProcessId, Time};
+use crate::model::{ProcessId, Set, Time};
 use crate::program::definition::{Definition, Owner};
 use crate::program::interpreter::{DrawRange, Interpreter, Memory, Surroundings};
 use crate::program::limits::MAX_FUEL_2;
@@ -146,6 +146,25 @@ pub struct PropertySurroundings<'a> {
     pub work: u32,
     /// If there is one, the list of the processes whose variables were asked for.
     pub reads: Option<&'a RefCell<Vec<ProcessId>>>,
+    /// The slots of the variables that were asked for.
+    pub slots_read: Set<u16>,
+    pub has_read_clock: Cell<bool>,
+}
+
+impl<'a> PropertySurroundings<'a> {
+    pub fn new(program: &'a Definition, setup: &'a Setup, global: &'a DynGlobalState<'a>) -> Self {
+        PropertySurroundings {
+            program,
+            setup,
+            global,
+            sees_survivors: true,
+            crashed_read: None,
+            work: 0,
+            reads: None,
+            slots_read: Set::new(),
+            has_read_clock: Cell::new(false),
+        }
+    }
 }
 
 impl Surroundings for PropertySurroundings<'_> {
@@ -154,6 +173,7 @@ impl Surroundings for PropertySurroundings<'_> {
     }
 
     fn now(&self) -> i64 {
+        self.has_read_clock.set(true);
         time_as_number(self.global.now)
     }
 
@@ -170,6 +190,14 @@ impl Surroundings for PropertySurroundings<'_> {
         Some(&state.variables)
     }
 
+    fn note_read(&mut self, slot: u16) {
+        self.slots_read.insert(slot);
+    }
+
+    fn allows_scans(&self) -> bool {
+        self.reads.is_none()
+    }
+
     fn sees_survivors(&self) -> bool {
         self.sees_survivors
     }
@@ -179,11 +207,10 @@ impl Surroundings for PropertySurroundings<'_> {
         if self.work > MAX_FUEL_2 {
             return None;
         }
-        let durable = self.program.variables_of(self.setup.role_of(process)).filter(|it| it.declaration.is_durable);
-        let (index, variable) = durable.enumerate().find(|(_, it)| it.slot == slot).filter(|_| self.sees_survivors)?;
-        let stable = self.global.hosts().get(process.index())?.stable.as_deref();
-        if let Some(record) = stable.and_then(|stable| stable.as_any().downcast_ref::<StoredRecord>()) {
-            return record.values.get(index).cloned();
+        let variable = self.program.variable(self.setup.role_of(process), slot);
+        let variable = variable.filter(|it| it.declaration.is_durable && self.sees_survivors)?;
+        if let Some(value) = stored_value(self.program, self.global.hosts().get(process.index())?, slot) {
+            return Some(value.clone());
         }
         // Nothing was ever written, so the variable has its initial value. A random one is lost.
         let (env, declaration) = (env_at(process, self.setup.process_count, Time::ZERO), &variable.declaration);
@@ -195,6 +222,13 @@ impl Surroundings for PropertySurroundings<'_> {
         self.work = self.work.saturating_add(interpreter.work());
         value.filter(|_| surroundings.draw_count == 0)
     }
+}
+
+/// The value that a variable has on the disk of a process.
+pub fn stored_value<'h>(program: &Definition, host: &'h Host, slot: u16) -> Option<&'h Datum> {
+    let record: &StoredRecord = host.stable.as_deref()?.as_any().downcast_ref()?;
+    let mut durable = program.variables_of(record.role).filter(|it| it.declaration.is_durable);
+    record.values.get(durable.position(|it| it.slot == slot)?)
 }
 
 /// An environment with seed 0, for code that is evaluated outside an event.

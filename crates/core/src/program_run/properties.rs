@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use super::algorithm::{ProgramAlgorithm, add_fuel_used};
+use super::evaluations::{Evaluation, Reads};
 use super::process::{ObserverState, ProcessState, PropertySurroundings, env_at, read_only};
 use super::referee::Observation;
 use crate::model::id::with_process_names;
@@ -12,13 +13,16 @@ use crate::program::definition::Definition;
 use crate::program::interpreter::{Interpreter, Memory};
 use crate::program::output::Agenda;
 use crate::program::setup::Setup;
-use crate::program::{Datum, ErrorKind, EvalResult, ProgramError, PropertyDeclaration, TemporalOperator};
+use crate::program::{Datum, ErrorKind, ProgramError, PropertyDeclaration, TemporalOperator};
 use crate::sim::budget::note_work;
 use crate::sim::verdict::Skip;
 use crate::sim::{DynGlobalState, FirstViolation, Host, LivenessProgress, Violation};
 
 /// Index of the built-in property that no line fails.
 const NO_ERROR_INDEX: u8 = 0;
+
+/// The observer's number among the remembered evaluations. Each property of the program goes by its index.
+const OBSERVER: u8 = NO_ERROR_INDEX;
 
 /// The most processes whose values the sentence about a violation lists.
 const MAX_DESCRIBED: usize = 9;
@@ -35,16 +39,6 @@ pub fn initial_observer_state(program: &Definition, setup: &Setup) -> ObserverSt
     }
 }
 
-/// The result of code that sees all processes.
-struct Evaluation<T> {
-    result: EvalResult<T>,
-    work: u32,
-    first_line: u16,
-    has_read_observer: bool,
-    /// A crashed process of which the code asked for a variable.
-    crashed_read: Option<ProcessId>,
-}
-
 impl ProgramAlgorithm {
     /// Runs the observer after an event. Returns its new state, or `None` if that is unchanged.
     pub fn run_observer(&self, global: &DynGlobalState<'_>) -> Option<ObserverState> {
@@ -52,33 +46,31 @@ impl ProgramAlgorithm {
         if self.program().observer.is_none() || before.error.is_some() {
             return None;
         }
-        let mut after = before.clone();
-        let evaluation = self.interpret(global, &mut after.variables, false, |interpreter| interpreter.run_observer());
+        let mut changed = None;
+        let evaluation = self.recall(OBSERVER, global, &mut |reads| {
+            let mut after = before.clone();
+            let evaluation = self.interpret(None, global, &mut after.variables, reads);
+            let error = evaluation.result.clone().err().filter(|error| !is_read_of_crashed(error));
+            after.error = error.map(|error| Rc::new(*error));
+            changed = (after != *before).then_some(after);
+            // Even if it only writes a variable, the old value decides whether that is a change.
+            reads.observer = true;
+            reads.is_unrepeatable |= changed.is_some();
+            evaluation
+        });
         note_work(|notes| notes.handler.note(evaluation.work, evaluation.first_line));
-        after.error = evaluation.result.err().filter(|error| !is_read_of_crashed(error)).map(|error| Rc::new(*error));
-        (after != *before).then_some(after)
+        changed
     }
 
     /// Whether a property is true at this moment.
-    fn eval_property<'p>(
-        &'p self,
-        declaration: &'p PropertyDeclaration,
+    fn eval_property(
+        &self,
+        property: u8,
+        declaration: &PropertyDeclaration,
         global: &DynGlobalState<'_>,
-    ) -> Evaluation<bool> {
-        let observed = || observer_variables(global);
-        let mut evaluation =
-            self.interpret(global, &mut observed(), true, |interpreter| interpreter.property_holds(declaration));
-        // The observer stops where it reads a crashed process, so it may have missed what would make the property false.
-        let is_down = |host: &Rc<Host>| host.state.is_none();
-        if evaluation.has_read_observer && matches!(evaluation.result, Ok(true)) && global.hosts().iter().any(is_down) {
-            let observer = self.interpret(global, &mut observed(), false, |interpreter| interpreter.run_observer());
-            evaluation.work = evaluation.work.saturating_add(observer.work);
-            if let Some(error) = observer.result.err().filter(|error| is_read_of_crashed(error))
-                && declaration.kind == TemporalOperator::Always
-            {
-                evaluation.result = Err(error);
-            }
-        }
+    ) -> Evaluation {
+        let evaluation =
+            self.recall(property, global, &mut |reads| self.interpret_property(declaration, global, reads));
         note_work(|notes| {
             notes.property_steps += u64::from(evaluation.work);
             notes.property.note(evaluation.work, declaration.name.location.line);
@@ -86,24 +78,68 @@ impl ProgramAlgorithm {
         evaluation
     }
 
-    /// Runs code that sees all processes.
-    fn interpret<'p, T>(
-        &'p self,
+    /// Evaluates some code unless its result is known, and charges its steps in either case.
+    fn recall(
+        &self,
+        code: u8,
+        global: &DynGlobalState<'_>,
+        evaluate: &mut dyn FnMut(&mut Reads) -> Evaluation,
+    ) -> Evaluation {
+        let evaluation = self.evaluations.borrow_mut().recall(self.program(), code, global, evaluate);
+        add_fuel_used(evaluation.work);
+        evaluation
+    }
+
+    fn interpret_property(
+        &self,
+        declaration: &PropertyDeclaration,
+        global: &DynGlobalState<'_>,
+        reads: &mut Reads,
+    ) -> Evaluation {
+        let observed = || observer_variables(global).to_vec();
+        let mut evaluation = self.interpret(Some(declaration), global, &mut observed(), reads);
+        if declaration.kind == TemporalOperator::Eventually && matches!(evaluation.result, Ok(false)) {
+            evaluation.values_text = Some(Rc::default());
+            reads.slots.extend(declaration.variables_read.iter().copied());
+        }
+        // The observer stops where it reads a crashed process, so it may have missed what would make the property false.
+        let is_down = |host: &Rc<Host>| host.state.is_none();
+        if reads.observer && matches!(evaluation.result, Ok(true)) && global.hosts().iter().any(is_down) {
+            let observer = self.interpret(None, global, &mut observed(), reads);
+            evaluation.work = evaluation.work.saturating_add(observer.work);
+            if let Some(error) = observer.result.err().filter(|error| is_read_of_crashed(error))
+                && declaration.kind == TemporalOperator::Always
+            {
+                evaluation.result = Err(error);
+            }
+        }
+        evaluation
+    }
+
+    /// Runs a property, or else the observer, and adds to `reads`.
+    fn interpret(
+        &self,
+        property: Option<&PropertyDeclaration>,
         global: &DynGlobalState<'_>,
         observer_variables: &mut Vec<Datum>,
-        sees_survivors: bool,
-        run: impl FnOnce(&mut Interpreter<'p, '_>) -> EvalResult<T>,
-    ) -> Evaluation<T> {
+        reads: &mut Reads,
+    ) -> Evaluation {
         let (program, setup) = (self.program(), &self.setup);
         let memory = Memory { variables: &mut Vec::new(), agenda: &mut Agenda::default(), observer_variables };
-        let mut surroundings =
-            PropertySurroundings { program, setup, global, sees_survivors, crashed_read: None, work: 0, reads: None };
+        let mut surroundings = PropertySurroundings::new(program, setup, global);
+        surroundings.sees_survivors = property.is_some();
+        surroundings.slots_read = std::mem::take(&mut reads.slots);
         let mut interpreter = Interpreter::new(program, setup, &mut surroundings, memory);
-        let result = run(&mut interpreter);
-        let (first_line, has_read_observer) = (interpreter.first_line, interpreter.has_read_observer.get());
-        let work = interpreter.work().saturating_add(surroundings.work);
-        add_fuel_used(work);
-        Evaluation { result, work, first_line, has_read_observer, crashed_read: surroundings.crashed_read }
+        interpreter.is_quiet = true;
+        let result = match property {
+            Some(property) => interpreter.property_holds(property),
+            None => interpreter.run_observer().map(|()| true),
+        };
+        reads.observer |= interpreter.has_read_observer.get();
+        let (first_line, work) = (interpreter.first_line, interpreter.work().saturating_add(surroundings.work));
+        reads.is_unrepeatable |= surroundings.has_read_clock.get();
+        reads.slots = surroundings.slots_read;
+        Evaluation { result, work, first_line, crashed_read: surroundings.crashed_read, values_text: None }
     }
 
     /// Evaluates every safety property that is not broken yet.
@@ -137,7 +173,7 @@ impl ProgramAlgorithm {
             if declaration.kind != TemporalOperator::Always {
                 continue;
             }
-            let Evaluation { result, crashed_read, .. } = self.eval_property(declaration, global);
+            let Evaluation { result, crashed_read, .. } = self.eval_property(property, declaration, global);
             match result {
                 Ok(true) => {}
                 // Describing the values takes time, so it's only done for the first violation.
@@ -189,7 +225,8 @@ impl ProgramAlgorithm {
                 _ => LivenessProgress::NotYet(unmet_requirement(declaration)),
             });
         }
-        let Evaluation { result, crashed_read, .. } = self.eval_property(declaration, global);
+        let Evaluation { result, crashed_read, values_text, .. } = self.eval_property(property, declaration, global);
+        let describe = || self.describe_values(declaration, global, None, None);
         let down = |process| Skip::Down(self.setup.name_of(self.program(), process));
         let skip = match (result, crashed_read) {
             (Ok(true), _) => return Some(LivenessProgress::Reached),
@@ -200,7 +237,7 @@ impl ProgramAlgorithm {
                     Some(process) => LivenessProgress::Blocked(down(process).to_string()),
                     // Finding the failing cases takes time, so it waits until the property is violated.
                     None if global.over => LivenessProgress::NotYet(self.describe_violation(declaration, global, None)),
-                    None => LivenessProgress::NotYet(self.describe_values(declaration, global, None, None)),
+                    None => LivenessProgress::NotYet(values_text.unwrap_or_default().get_or_init(describe).clone()),
                 });
             }
             (Err(error), _) => match skip_for(&error) {
@@ -232,11 +269,10 @@ impl ProgramAlgorithm {
         crashed_read: Option<ProcessId>,
     ) -> String {
         let (program, setup, log) = (self.program(), &self.setup, RefCell::default());
-        let observer_variables = &mut observer_variables(global);
+        let observer_variables = &mut observer_variables(global).to_vec();
         let memory = Memory { variables: &mut Vec::new(), agenda: &mut Agenda::default(), observer_variables };
-        let (sees_survivors, reads) = (true, Some(&log));
-        let mut surroundings =
-            PropertySurroundings { program, setup, global, sees_survivors, crashed_read: None, work: 0, reads };
+        let mut surroundings = PropertySurroundings::new(program, setup, global);
+        surroundings.reads = Some(&log);
         let cases = Interpreter::new(program, setup, &mut surroundings, memory)
             .failing_cases(declaration, &|| log.borrow_mut().clear());
         let describe = || cases.ok()?.describe(&program.symbol_names);
@@ -293,8 +329,8 @@ fn unmet_requirement(declaration: &PropertyDeclaration) -> String {
     ["the requirement “", declaration.condition_text.trim_end_matches('.'), "” isn't met"].concat()
 }
 
-pub fn observer_variables(global: &DynGlobalState<'_>) -> Vec<Datum> {
-    global.ghost.as_any().downcast_ref().map_or_else(Vec::new, |ghost: &ObserverState| ghost.variables.clone())
+pub fn observer_variables<'a>(global: &DynGlobalState<'a>) -> &'a [Datum] {
+    global.ghost.as_any().downcast_ref().map_or(&[], |ghost: &ObserverState| &ghost.variables)
 }
 
 fn is_read_of_crashed(error: &ProgramError) -> bool {

@@ -1,0 +1,73 @@
+//! Lets a large list or set grow without being copied, although its previous version is still in use.
+//!
+//! A durable log is shared with the disk, so each `append` would copy it. But by then the disk has let go of the version
+//! before that, which only lacks the last few elements. The two versions therefore take turns.
+
+use std::any::Any;
+use std::cell::RefCell;
+use std::rc::Weak;
+
+use super::datum::Datum;
+use super::limits::MAX_PROCESSES;
+use super::mistake::ErrorKind;
+
+/// A shorter collection is simply copied.
+const MIN_LENGTH: u32 = 256;
+/// The most values in all spares of a thread together.
+const MAX_TOTAL_SIZE: u32 = 1_000_000;
+
+struct Spare {
+    earlier: Datum,
+    /// The collection that has grown out of `earlier`.
+    grown: Weak<dyn Any>,
+}
+
+thread_local! {
+    static SPARES: RefCell<Vec<Spare>> = const { RefCell::new(Vec::new()) };
+}
+
+/// Calls `grow`, which must only `append` or `add` to the value. Only a value from before this event can become a
+/// spare, because an extra owner of a newer one would change what `growth.rs` charges.
+pub fn grow_with_spare(
+    value: &mut Datum,
+    predates_event: bool,
+    grow: impl FnOnce(&mut Datum) -> Result<Datum, ErrorKind>,
+) -> Result<Datum, ErrorKind> {
+    if value.element_count() < Some(MIN_LENGTH) {
+        return grow(value);
+    }
+    let mut earlier = take_spare(value);
+    if predates_event && value.owner_count() > 1 {
+        let unused = earlier.replace(value.clone()).filter(|spare| spare.owner_count() == 1);
+        if let Some(mut spare) = unused {
+            spare.catch_up_with(value);
+            *value = spare;
+        }
+    }
+    let result = grow(value)?;
+    if let Some((earlier, grown)) = earlier.zip(value.downgrade()) {
+        keep_spare(Spare { earlier, grown });
+    }
+    Ok(result)
+}
+
+fn take_spare(value: &Datum) -> Option<Datum> {
+    let identity = value.downgrade()?;
+    SPARES.with_borrow_mut(|spares| {
+        let index = spares.iter().position(|spare| spare.grown.ptr_eq(&identity))?;
+        Some(spares.remove(index).earlier)
+    })
+}
+
+/// Adds a spare, and drops the useless ones and the oldest that no longer fit.
+fn keep_spare(spare: Spare) {
+    SPARES.with_borrow_mut(|spares| {
+        spares.insert(0, spare);
+        spares.truncate(MAX_PROCESSES.into());
+        let mut total = 0;
+        spares.retain(|spare| {
+            total += spare.earlier.size();
+            spare.grown.strong_count() > 0 && total <= MAX_TOTAL_SIZE
+        });
+    });
+}

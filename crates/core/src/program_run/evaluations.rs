@@ -1,0 +1,123 @@
+//! Remembers the results of properties and of the observer by the values that they read, so that most events run neither.
+//!
+//! What a piece of code reads is learned by running it. A result is only kept if its key covers everything that it read.
+//! It includes the steps that it took, and those are charged again, so a run doesn't depend on what is remembered.
+
+use std::cell::OnceCell;
+use std::rc::Rc;
+
+use super::properties::observer_variables;
+use super::stamps::Stamps;
+use crate::model::{Digest, ProcessId, Set};
+use crate::program::EvalResult;
+use crate::program::definition::Definition;
+use crate::sim::DynGlobalState;
+
+/// The table of results grows between these sizes. It starts small because most runs are short.
+const MIN_RESULTS: usize = 16;
+const MAX_RESULTS: usize = 1 << 14;
+
+/// The result of code that sees all processes.
+#[derive(Clone)]
+pub struct Evaluation {
+    pub result: EvalResult<bool>,
+    pub work: u32,
+    pub first_line: u16,
+    /// A crashed process of which the code asked for a variable.
+    pub crashed_read: Option<ProcessId>,
+    /// For an `eventually` property that is false, a place for the sentence that lists the values.
+    pub values_text: Option<Rc<OnceCell<String>>>,
+}
+
+/// What one evaluation has read, apart from which processes are up.
+#[derive(Default)]
+pub struct Reads {
+    /// The slots of the processes' variables.
+    pub slots: Set<u16>,
+    pub observer: bool,
+    /// Whether the result can't stand in for another evaluation, because the code read the time or changed something.
+    pub is_unrepeatable: bool,
+}
+
+/// Everything that one piece of code has read so far.
+#[derive(Default)]
+struct Inputs {
+    columns: Set<usize>,
+    observer: bool,
+    /// Grows with the inputs, so that older keys no longer match.
+    generation: u32,
+}
+
+#[derive(Default)]
+pub struct Evaluations {
+    stamps: Stamps,
+    inputs: Vec<Inputs>,
+    /// Each result is at the position that its key names, until another one takes that position.
+    results: Vec<Option<(u64, Evaluation)>>,
+    /// How often any code had to run.
+    pub run_count: u64,
+}
+
+impl Evaluations {
+    /// The result of the code with this number at this moment. `evaluate` is only called if that isn't known.
+    pub fn recall(
+        &mut self,
+        program: &Definition,
+        code: u8,
+        global: &DynGlobalState<'_>,
+        evaluate: &mut dyn FnMut(&mut Reads) -> Evaluation,
+    ) -> Evaluation {
+        self.inputs.resize_with(self.inputs.len().max(usize::from(code) + 1), Inputs::default);
+        self.stamps.update(program, global.hosts());
+        let key = self.key(code, global);
+        if let Some(Some((known_key, known))) = self.results.get(self.position(key))
+            && *known_key == key
+        {
+            return known.clone();
+        }
+        self.run_count += 1;
+        let mut reads = Reads::default();
+        let evaluation = evaluate(&mut reads);
+        if !reads.is_unrepeatable && !self.learn(code, &reads) {
+            self.keep(key, evaluation.clone());
+        }
+        evaluation
+    }
+
+    fn key(&mut self, code: u8, global: &DynGlobalState<'_>) -> u64 {
+        let (inputs, mut key) = (&self.inputs[usize::from(code)], Digest::new());
+        key.mix(u64::from(inputs.generation) << 8 | u64::from(code));
+        key.mix(self.stamps.up);
+        for column in &inputs.columns {
+            key.mix(self.stamps.of_column(*column));
+        }
+        if inputs.observer {
+            key.mix(self.stamps.of_observer(observer_variables(global)));
+        }
+        key.value()
+    }
+
+    /// Adds to the inputs of some code. Returns whether any of them is new.
+    fn learn(&mut self, code: u8, reads: &Reads) -> bool {
+        let inputs = &mut self.inputs[usize::from(code)];
+        let mut is_new = reads.observer && !inputs.observer;
+        inputs.observer |= reads.observer;
+        for slot in &reads.slots {
+            is_new |= inputs.columns.insert(self.stamps.watch(*slot));
+        }
+        inputs.generation += u32::from(is_new);
+        is_new
+    }
+
+    fn keep(&mut self, key: u64, evaluation: Evaluation) {
+        if self.results.len() < MAX_RESULTS && self.run_count > self.results.len() as u64 {
+            self.results = vec![None; (4 * self.results.len()).max(MIN_RESULTS)];
+        }
+        let position = self.position(key);
+        self.results[position] = Some((key, evaluation));
+    }
+
+    fn position(&self, key: u64) -> usize {
+        key as usize & self.results.len().wrapping_sub(1)
+    }
+}
