@@ -90,7 +90,7 @@ struct Walk<'a> {
     is_saturated: bool,
     /// The arguments to choose from for each kind of request, once they have been needed.
     arguments: Map<u8, Vec<u32>>,
-    /// The requests that were refused since the last step of their process.
+    /// The requests that were refused since the last step of their process, sorted.
     refused: Vec<(ProcessId, u8, u32)>,
 }
 
@@ -385,15 +385,13 @@ impl Walk<'_> {
                     self.dice.one_of(self.arguments.get_or_insert_with(offer, list))?
                 }
             };
-            if self.refused.contains(&(process, offer, argument)) {
-                continue;
-            }
+            let Err(place) = self.refused.binary_search(&(process, offer, argument)) else { continue };
             let request = Action::Request { process, offer, argument };
             if self.world.refusal(&request).is_none() {
                 self.requests_left -= 1;
                 return Some(request);
             }
-            self.refused.push((process, offer, argument));
+            self.refused.insert(place, (process, offer, argument));
         }
         self.requests_left -= u32::from(self.world.pending().is_empty());
         self.is_saturated = self.world.referee().is_some();
