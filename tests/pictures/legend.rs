@@ -168,7 +168,15 @@ impl Raster {
                 walked += length;
             }
         }
-        self.paint(stroke.tone, alpha, |p| lines.iter().any(|&(a, b)| segment_distance(p - shift, a, b) <= half));
+        // No line is longer than a quarter of a pixel, so only those that start in a narrow column can cover a point.
+        lines.sort_by(|a, b| a.0.x.total_cmp(&b.0.x));
+        let reach = half + 0.5;
+        self.paint(stroke.tone, alpha, |p| {
+            let p = p - shift;
+            let first = lines.partition_point(|(a, _)| a.x < p.x - reach);
+            let mut near = lines[first..].iter().take_while(|(a, _)| a.x <= p.x + reach);
+            near.any(|&(a, b)| segment_distance(p, a, b) <= half)
+        });
     }
 
     fn paint(&mut self, tone: Tone, alpha: f64, covered: impl Fn(Point) -> bool) {
@@ -184,7 +192,11 @@ impl Raster {
     /// What stands out from the ground to this eye.
     fn shape(&self, eye: Eye) -> Vec<bool> {
         let ground = eye.sees(linear(self.theme.colour(Tone::Canvas)));
-        self.cells.iter().map(|cell| contrast(eye.sees(*cell), ground) >= STANDS_OUT).collect()
+        let mut shape = Vec::new();
+        for alike in self.cells.chunk_by(|a, b| a == b) {
+            shape.resize(shape.len() + alike.len(), contrast(eye.sees(alike[0]), ground) >= STANDS_OUT);
+        }
+        shape
     }
 }
 
@@ -242,8 +254,12 @@ fn hatched(hatch: Hatch, p: Point) -> bool {
 
 /// How much of both shapes together is in one of them only, from 0 (alike) to 1.
 fn difference(a: &[bool], b: &[bool]) -> f64 {
-    let count = |of: fn(bool, bool) -> bool| a.iter().zip(b).filter(|(a, b)| of(**a, **b)).count() as f64;
-    count(|a, b| a != b) / count(|a, b| a || b).max(1.0)
+    let (mut in_one, mut in_either) = (0, 0);
+    for (&a, &b) in a.iter().zip(b) {
+        in_one += u32::from(a != b);
+        in_either += u32::from(a || b);
+    }
+    f64::from(in_one) / f64::from(in_either.max(1))
 }
 
 #[test]
@@ -310,10 +326,10 @@ fn hue_alone_makes_no_difference() {
     assert_eq!((drawn(LegendMark::Ask, Hue::Red).width, SAMPLE_SIZE.0), (SAMPLE_SIZE.0, 36.0));
     for mark in [LegendMark::Leads, LegendMark::Decided, LegendMark::Timer, LegendMark::Slow] {
         for theme in Theme::ALL {
-            for eye in EYES {
-                for (a, b) in [(Hue::Amber, Hue::Slate), (Hue::Red, Hue::Green), (Hue::Blue, Hue::Magenta)] {
-                    let [a, b] = [a, b].map(|family| Raster::of(&drawn(mark, family), theme).shape(eye));
-                    assert!(difference(&a, &b) < UNLIKE, "{theme:?}, {eye:?}: {mark:?}");
+            for hues in [[Hue::Amber, Hue::Slate], [Hue::Red, Hue::Green], [Hue::Blue, Hue::Magenta]] {
+                let [a, b] = hues.map(|family| Raster::of(&drawn(mark, family), theme));
+                for eye in EYES {
+                    assert!(difference(&a.shape(eye), &b.shape(eye)) < UNLIKE, "{theme:?}, {eye:?}: {mark:?}");
                 }
             }
         }

@@ -182,9 +182,8 @@ fn everything_is_found_by_its_own_name() {
             // Several algorithms may have a run of the same name.
             let named = [scenario.title.to_owned(), format!("{} {}", entry.card.name, scenario.title)];
             let place = |title: &String| found(title).iter().position(|found| *found == key);
-            let places = named.each_ref().map(place);
-            let is_near = places.iter().flatten().any(|place| *place < 3);
-            assert!(is_near, "“{}” finds {key} at {places:?}", scenario.title);
+            let is_near = named.iter().filter_map(place).any(|place| place < 3);
+            assert!(is_near, "“{}” finds {key} at {:?}", scenario.title, named.each_ref().map(place));
         }
     }
     for concept in concepts() {

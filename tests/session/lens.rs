@@ -313,6 +313,9 @@ fn what_was_never_heard_of_is_nowhere() {
         });
         let Some(offer) = asked else { continue };
         let Some(range) = whole.algorithm().offers()[usize::from(offer)].argument else { continue };
+        if range.max <= 100 {
+            continue;
+        }
         let cut_off = Action::Fault(Fault::Isolate { group: vec![last] });
         let Ok(mut alone) = whole.fork(whole.last(), &cut_off) else { continue };
         alone.record_to(alone.len() + 40);

@@ -88,6 +88,7 @@ fn before(recording: &Recording, process: ProcessId, until: Time) -> u32 {
 /// Every event that is promised to be the same is the same. How many are, and how many others the whole run has.
 fn compare(name: &str, whole: &Recording, fork: &Recording, event: u32) -> (u64, u64) {
     let (mut same, mut different) = (0, 0);
+    let mut promised = Vec::new();
     let common = unaffected_by(whole, fork, event);
     let until = whole.head().now().min(fork.head().now());
     for (process, &limit) in (0..).map(ProcessId).zip(&common.0) {
@@ -97,14 +98,16 @@ fn compare(name: &str, whole: &Recording, fork: &Recording, event: u32) -> (u64,
         }
         let limit = limit.min(all_of_whole).min(all_of_fork);
         for nth in 1..=limit {
-            let event_in = |recording: &Recording| {
-                let point = recording.causal_order().nth_of(process, nth).expect("counted");
-                local(recording, point.event, process)
-            };
-            assert_eq!(event_in(whole), event_in(fork), "{name}: event {nth} of {process}");
+            let events = [whole, fork].map(|run| run.causal_order().nth_of(process, nth).expect("counted").event);
+            promised.push((events, process, nth));
         }
         same += u64::from(limit);
         different += u64::from(all_of_whole - limit);
+    }
+    // In the order of the run, each replay continues from the previous one.
+    promised.sort_by_key(|(events, ..)| *events);
+    for ([here, there], process, nth) in promised {
+        assert_eq!(local(whole, here, process), local(fork, there, process), "{name}: event {nth} of {process}");
     }
     (same, different)
 }
