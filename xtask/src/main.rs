@@ -9,6 +9,7 @@ mod build;
 mod crates;
 mod engines;
 mod guides;
+mod lints;
 mod new_algorithm;
 mod nginx;
 mod options;

@@ -27,21 +27,24 @@ const INTERNAL: &str = "internal";
 /// How many differences are printed.
 const SHOWN: usize = 30;
 
+/// Makes a Cargo command from a line of arguments.
+type Cargo = fn(&str) -> Command;
+
 pub fn run(arguments: Vec<String>) -> TaskResult {
     let mut options = Options::new(arguments);
     let accept = options.flag("--accept");
     options.end()?;
     if !accept {
-        return check();
+        return check(process::cargo_command);
     }
-    let text: String = public_items()?.into_iter().map(|item| item + "\n").collect();
+    let text: String = public_items(process::cargo_command)?.into_iter().map(|item| item + "\n").collect();
     fs::write(root().join(LIST), text).map_err(|error| format!("{LIST} cannot be written: {error}.").into())
 }
 
-pub fn check() -> TaskResult {
+pub fn check(cargo: Cargo) -> TaskResult {
     let text = fs::read_to_string(root().join(LIST)).map_err(|error| format!("{LIST} cannot be read: {error}."))?;
     let listed: BTreeSet<String> = text.lines().map(str::to_owned).collect();
-    let found = public_items()?;
+    let found = public_items(cargo)?;
     if found == listed {
         println!("The {} public items are those in {LIST}.", found.len());
         return Ok(());
@@ -54,8 +57,8 @@ pub fn check() -> TaskResult {
     )))
 }
 
-fn public_items() -> TaskResult<BTreeSet<String>> {
-    write_documentation()?;
+fn public_items(cargo: Cargo) -> TaskResult<BTreeSet<String>> {
+    write_documentation(cargo)?;
     let mut items = BTreeSet::new();
     for package in PACKAGES {
         let documentation = documentation(package)?;
@@ -66,8 +69,8 @@ fn public_items() -> TaskResult<BTreeSet<String>> {
 }
 
 /// Writes the JSON for all libraries at once. A package by itself has other features, so it would be checked again.
-fn write_documentation() -> TaskResult {
-    let mut cargo = process::cargo_command("doc --quiet --locked --workspace --lib --no-deps");
+fn write_documentation(cargo: Cargo) -> TaskResult {
+    let mut cargo = cargo("doc --quiet --locked --workspace --lib --no-deps");
     cargo.env("RUSTDOCFLAGS", "-Zunstable-options --output-format=json --document-hidden-items --cap-lints=allow");
     cargo.env("RUSTDOC", this_program()?).env(AS_RUSTDOC, "1");
     process::run(&mut cargo, "`cargo doc`")

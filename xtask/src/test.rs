@@ -4,7 +4,7 @@ use crate::background::{Background, Priority, this_program};
 use crate::options::Options;
 use crate::process::{cargo_command, run as run_command, spoken};
 use crate::times::Kind;
-use crate::{Failure, TaskResult, engines, guides, nginx, public_api, root, target_folder, test_install, tools};
+use crate::{Failure, TaskResult, engines, guides, lints, nginx, public_api, root, target_folder, test_install, tools};
 use std::env::consts::EXE_SUFFIX;
 use std::process::Command;
 use std::thread;
@@ -28,19 +28,15 @@ type Stage = (&'static str, fn() -> TaskResult);
 
 const NATIVE: &[Stage] = &[
     ("formatting", || cargo("fmt --all --check")),
-    // This also compiles `tests/released-api`, which uses the API of every release.
-    ("lints", || cargo("clippy --workspace --all-targets --locked -- -D warnings")),
-    ("lints of the page", || {
-        cargo(
-            "clippy --package orrery --lib --bins --features parts --target wasm32-unknown-unknown --locked -- -D warnings",
-        )
-    }),
-    ("public items", public_api::check),
-    ("documentation", documentation),
+    ("lints", lints::workspace),
+    ("lints of the page", lints::page),
+    ("public items", || public_api::check(lints::cargo_after_clippy)),
+    ("documentation", lints::documentation),
     ("licences and origins", packages),
     ("tests inside layers", || native(INSIDE_LAYERS)),
     ("tests across layers", || native(ACROSS_LAYERS)),
-    ("documented examples", || cargo("test --package orrery --doc --locked")),
+    // Only `orrery` has examples. The other two give its dependencies the features that they were compiled with above.
+    ("documented examples", || cargo("test -p orrery -p orrery-derive -p orrery-guides --doc --locked")),
 ];
 
 const INSIDE_LAYERS: &str = "--lib";
@@ -137,12 +133,6 @@ fn native(targets: &str) -> TaskResult {
     let mut command = cargo_command(&line);
     let runner = format!("target.'cfg(all())'.runner = ['{}', 'run-tests']", this_program()?.display());
     run_command(command.args(["--config", &runner]), &format!("`cargo {line}`"))
-}
-
-/// Builds the documentation, that of private items too, to find links that lead nowhere.
-fn documentation() -> TaskResult {
-    let line = "doc --workspace --no-deps --document-private-items --locked";
-    run_command(cargo_command(line).env("RUSTDOCFLAGS", "-D warnings --cfg internal_docs"), &format!("`cargo {line}`"))
 }
 
 /// Checks licences and origins against deny.toml.
