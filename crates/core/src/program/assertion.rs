@@ -17,7 +17,7 @@ pub fn parse_assertion(cursor: &mut Cursor<'_, '_>) -> ParseResult<StatementKind
     // A string or a list that isn't empty counts as true, so these would hold whatever the values in them are.
     let instead = match condition.kind {
         ExprKind::List(_) => Some("write assert x > 0, \"message\" without parentheses"),
-        ExprKind::Text(_) => Some("write it without quotes, and put a message after a comma"),
+        ExprKind::Text(_) => Some("write the condition without quotes, as in assert x > 0, \"message\""),
         ExprKind::Comprehension(_) if is_in_parentheses => Some("write all(… for …) or any(… for …)"),
         _ => None,
     };

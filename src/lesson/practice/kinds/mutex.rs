@@ -64,8 +64,8 @@ fn build(requests: Requests, first_clock: u32, clock_step: u32) -> Option<Proble
                  enters one round trip later, at {time} ms."
             ),
             Some(previous) => format!(
-                "{process} is next, with {stamp}. {previous} defers its REPLY until it leaves at {} ms, so {process} \
-                 enters at {time} ms.",
+                "{process} has the next lowest timestamp, {stamp}. {previous} defers its REPLY until it leaves the \
+                 critical section at {} ms, so {process} enters at {time} ms.",
                 times[previous.index()] + SECTION
             ),
         };

@@ -302,7 +302,10 @@ impl TeacherParser<'_, '_> {
         }
         let mut tokens = lines.iter().flat_map(|line| &line.tokens);
         if let Some((_, location)) = tokens.find(|(token, _)| *token == Token::Name("now")) {
-            return missing(*location, "a value other than “now”; an assignment sees only the order of events");
+            return missing(
+                *location,
+                "an expression without “now”; an assignment can check only the order of events, not their times",
+            );
         }
         let wanted = if specification.id.is_empty() {
             "a title line; for example, write assignment my-id \"My title\""

@@ -1,6 +1,6 @@
 //! What Byzantine reliable broadcast promises, as long as fewer than a third of all processes fail or lie.
 
-use super::{Bracha, Content, SENDER, max_faulty};
+use super::{Bracha, Content, SENDER, count_senders, max_faulty};
 use crate::sim::prelude::*;
 
 pub fn all() -> &'static [Property<Bracha>] {
@@ -70,7 +70,7 @@ fn totality(view: &Global<'_>) -> LivenessProgress {
 }
 
 fn all_deliver(view: &Global<'_>) -> LivenessProgress {
-    let Some((id, _)) = correct_processes(view).find(|(_, process)| process.delivered.is_none()) else {
+    let Some((id, waiting)) = correct_processes(view).find(|(_, process)| process.delivered.is_none()) else {
         return LivenessProgress::Reached;
     };
     let faulty_count = view.count() - correct_processes(view).count() as u16;
@@ -79,5 +79,9 @@ fn all_deliver(view: &Global<'_>) -> LivenessProgress {
             "{id} hasn’t delivered a value, and more than f processes are faulty"
         ));
     }
-    LivenessProgress::NotYet(format!("{id} hasn’t delivered a value"))
+    let needed = 2 * max_faulty(view.count()) + 1;
+    LivenessProgress::NotYet(match waiting.readies.values().map(|m| count_senders(&waiting.readies, *m)).max() {
+        Some(count) => format!("{id} has only {count} of the {needed} matching READY messages that it needs"),
+        None => format!("{id} hasn’t delivered a value"),
+    })
 }

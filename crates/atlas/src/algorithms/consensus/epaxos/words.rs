@@ -169,7 +169,7 @@ fn commits(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
     let fast = format!("{me} receives PRE-ACCEPT-OK from {from} and commits instance {instance} on the fast path.");
     let (headline, rule) = match message {
         Message::PreAcceptOk { vote, .. } if vote.status == Status::PreAcceptedChanged => {
-            (fast, format!("{from} changed the proposal, but the slow path is disabled. "))
+            (fast, format!("{from} changed the proposal, so {me} should take the slow path, but it is disabled. "))
         }
         Message::PreAcceptOk { .. } => (
             fast,

@@ -201,7 +201,9 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
         .caption("wants the lock"),
         ClientState::Reading(token) => Narration::new(
             format!("{me} receives the GRANT and sends a READ request with token {token}."),
-            "The client includes its fencing token in every request to the storage service.",
+            format!(
+                "Token {token} identifies {me}’s new lease, so {me} includes it in every request to the storage service."
+            ),
         ),
         ClientState::Working(_, value) => Narration::new(
             format!("{me} receives the file’s value, {value}, in a VALUE reply and starts its update."),
@@ -220,12 +222,21 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
                 )
             },
         ),
-        ClientState::Idle => Narration::new(
-            format!("{me} learns that its WRITE succeeded and sends a RELEASE to {SERVICE}."),
-            "The storage service has confirmed the update. The client releases the lock so that other clients \
-             don’t have to wait for the lease to expire.",
-        )
-        .phase(RELEASING),
+        ClientState::Idle => {
+            let ClientState::Writing(token, value) = before.state else { return None };
+            let read = match value.saturating_sub(1) {
+                0 => "the file’s initial value, 0,".to_owned(),
+                earlier => format!("the {earlier} that an earlier update had stored"),
+            };
+            Narration::new(
+                format!("{me} learns that its WRITE succeeded and sends a RELEASE to {SERVICE}."),
+                format!(
+                    "Using token {token}, {me} read {read} and incremented it to {value}. The RELEASE frees the \
+                     lock if {me} still holds it."
+                ),
+            )
+            .phase(RELEASING)
+        }
     })
 }
 

@@ -280,6 +280,19 @@ fn read_rule(versions: &Siblings) -> &'static str {
     }
 }
 
+/// Explains why a read doesn’t return a value that one of the earlier replies contained, if it was deleted.
+fn missed_delete(operation: &Operation, result: &Siblings) -> Option<String> {
+    let tombstone = result.iter().find(|version| version.is_tombstone())?;
+    operation.answers.iter().find_map(|(node, held)| {
+        let stale = held.iter().find(|version| !version.is_tombstone() && version.is_replaced_by(tombstone))?;
+        let (value, dot) = (stale.value, stale.dot);
+        Some(format!(
+            "{node} missed the delete, so it still reported {value} (version {dot}). The tombstone shows that this \
+             version was deleted, so the read correctly leaves it out."
+        ))
+    })
+}
+
 /// A WRITE at a replica, which belongs either to a client’s write or to a read repair.
 fn store(step: &Step<'_>, from: ProcessId, operation: u32, versions: &Siblings) -> Option<Narration> {
     let (me, before, after) = (step.me, &step.before?.stable.store, &step.after.stable.store);
@@ -351,7 +364,7 @@ fn count_reply(step: &Step<'_>, from: ProcessId, operation: &Operation) -> Narra
         (None, _) => format!("{me} sends REPLY to {client}"),
     };
     let mut reason = match result {
-        Some(versions) => read_rule(versions).to_owned(),
+        Some(versions) => missed_delete(operation, versions).unwrap_or_else(|| read_rule(versions).to_owned()),
         None => format!(
             "The coordinator needs only {quorum} = {needed} replies, counting its own, so a slow or crashed replica doesn’t block the client."
         ),
