@@ -194,7 +194,7 @@ impl PlainCheck {
             Activity::Shortening(shortening) => shortening.1.totals(),
             _ => awaited.map_or((0, 0, 0, 0), totals_of),
         };
-        let earlier = self.totals;
+        let (earlier, bytes) = (self.totals, bytes.max(self.shared_bytes()));
         (earlier.0 + states, earlier.1 + transitions + self.notes.steps(), earlier.2.max(depth), earlier.3.max(bytes))
     }
 
@@ -343,10 +343,15 @@ impl PlainCheck {
         }
     }
 
+    /// The most memory that all workers have used together. A thread reports the memory of its whole process.
+    fn shared_bytes(&self) -> usize {
+        self.workers.peak_bytes / self.limits.threads.max(1)
+    }
+
     /// Whether there are other workers, and enough memory for each one to run a search of this round.
     fn can_share_searches(&self) -> bool {
         let expected = self.round_states().saturating_mul(BYTES_PER_STATE * self.workers.count() as u64);
-        self.workers.count() > 1 && expected.max(self.workers.peak_bytes as u64) <= self.limits.bytes as u64
+        self.workers.count() > 1 && expected.max(self.shared_bytes() as u64) <= self.limits.bytes as u64
     }
 
     /// Gives the workers the jobs that come next.
