@@ -22,6 +22,7 @@ use orrery::scene::input::time_scale::TimeAxis;
 use orrery::session::{CausalityMessage, Session, ViewMessage, Zoom, outside};
 use orrery::sim::{Action, AlgorithmAdapter, Plan};
 use orrery::trace::Recording;
+use orrery_core::internal::{default_plan, parse_definition, program_algorithm};
 
 const A: ProcessId = ProcessId(0);
 /// Number of events that one sample records.
@@ -234,6 +235,50 @@ fn logged(events: u32) -> String {
     (0..events).map(line).collect::<Vec<_>>().join("\n")
 }
 
+/// Clients that keep calling a server. The benchmark fills in the server's collection and how it grows.
+const CALLS: &str = "language 2
+role Server:
+    state: total = 0
+    COLLECTION
+    on ADD from client:
+        total += 1
+        GROW
+        send DONE(total) to client
+role Client * 10 in 1..249:
+    state: seen = 0
+    on start: timer next in exponential(100 ms)
+    on timer next:
+        send ADD to Server
+        timer next in exponential(100 ms)
+    on DONE(total): seen = total
+always \"no client is ahead\": all(c.seen <= Server.total for c in Client)
+";
+
+/// Programs at two sizes. An event should cost about the same at both.
+fn programs(c: &mut Criterion) {
+    let mut group = c.benchmark_group("program");
+    let cases = [
+        ("clients", "durable: kept = 0", "pass", 100),
+        ("set", "state: kept = {}", "kept.add(total)", 10),
+        ("list", "state: kept = []", "kept.append(total)", 10),
+        ("map", "state: kept = {}", "kept[total] = client", 10),
+        ("durable list", "durable: kept = []", "kept.append(total)", 10),
+    ];
+    for (name, collection, grow, most_clients) in cases {
+        let text = CALLS.replace("COLLECTION", collection).replace("GROW", grow);
+        let program = Rc::new(parse_definition(&text).expect("a program"));
+        for (clients, events) in [(10, 9_000), (most_clients, 90_000_u32)] {
+            let plan = Rc::new(default_plan(&program).processes(clients + 1));
+            let start = || Recording::new(program_algorithm(&program, &plan), plan.clone(), Vec::new());
+            group.throughput(Throughput::Elements(events.into())).sample_size(10);
+            group.bench_function(format!("{name}: {clients} clients, {events} events"), |b| {
+                b.iter(|| assert!(start().record_to(events)));
+            });
+        }
+    }
+    group.finish();
+}
+
 /// Logs, from their text to a run through which one can step.
 fn logs(c: &mut Criterion) {
     let mut group = c.benchmark_group("log");
@@ -274,5 +319,5 @@ fn histories(c: &mut Criterion) {
     group.finish();
 }
 
-criterion_group!(benches, record, seek, stamps, draw, share, logs, histories);
+criterion_group!(benches, record, programs, seek, stamps, draw, share, logs, histories);
 criterion_main!(benches);

@@ -472,6 +472,28 @@ mod tests {
     }
 
     #[test]
+    fn a_collection_keeps_its_size_and_depth_right_through_any_changes() {
+        let pair = Datum::list(numbers(2)).unwrap();
+        let parts =
+            [Datum::Number(1), Datum::Number(2), Datum::empty(), Datum::list(vec![pair.clone()]).unwrap(), pair];
+        let (mut list, mut set, mut map) = (Datum::list(numbers(3)).unwrap(), Datum::empty(), Datum::empty());
+        for seed in 0..2_000_u32 {
+            let [key, value, action] = [0_u8, 1, 2].map(|draw| (crate::model::digest_of(&(seed, draw)) % 5) as usize);
+            list.replace_element(key, parts[value].clone()).unwrap();
+            map.replace_entry(&parts[key], (action < 3).then(|| parts[value].clone()));
+            set.add_to_set(parts[key].clone());
+            set.remove_from_set(&parts[value]).unwrap();
+            for changed in [&list, &set, &map] {
+                let mut measured = changed.clone();
+                measured.mutate_list(|_| Ok(()));
+                measured.mutate_set(|_| Ok(()));
+                measured.mutate_map(|_| Ok(()));
+                assert_eq!(*changed, measured);
+            }
+        }
+    }
+
+    #[test]
     fn lists_are_ordered_by_their_first_difference() {
         let stamp = |clock, process| {
             let parts = vec![Datum::Number(clock), Datum::Process(ProcessId(process))];

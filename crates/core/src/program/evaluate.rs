@@ -392,10 +392,10 @@ impl<'p> Interpreter<'p, '_> {
 /// The result of a comparison, or `None` if it isn't defined for these values.
 #[inline]
 pub fn compare(comparison: Comparison, left: &Datum, right: &Datum) -> Option<bool> {
-    let is_at_most = |a: &Datum, b: &Datum, is_strict: bool| match (a, b) {
-        (Datum::Number(a), Datum::Number(b)) => Some(a < b || a == b && !is_strict),
-        _ => a.is_at_most(b).map(|is_at_most| is_at_most && !(is_strict && a == b)),
-    };
+    if let (Datum::Number(left), Datum::Number(right)) = (left, right) {
+        return compare_numbers(comparison, *left, *right);
+    }
+    let is_at_most = |a: &Datum, b: &Datum, is_strict: bool| Some(a.is_at_most(b)? && !(is_strict && a == b));
     match comparison {
         Comparison::Equal | Comparison::Unequal => {
             left.is_comparable(right).then(|| (left == right) == (comparison == Comparison::Equal))
@@ -405,6 +405,19 @@ pub fn compare(comparison: Comparison, left: &Datum, right: &Datum) -> Option<bo
         Comparison::In => right.contains(left),
         Comparison::NotIn => right.contains(left).map(|has| !has),
     }
+}
+
+#[inline]
+pub fn compare_numbers(comparison: Comparison, left: i64, right: i64) -> Option<bool> {
+    Some(match comparison {
+        Comparison::Equal => left == right,
+        Comparison::Unequal => left != right,
+        Comparison::AtMost => left <= right,
+        Comparison::Less => left < right,
+        Comparison::AtLeast => left >= right,
+        Comparison::Greater => left > right,
+        Comparison::In | Comparison::NotIn => return None,
+    })
 }
 
 /// Attaches a source location to the error of a result.

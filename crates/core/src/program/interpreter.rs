@@ -34,6 +34,10 @@ pub trait Surroundings {
     fn allows_scans(&self) -> bool {
         false
     }
+    /// The result of [`Surroundings::variables`] for each process, if it is at hand. Only these slots have to be right.
+    fn variables_of_all(&self, _slots: &[u16]) -> Option<&[Option<Vec<Datum>>]> {
+        None
+    }
     /// Whether the code is judged with the state that survives a crash. Only properties are.
     fn sees_survivors(&self) -> bool {
         false

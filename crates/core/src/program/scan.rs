@@ -5,7 +5,7 @@
 //! unusual to that loop, including every error.
 
 use super::datum::Datum;
-use super::evaluate::compare;
+use super::evaluate::{compare, compare_numbers};
 use super::interpreter::Interpreter;
 use super::keywords::{BuiltinFunction, BuiltinName, Comparison};
 use super::limits::MAX_EVAL_DEPTH;
@@ -75,6 +75,22 @@ impl<'a> Case<'a> {
         }
     }
 
+    /// The result and the steps of the most common term, without any calls.
+    #[inline(always)]
+    fn compare_numbers(&self, term: &Term) -> Option<(bool, u32)> {
+        let Term::Compare(comparison, operands) = term else { return None };
+        let number = |term: &Term| match term {
+            Term::Fixed(Datum::Number(number), steps) => Some((*number, *steps)),
+            Term::Variable(slot) => match self.variables.get(usize::from(*slot))? {
+                Datum::Number(number) => Some((*number, 2)),
+                _ => None,
+            },
+            _ => None,
+        };
+        let ((left, left_steps), (right, right_steps)) = (number(&operands[0])?, number(&operands[1])?);
+        Some((compare_numbers(*comparison, left, right)?, 1 + left_steps + right_steps))
+    }
+
     fn truth(&self, value: &Datum) -> Option<bool> {
         (self.is_language_2 || matches!(value, Datum::Bool(_))).then(|| value.is_truthy())
     }
@@ -85,6 +101,8 @@ struct Loop {
     variable: Storage,
     /// The role that it runs through, or `None` for all processes.
     role: Option<u8>,
+    /// The variables that it reads of each process.
+    slots: Vec<u16>,
     expressions_left: u16,
 }
 
@@ -113,11 +131,17 @@ impl<'p> Interpreter<'p, '_> {
         if members.len() < MIN_PROCESSES || !is_shallow || !self.surroundings.allows_scans() {
             return None;
         }
-        let mut scanned = Loop { variable: Storage::Local(name.slot), role, expressions_left: MAX_EXPRESSIONS };
+        let mut scanned =
+            Loop { variable: Storage::Local(name.slot), role, slots: Vec::new(), expressions_left: MAX_EXPRESSIONS };
         let (conditions, element) = (self.terms(&clause.conditions, &mut scanned)?, self.term(element, &mut scanned)?);
         let (mut fuel, mut up_count, mut last) = (self.fuel_used, 0, None);
+        let at_hand = self.surroundings.variables_of_all(&scanned.slots);
         'processes: for process in members.map(ProcessId) {
-            let Some(variables) = self.surroundings.variables(process) else { continue };
+            let variables = match at_hand {
+                Some(all) => all.get(process.index())?.as_deref(),
+                None => self.surroundings.variables(process),
+            };
+            let Some(variables) = variables else { continue };
             (up_count, last) = (up_count + 1, Some(process));
             if fuel > self.max_fuel {
                 return None;
@@ -128,7 +152,13 @@ impl<'p> Interpreter<'p, '_> {
                     continue 'processes;
                 }
             }
-            visit(case.value(&element, &mut fuel)?)?;
+            match case.compare_numbers(&element) {
+                Some((truth, steps)) => {
+                    fuel += steps;
+                    visit(boolean(truth))?;
+                }
+                None => visit(case.value(&element, &mut fuel)?)?,
+            }
         }
         // The ordinary loop evaluates the set of processes and goes through it.
         fuel += 1 + (up_count + 1) / 8;
@@ -169,6 +199,7 @@ impl<'p> Interpreter<'p, '_> {
             ExprKind::Field { object, slot: Some(slot), .. } if scanned.is_variable(object) => {
                 self.program.variable(scanned.role, *slot)?;
                 self.surroundings.note_read(*slot);
+                scanned.slots.push(*slot);
                 Term::Variable(*slot)
             }
             ExprKind::Compare(left, rest) => {

@@ -71,3 +71,44 @@ fn keep_spare(spare: Spare) {
         });
     });
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn add(collection: &mut Datum, element: &Datum) -> Result<Datum, ErrorKind> {
+        collection.add_to_set(element.clone());
+        collection.add_or_remove(Some(element), |items| {
+            items.push(element.clone());
+            Ok(Datum::Nothing)
+        });
+        Ok(Datum::Nothing)
+    }
+
+    #[test]
+    fn a_stored_collection_is_only_copied_when_a_snapshot_holds_its_spare() {
+        for empty in [Datum::empty(), Datum::list(Vec::new()).unwrap()] {
+            let (mut value, mut expected) = (empty.clone(), empty);
+            let (mut snapshots, mut copies) = (Vec::new(), 0);
+            for event in 0..1_000 {
+                let disk = value.clone();
+                if event % 100 == 0 {
+                    snapshots.push((value.clone(), expected.clone()));
+                }
+                for turn in 0..=event % 3 {
+                    let element = Datum::Number((3 * event + turn) * 7_919 % 2_003);
+                    add(&mut expected, &element).unwrap();
+                    let grow = |value: &mut Datum| {
+                        copies += u32::from(event >= 500 && value.owner_count() > 1);
+                        add(value, &element)
+                    };
+                    grow_with_spare(&mut value, turn == 0, grow).unwrap();
+                }
+                assert_eq!(value, expected);
+                drop(disk);
+            }
+            assert!(snapshots.iter().all(|(value, expected)| value == expected));
+            assert_eq!(copies, 5);
+        }
+    }
+}

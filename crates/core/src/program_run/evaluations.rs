@@ -30,8 +30,9 @@ pub struct Evaluation {
 }
 
 /// What one evaluation has read, apart from which processes are up.
-#[derive(Default)]
-pub struct Reads {
+pub struct Reads<'a> {
+    /// The stamps of the moment that it reads.
+    pub stamps: &'a Stamps,
     /// The slots of the processes' variables.
     pub slots: Set<u16>,
     pub observer: bool,
@@ -65,7 +66,7 @@ impl Evaluations {
         program: &Definition,
         code: u8,
         global: &DynGlobalState<'_>,
-        evaluate: &mut dyn FnMut(&mut Reads) -> Evaluation,
+        evaluate: &mut dyn FnMut(&mut Reads<'_>) -> Evaluation,
     ) -> Evaluation {
         self.inputs.resize_with(self.inputs.len().max(usize::from(code) + 1), Inputs::default);
         self.stamps.update(program, global.hosts());
@@ -76,9 +77,10 @@ impl Evaluations {
             return known.clone();
         }
         self.run_count += 1;
-        let mut reads = Reads::default();
+        let mut reads = Reads { stamps: &self.stamps, slots: Set::new(), observer: false, is_unrepeatable: false };
         let evaluation = evaluate(&mut reads);
-        if !reads.is_unrepeatable && !self.learn(code, &reads) {
+        let Reads { slots, observer, is_unrepeatable, .. } = reads;
+        if !self.learn(code, &slots, observer) && !is_unrepeatable {
             self.keep(key, evaluation.clone());
         }
         evaluation
@@ -98,11 +100,11 @@ impl Evaluations {
     }
 
     /// Adds to the inputs of some code. Returns whether any of them is new.
-    fn learn(&mut self, code: u8, reads: &Reads) -> bool {
+    fn learn(&mut self, code: u8, slots: &Set<u16>, observer: bool) -> bool {
         let inputs = &mut self.inputs[usize::from(code)];
-        let mut is_new = reads.observer && !inputs.observer;
-        inputs.observer |= reads.observer;
-        for slot in &reads.slots {
+        let mut is_new = observer && !inputs.observer;
+        inputs.observer |= observer;
+        for slot in slots {
             is_new |= inputs.columns.insert(self.stamps.watch(*slot));
         }
         inputs.generation += u32::from(is_new);

@@ -6,6 +6,7 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use super::draws::{SiteCounts, draw};
+use super::stamps::Stamps;
 use crate::model::{ProcessId, Set, Time};
 use crate::program::definition::{Definition, Owner};
 use crate::program::interpreter::{DrawRange, Interpreter, Memory, Surroundings};
@@ -149,6 +150,7 @@ pub struct PropertySurroundings<'a> {
     /// The slots of the variables that were asked for.
     pub slots_read: Set<u16>,
     pub has_read_clock: Cell<bool>,
+    pub stamps: Option<&'a Stamps>,
 }
 
 impl<'a> PropertySurroundings<'a> {
@@ -163,6 +165,7 @@ impl<'a> PropertySurroundings<'a> {
             reads: None,
             slots_read: Set::new(),
             has_read_clock: Cell::new(false),
+            stamps: None,
         }
     }
 }
@@ -196,6 +199,10 @@ impl Surroundings for PropertySurroundings<'_> {
 
     fn allows_scans(&self) -> bool {
         self.reads.is_none()
+    }
+
+    fn variables_of_all(&self, slots: &[u16]) -> Option<&[Option<Vec<Datum>>]> {
+        self.stamps?.copies(slots)
     }
 
     fn sees_survivors(&self) -> bool {

@@ -83,7 +83,7 @@ impl ProgramAlgorithm {
         &self,
         code: u8,
         global: &DynGlobalState<'_>,
-        evaluate: &mut dyn FnMut(&mut Reads) -> Evaluation,
+        evaluate: &mut dyn FnMut(&mut Reads<'_>) -> Evaluation,
     ) -> Evaluation {
         let evaluation = self.evaluations.borrow_mut().recall(self.program(), code, global, evaluate);
         add_fuel_used(evaluation.work);
@@ -94,7 +94,7 @@ impl ProgramAlgorithm {
         &self,
         declaration: &PropertyDeclaration,
         global: &DynGlobalState<'_>,
-        reads: &mut Reads,
+        reads: &mut Reads<'_>,
     ) -> Evaluation {
         let observed = || observer_variables(global).to_vec();
         let mut evaluation = self.interpret(Some(declaration), global, &mut observed(), reads);
@@ -122,12 +122,13 @@ impl ProgramAlgorithm {
         property: Option<&PropertyDeclaration>,
         global: &DynGlobalState<'_>,
         observer_variables: &mut Vec<Datum>,
-        reads: &mut Reads,
+        reads: &mut Reads<'_>,
     ) -> Evaluation {
         let (program, setup) = (self.program(), &self.setup);
         let memory = Memory { variables: &mut Vec::new(), agenda: &mut Agenda::default(), observer_variables };
         let mut surroundings = PropertySurroundings::new(program, setup, global);
         surroundings.sees_survivors = property.is_some();
+        surroundings.stamps = Some(reads.stamps);
         surroundings.slots_read = std::mem::take(&mut reads.slots);
         let mut interpreter = Interpreter::new(program, setup, &mut surroundings, memory);
         interpreter.is_quiet = true;

@@ -47,6 +47,8 @@ struct Column {
     slot: u16,
     stamps: Vec<Stamp>,
     sum: u64,
+    /// Whether every value so far had a copy.
+    is_copied: bool,
 }
 
 #[derive(Default)]
@@ -57,6 +59,8 @@ pub struct Stamps {
     pub up: u64,
     columns: Vec<Column>,
     observer: Vec<Stamp>,
+    /// For each process that is up, its stamped variables by their slots, except for collections.
+    copies: Vec<Option<Vec<Datum>>>,
 }
 
 impl Stamps {
@@ -64,7 +68,7 @@ impl Stamps {
     pub fn watch(&mut self, slot: u16) -> usize {
         self.columns.iter().position(|column| column.slot == slot).unwrap_or_else(|| {
             self.hosts.iter_mut().for_each(|(host, _)| *host = Weak::new());
-            self.columns.push(Column { slot, stamps: Vec::new(), sum: 0 });
+            self.columns.push(Column { slot, stamps: Vec::new(), sum: 0, is_copied: true });
             self.columns.len() - 1
         })
     }
@@ -72,6 +76,7 @@ impl Stamps {
     /// Stamps the processes that have changed. Their number must be the same each time.
     pub fn update(&mut self, program: &Definition, hosts: &[Rc<Host>]) {
         self.hosts.resize_with(hosts.len(), Default::default);
+        self.copies.resize(hosts.len(), None);
         for (index, (host, known)) in hosts.iter().zip(&mut self.hosts).enumerate() {
             if known.0.as_ptr() == Rc::as_ptr(host) {
                 continue;
@@ -80,17 +85,33 @@ impl Stamps {
             let up = digest_of(&(process, state.is_some()));
             self.up = self.up.wrapping_sub(known.1).wrapping_add(up);
             *known = (Rc::downgrade(host), up);
-            for Column { slot, stamps, sum } in &mut self.columns {
+            let copies = &mut self.copies[index];
+            *copies =
+                state.map(|_| copies.take().unwrap_or_else(|| vec![Datum::Nothing; program.variable_names.len()]));
+            for Column { slot, stamps, sum, is_copied } in &mut self.columns {
                 stamps.resize_with(hosts.len(), Stamp::default);
                 let value = match state {
                     Some(state) => state.variables.get(usize::from(*slot)),
                     None => stored_value(program, host, *slot),
                 };
+                match (&mut *copies, value) {
+                    (Some(copies), Some(value)) if value.element_count().is_none() => {
+                        copies[usize::from(*slot)] = value.clone()
+                    }
+                    (Some(_), _) => *is_copied = false,
+                    (None, _) => {}
+                }
                 let before = stamps[index].value;
                 stamps[index].update(process, value);
                 *sum = sum.wrapping_sub(before).wrapping_add(stamps[index].value);
             }
         }
+    }
+
+    /// The copies of the variables, if they include these slots. They are much quicker to reach than the originals.
+    pub fn copies(&self, slots: &[u16]) -> Option<&[Option<Vec<Datum>>]> {
+        let is_copied = |slot: &u16| self.columns.iter().any(|column| column.slot == *slot && column.is_copied);
+        slots.iter().all(is_copied).then_some(&self.copies)
     }
 
     pub fn of_column(&self, column: usize) -> u64 {

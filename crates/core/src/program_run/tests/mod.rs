@@ -3,6 +3,7 @@
 mod fuzz;
 mod narration;
 mod roles;
+mod shortcuts;
 mod time;
 mod values;
 mod warnings;
