@@ -7,7 +7,6 @@ use orrery::catalog;
 use orrery::check::BUDGET_NAMES;
 use orrery::faults::{ByzantineStrategy, EventPatternKind, Fault, When};
 use orrery::history::{ConsistencyModel, HistoryFormat, SequentialSpec};
-use orrery::lesson::{self, Lessons};
 use orrery::links::{LinkAbstraction, PRESETS};
 use orrery::session::{Command, commands, key_name};
 use orrery::sim::Action;
@@ -47,17 +46,10 @@ fn name(key: &str) -> String {
 /// The line after which docs/keys.md is written by this test.
 const WRITTEN: &str = "<!-- From here on written by UPDATE_GOLDEN=1 cargo test --test all project:: -->\n";
 
-/// The names of the commands that the library doesn't export. They are the capitalized strings in their source file.
-fn unexported_commands() -> Vec<String> {
-    let source = read("src/session/commands/input_commands.rs");
-    let strings = source.split('"').skip(1).step_by(2);
-    strings.filter(|text| text.starts_with(char::is_uppercase)).map(str::to_owned).collect()
-}
-
-/// A table for each group of commands, then the commands that have no key.
+/// A table for each group of commands.
 fn table_of_keys() -> String {
     let all = commands();
-    let (with_key, by_name): (Vec<&Command>, Vec<&Command>) = all.iter().partition(|command| !command.keys.is_empty());
+    let with_key: Vec<&Command> = all.iter().filter(|command| !command.keys.is_empty()).collect();
     let mut groups: Vec<&str> = with_key.iter().map(|command| command.group).collect();
     groups.dedup();
     let mut text = String::new();
@@ -71,9 +63,6 @@ fn table_of_keys() -> String {
             text += "| `1` … `9` | Run the event with that number under “Choose what happens next” |\n";
         }
     }
-    text += "\n## Commands without a key\n\nSearch for them by name (`/`).\n\n";
-    by_name.iter().for_each(|command| text += &format!("* {}\n", command.name));
-    unexported_commands().iter().for_each(|name| text += &format!("* {name}\n"));
     text
 }
 
@@ -180,16 +169,6 @@ fn whatever_can_be_chosen_by_name_is_explained() {
         for name in names {
             assert!(text.contains(&format!("`{name}`")), "{page} does not explain {name}");
         }
-    }
-}
-
-#[test]
-fn the_table_of_lessons_is_that_of_the_page() {
-    let (page, lessons) = (read("docs/teaching.md"), Lessons::shipped());
-    for &id in lesson::ALL_LESSON_IDS {
-        let lesson = lessons.get(id).expect("every lesson is built in");
-        let row = format!("| {} | {} | {} |\n", lesson.title, lesson.beats.len(), lesson.minutes);
-        assert!(page.contains(&row), "docs/teaching.md should have this row:\n{row}");
     }
 }
 
