@@ -24,6 +24,10 @@ pub trait ClientMonitor {
     fn verdict(&self) -> &ClientVerdict;
     /// A number that is equal for two monitors that accept the same futures, after renaming the processes.
     fn fingerprint(&self, renaming: Option<&[u64]>) -> u64;
+    /// A much faster monitor that follows only one explanation of the answers, and stops judging if that one fails.
+    fn guessing(&self) -> Option<Rc<dyn ClientMonitor>> {
+        None
+    }
 }
 
 /// What a monitor has concluded so far.
@@ -94,6 +98,18 @@ impl World {
             ClientVerdict::Unknown(reason) => Some(reason),
             ClientVerdict::Holds | ClientVerdict::Violated(_) => None,
         }
+    }
+
+    /// A copy of this world whose monitor guesses, if it can.
+    pub(crate) fn with_guessing_monitor(&self) -> Option<World> {
+        let monitor = self.client_monitor.as_ref()?.guessing()?;
+        let mut world = self.clone();
+        world.client_monitor = Some(monitor);
+        Some(world)
+    }
+
+    pub(crate) fn has_monitor_given_up(&self) -> bool {
+        self.client_monitor.as_ref().is_some_and(|monitor| matches!(monitor.verdict(), ClientVerdict::Unknown(_)))
     }
 
     /// Removes the monitor unless its property is needed, so that a search for other properties doesn't distinguish

@@ -1,5 +1,6 @@
 //! The property "linearizable", which a wrapper adds to an algorithm that declares an object for its clients.
 
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 use self_cell::self_cell;
@@ -107,8 +108,10 @@ struct Monitor {
     spec: SequentialSpec,
     orders: Linearizations,
     verdict: ClientVerdict,
-    /// The fingerprint of `orders` without a renaming.
-    fingerprint: u64,
+    /// The fingerprint of `orders` without a renaming, once it has been needed.
+    fingerprint: OnceCell<u64>,
+    /// Whether `orders` only holds the most likely one.
+    is_guessing: bool,
 }
 
 impl Monitor {
@@ -144,6 +147,10 @@ impl Monitor {
     }
 
     fn answer(&mut self, caller: Caller, result: Item) -> Result<(), ClientVerdict> {
+        if self.is_guessing {
+            let wrong_guess = ClientVerdict::Unknown("the likeliest order doesn't explain the answers");
+            return if self.orders.guess_answer(caller, result) { Ok(()) } else { Err(wrong_guess) };
+        }
         self.orders.answer(caller, result).map_err(|rejection| match rejection {
             Rejection::TooManyOrders => {
                 ClientVerdict::Unknown("there are too many overlapping client operations to check")
@@ -200,10 +207,9 @@ impl ClientMonitor for Monitor {
         if !is_relevant || self.verdict != ClientVerdict::Holds {
             return None;
         }
-        let mut next = self.clone();
-        match next.record(algorithm, event) {
-            Ok(()) => next.fingerprint = next.orders.fingerprint(None),
-            Err(verdict) => (next.verdict, next.orders, next.fingerprint) = (verdict, Linearizations::new(None), 0),
+        let mut next = Monitor { fingerprint: OnceCell::new(), ..self.clone() };
+        if let Err(verdict) = next.record(algorithm, event) {
+            (next.verdict, next.orders) = (verdict, Linearizations::new(None));
         }
         Some(Rc::new(next))
     }
@@ -213,8 +219,15 @@ impl ClientMonitor for Monitor {
     }
 
     fn fingerprint(&self, renaming: Option<&[u64]>) -> u64 {
-        let is_renamed = renaming.is_some() && self.verdict == ClientVerdict::Holds;
-        if is_renamed { self.orders.fingerprint(renaming) } else { self.fingerprint }
+        match (&self.verdict, renaming) {
+            (ClientVerdict::Holds, None) => *self.fingerprint.get_or_init(|| self.orders.fingerprint(None)),
+            (ClientVerdict::Holds, renaming) => self.orders.fingerprint(renaming),
+            _ => 0,
+        }
+    }
+
+    fn guessing(&self) -> Option<Rc<dyn ClientMonitor>> {
+        Some(Rc::new(Monitor { is_guessing: true, ..self.clone() }))
     }
 }
 
@@ -263,8 +276,8 @@ impl DynAlgorithm for Judged {
             SequentialSpec::Counter => initial.or(Some(0)),
             _ => initial.filter(|_| spec.has_initial()),
         });
-        let fingerprint = orders.fingerprint(None);
-        Some(Rc::new(Monitor { property: self.property, spec, orders, verdict: ClientVerdict::Holds, fingerprint }))
+        let (verdict, fingerprint) = (ClientVerdict::Holds, OnceCell::new());
+        Some(Rc::new(Monitor { property: self.property, spec, orders, verdict, fingerprint, is_guessing: false }))
     }
 
     fn progress(&self, property: u8, global: &DynGlobalState<'_>) -> Option<LivenessProgress> {

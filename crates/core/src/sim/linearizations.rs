@@ -159,6 +159,20 @@ impl Linearizations {
         Ok(())
     }
 
+    /// Like [`Linearizations::answer`], but only looks for the most likely explanation and forgets all others. Returns
+    /// false if it finds none, although there may be one.
+    pub fn guess_answer(&mut self, caller: Caller, result: Item) -> bool {
+        let explained = self.0.iter().find_map(|order| {
+            let others =
+                (0..order.pending.len()).filter(|index| order.can_matter(&order.pending[*index], caller, result));
+            let mut after_another = others.filter_map(|index| order.after_effect(index));
+            order
+                .answered_now(caller, result)
+                .or_else(|| after_another.find_map(|next| next.answered_now(caller, result)))
+        });
+        explained.map(|order| self.0 = vec![order]).is_some()
+    }
+
     /// Gives up on the answers at a process that has crashed. Its updates may still take effect at any time.
     pub fn crash(&mut self, process: ProcessId) {
         self.change_each(|order| {
@@ -224,6 +238,17 @@ impl Linearization {
         };
         // An update may be answered with any value, unless the value could be meant for another operation.
         result.is_none() || result == own_result || !self.awaited_by(caller).any(|(_, it)| it.call.returns_value())
+    }
+
+    /// The linearization in which one of the caller's operations takes effect, unless it has, and returns this result.
+    fn answered_now(&self, caller: Caller, result: Item) -> Option<Linearization> {
+        self.awaited_by(caller).find_map(|(index, Pending { call, .. })| {
+            let mut next = self.after_effect(index).unwrap_or_else(|| self.clone());
+            let (index, _) =
+                next.awaited_by(caller).find(|(_, it)| it.call == *call && next.fits(it, caller, result))?;
+            next.pending.remove(index);
+            Some(next)
+        })
     }
 
     /// Whether it can make a difference that this operation takes effect before the answer, instead of later.
@@ -349,6 +374,7 @@ mod tests {
         let initial = (spec.has_initial() && spec != SequentialSpec::Kv).then_some(0);
         let (mut orders, mut builder, mut holds) = (Linearizations::new(initial), HistoryBuilder::default(), true);
         let (mut awaited, mut crashes) = ([None::<Call>; 4], [0; 4]);
+        let mut guess = Some(orders.clone());
         for step in 0..16u32 {
             let draw = |salt: u8, bound: u64| digest_of(&(seed, step, salt)) % bound;
             let index = draw(0, 4) as usize;
@@ -375,11 +401,13 @@ mod tests {
                     };
                     builder.call(&client, kind, key.map(Datum::Number), argument, None, 0).unwrap();
                     orders.call(caller, key, call);
+                    guess.iter_mut().for_each(|guess| guess.call(caller, key, call));
                     awaited[index] = Some(call);
                 }
                 // The history checker doesn't know that a crash frees a lock.
                 Some(_) if draw(3, 8) == 0 && spec != SequentialSpec::Mutex => {
                     orders.crash(caller.0);
+                    guess.iter_mut().for_each(|guess| guess.crash(caller.0));
                     crashes[index] += 1;
                 }
                 // Most answers are chosen to fit, so that the histories get long before they fail.
@@ -402,7 +430,9 @@ mod tests {
                     let datum = call.returns_value().then(|| result.map_or(Datum::Nil, to_datum));
                     builder.answer(&client, OperationOutcome::Ok(datum), None, 0).unwrap();
                     holds = orders.answer(caller, result).is_ok();
+                    guess.take_if(|guess| !guess.guess_answer(caller, result));
                     if !holds {
+                        assert_eq!(guess, None, "a guess explains an impossible answer: {spec:?}, seed {seed}");
                         break;
                     }
                 }
@@ -457,6 +487,18 @@ mod tests {
         let mut orders = Linearizations(vec![Linearization { entries, ..Linearization::default() }]);
         orders.call(A, Some(1), Call::Write(1));
         assert_eq!(orders.answer(A, None), Err(Rejection::TooManyOrders));
+    }
+
+    #[test]
+    fn a_guess_explains_writes_in_order_although_a_read_never_ends() {
+        let mut orders = Linearizations::new(Some(0));
+        let writer = |number: u8| (A.0, Some(number.into()));
+        orders.call(A, None, Call::Read);
+        (0..40).for_each(|number| orders.call(writer(number), None, Call::Write(number.into())));
+        assert_eq!(orders.clone().answer(writer(0), None), Err(Rejection::TooManyOrders));
+        assert!((0..39).all(|number| orders.guess_answer(writer(number), None)));
+        orders.call(B, None, Call::Read);
+        assert_eq!([38, 39, 40].map(|value| orders.clone().guess_answer(B, Some(value))), [true, true, false]);
     }
 
     #[test]

@@ -68,6 +68,8 @@ struct Walk<'a> {
     rules: &'a Rules,
     dice: Dice,
     world: World,
+    /// The first world with its exact monitor, for as long as the monitor of `world` guesses.
+    exact_start: Option<&'a World>,
     moves: Vec<Vec<ReplayStep>>,
     /// What is left of the run's bounds.
     left: Bounds,
@@ -162,9 +164,11 @@ pub(super) fn walk(number: u64, starts: &[World; 2], rules: &Rules, notes: &Note
         start = with_initial_draws(&start, &picks);
     }
     let long_size = long_run_size(number, rules);
+    let guessing = start.with_guessing_monitor();
     let mut walk = Walk {
         rules,
-        world: start.clone(),
+        exact_start: guessing.is_some().then_some(&start),
+        world: guessing.unwrap_or_else(|| start.clone()),
         moves: Vec::new(),
         left: bounds,
         requests_left: long_size.unwrap_or(bounds.requests.into()),
@@ -189,7 +193,7 @@ pub(super) fn walk(number: u64, starts: &[World; 2], rules: &Rules, notes: &Note
     if walk.moves.iter().flatten().any(|step| matches!(step, ReplayStep::Act(Action::Request { .. }))) {
         notes.has_requests.set();
     }
-    Some(Trace { start, moves: walk.moves, goal: goal?, loop_start: None, budget: (bounds.budget(rules), false) })
+    Some(Trace { moves: walk.moves, start, goal: goal?, loop_start: None, budget: (bounds.budget(rules), false) })
 }
 
 impl Walk<'_> {
@@ -263,6 +267,12 @@ impl Walk<'_> {
         self.is_saturated = false;
         self.refused.retain(|(process, ..)| *process != step.row.process);
         self.moves.extend((!steps.is_empty()).then_some(steps));
+        if let Some(start) = self.exact_start.take_if(|_| self.world.has_monitor_given_up()) {
+            self.world = start.clone();
+            for next in self.moves.iter().flatten() {
+                next.apply(&mut self.world, step);
+            }
+        }
     }
 
     fn list_candidates(&self, candidates: &mut Vec<(Candidate, u64)>) {
