@@ -54,6 +54,7 @@ impl<M: Model> TransitionSystem for ModelSystem<'_, M> {
         self.0.choices(state, choices);
     }
 
+    #[inline]
     fn after(&mut self, state: &M::State, choice: M::Choice) -> Option<M::State> {
         self.0.after(state, choice)
     }

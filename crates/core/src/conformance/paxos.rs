@@ -6,6 +6,8 @@
 //!
 //! Source: L. Lamport, "Paxos Made Simple", ACM SIGACT News 32(4), 2001.
 
+use std::hash::{Hash, Hasher};
+
 use super::register::{
     Envelope, FIRST_INTERNAL_KIND, GET, GET_OK, Outbox, PUT, PUT_OK, Register, RegisterService, value_of_client,
 };
@@ -26,7 +28,7 @@ const ACCEPTED: u8 = FIRST_INTERNAL_KIND + 3;
 const DECIDED: u8 = FIRST_INTERNAL_KIND + 4;
 
 /// State of a server. Pairs are packed into integers that compare as the pairs do; 0 is none.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Server {
     /// Highest ballot seen: the round, with the proposing server in the lowest two bits.
     ballot: u8,
@@ -39,6 +41,15 @@ pub struct Server {
     /// Last accepted proposal: the ballot, with the value in the lowest four bits.
     accepted: u16,
     has_decided: bool,
+}
+
+/// Hashes two words instead of one for each field.
+impl Hash for Server {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        let Server { ballot, proposal, promises, accepted_by, accepted, has_decided } = *self;
+        state.write_u32(u32::from_le_bytes([ballot, proposal, accepted_by, has_decided.into()]));
+        state.write_u64(promises.iter().fold(accepted.into(), |word: u64, promise| word << 16 | u64::from(*promise)));
+    }
 }
 
 impl RegisterService for Paxos {

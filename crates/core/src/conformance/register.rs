@@ -8,7 +8,7 @@ use std::fmt::Debug;
 use std::hash::{Hash, Hasher};
 
 use super::model::Model;
-use crate::model::StateHasher;
+use crate::model::{Digest, StateHasher};
 
 pub const MAX_CLIENTS: usize = 6;
 
@@ -77,6 +77,9 @@ impl Outbox {
     }
 }
 
+/// The content of the slots after the last message.
+const UNUSED: Envelope = Envelope(u32::MAX);
+
 /// Messages in flight, in ascending order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Envelopes<const CAPACITY: usize> {
@@ -89,19 +92,25 @@ impl<const CAPACITY: usize> Envelopes<CAPACITY> {
         &self.envelopes[..usize::from(self.len)]
     }
 
+    // These two rewrite every slot without a branch, which the compiler turns into a few vector instructions.
+
     fn insert(&mut self, envelope: Envelope) {
-        let len = usize::from(self.len);
-        let index = self.as_slice().partition_point(|other| *other < envelope);
-        self.envelopes.copy_within(index..len, index + 1);
-        self.envelopes[index] = envelope;
+        let (old, new) = (self.envelopes, envelope.0);
+        self.envelopes[0].0 = old[0].0.min(new);
+        for index in 1..CAPACITY {
+            self.envelopes[index].0 = old[index - 1].0.max(new).min(old[index].0);
+        }
         self.len += 1;
     }
 
     fn remove(&mut self, envelope: Envelope) {
-        let len = usize::from(self.len);
-        if let Ok(index) = self.as_slice().binary_search(&envelope) {
-            self.envelopes.copy_within(index + 1..len, index);
-            self.envelopes[len - 1] = Envelope::default();
+        let old = self.envelopes;
+        if old.iter().fold(false, |is_found, other| is_found | (*other == envelope)) {
+            for index in 1..CAPACITY {
+                let (own, next) = (old[index - 1].0, old[index].0);
+                self.envelopes[index - 1].0 = if own < envelope.0 { own } else { next };
+            }
+            self.envelopes[CAPACITY - 1] = UNUSED;
             self.len -= 1;
         }
     }
@@ -185,7 +194,7 @@ impl<S: RegisterService, const SERVERS: usize, const CAPACITY: usize> Model for 
     type Choice = Envelope;
 
     fn starts(&self) -> Vec<Self::State> {
-        let mut in_flight = Envelopes { len: 0, envelopes: [Envelope::default(); CAPACITY] };
+        let mut in_flight = Envelopes { len: 0, envelopes: [UNUSED; CAPACITY] };
         for client in 0..self.client_count {
             in_flight.insert(Envelope::new(self.server_count + client, client % self.server_count, PUT, 0));
         }
@@ -201,24 +210,21 @@ impl<S: RegisterService, const SERVERS: usize, const CAPACITY: usize> Model for 
         {
             digest.mix(u64::from(*completed) | u64::from(*read_value) << 8 | u64::from(*others_completed) << 16);
         }
-        digest.mix(u64::from(state.in_flight.len));
-        for pair in state.in_flight.as_slice().chunks(2) {
-            digest.mix(pair.iter().fold(0, |word, envelope| word << 32 | u64::from(envelope.0)));
-        }
+        let (pairs, last) = state.in_flight.as_slice().as_chunks();
+        let mut messages = Digest::new();
+        pairs.iter().for_each(|[first, second]| messages.mix(u64::from(first.0) | u64::from(second.0) << 32));
+        messages.mix(u64::from(state.in_flight.len) << 32 | u64::from(last.first().unwrap_or(&UNUSED).0));
+        digest.mix(messages.value());
         digest.finish()
     }
 
     fn choices(&self, state: &Self::State, choices: &mut Vec<Envelope>) {
-        let in_flight = state.in_flight.as_slice();
+        choices.extend_from_slice(state.in_flight.as_slice());
         // Equal messages are adjacent, and are one choice.
-        choices.extend(
-            (0..)
-                .zip(in_flight)
-                .filter(|(index, _)| *index == 0 || in_flight[index - 1] != in_flight[*index])
-                .map(|(_, envelope)| envelope),
-        );
+        choices.dedup();
     }
 
+    #[inline]
     fn after(&self, state: &Self::State, envelope: Envelope) -> Option<Self::State> {
         let to = usize::from(envelope.to());
         let mut next;
