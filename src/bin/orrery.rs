@@ -1,5 +1,10 @@
 //! The headless command, which [`orrery::command`] explains.
 
+/// A search makes and frees millions of small values on several threads, which the system's allocator is slow at.
+#[cfg(not(target_arch = "wasm32"))]
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 #[cfg(not(target_arch = "wasm32"))]
 fn main() -> std::process::ExitCode {
     orrery::command::main([])

@@ -20,6 +20,7 @@ use crate::sim::{PropertyInfo, PropertyKind, World};
 use super::arguments::{CheckArguments, Reduction, SearchedLinks};
 use super::check_report::{PropertyReport, Report};
 use super::error::CommandError;
+use super::memory::measuring;
 use super::outcome::ExitOutcome;
 use super::progress::Progress;
 use super::threads::search_threads;
@@ -68,8 +69,9 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
     let mut staged_check = new_check(world.clone(), request);
     threads_for(options, &document).help(&mut staged_check);
     let max_seconds = options.seconds.unwrap_or(DEFAULT_MAX_SECONDS);
-    let (seconds, timed_out) =
-        search_with_progress(&mut staged_check, max_seconds, |check| found_so_far(check, property_infos, &goals));
+    let (seconds, timed_out) = measuring(|| {
+        search_with_progress(&mut staged_check, max_seconds, |check| found_so_far(check, property_infos, &goals))
+    });
     let results: Vec<PropertyResult> = (0..goals.len()).map(|goal| staged_check.answer(goal)).collect();
     // The shortest counterexample. One that holds already where the search begins has no steps to show.
     let found = (0..goals.len()).filter_map(|index| match &results[index] {

@@ -52,7 +52,7 @@ pub struct Report {
 impl Report {
     pub fn new(
         mut properties: Vec<PropertyReport>,
-        (states, transitions, depth, peak_bytes): (u64, u64, u32, usize),
+        (states, transitions, depth, estimated_bytes): (u64, u64, u32, usize),
         seconds: f64,
         plan: &Plan,
         algorithm: &dyn DynAlgorithm,
@@ -71,7 +71,7 @@ impl Report {
             depth,
             exhausted,
             states_per_second: (states as f64 / seconds.max(1e-6)) as u64,
-            peak_bytes,
+            peak_bytes: super::memory::peak_bytes().unwrap_or(estimated_bytes),
             unmet_assumptions: unmet.map(|unmet| format!("{} {unmet}", algorithm.card().name)).collect(),
             ..Report::default()
         }

@@ -20,6 +20,7 @@ const EXIT_UNDECIDED: u8 = 3;
 /// first.
 pub fn main(custom_algorithms: impl IntoIterator<Item = CatalogEntry>) -> ExitCode {
     catalog::register_custom(custom_algorithms);
+    super::memory::claim_process();
     run_words(std::env::args_os().skip(1), &mut BufWriter::new(io::stdout().lock()))
 }
 

@@ -33,6 +33,7 @@ mod link;
 mod list;
 mod mark;
 mod measures;
+mod memory;
 mod picture;
 mod practice;
 mod programs;

@@ -11,6 +11,7 @@ use super::arguments::CheckArguments;
 use super::check::DEFAULT_MAX_SECONDS;
 use super::check_report::{PropertyReport, Report};
 use super::error::CommandError;
+use super::memory::measuring;
 use super::outcome::ExitOutcome;
 use super::progress::Progress;
 use super::threads::thread_count;
@@ -56,7 +57,7 @@ pub fn check(
     let mut check =
         PlainCheck::new(subject, PlainLimits { states, bytes: MAX_BYTES, threads: thread_count(options.threads) });
     let default_seconds = if options.states.is_some() { DEFAULT_MAX_SECONDS } else { DEFAULT_SECONDS };
-    let (seconds, limit) = search(&mut check, options.seconds.unwrap_or(default_seconds));
+    let (seconds, limit) = measuring(|| search(&mut check, options.seconds.unwrap_or(default_seconds)));
 
     let reports = properties.iter().map(|&property| property_report(&check, &*algorithm, property, limit)).collect();
     let mut report = Report::new(reports, check.totals(), seconds, &document.plan, &*algorithm);

@@ -11,6 +11,7 @@ mod generated;
 mod idle_events;
 mod lasso;
 mod memo;
+mod memory;
 pub mod own_package;
 mod plain;
 mod search;

@@ -71,6 +71,7 @@ fn the_command_reports_the_same_counterexample_on_any_number_of_threads() {
         let words = [&["check", "ricart-agrawala", "--json", "--threads", threads], &search[..]];
         let mut report = json(&words.concat(), 1).remove(0);
         report["states_per_second"].take();
+        report["peak_bytes"].take();
         report
     };
     let alone = report("1");
@@ -89,6 +90,7 @@ fn a_plain_check_gives_the_same_report_on_any_number_of_threads() {
             let options = ["--max-states", "20000", "--json", "--threads", threads];
             let mut report = json(&[&["check"], subject, &options].concat(), status).remove(0);
             report["states_per_second"].take();
+            report["peak_bytes"].take();
             report
         };
         let alone = report("1");

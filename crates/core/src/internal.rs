@@ -3,6 +3,7 @@
 //! `orrery` re-exports whole layers, so anything that a layer exports is public and promised. An item that only Orrery
 //! needs is declared `pub` in a `pub(crate)` module and listed here instead.
 
+pub use crate::check::memory::report_memory;
 pub use crate::check::plain::{
     Coverage, Extent, Finding, Freedom, PlainAssistant, PlainCheck, PlainLimits, ReportInbox, Subject, script_so_far,
     with_commas,

@@ -4,6 +4,10 @@
 
 static PAGE: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/page.zip"));
 
+/// The same allocator as in `src/bin/orrery.rs`.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 fn main() -> std::process::ExitCode {
     orrery_site::provide(PAGE);
     orrery::command::main([])

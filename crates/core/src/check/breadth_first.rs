@@ -37,7 +37,7 @@ impl<S: TransitionSystem> Search<S> {
             self.generated_count += 1;
             if let Ok(state_id) = self.visited.insert(self.system.fingerprint(&state), NO_PARENT) {
                 self.check_state(state_id, &state);
-                self.expander.queue.push_back(self.system.keep(None, state));
+                self.expander.waiting.add_initial(self.system.keep(None, state));
                 self.frontier.sleep_sets.extend(self.limits.sleep.then(Box::default));
             }
         }
@@ -66,7 +66,7 @@ impl<S: TransitionSystem> Search<S> {
         self.expander.expand_next(&mut expansion, &sleep_set);
         is_new.clear();
         self.apply_findings(&mut findings.drain(..), |_, new| is_new.push(new));
-        self.expander.accept(&is_new);
+        self.expander.waiting.accept(&is_new);
         self.expansion_buffers = (findings, is_new);
         1
     }

@@ -4,11 +4,10 @@
 //! several expanders can work at once, each in its own thread and on its own states, while `breadth_first.rs` applies
 //! their findings in the order of the search.
 
-use std::collections::VecDeque;
-
 use super::cycles::OPTIONAL_CHOICE;
 use super::transition_system::{Foresight, PropertyInState, TransitionSystem};
 use super::visited::VisitedStates;
+use super::waiting::{Waiting, WaitingStates};
 
 /// One result of expanding a state. The findings of each state end with `End`.
 pub(super) enum Finding<C> {
@@ -36,6 +35,13 @@ pub(super) enum Finding<C> {
     },
 }
 
+impl<C> Finding<C> {
+    /// The fingerprint of the successor, if this is an offer.
+    pub fn offered(&self) -> Option<u64> {
+        if let Finding::Offer { fingerprint, .. } = self { Some(*fingerprint) } else { None }
+    }
+}
+
 /// How states are expanded.
 #[derive(Clone, Copy)]
 pub(super) struct ExpansionRules {
@@ -57,9 +63,9 @@ pub(super) struct Expansion<'a, S: TransitionSystem> {
 
 /// The waiting states of one thread.
 pub(super) struct Expander<S: TransitionSystem> {
-    pub queue: VecDeque<S::Kept>,
-    /// The successors that have been offered, until the search has decided which of them are new.
-    offered: Vec<S::Kept>,
+    pub waiting: WaitingStates<S>,
+    /// Whether the successors of the current state are offered as children of its stored form.
+    offers_children: bool,
     /// A direct-mapped cache of fingerprints that have been offered. It is empty if every offer is decided at once.
     recent: Vec<u64>,
     /// The last successor that was computed and offered, in a form that doesn't need its parent.
@@ -70,8 +76,8 @@ pub(super) struct Expander<S: TransitionSystem> {
 impl<S: TransitionSystem> Expander<S> {
     pub fn new() -> Expander<S> {
         Expander {
-            queue: VecDeque::new(),
-            offered: Vec::new(),
+            waiting: WaitingStates::new(),
+            offers_children: false,
             recent: Vec::new(),
             last_computed: None,
             choices: Vec::new(),
@@ -84,21 +90,14 @@ impl<S: TransitionSystem> Expander<S> {
         self.recent = (0..1 << 14).map(|slot: u64| !slot).collect();
     }
 
-    /// Queues the offered successors that were new, and forgets the others.
-    pub fn accept(&mut self, is_new: &[bool]) {
-        self.queue.extend(self.offered.drain(..).zip(is_new).filter_map(|(kept, is_new)| is_new.then_some(kept)));
-    }
-
     /// Expands the first state of the queue.
     pub fn expand_next(&mut self, expansion: &mut Expansion<'_, S>, sleep_set: &[S::Choice]) {
-        match self.queue.pop_front().filter(|_| !expansion.rules.is_pointless) {
-            Some(kept) => {
-                let state = expansion.system.wake(&kept);
-                drop(kept);
-                self.expand(expansion, &state, sleep_set);
-            }
-            None => expansion.findings.push(Finding::End { successor_count: 0 }),
+        if expansion.rules.is_pointless {
+            self.waiting.skip();
+        } else if let Some(kept) = self.waiting.pop(expansion.system) {
+            return self.expand(expansion, kept, sleep_set);
         }
+        expansion.findings.push(Finding::End { successor_count: 0 });
     }
 
     /// Expands a state without making the choices in its sleep set.
@@ -110,12 +109,17 @@ impl<S: TransitionSystem> Expander<S> {
     /// p by c, with x asleep in it. The successor of p by x was found earlier: either x was made in p before c, or x
     /// was asleep in p and induction applies. So that successor is expanded earlier, and there c is made or, again by
     /// induction, leads to a known state.
-    pub fn expand(&mut self, expansion: &mut Expansion<'_, S>, state: &S::State, sleep_set: &[S::Choice]) {
+    pub fn expand(&mut self, expansion: &mut Expansion<'_, S>, kept: S::Kept, sleep_set: &[S::Choice]) {
+        let state = &expansion.system.wake(&kept);
+        self.offers_children = expansion.system.keeps_steps() && self.waiting.is_long();
+        if self.offers_children {
+            self.waiting.offered.push(Waiting::Parent(kept));
+        }
         let mut choices = std::mem::take(&mut self.choices);
         choices.clear();
         expansion.system.choices(state, &mut choices);
         let (mut has_fair_step, mut successor_count, mut explored) = (false, 0, sleep_set.to_vec());
-        let earlier_offers = self.offered.len();
+        let earlier_offers = self.waiting.offered.len();
         for &choice in &choices {
             let is_required = expansion.system.must(choice);
             if expansion.rules.is_at_limit {
@@ -135,9 +139,10 @@ impl<S: TransitionSystem> Expander<S> {
         self.choices = choices;
         let Expansion { system, findings, .. } = expansion;
         // Keeping an only child takes no more memory than keeping its parent, and saves computing it again.
-        if let (Some(whole), [only_child]) = (self.last_computed.take(), &mut self.offered[earlier_offers..]) {
-            *only_child = whole;
+        if let (Some(whole), [only_child]) = (self.last_computed.take(), &mut self.waiting.offered[earlier_offers..]) {
+            *only_child = Waiting::Kept(whole);
         }
+        self.waiting.offered.pop_if(|last| matches!(last, Waiting::Parent(_)));
         if !has_fair_step && system.ends(state) {
             let unmet = (0..system.properties()).filter(|&index| system.judge(index, state) == PropertyInState::Open);
             findings.extend(unmet.map(Finding::FoundAtEnd));
@@ -179,7 +184,11 @@ impl<S: TransitionSystem> Expander<S> {
                 self.last_computed = system.keep_whole(&next);
                 system.keep(Some((state, choice)), next)
             };
-            self.offered.push(stored);
+            self.waiting.offered.push(if self.offers_children {
+                Waiting::Child(choice)
+            } else {
+                Waiting::Kept(stored)
+            });
             self.remember(fingerprint);
             if !explored.is_empty() {
                 let asleep = explored.iter().copied().filter(|&other| system.commute(state, other, choice));

@@ -21,6 +21,9 @@ pub struct StepResult {
     pub process: ProcessId,
     /// The fingerprint of the process afterward.
     fingerprint: u64,
+    /// What the step adds to the fingerprint of all processes.
+    processes_change: u64,
+    has_referee: bool,
     sent: Vec<NamedMessage>,
     /// Whether observers and clients see nothing of the step except the new state of its process.
     is_silent: bool,
@@ -45,7 +48,7 @@ pub struct Memo {
     steps: Cache<Rc<StepResult>, { 1 << 15 }>,
     /// The fingerprint, after a step, of what belongs to no process or message, such as observers. It is `None` if the
     /// step violates a property.
-    surroundings: Cache<Option<u64>, { 1 << 18 }>,
+    surroundings: Cache<Option<u64>, { 1 << 16 }>,
 }
 
 /// For a process in some state, whether it accepts each request of one query.
@@ -69,7 +72,7 @@ pub(super) enum Recalled {
     Fingerprint(u64),
 }
 
-fn combine<const N: usize>(parts: [u64; N]) -> u64 {
+pub(super) fn combine<const N: usize>(parts: [u64; N]) -> u64 {
     let mut digest = Digest::new();
     for part in parts {
         digest.mix(part);
@@ -150,13 +153,15 @@ impl WorldSystem {
         StepResult {
             process,
             fingerprint: next.process_digests[process.index()],
+            processes_change: next.processes_sum.wrapping_sub(state.processes_sum),
+            has_referee: state.world.referee().is_some(),
             sent: next.messages.iter().filter(|named| named.serial >= state.world.serials()).copied().collect(),
             is_silent: request.is_none() && indications.is_empty() && !is_two_events,
             handler: (has_run && !is_two_events && !step.row.has(flags::CRASHED)).then(|| HandlerResult {
                 host: next.world.hosts()[process.index()].clone(),
                 request,
                 indications,
-                known: next.world.known_handler(step).map(Rc::new),
+                known: next.world.known_handler(&state.world, step).map(Rc::new),
             }),
             effect_count: step.effects.list.iter().filter(|layered| layered.effect.outlasts_crash()).count(),
         }
@@ -184,10 +189,9 @@ impl WorldSystem {
         if is_idle && self.skips_idle_handlers && matches!(choice, SearchChoice::Run(_)) {
             return Some(Recalled::NoTransition);
         }
-        let mut names = NameSum::default();
-        self.visit_messages_after(state, local.consumed, &result.sent, |named| names.add(named.name));
+        let names = self.names_sum_after(state, local.consumed, &result.sent);
         let budget = choice.costs(SchedulingMode::Free).fold(state.budget, Budget::after_spending);
-        Some(Recalled::Fingerprint(Self::combined_fingerprint(processes, surroundings, budget, names.value())))
+        Some(Recalled::Fingerprint(Self::combined_fingerprint(processes, surroundings, budget, names)))
     }
 
     /// Builds the state after a memoized handler, with the cached fingerprints instead of new ones.
@@ -214,6 +218,17 @@ impl WorldSystem {
             .unwrap_or_else(|| world.surroundings_fingerprint_since(&state.world, state.surroundings_digest));
         let budget = choice.costs(SchedulingMode::Free).fold(state.budget, Budget::after_spending);
         Some(Rc::new(SearchState::new(world, budget, process_digests, messages, surroundings_digest)))
+    }
+
+    /// The sum of the names that [`WorldSystem::visit_messages_after`] visits.
+    fn names_sum_after(&self, state: &SearchState, consumed: Option<usize>, sent: &[NamedMessage]) -> u64 {
+        if self.is_fifo {
+            let mut sum = 0u64;
+            self.visit_messages_after(state, consumed, sent, |named| sum = sum.wrapping_add(named.name));
+            return sum;
+        }
+        let rest = state.names_sum.wrapping_sub(consumed.map_or(0, |index| state.messages[index].name));
+        sent.iter().fold(rest, |sum, named| sum.wrapping_add(named.fingerprint))
     }
 
     /// Visits the messages in flight after a step, with their new names.
@@ -268,36 +283,13 @@ impl WorldSystem {
     }
 }
 
-/// The digest of all processes after a step, and the cache key of the surroundings after it.
-fn keys_after(state: &SearchState, local: LocalStep, result: &StepResult) -> (Digest, u64) {
-    let mut processes = Digest::new();
-    for (index, fingerprint) in state.process_digests.iter().enumerate() {
-        processes.mix(if index == local.process.index() { result.fingerprint } else { *fingerprint });
-    }
+/// The fingerprint of all processes after a step, and the cache key of the surroundings after it.
+fn keys_after(state: &SearchState, local: LocalStep, result: &StepResult) -> (u64, u64) {
+    let processes = state.processes_sum.wrapping_add(result.processes_change);
     // A referee doesn't read the states of the other processes.
-    if state.world.referee().is_some() {
+    if result.has_referee {
         return (processes, combine([state.surroundings_digest, local.key]));
     }
-    let mut key = processes;
-    key.mix(state.surroundings_digest);
-    key.mix(if result.is_silent { local.kind } else { local.key });
-    (processes, key.value())
-}
-
-/// The fingerprint of messages by their names, in any order.
-#[derive(Default)]
-pub(super) struct NameSum {
-    sum: u64,
-    count: u64,
-}
-
-impl NameSum {
-    pub fn add(&mut self, name: u64) {
-        self.sum = self.sum.wrapping_add(name);
-        self.count += 1;
-    }
-
-    pub fn value(&self) -> u64 {
-        self.sum ^ self.count.rotate_right(8)
-    }
+    let step = if result.is_silent { local.kind } else { local.key };
+    (processes, combine([state.surroundings_digest, step, processes]))
 }

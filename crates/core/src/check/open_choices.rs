@@ -70,7 +70,8 @@ impl WorldSystem {
         }
         if is_any_order || budget.allows(BudgetItem::Early) {
             for (index, named) in state.messages.iter().enumerate() {
-                let is_duplicate = state.messages[..index].iter().any(|other| other.name == named.name);
+                let is_duplicate =
+                    !self.is_fifo && state.messages[..index].iter().any(|other| other.name == named.name);
                 if !is_duplicate
                     && (is_any_order || self.can_arrive_early(state, named))
                     && self.can_arrive(state, named)
@@ -117,8 +118,7 @@ impl WorldSystem {
             return state.world.refusal(&Action::Deliver { message: named.id }).is_none();
         }
         // Only an earlier message on the same link can block this one.
-        let oldest = || state.messages.iter().find(|oldest| oldest.shares_link(named));
-        !self.is_fifo || oldest().is_some_and(|oldest| oldest.serial == named.serial)
+        named.name == self.message_name(named, || 0)
     }
 
     /// Adds the faults that the budget allows.
@@ -134,7 +134,7 @@ impl WorldSystem {
             choices.extend(all().filter(|process| !is_up(process)).map(SearchChoice::Recover));
         }
         let mut add_per_message = |allowed: bool, make_choice: fn(u64) -> SearchChoice| {
-            for named in state.messages.iter().filter(|_| allowed) {
+            for named in state.messages.iter().take_while(|_| allowed) {
                 let choice = make_choice(named.name);
                 if !choices.contains(&choice) {
                     choices.push(choice);

@@ -8,17 +8,20 @@
 //! that found it. To even out a batch, another thread takes a state over by replaying the choices that lead to it.
 //! Neighboring states share most of their paths, which makes that cheap.
 
-use std::collections::{HashMap, VecDeque};
+use std::collections::VecDeque;
 use std::sync::Arc;
 use std::sync::mpsc::{Receiver, Sender, channel};
 use std::thread::JoinHandle;
 
 use super::breadth_first::Helpers;
+use super::cache::Cache;
 use super::expander::{Expander, Expansion, ExpansionRules, Finding};
+use super::memory::MemoryCeiling;
 use super::search::Search;
 use super::threads::MAX_SEARCH_THREADS;
 use super::transition_system::TransitionSystem;
 use super::visited::{NO_PARENT, VisitedStates};
+use crate::model::digest_of;
 
 /// The most states that each thread expands in one batch.
 const BATCH_PER_THREAD: u32 = 2_048;
@@ -29,7 +32,8 @@ const MOVED_TOGETHER: usize = 16;
 /// The stack size of a thread, which is that of the main thread on most systems.
 pub(super) const STACK_BYTES: usize = 8 << 20;
 
-/// A transition system of which every thread can have a copy. A choice must mean the same in all copies.
+/// A transition system of which every thread can have a copy. A choice must mean the same in all copies, and
+/// the system must store states as steps.
 pub(super) trait SharedSystem: TransitionSystem<Choice: Send> + 'static {
     /// What a copy has noticed while it was searched, apart from states.
     type Notes: Send;
@@ -53,14 +57,16 @@ enum Task<C> {
     /// Begin the replayed path with the initial state that has this id.
     Start(u32),
     Replay(C),
-    /// Expand the last state of the replayed path, with this sleep set.
-    ExpandReplayed(Box<[C]>),
+    /// Expand the successor of the replayed path by this choice, with this sleep set.
+    ExpandReplayed(C, Box<[C]>),
 }
 
 /// A thread's share of a batch.
 struct Job<C> {
     visited: Arc<VisitedStates>,
     rules: ExpansionRules,
+    /// The thread leaves the rest of its tasks undone once this is exceeded.
+    ceiling: MemoryCeiling,
     /// For each offer of the thread's previous job, whether the state was new.
     is_new: Vec<bool>,
     tasks: Vec<Task<C>>,
@@ -95,14 +101,14 @@ struct Team<S: SharedSystem> {
     /// For each visited state, the index in `choices` of the choice that first led to it.
     choice_indices: Vec<u32>,
     choices: Vec<S::Choice>,
-    index_of_choice: HashMap<S::Choice, u32>,
+    index_of_choice: Cache<u32, { 1 << 16 }>,
     /// The number of steps that may still be replayed. It grows with the search, so replaying never dominates it.
     replay_allowance: usize,
 }
 
 /// Lets a breadth-first search that hasn't expanded a state yet use this many threads. Other searches use one.
 pub(super) fn share_search<S: SharedSystem>(search: &mut Search<S>, threads: usize, build: BuildSystem<S>) {
-    let initial_count = search.expander.queue.len();
+    let initial_count = search.queued_count();
     if threads < 2 || initial_count == 0 || search.frontier.next_id > 0 {
         return;
     }
@@ -115,7 +121,7 @@ pub(super) fn share_search<S: SharedSystem>(search: &mut Search<S>, threads: usi
         owners: vec![0; initial_count].into(),
         choice_indices: vec![0; initial_count],
         choices: Vec::new(),
-        index_of_choice: HashMap::new(),
+        index_of_choice: Cache::default(),
         replay_allowance: 4 * MIN_SHARED_BATCH,
     }));
 }
@@ -125,10 +131,10 @@ impl<C> Share<C> {
         Share { is_new: Vec::new(), tasks: Vec::new(), replayed_path: Vec::new() }
     }
 
-    fn job(&mut self, visited: &Arc<VisitedStates>, rules: ExpansionRules) -> Job<C> {
+    fn job(&mut self, visited: &Arc<VisitedStates>, rules: ExpansionRules, ceiling: MemoryCeiling) -> Job<C> {
         self.replayed_path.clear();
         let (is_new, tasks) = (std::mem::take(&mut self.is_new), std::mem::take(&mut self.tasks));
-        Job { visited: visited.clone(), rules, is_new, tasks }
+        Job { visited: visited.clone(), rules, ceiling, is_new, tasks }
     }
 }
 
@@ -146,7 +152,12 @@ impl<S: SharedSystem> Helpers<S> for Team<S> {
         }
         let expanders = self.assign(search, count as usize, is_shared);
         let mut findings = self.run_jobs(search, rules);
+        search.visited.prefetch(findings.iter().flat_map(|share| share.as_slice()).filter_map(Finding::offered));
         for index in expanders {
+            if findings[usize::from(index)].len() == 0 {
+                search.run_out_of_memory();
+                break;
+            }
             search.apply_findings(&mut findings[usize::from(index)], |choice, is_new| {
                 self.shares[usize::from(index)].is_new.push(is_new);
                 if is_new {
@@ -182,7 +193,10 @@ impl<S: SharedSystem> Team<S> {
     }
 
     fn add_state(&mut self, choice: S::Choice, owner: u8) {
-        let index = *self.index_of_choice.entry(choice).or_insert_with(|| {
+        let key = digest_of(&choice);
+        let known = self.index_of_choice.get(key).copied().filter(|index| self.choices[*index as usize] == choice);
+        let index = known.unwrap_or_else(|| {
+            self.index_of_choice.insert(key, self.choices.len() as u32);
             self.choices.push(choice);
             self.choices.len() as u32 - 1
         });
@@ -196,13 +210,15 @@ impl<S: SharedSystem> Team<S> {
         let mut expanders = if may_move { balanced(&owners, self.shares.len()) } else { owners.clone() };
         for ((state_id, owner), expander) in (search.frontier.next_id..).zip(owners).zip(&mut expanders) {
             let sleep_set = search.frontier.sleep_sets.pop_front().unwrap_or_default();
-            if *expander == owner || self.replay_allowance == 0 {
+            if *expander == owner || self.replay_allowance == 0 || search.frontier.level == 0 {
                 *expander = owner;
                 self.shares[usize::from(owner)].tasks.push(Task::ExpandNext(sleep_set));
             } else {
                 self.shares[usize::from(owner)].tasks.push(Task::GiveUpNext);
-                self.add_replay(usize::from(*expander), &search.visited, state_id, search.frontier.level as usize);
-                self.shares[usize::from(*expander)].tasks.push(Task::ExpandReplayed(sleep_set));
+                let (parent, choice) = (search.visited.parent(state_id), self.choice_indices[state_id as usize]);
+                self.add_replay(usize::from(*expander), &search.visited, parent, search.frontier.level as usize - 1);
+                let task = Task::ExpandReplayed(self.choices[choice as usize], sleep_set);
+                self.shares[usize::from(*expander)].tasks.push(task);
             }
         }
         expanders
@@ -236,9 +252,9 @@ impl<S: SharedSystem> Team<S> {
         let busy: Vec<bool> = self.shares[1..].iter().map(|share| !share.tasks.is_empty()).collect();
         for index in (0..busy.len()).filter(|index| busy[*index]) {
             // If the helper is gone, receiving its report fails below.
-            let _ = self.helpers[index].jobs.send(self.shares[index + 1].job(&visited, rules));
+            let _ = self.helpers[index].jobs.send(self.shares[index + 1].job(&visited, rules, search.ceiling));
         }
-        let own_job = self.shares[0].job(&visited, rules);
+        let own_job = self.shares[0].job(&visited, rules, search.ceiling);
         let mut all = vec![run_job(&mut search.system, &mut search.expander, &search.initial_states, own_job)];
         for (index, is_busy) in busy.into_iter().enumerate() {
             if !is_busy {
@@ -313,15 +329,16 @@ fn run_job<S: TransitionSystem>(
     system: &mut S,
     expander: &mut Expander<S>,
     initial_states: &[S::State],
-    Job { visited, rules, is_new, tasks }: Job<S::Choice>,
+    Job { visited, rules, ceiling, is_new, tasks }: Job<S::Choice>,
 ) -> Vec<Finding<S::Choice>> {
-    expander.accept(&is_new);
+    expander.waiting.accept(&is_new);
     let (mut findings, mut path) = (Vec::with_capacity(4 * tasks.len()), Vec::<S::State>::new());
     let mut expansion = Expansion { system, visited: &visited, rules, findings: &mut findings };
     for task in tasks {
         match task {
+            Task::ExpandNext(_) | Task::ExpandReplayed(..) if ceiling.is_exceeded() => break,
             Task::ExpandNext(sleep_set) => expander.expand_next(&mut expansion, &sleep_set),
-            Task::GiveUpNext => drop(expander.queue.pop_front()),
+            Task::GiveUpNext => expander.waiting.skip(),
             Task::Rewind(length) => path.truncate(length),
             Task::Start(state_id) => {
                 let is_wanted =
@@ -329,10 +346,14 @@ fn run_job<S: TransitionSystem>(
                 path.extend(initial_states.iter().find(is_wanted).cloned());
             }
             Task::Replay(choice) => {
-                let last = &path[path.len() - 1];
-                path.push(expansion.system.after(last, choice).unwrap_or_else(|| last.clone()));
+                let kept = expansion.system.keep_step(&path[path.len() - 1], choice);
+                path.extend(kept.map(|kept| expansion.system.wake(&kept)));
             }
-            Task::ExpandReplayed(sleep_set) => expander.expand(&mut expansion, &path[path.len() - 1], &sleep_set),
+            Task::ExpandReplayed(choice, sleep_set) => {
+                if let Some(kept) = expansion.system.keep_step(&path[path.len() - 1], choice) {
+                    expander.expand(&mut expansion, kept, &sleep_set);
+                }
+            }
         }
     }
     findings

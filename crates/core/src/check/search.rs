@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use super::breadth_first::{Frontier, Helpers};
 use super::cycles::TransitionGraph;
 use super::expander::{Expander, Finding};
+use super::memory::{MemoryCeiling, bytes_in_use};
 use super::transition_system::{PropertyInState, TransitionSystem};
 use super::visited::{NO_PARENT, VisitedStates};
 
@@ -28,7 +29,8 @@ pub struct SearchLimits {
     pub depth: u32,
     /// Greatest number of distinct states.
     pub states: u32,
-    /// Greatest memory in bytes, for visited states and for those that wait.
+    /// Greatest memory in bytes. In the command and in a browser, this limits the whole process or worker. Elsewhere, it
+    /// limits an estimate for the visited states and those that wait.
     pub bytes: usize,
     /// Whether to keep the edges between states and look for cycles that repeat for ever (16 bytes an edge).
     pub cycles: bool,
@@ -94,6 +96,7 @@ pub struct Search<S: TransitionSystem> {
     pub system: S,
     order: SearchOrder,
     pub(super) limits: SearchLimits,
+    pub(super) ceiling: MemoryCeiling,
     pub(super) visited: VisitedStates,
     pub(super) initial_states: Vec<S::State>,
     pub(super) frontier: Frontier<S::Choice>,
@@ -132,6 +135,7 @@ impl<S: TransitionSystem> Search<S> {
             system,
             order,
             limits,
+            ceiling: MemoryCeiling::new(limits.bytes, bytes_in_use()),
             visited: VisitedStates::default(),
             initial_states,
             frontier: Frontier::default(),
@@ -186,8 +190,14 @@ impl<S: TransitionSystem> Search<S> {
         }
     }
 
+    /// Ends the search because a thread had no memory left for the next waiting state.
+    pub(super) fn run_out_of_memory(&mut self) {
+        (self.limit_reached, self.is_over) = (Some(StopReason::Bytes), true);
+        self.look_for_cycles();
+    }
+
     /// The number of states that wait to be expanded in breadth-first order.
-    fn queued_count(&self) -> usize {
+    pub(super) fn queued_count(&self) -> usize {
         if self.order == SearchOrder::Breadth { (self.visited.len() - self.frontier.next_id) as usize } else { 0 }
     }
 
@@ -195,7 +205,8 @@ impl<S: TransitionSystem> Search<S> {
     pub fn progress(&self) -> SearchProgress {
         let Search { generated_count: generated, depth, .. } = *self;
         let waiting = self.queued_count() + self.stack.len();
-        SearchProgress { states: self.visited.len(), generated, depth, waiting, bytes: self.memory_bytes() }
+        let bytes = bytes_in_use().unwrap_or_else(|| self.estimated_bytes());
+        SearchProgress { states: self.visited.len(), generated, depth, waiting, bytes }
     }
 
     /// Whether every reachable state has been seen. Random walks never know.
@@ -366,7 +377,7 @@ impl<S: TransitionSystem> Search<S> {
         })
     }
 
-    fn memory_bytes(&self) -> usize {
+    fn estimated_bytes(&self) -> usize {
         let graph = self.graph.as_ref().map_or(0, TransitionGraph::memory_bytes);
         let sleep_set_bytes = if self.limits.sleep { size_of::<Box<[S::Choice]>>() } else { 0 };
         let queue_bytes = self.queued_count() * (self.system.kept_bytes() + sleep_set_bytes);
@@ -377,6 +388,10 @@ impl<S: TransitionSystem> Search<S> {
         if self.visited.len() >= self.limits.states {
             return Some(StopReason::States);
         }
-        (self.memory_bytes() > self.limits.bytes).then_some(StopReason::Bytes)
+        let is_full = match bytes_in_use() {
+            Some(_) => self.ceiling.is_exceeded(),
+            None => self.estimated_bytes() > self.limits.bytes,
+        };
+        is_full.then_some(StopReason::Bytes)
     }
 }

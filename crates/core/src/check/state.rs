@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::budget::Budget;
 use super::choice::SearchChoice;
-use crate::model::MessageId;
+use crate::model::{MessageId, splitmix64};
 use crate::sim::World;
 
 /// State of a search: a world, the budget that is left, and the parts of its fingerprint, which are computed again only
@@ -14,6 +14,9 @@ pub struct SearchState {
     pub budget: Budget,
     pub(super) process_digests: Vec<u64>,
     pub(super) messages: Vec<NamedMessage>,
+    /// Fingerprints of all processes and of all messages. They are sums, so that a step only replaces its own terms.
+    pub(super) processes_sum: u64,
+    pub(super) names_sum: u64,
     /// Fingerprint of what belongs to no process and no message, such as the observers.
     pub(super) surroundings_digest: u64,
     /// Whether every message that is sent is put in flight, and nothing but its link's order holds it back.
@@ -29,8 +32,29 @@ impl SearchState {
         surroundings_digest: u64,
     ) -> SearchState {
         let has_plain_links = !world.has_obstacles() && world.cuts().next().is_none() && !world.uses_randomness();
-        SearchState { world, budget, process_digests, messages, surroundings_digest, has_plain_links }
+        let terms = process_digests.iter().enumerate().map(|(index, digest)| process_term(index, *digest));
+        let (processes_sum, names_sum) = (terms.fold(0, u64::wrapping_add), names_sum(&messages));
+        SearchState {
+            world,
+            budget,
+            process_digests,
+            messages,
+            processes_sum,
+            names_sum,
+            surroundings_digest,
+            has_plain_links,
+        }
     }
+}
+
+/// What the process at this index adds to the fingerprint of all processes.
+fn process_term(index: usize, digest: u64) -> u64 {
+    splitmix64(digest.wrapping_add(index as u64))
+}
+
+/// The fingerprint of messages by their names, in any order.
+pub(super) fn names_sum(messages: &[NamedMessage]) -> u64 {
+    messages.iter().fold(0, |sum, named| sum.wrapping_add(named.name))
 }
 
 /// Message in flight, with a name derived from its content. A state lists its messages in the order of sending.
@@ -45,7 +69,7 @@ pub(super) struct NamedMessage {
 
 impl NamedMessage {
     pub fn shares_link(&self, other: &NamedMessage) -> bool {
-        (self.id.from, self.id.to) == (other.id.from, other.id.to)
+        (self.id.from == other.id.from) & (self.id.to == other.id.to)
     }
 
     /// The number of these messages that are on the same link as this one.

@@ -97,6 +97,19 @@ pub trait TransitionSystem {
         None
     }
 
+    /// Whether [`TransitionSystem::keep_step`] always succeeds.
+    #[doc(hidden)]
+    fn keeps_steps(&self) -> bool {
+        false
+    }
+
+    /// Stores a successor that has been reached before as its parent and a choice, if the system stores states that way.
+    #[doc(hidden)]
+    fn keep_step(&self, from: &Self::State, choice: Self::Choice) -> Option<Self::Kept> {
+        let _ = (from, choice);
+        None
+    }
+
     /// Restores a state that [`TransitionSystem::keep`] has stored.
     fn wake(&mut self, kept: &Self::Kept) -> Self::State;
 

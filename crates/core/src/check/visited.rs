@@ -37,6 +37,12 @@ impl VisitedStates {
         self.find(fingerprint).is_ok()
     }
 
+    /// Brings the slots of these fingerprints into the processor's cache. It loads them all at once, whereas each lookup
+    /// would wait for its own.
+    pub fn prefetch(&self, fingerprints: impl Iterator<Item = u64>) {
+        std::hint::black_box(fingerprints.fold(0, |all, fingerprint| all ^ self.table[self.home_slot(fingerprint)]));
+    }
+
     /// Adds a state that was reached from `parent`. Returns its new id, or as an error the id of the known state with
     /// the same fingerprint.
     pub fn insert(&mut self, fingerprint: u64, parent: u32) -> Result<u32, u32> {

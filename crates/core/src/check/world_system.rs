@@ -8,9 +8,9 @@ use std::rc::Rc;
 
 use super::budget::{Budget, BudgetItem};
 use super::choice::{HandlerTrigger, ReplayStep, SearchChoice};
-use super::memo::{AcceptedRequests, Memo, NameSum, Recalled};
+use super::memo::{AcceptedRequests, Memo, Recalled, combine};
 use super::query::{SchedulingMode, SearchGoal, SearchQuery};
-use super::state::{NamedMessage, SearchState, StoredState};
+use super::state::{NamedMessage, SearchState, StoredState, names_sum};
 use super::transition_system::{Foresight, Prediction, PropertyInState, TransitionSystem};
 use crate::model::{Digest, ProcessId};
 use crate::sim::{
@@ -97,7 +97,7 @@ impl WorldSystem {
         };
         let messages = system.with_names(messages_since(&system.initial_state.world, 0).collect());
         if let Some(start) = Rc::get_mut(&mut system.initial_state) {
-            start.messages = messages;
+            (start.names_sum, start.messages) = (names_sum(&messages), messages);
         }
         system
     }
@@ -210,29 +210,22 @@ impl WorldSystem {
         name.value()
     }
 
-    /// Fingerprint of the messages in flight: of their multiset, or of their set where messages can arrive again.
-    fn messages_fingerprint(&self, messages: &[NamedMessage]) -> u64 {
-        let is_repeated = |index: usize| {
-            self.query.repeats && messages[..index].iter().any(|other| other.name == messages[index].name)
-        };
-        let mut names = NameSum::default();
-        (0..messages.len()).filter(|index| !is_repeated(*index)).for_each(|index| names.add(messages[index].name));
-        names.value()
-    }
-
     /// Fingerprint of a state from its parts.
     pub(super) fn combined_fingerprint(
-        mut processes: Digest,
+        processes_sum: u64,
         surroundings_digest: u64,
         budget: Budget,
         pending_digest: u64,
     ) -> u64 {
         let [first, second] = budget.packed();
-        for part in [surroundings_digest, first, second, pending_digest] {
-            processes.mix(part);
-        }
-        processes.value()
+        combine([first, second, processes_sum, pending_digest, surroundings_digest])
     }
+}
+
+/// Fingerprint of the set of messages in flight, for links on which a message can arrive again.
+fn distinct_names_sum(messages: &[NamedMessage]) -> u64 {
+    let is_first = |index: &usize| messages[..*index].iter().all(|other| other.name != messages[*index].name);
+    (0..messages.len()).filter(is_first).fold(0, |sum, index| sum.wrapping_add(messages[index].name))
 }
 
 /// Whether the property at this index must always hold. An unknown index counts as such a property.
@@ -284,13 +277,12 @@ impl TransitionSystem for WorldSystem {
         {
             return symmetry.fingerprint(state, &self.query, self.is_fifo);
         }
-        let mut digest = Digest::new();
-        state.process_digests.iter().for_each(|&process| digest.mix(process));
         let pending_digest = match self.query.pace {
-            SchedulingMode::Free => self.messages_fingerprint(&state.messages),
+            SchedulingMode::Free if self.query.repeats => distinct_names_sum(&state.messages),
+            SchedulingMode::Free => state.names_sum,
             SchedulingMode::Clock => state.world.time_fingerprint(),
         };
-        Self::combined_fingerprint(digest, state.surroundings_digest, state.budget, pending_digest)
+        Self::combined_fingerprint(state.processes_sum, state.surroundings_digest, state.budget, pending_digest)
     }
 
     fn predict(&mut self, state: &Rc<SearchState>, choice: SearchChoice) -> Option<Prediction<StoredState>> {
@@ -421,6 +413,14 @@ impl TransitionSystem for WorldSystem {
             None => StoredState::Whole(state),
             Some((from, choice)) => StoredState::After(from.clone(), choice),
         }
+    }
+
+    fn keeps_steps(&self) -> bool {
+        true
+    }
+
+    fn keep_step(&self, from: &Rc<SearchState>, choice: SearchChoice) -> Option<StoredState> {
+        Some(StoredState::After(from.clone(), choice))
     }
 
     fn keep_whole(&self, state: &Rc<SearchState>) -> Option<StoredState> {

@@ -114,11 +114,11 @@ impl Log {
     }
 }
 
-/// Unshares a chunk, reserving its full capacity. `Rc::make_mut` would copy the chunk twice: once to own it and once to
+/// Unshares a chunk, with room to append. `Rc::make_mut` would copy the chunk twice: once to own it and once to
 /// append.
 fn make_unique(chunk: &mut Rc<Chunk>) -> &mut Chunk {
     if Rc::get_mut(chunk).is_none() {
-        let mut copy = Vec::with_capacity(CHUNK_LEN);
+        let mut copy = Vec::with_capacity((2 * chunk.len() + 1).min(CHUNK_LEN));
         copy.extend_from_slice(chunk);
         *chunk = Rc::new(copy);
     }

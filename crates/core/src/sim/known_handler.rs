@@ -12,6 +12,8 @@ use crate::model::ProcessId;
 pub struct KnownHandler {
     state: Rc<dyn DynValue>,
     effects: HandlerEffects,
+    /// If the handler drew random numbers, how many its process had drawn before.
+    earlier_draws: Option<u32>,
 }
 
 impl KnownHandler {
@@ -19,6 +21,9 @@ impl KnownHandler {
     pub(super) fn repeat(&self, effects: &mut HandlerEffects) -> Rc<dyn DynValue> {
         effects.list.extend_from_slice(&self.effects.list);
         (effects.ignored, effects.buffered) = (self.effects.ignored, self.effects.buffered);
+        if self.earlier_draws.is_some() {
+            effects.draws = self.effects.draws;
+        }
         self.state.clone()
     }
 }
@@ -34,17 +39,19 @@ pub(super) struct Expectation {
 impl World {
     /// The result of the handler that ran in this step, if it can stand in for the same handler in an equal state. A
     /// compiled algorithm may keep history that its fingerprint leaves out, so its handlers always have to run.
-    pub(crate) fn known_handler(&self, step: &Step) -> Option<KnownHandler> {
+    pub(crate) fn known_handler(&self, before: &World, step: &Step) -> Option<KnownHandler> {
         self.plan.program.as_ref()?;
-        let host = self.host(step.row.process).filter(|host| host.draw_count == 0)?;
+        let host = self.host(step.row.process)?;
+        let earlier_draws = Some(before.host(step.row.process)?.draw_count).filter(|count| *count != host.draw_count);
         let effects = HandlerEffects { list: step.effects.list.clone(), steps: Vec::new(), ..step.effects };
-        Some(KnownHandler { state: host.state.clone()?, effects })
+        Some(KnownHandler { state: host.state.clone()?, effects, earlier_draws })
     }
 
     /// Makes the next event, which must run a handler of this process, use a known result instead.
     pub(crate) fn expect_handler(&mut self, process: ProcessId, known: Option<&Rc<KnownHandler>>, is_safe: bool) {
-        // A fingerprint leaves out draws that only affect delays, so a process that has drawn may differ from the known.
-        let has_drawn = self.host(process).is_none_or(|host| host.draw_count > 0);
-        self.expectation = known.filter(|_| !has_drawn).map(|known| Expectation { handler: known.clone(), is_safe });
+        // A fingerprint leaves out draws that only affect delays, so an equal state may draw other numbers.
+        let draws = self.host(process).map(|host| host.draw_count);
+        let known = known.filter(|known| known.earlier_draws.is_none() || known.earlier_draws == draws);
+        self.expectation = known.map(|known| Expectation { handler: known.clone(), is_safe });
     }
 }

@@ -538,6 +538,10 @@ impl World {
         let tie_break = self.next_tie_break;
         self.next_tie_break += 1;
         let index = self.search_pending(due, tie_break).unwrap_or_else(|index| index);
+        // A copy of a world has no room to spare, and a search keeps so many that doubling each would waste much memory.
+        if self.pending.len() == self.pending.capacity() {
+            self.pending.reserve_exact(4 + self.pending.len() / 8);
+        }
         self.pending.insert(index, Pending { due, tie_break, what });
         tie_break
     }

@@ -534,10 +534,18 @@ impl TransitionSystem for PlainSystem {
     }
 
     fn keep(&self, from: Option<(&Rc<SearchState>, Move)>, state: Rc<SearchState>) -> Stored {
-        match from.map(|(from, next)| (from, next, self.as_plain(next))) {
-            None => Stored::Plain(self.inner.keep(None, state)),
-            Some((from, _, Some(choice))) => Stored::Plain(self.inner.keep(Some((from, choice)), state)),
-            Some((from, next, None)) => Stored::After(from.clone(), next),
+        let step = from.and_then(|(from, next)| self.keep_step(from, next));
+        step.unwrap_or_else(|| Stored::Plain(self.inner.keep(None, state)))
+    }
+
+    fn keeps_steps(&self) -> bool {
+        true
+    }
+
+    fn keep_step(&self, from: &Rc<SearchState>, next: Move) -> Option<Stored> {
+        match self.as_plain(next) {
+            Some(choice) => self.inner.keep_step(from, choice).map(Stored::Plain),
+            None => Some(Stored::After(from.clone(), next)),
         }
     }
 
