@@ -8,6 +8,10 @@ use std::time::Instant;
 use orrery::check::StopReason;
 use orrery::conformance::{ModelVerdict, run};
 
+/// The allocator of the command.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 fn main() -> ExitCode {
     let words: Vec<String> = std::env::args().skip(1).collect();
     let words: Vec<&str> = words.iter().map(String::as_str).collect();

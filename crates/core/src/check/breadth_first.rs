@@ -7,6 +7,9 @@ use super::search::Search;
 use super::transition_system::TransitionSystem;
 use super::visited::NO_PARENT;
 
+/// The number of small states whose successors are looked up together.
+const STATES_PER_LOOKUP: u32 = 32;
+
 /// The states that wait to be expanded. They are all visited states from `next_id` on.
 pub(super) struct Frontier<C> {
     pub next_id: u32,
@@ -32,6 +35,9 @@ pub(super) trait Helpers<S: TransitionSystem>: Send {
 
 impl<S: TransitionSystem> Search<S> {
     pub(super) fn add_initial_states(&mut self) {
+        if self.expansion_rules().defers_lookups {
+            self.expander.remember_offers();
+        }
         for start_index in 0..self.initial_states.len() {
             let state = self.initial_states[start_index].clone();
             self.generated_count += 1;
@@ -59,16 +65,27 @@ impl<S: TransitionSystem> Search<S> {
             self.helpers = Some(helpers);
             return count;
         }
-        let (rules, sleep_set) = (self.expansion_rules(), self.frontier.sleep_sets.pop_front().unwrap_or_default());
+        let rules = self.expansion_rules();
+        let level_rest = self.frontier.level_end - self.frontier.next_id;
+        let count = if rules.defers_lookups { states.min(level_rest).min(STATES_PER_LOOKUP) } else { 1 };
         let (mut findings, mut is_new) = std::mem::take(&mut self.expansion_buffers);
         let mut expansion =
             Expansion { system: &mut self.system, visited: &self.visited, rules, findings: &mut findings };
-        self.expander.expand_next(&mut expansion, &sleep_set);
+        for _ in 0..count {
+            self.expander.expand_next(&mut expansion, &self.frontier.sleep_sets.pop_front().unwrap_or_default());
+        }
+        if rules.defers_lookups {
+            self.visited.prefetch(findings.iter().filter_map(Finding::offered));
+        }
         is_new.clear();
-        self.apply_findings(&mut findings.drain(..), |_, new| is_new.push(new));
+        let mut unapplied = findings.drain(..);
+        while unapplied.len() > 0 && !self.is_over {
+            self.apply_findings(&mut unapplied, |_, new| is_new.push(new));
+        }
+        drop(unapplied);
         self.expander.waiting.accept(&is_new);
         self.expansion_buffers = (findings, is_new);
-        1
+        count
     }
 
     /// The rules for the states of the current level.
@@ -78,6 +95,8 @@ impl<S: TransitionSystem> Search<S> {
             uses_sleep_sets: self.limits.sleep,
             reports_edges: self.graph.is_some(),
             is_at_limit,
+            // A state that is plain data takes less time to compute and judge than a lookup waits for the memory.
+            defers_lookups: !std::mem::needs_drop::<S::State>() && !self.limits.sleep,
             is_pointless: is_at_limit && self.has_deeper_states && !self.has_unmet_liveness,
         }
     }

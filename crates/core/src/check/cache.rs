@@ -2,8 +2,10 @@
 
 /// The number of slots of a new cache. It is small because a check may run hundreds of small searches.
 const FIRST_SLOTS: usize = 256;
+/// The number of neighboring slots in which a key can be. With one, two frequent keys would keep replacing each other.
+const WAYS: usize = 4;
 
-/// A direct-mapped cache: a new entry replaces the one in its slot. `MAX_SLOTS` must be a power of two.
+/// A new entry replaces an old one if all of its slots are taken. `MAX_SLOTS` must be a power of two.
 pub(super) struct Cache<T, const MAX_SLOTS: usize> {
     slots: Vec<Option<(u64, T)>>,
     insert_count: usize,
@@ -17,8 +19,8 @@ impl<T, const MAX_SLOTS: usize> Default for Cache<T, MAX_SLOTS> {
 
 impl<T, const MAX_SLOTS: usize> Cache<T, MAX_SLOTS> {
     pub fn get(&self, key: u64) -> Option<&T> {
-        let (stored_key, value) = self.slots.get(self.slot_of(key))?.as_ref()?;
-        (*stored_key == key).then_some(value)
+        let mut entries = self.slots_of(key).map_while(|slot| self.slots.get(slot)?.as_ref());
+        entries.find(|(stored_key, _)| *stored_key == key).map(|(_, value)| value)
     }
 
     pub fn insert(&mut self, key: u64, value: T) {
@@ -26,20 +28,27 @@ impl<T, const MAX_SLOTS: usize> Cache<T, MAX_SLOTS> {
         if self.insert_count * 4 > self.slots.len() && self.slots.len() < MAX_SLOTS {
             self.grow();
         }
-        let slot = self.slot_of(key);
-        self.slots[slot] = Some((key, value));
+        self.place(key, value);
     }
 
-    fn slot_of(&self, key: u64) -> usize {
-        key as usize & self.slots.len().wrapping_sub(1)
+    fn place(&mut self, key: u64, value: T) {
+        let is_usable = |slot: &usize| self.slots[*slot].as_ref().is_none_or(|(stored_key, _)| *stored_key == key);
+        let replaced = || self.slots_of(key).nth(self.insert_count % WAYS);
+        if let Some(slot) = self.slots_of(key).find(is_usable).or_else(replaced) {
+            self.slots[slot] = Some((key, value));
+        }
+    }
+
+    fn slots_of(&self, key: u64) -> impl Iterator<Item = usize> + use<T, MAX_SLOTS> {
+        let home = key as usize & self.slots.len().wrapping_sub(1);
+        (0..WAYS).map(move |way| home ^ way)
     }
 
     fn grow(&mut self) {
         let slot_count = (4 * self.slots.len()).clamp(FIRST_SLOTS, MAX_SLOTS);
         let old_slots = std::mem::replace(&mut self.slots, (0..slot_count).map(|_| None).collect());
         for (key, value) in old_slots.into_iter().flatten() {
-            let slot = self.slot_of(key);
-            self.slots[slot] = Some((key, value));
+            self.place(key, value);
         }
     }
 }

@@ -5,7 +5,7 @@
 //! their findings in the order of the search.
 
 use super::cycles::OPTIONAL_CHOICE;
-use super::transition_system::{Foresight, PropertyInState, TransitionSystem};
+use super::transition_system::{Foresight, Prediction, PropertyInState, TransitionSystem};
 use super::visited::VisitedStates;
 use super::waiting::{Waiting, WaitingStates};
 
@@ -51,6 +51,8 @@ pub(super) struct ExpansionRules {
     pub is_at_limit: bool,
     /// Whether expanding the states can't tell the search anything new.
     pub is_pointless: bool,
+    /// Whether successors are offered without being looked up, because the search looks many up at once.
+    pub defers_lookups: bool,
 }
 
 /// What an expansion reads and writes, apart from the expander itself.
@@ -110,14 +112,15 @@ impl<S: TransitionSystem> Expander<S> {
     /// was asleep in p and induction applies. So that successor is expanded earlier, and there c is made or, again by
     /// induction, leads to a known state.
     pub fn expand(&mut self, expansion: &mut Expansion<'_, S>, kept: S::Kept, sleep_set: &[S::Choice]) {
-        let state = &expansion.system.wake(&kept);
-        self.offers_children = expansion.system.keeps_steps() && self.waiting.is_long();
-        if self.offers_children {
-            self.waiting.offered.push(Waiting::Parent(kept));
-        }
+        let state = &expansion.system.wake_to_expand(&kept);
         let mut choices = std::mem::take(&mut self.choices);
         choices.clear();
         expansion.system.choices(state, &mut choices);
+        let keeps_steps = || choices.first().is_some_and(|choice| expansion.system.keep_step(state, *choice).is_some());
+        self.offers_children = keeps_steps() && self.waiting.is_long();
+        if self.offers_children {
+            self.waiting.offered.push(Waiting::Parent(kept));
+        }
         let (mut has_fair_step, mut successor_count, mut explored) = (false, 0, sleep_set.to_vec());
         let earlier_offers = self.waiting.offered.len();
         for &choice in &choices {
@@ -159,11 +162,20 @@ impl<S: TransitionSystem> Expander<S> {
         explored: &[S::Choice],
     ) -> Option<bool> {
         let Expansion { system, visited, rules, findings } = expansion;
-        let (fingerprint, computed, predicted) = match system.foresee(state, choice) {
+        let is_unknown =
+            |fingerprint| !self.was_offered(fingerprint) && (rules.defers_lookups || !visited.contains(fingerprint));
+        let earlier_offers = self.waiting.offered.len();
+        let fingerprint = match system.foresee(state, choice) {
             Foresight::NoTransition => return None,
-            Foresight::Fingerprint(fingerprint) => (fingerprint, None, None),
-            Foresight::Prediction(prediction) => (prediction.fingerprint, None, Some(prediction.stored)),
-            Foresight::Unknown => {
+            Foresight::Prediction(Prediction { fingerprint, stored }) => {
+                if is_unknown(fingerprint) {
+                    offer(*system, (fingerprint, choice), state, findings);
+                    self.store(choice, stored);
+                }
+                fingerprint
+            }
+            Foresight::Fingerprint(fingerprint) if !is_unknown(fingerprint) => fingerprint,
+            Foresight::Fingerprint(_) | Foresight::Unknown => {
                 let next = system.after(state, choice)?;
                 if !system.counts(&next) {
                     let found =
@@ -171,24 +183,16 @@ impl<S: TransitionSystem> Expander<S> {
                     findings.extend(found.map(|property| Finding::FoundAfter(property, choice)));
                     return Some(false);
                 }
-                (system.fingerprint(&next), Some(next), None)
+                let fingerprint = system.fingerprint(&next);
+                if is_unknown(fingerprint) {
+                    offer(*system, (fingerprint, choice), &next, findings);
+                    self.last_computed = system.keep_whole(&next);
+                    self.store(choice, system.keep(Some((state, choice)), next));
+                }
+                fingerprint
             }
         };
-        if !self.was_offered(fingerprint) && !visited.contains(fingerprint) {
-            let stored = if let Some(stored) = predicted {
-                offer(*system, (fingerprint, choice), state, findings);
-                stored
-            } else {
-                let next = computed.or_else(|| system.after(state, choice))?;
-                offer(*system, (fingerprint, choice), &next, findings);
-                self.last_computed = system.keep_whole(&next);
-                system.keep(Some((state, choice)), next)
-            };
-            self.waiting.offered.push(if self.offers_children {
-                Waiting::Child(choice)
-            } else {
-                Waiting::Kept(stored)
-            });
+        if self.waiting.offered.len() > earlier_offers {
             self.remember(fingerprint);
             if !explored.is_empty() {
                 let asleep = explored.iter().copied().filter(|&other| system.commute(state, other, choice));
@@ -200,6 +204,11 @@ impl<S: TransitionSystem> Expander<S> {
             findings.push(Finding::Edge { fingerprint, label });
         }
         Some(true)
+    }
+
+    #[inline]
+    fn store(&mut self, choice: S::Choice, stored: S::Kept) {
+        self.waiting.offered.push(if self.offers_children { Waiting::Child(choice) } else { Waiting::Kept(stored) });
     }
 
     fn recent_slot(&self, fingerprint: u64) -> usize {

@@ -4,17 +4,22 @@
 //! step's result is cached. Observers and properties see all processes and are still evaluated, once for each
 //! combination of local states. Like the search itself, this assumes that equal fingerprints mean equal behavior.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use super::budget::{Budget, BudgetItem, UNLIMITED};
 use super::cache::Cache;
 use super::choice::{HandlerTrigger, SearchChoice};
 use super::query::SchedulingMode;
-use super::state::{NamedMessage, SearchState};
+use super::state::{NamedMessage, SearchState, names_sum};
 use super::world_system::WorldSystem;
 use crate::model::{Digest, ProcessId};
 use crate::sim::known_handler::KnownHandler;
-use crate::sim::{Action, DynValue, EventKind, Host, flags};
+use crate::sim::local_change::LocalChange;
+use crate::sim::{Action, EventKind, Host, flags};
+
+/// The most variants of one step that are kept.
+const MAX_VARIANTS: usize = 4;
 
 /// The result of a step that changes at most one process.
 pub struct StepResult {
@@ -34,12 +39,23 @@ pub struct StepResult {
 }
 
 struct HandlerResult {
-    /// The process afterward.
-    host: Rc<Host>,
-    /// The kind and argument of the request that the handler accepted.
-    request: Option<(u8, u32)>,
-    indications: Vec<Rc<dyn DynValue>>,
+    /// The process before the step.
+    before: Rc<Host>,
+    change: LocalChange,
     known: Option<Rc<KnownHandler>>,
+    /// The same step in processes that differ from `before` in fields that their fingerprints leave out.
+    variants: RefCell<Vec<(Rc<Host>, LocalChange)>>,
+}
+
+impl HandlerResult {
+    /// Reads the change that the step makes to exactly this process, if it is known.
+    fn with_change_of<T>(&self, host: &Host, read: impl FnOnce(&LocalChange) -> T) -> Option<T> {
+        // The fingerprint of a program leaves nothing out.
+        if self.known.is_some() || self.before.has_same_values(host) {
+            return Some(read(&self.change));
+        }
+        self.variants.borrow().iter().find(|(before, _)| before.has_same_values(host)).map(|(_, change)| read(change))
+    }
 }
 
 /// The caches of a search. They stay valid for other searches of the same algorithm with the same seed.
@@ -48,7 +64,7 @@ pub struct Memo {
     steps: Cache<Rc<StepResult>, { 1 << 15 }>,
     /// The fingerprint, after a step, of what belongs to no process or message, such as observers. It is `None` if the
     /// step violates a property.
-    surroundings: Cache<Option<u64>, { 1 << 16 }>,
+    surroundings: Cache<Option<u64>, { 1 << 17 }>,
 }
 
 /// For a process in some state, whether it accepts each request of one query.
@@ -134,6 +150,14 @@ impl WorldSystem {
             self.memo.steps.insert(local.key, result.clone());
             result
         });
+        let before = &state.world.hosts()[local.process.index()];
+        if let Some(handler) = &result.handler
+            && handler.variants.borrow().len() < MAX_VARIANTS
+            && handler.with_change_of(before, |_| ()).is_none()
+        {
+            let change = next.world.local_change(local.process, &self.last_step);
+            handler.variants.borrow_mut().push((before.clone(), change));
+        }
         let is_violation = next.world.violations().len() > state.world.violations().len();
         let (_, key) = keys_after(state, local, &result);
         self.memo.surroundings.insert(key, (!is_violation).then_some(next.surroundings_digest));
@@ -147,7 +171,7 @@ impl WorldSystem {
         next: &SearchState,
     ) -> StepResult {
         let step = &self.last_step;
-        let (request, indications) = (step.accepted_request(), step.given_indications());
+        let change = next.world.local_change(process, step);
         let is_two_events = matches!(choice, SearchChoice::CrashAmid { .. });
         let has_run = matches!(step.row.kind, EventKind::Deliver | EventKind::Fire | EventKind::Request);
         StepResult {
@@ -156,11 +180,11 @@ impl WorldSystem {
             processes_change: next.processes_sum.wrapping_sub(state.processes_sum),
             has_referee: state.world.referee().is_some(),
             sent: next.messages.iter().filter(|named| named.serial >= state.world.serials()).copied().collect(),
-            is_silent: request.is_none() && indications.is_empty() && !is_two_events,
+            is_silent: change.request.is_none() && change.indications.is_empty() && !is_two_events,
             handler: (has_run && !is_two_events && !step.row.has(flags::CRASHED)).then(|| HandlerResult {
-                host: next.world.hosts()[process.index()].clone(),
-                request,
-                indications,
+                before: state.world.hosts()[process.index()].clone(),
+                change,
+                variants: RefCell::default(),
                 known: next.world.known_handler(&state.world, step).map(Rc::new),
             }),
             effect_count: step.effects.list.iter().filter(|layered| layered.effect.outlasts_crash()).count(),
@@ -175,10 +199,8 @@ impl WorldSystem {
         let surroundings = match self.memo.surroundings.get(surroundings_key) {
             Some(surroundings) => *surroundings,
             None => {
-                let HandlerResult { host, request, indications, .. } = result.handler.as_ref()?;
-                let before = state.surroundings_digest;
-                let after =
-                    state.world.surroundings_fingerprint_after(before, local.process, host, *request, indications);
+                let change = &result.handler.as_ref()?.change;
+                let after = state.world.surroundings_fingerprint_after(state.surroundings_digest, change);
                 self.memo.surroundings.insert(surroundings_key, after);
                 after
             }
@@ -220,15 +242,54 @@ impl WorldSystem {
         Some(Rc::new(SearchState::new(world, budget, process_digests, messages, surroundings_digest)))
     }
 
+    /// Puts the state after a memoized handler together without running anything but observers and properties. Its world
+    /// has no pending events, and its messages have no valid numbers.
+    pub(super) fn assemble(&self, state: &SearchState, choice: SearchChoice) -> Option<SearchState> {
+        let local = self.local_step(state, choice)?;
+        let result = self.memo.steps.get(local.key)?;
+        let (handler, before) = (result.handler.as_ref()?, state.world.host(local.process)?);
+        let (processes_sum, key) = keys_after(state, local, result);
+        // A property of a compiled algorithm may read what the fingerprints leave out, so it is always evaluated.
+        let known_digest = self.memo.surroundings.get(key).copied().flatten();
+        let is_safe = known_digest.is_some() && handler.known.is_some();
+        let world = handler.with_change_of(before, |change| state.world.sketch_after(change, is_safe))??;
+        let mut messages = Vec::with_capacity(state.messages.len() + result.sent.len());
+        self.visit_messages_after(state, local.consumed, &result.sent, |named| messages.push(named));
+        let mut process_digests = state.process_digests.clone();
+        process_digests[local.process.index()] = result.fingerprint;
+        Some(SearchState {
+            surroundings_digest: known_digest
+                .unwrap_or_else(|| world.surroundings_fingerprint_since(&state.world, state.surroundings_digest)),
+            world,
+            budget: choice.costs(SchedulingMode::Free).fold(state.budget, Budget::after_spending),
+            process_digests,
+            processes_sum,
+            names_sum: names_sum(&messages),
+            messages,
+            has_plain_links: true,
+            origin: None,
+        })
+    }
+
     /// The sum of the names that [`WorldSystem::visit_messages_after`] visits.
     fn names_sum_after(&self, state: &SearchState, consumed: Option<usize>, sent: &[NamedMessage]) -> u64 {
-        if self.is_fifo {
-            let mut sum = 0u64;
-            self.visit_messages_after(state, consumed, sent, |named| sum = sum.wrapping_add(named.name));
-            return sum;
+        let consumed = consumed.map(|index| (&state.messages[index], &state.messages[index + 1..]));
+        let mut sum = state.names_sum.wrapping_sub(consumed.map_or(0, |(named, _)| named.name));
+        if let Some((gone, later)) = consumed.filter(|_| self.is_fifo)
+            && let on_link @ 2.. = gone.count_on_link(&state.messages)
+        {
+            let behind = later.iter().rev().filter(|named| named.shares_link(gone));
+            for (named, count_ahead) in behind.zip((0..on_link - 1).rev()) {
+                sum = sum.wrapping_sub(named.name).wrapping_add(self.message_name(named, || count_ahead));
+            }
         }
-        let rest = state.names_sum.wrapping_sub(consumed.map_or(0, |index| state.messages[index].name));
-        sent.iter().fold(rest, |sum, named| sum.wrapping_add(named.fingerprint))
+        for (index, named) in sent.iter().enumerate() {
+            let gone_count = usize::from(consumed.is_some_and(|(gone, _)| gone.shares_link(named)));
+            let count_ahead =
+                || named.count_on_link(&state.messages) + named.count_on_link(&sent[..index]) - gone_count;
+            sum = sum.wrapping_add(self.message_name(named, count_ahead));
+        }
+        sum
     }
 
     /// Visits the messages in flight after a step, with their new names.

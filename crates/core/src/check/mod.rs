@@ -29,6 +29,7 @@ mod world_system;
 mod open_choices;
 mod cache;
 mod memo;
+mod sketch;
 mod schedule;
 mod shorten;
 mod staged_check;

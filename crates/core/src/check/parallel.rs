@@ -347,7 +347,7 @@ fn run_job<S: TransitionSystem>(
             }
             Task::Replay(choice) => {
                 let kept = expansion.system.keep_step(&path[path.len() - 1], choice);
-                path.extend(kept.map(|kept| expansion.system.wake(&kept)));
+                path.extend(kept.map(|kept| expansion.system.wake_to_expand(&kept)));
             }
             Task::ExpandReplayed(choice, sleep_set) => {
                 if let Some(kept) = expansion.system.keep_step(&path[path.len() - 1], choice) {

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use super::budget::Budget;
 use super::choice::SearchChoice;
+use super::sketch::Origin;
 use crate::model::{MessageId, splitmix64};
 use crate::sim::World;
 
@@ -21,6 +22,8 @@ pub struct SearchState {
     pub(super) surroundings_digest: u64,
     /// Whether every message that is sent is put in flight, and nothing but its link's order holds it back.
     pub(super) has_plain_links: bool,
+    /// If the state is only a sketch, how to compute the real one.
+    pub(super) origin: Option<Rc<Origin>>,
 }
 
 impl SearchState {
@@ -43,6 +46,7 @@ impl SearchState {
             names_sum,
             surroundings_digest,
             has_plain_links,
+            origin: None,
         }
     }
 }

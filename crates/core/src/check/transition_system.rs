@@ -97,13 +97,8 @@ pub trait TransitionSystem {
         None
     }
 
-    /// Whether [`TransitionSystem::keep_step`] always succeeds.
-    #[doc(hidden)]
-    fn keeps_steps(&self) -> bool {
-        false
-    }
-
     /// Stores a successor that has been reached before as its parent and a choice, if the system stores states that way.
+    /// It must succeed either always or never.
     #[doc(hidden)]
     fn keep_step(&self, from: &Self::State, choice: Self::Choice) -> Option<Self::Kept> {
         let _ = (from, choice);
@@ -112,6 +107,12 @@ pub trait TransitionSystem {
 
     /// Restores a state that [`TransitionSystem::keep`] has stored.
     fn wake(&mut self, kept: &Self::Kept) -> Self::State;
+
+    /// Like [`TransitionSystem::wake`], but the state is only ever passed back to this system, so it may be incomplete.
+    #[doc(hidden)]
+    fn wake_to_expand(&mut self, kept: &Self::Kept) -> Self::State {
+        self.wake(kept)
+    }
 
     /// Rough size of a stored state, in bytes.
     fn kept_bytes(&self) -> usize {

@@ -68,7 +68,7 @@ impl<S: TransitionSystem> WaitingStates<S> {
             Waiting::Kept(kept) | Waiting::Parent(kept) => Some(kept),
             Waiting::Child(choice) => {
                 let (kept, state) = self.parent.as_mut()?;
-                let parent = state.get_or_insert_with(|| system.wake(kept));
+                let parent = state.get_or_insert_with(|| system.wake_to_expand(kept));
                 system.keep_step(parent, choice)
             }
         }

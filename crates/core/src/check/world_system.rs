@@ -10,6 +10,7 @@ use super::budget::{Budget, BudgetItem};
 use super::choice::{HandlerTrigger, ReplayStep, SearchChoice};
 use super::memo::{AcceptedRequests, Memo, Recalled, combine};
 use super::query::{SchedulingMode, SearchGoal, SearchQuery};
+use super::sketch::Sketches;
 use super::state::{NamedMessage, SearchState, StoredState, names_sum};
 use super::transition_system::{Foresight, Prediction, PropertyInState, TransitionSystem};
 use crate::model::{Digest, ProcessId};
@@ -25,9 +26,12 @@ const MAX_UNCROWDED: usize = 48;
 const MAX_CROWDING: u32 = 1_000_000;
 
 /// The extra work of this many transitions from a crowded state of a submission, in steps of a run.
-pub(super) fn crowding(world: &World, transitions: usize) -> u32 {
-    let excess = world.pending().len().saturating_sub(MAX_UNCROWDED);
-    if excess > 0 && world.referee().is_some() { (transitions * excess / 4) as u32 } else { 0 }
+pub(super) fn crowding(state: &SearchState, transitions: usize) -> u32 {
+    if state.world.referee().is_none() {
+        return 0;
+    }
+    let timers: usize = state.world.hosts().iter().map(|host| host.timers.len()).sum();
+    (transitions * (state.messages.len() + timers).saturating_sub(MAX_UNCROWDED) / 4) as u32
 }
 
 /// Transition system that begins with one world.
@@ -55,6 +59,7 @@ pub struct WorldSystem {
     pub(super) is_flooded: bool,
     crowding: u32,
     pub(super) memo: Memo,
+    pub(super) sketches: Sketches,
     pub(super) accepted_requests: AcceptedRequests,
 }
 
@@ -93,6 +98,7 @@ impl WorldSystem {
             is_flooded: false,
             crowding: 0,
             memo: Memo::default(),
+            sketches: Sketches::default(),
             accepted_requests: AcceptedRequests::default(),
         };
         let messages = system.with_names(messages_since(&system.initial_state.world, 0).collect());
@@ -311,11 +317,12 @@ impl TransitionSystem for WorldSystem {
         }
         self.add_handler_choices(state, choices);
         self.add_fault_choices(state, choices);
-        self.crowding = self.crowding.saturating_add(crowding(&state.world, choices.len()));
+        self.crowding = self.crowding.saturating_add(crowding(state, choices.len()));
         self.is_flooded |= self.crowding > MAX_CROWDING;
     }
 
     fn after(&mut self, state: &Rc<SearchState>, choice: SearchChoice) -> Option<Rc<SearchState>> {
+        let state = &self.real(state);
         let steps = self.moves(state, choice)?;
         let budget = choice.costs(self.query.pace).fold(state.budget, Budget::after_spending);
         let next = self.after_steps(state, &steps, budget)?;
@@ -415,10 +422,6 @@ impl TransitionSystem for WorldSystem {
         }
     }
 
-    fn keeps_steps(&self) -> bool {
-        true
-    }
-
     fn keep_step(&self, from: &Rc<SearchState>, choice: SearchChoice) -> Option<StoredState> {
         Some(StoredState::After(from.clone(), choice))
     }
@@ -431,9 +434,14 @@ impl TransitionSystem for WorldSystem {
         match kept {
             StoredState::Whole(state) => state.clone(),
             StoredState::After(from, choice) => {
+                let from = &self.real(from);
                 self.rebuild(from, *choice).or_else(|| self.after(from, *choice)).unwrap_or_else(|| from.clone())
             }
         }
+    }
+
+    fn wake_to_expand(&mut self, kept: &StoredState) -> Rc<SearchState> {
+        if self.has_only_safety { self.sketch(kept) } else { self.wake(kept) }
     }
 
     /// Rough size of a stored state, in bytes. About four siblings share one parent state.

@@ -14,6 +14,11 @@ pub trait DynValue: Any {
     fn copy(&self) -> Rc<dyn DynValue>;
     /// Feeds the value to a hasher, for its fingerprint.
     fn print(&self, hasher: &mut StateHasher<'_>);
+    /// Whether the values are known to be equal, even in the fields that their fingerprints leave out.
+    #[doc(hidden)]
+    fn is_identical(&self, _other: &dyn Any) -> bool {
+        false
+    }
 }
 
 impl<T: Clone + Eq + Hash + 'static> DynValue for T {
@@ -22,6 +27,9 @@ impl<T: Clone + Eq + Hash + 'static> DynValue for T {
     }
     fn print(&self, hasher: &mut StateHasher<'_>) {
         self.hash(hasher);
+    }
+    fn is_identical(&self, other: &dyn Any) -> bool {
+        other.downcast_ref() == Some(self)
     }
 }
 

@@ -3,11 +3,9 @@
 
 use std::rc::Rc;
 
-use super::DynGlobalState;
-use super::client_monitor::{ClientEvent, ClientMonitor, ClientVerdict};
-use super::dyn_value::{DynValue, make_mut};
+use super::client_monitor::ClientMonitor;
+use super::dyn_value::DynValue;
 use super::parts::{Host, InFlight, PendingEvent};
-use super::referee::observe_request;
 use super::world::World;
 use crate::links::Network;
 use crate::model::{Digest, ProcessId, digest_of, renamed_process};
@@ -82,40 +80,7 @@ impl World {
         if is_unchanged { fingerprint } else { self.surroundings_fingerprint() }
     }
 
-    /// Value that [`World::surroundings_fingerprint`], now `current`, would have after a handler that accepts `request`, leaves `process`
-    /// as `host`, and gives `indications`; `None` if that would violate a property.
-    pub(crate) fn surroundings_fingerprint_after(
-        &self,
-        current: u64,
-        process: ProcessId,
-        host: &Rc<Host>,
-        request: Option<(u8, u32)>,
-        indications: &[Rc<dyn DynValue>],
-    ) -> Option<u64> {
-        let (mut hosts, mut ghost, mut violations) = (self.hosts.clone(), self.ghost.clone(), self.violations.clone());
-        hosts[process.index()] = host.clone();
-        if let Some(request) = request {
-            observe_request(&*self.algorithm, &mut ghost, process, request);
-        }
-        for indication in indications {
-            self.algorithm.observe(make_mut(&mut ghost), process, host.state.as_deref()?, &**indication);
-        }
-        let global = DynGlobalState::new(&hosts, &*ghost, self.true_time(), Some(process));
-        let new_ghost = self.algorithm.watch_and_check(&global, self.events(), &mut violations);
-        let event = ClientEvent { process, request, indications, is_down: false, is_byzantine: false };
-        let new_monitor = self.client_monitor.as_ref().and_then(|monitor| monitor.after(&*self.algorithm, &event));
-        let is_violated = |monitor: &Rc<dyn ClientMonitor>| matches!(monitor.verdict(), ClientVerdict::Violated(_));
-        if violations.len() > self.violations.len() || new_monitor.as_ref().is_some_and(is_violated) {
-            return None;
-        }
-        if Rc::ptr_eq(&ghost, &self.ghost) && new_ghost.is_none() && new_monitor.is_none() {
-            return Some(current);
-        }
-        let monitor = new_monitor.as_deref().or(self.client_monitor.as_deref());
-        Some(self.hash_surroundings((*new_ghost.unwrap_or(ghost)).digest(), monitor))
-    }
-
-    fn hash_surroundings(&self, ghost_digest: u64, monitor: Option<&dyn ClientMonitor>) -> u64 {
+    pub(super) fn hash_surroundings(&self, ghost_digest: u64, monitor: Option<&dyn ClientMonitor>) -> u64 {
         let mut digest = Digest::new();
         digest.mix(ghost_digest);
         if let Some(monitor) = monitor {

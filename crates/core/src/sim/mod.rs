@@ -38,6 +38,7 @@ mod fingerprint;
 mod held;
 pub(crate) mod indication_pattern;
 pub(crate) mod known_handler;
+pub(crate) mod local_change;
 pub(crate) mod linearizable;
 mod linearizations;
 pub(crate) mod link_change;

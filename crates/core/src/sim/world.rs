@@ -33,7 +33,7 @@ pub struct World {
     /// True time at the start of the run.
     epoch: Time,
     /// Number of events so far; event 0 is the start.
-    event_count: u32,
+    pub(super) event_count: u32,
     /// Number of messages sent, copies included.
     pub(super) next_serial: u32,
     /// Counter that orders pending events which are due at the same time.

@@ -446,7 +446,7 @@ impl TransitionSystem for PlainSystem {
             let jumps = rules.jumps.iter().filter(|micros| rules.allows_wait(&state.world, **micros));
             moves.extend(jumps.map(|micros| Move::Wait(*micros)));
         }
-        if let steps @ 1.. = crowding(&state.world, moves.len()) {
+        if let steps @ 1.. = crowding(state, moves.len()) {
             self.spec.notes.add_steps(steps);
         }
         // With every value of a large range, one state can take as long as thousands of others.
@@ -460,7 +460,7 @@ impl TransitionSystem for PlainSystem {
         if let Some(choice) = self.as_plain(next) {
             return self.inner.after(state, choice);
         }
-        let pace = self.spec.rules.pace;
+        let (state, pace) = (&self.inner.real(state), self.spec.rules.pace);
         let budget = match next {
             Move::Wait(_) => state.budget.after_spending(jump_item(pace)),
             Move::Choice { choice, .. } => {
@@ -538,10 +538,6 @@ impl TransitionSystem for PlainSystem {
         step.unwrap_or_else(|| Stored::Plain(self.inner.keep(None, state)))
     }
 
-    fn keeps_steps(&self) -> bool {
-        true
-    }
-
     fn keep_step(&self, from: &Rc<SearchState>, next: Move) -> Option<Stored> {
         match self.as_plain(next) {
             Some(choice) => self.inner.keep_step(from, choice).map(Stored::Plain),
@@ -557,6 +553,15 @@ impl TransitionSystem for PlainSystem {
         match kept {
             Stored::Plain(stored) => self.inner.wake(stored),
             Stored::After(from, next) => self.after(from, *next).unwrap_or_else(|| from.clone()),
+        }
+    }
+
+    /// Loops, draws, and jumps in time need real worlds.
+    fn wake_to_expand(&mut self, kept: &Stored) -> Rc<SearchState> {
+        let Bounds { loops, jumps, .. } = self.spec.bounds;
+        match kept {
+            Stored::Plain(stored) if !loops && !self.has_draws && jumps == 0 => self.inner.wake_to_expand(stored),
+            _ => self.wake(kept),
         }
     }
 
