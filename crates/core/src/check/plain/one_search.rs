@@ -14,7 +14,7 @@ use super::trace::Trace;
 use super::values::Width;
 use crate::check::memo::Memo;
 use crate::check::parallel::share_search;
-use crate::check::{FoundPath, Search, SearchLimits, SearchOrder, SearchProgress, UNLIMITED};
+use crate::check::{FoundPath, Search, SearchLimits, SearchOrder, SearchProgress, StopReason, UNLIMITED};
 
 /// The greatest number of moves in a run. A saved run can have 10,000 steps, and a move may take more than one.
 pub(super) const MAX_DEPTH: u32 = 4_000;
@@ -79,7 +79,10 @@ impl StageSearch {
     }
 
     pub fn finish(mut self, memo: &mut Memo) -> SearchOutcome {
-        *memo = std::mem::take(self.search.system.memo_mut());
+        // The memo may be what has filled the memory, and then the next search needs the room.
+        if self.search.stop_reason() != Some(StopReason::Bytes) {
+            *memo = std::mem::take(self.search.system.memo_mut());
+        }
         self.outcome()
     }
 
