@@ -3,11 +3,19 @@
 // means that something is wrong here, and the page does the work itself.
 //
 // The workers of a plain check also get ports to each other. They share no memory, so they read their messages between slices of work.
+// A number on such a port is the memory of all the workers at its other end, in bytes.
 
 const SLICE_MS = 10;
 
 /** @type {Promise<any>} */
 let ready;
+/** @type {WebAssembly.Memory} */
+let memory;
+/** @type {Map<MessagePort, number>} */
+const bytesBehind = new Map();
+
+/** The memory of all the workers of this task. */
+const allBytes = () => [...bytesBehind.values()].reduce((sum, bytes) => sum + bytes, memory.buffer.byteLength);
 
 /**
  * Loads the program and hands the job to its function `name`. Gives the program, or false if it cannot read the job.
@@ -16,7 +24,7 @@ let ready;
 async function prepare(name, [address, module, ...job]) {
   // In the single file, the program's script is part of this one.
   const program = globalThis.orreryProgram ?? (await import(address));
-  await program.default({ module_or_path: module });
+  ({ memory } = await program.default({ module_or_path: module }));
   await program.loadTools();
   return program[name](...job) && program;
 }
@@ -35,7 +43,7 @@ function pause() {
 async function work(/** @type {number} */ millis) {
   const program = await ready;
   const deadline = performance.now() + millis;
-  while (program.taskWork(SLICE_MS) && performance.now() < deadline) await pause();
+  while (program.taskWork(SLICE_MS, allBytes()) && performance.now() < deadline) await pause();
   return program.taskNews();
 }
 
@@ -43,7 +51,12 @@ async function work(/** @type {number} */ millis) {
 async function lead(/** @type {MessagePort} */ port) {
   const program = await ready;
   const reply = (/** @type {string} */ order) => port.postMessage(order);
-  if (program) port.onmessage = ({ data }) => program.taskReceive(data, reply);
+  if (!program) return;
+  port.onmessage = ({ data }) => {
+    if (typeof data !== "number") return program.taskReceive(data, reply);
+    bytesBehind.set(port, data);
+    port.postMessage(allBytes() - data);
+  };
 }
 
 /** Gives the page a port for the check, and does the jobs that arrive through it. */
@@ -55,15 +68,17 @@ async function assist() {
   const reply = (/** @type {string} */ report) => port.postMessage(report);
   let isWorking = false;
   port.onmessage = async ({ data }) => {
+    if (typeof data === "number") return void bytesBehind.set(port, data);
     try {
       program.taskReceive(data, reply);
       if (isWorking) return;
       isWorking = true;
       while (isWorking) {
         await pause();
-        isWorking = program.taskWork(SLICE_MS);
+        isWorking = program.taskWork(SLICE_MS, allBytes());
         const report = program.taskNews();
         if (report) reply(report);
+        port.postMessage(memory.buffer.byteLength);
       }
     } catch {
       reply("failed");

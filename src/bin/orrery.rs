@@ -1,7 +1,7 @@
 //! The headless command, which [`orrery::command`] explains.
 
 /// A search makes and frees millions of small values on several threads, which the system's allocator is slow at.
-#[cfg(not(target_arch = "wasm32"))]
+#[cfg(any(all(target_os = "linux", target_env = "gnu"), target_os = "macos", target_env = "msvc"))]
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 

@@ -18,7 +18,7 @@ pub(super) fn scenario(text: &str) -> Document {
 }
 
 pub(super) fn finished(mut viewer: Viewer) -> Viewer {
-    while viewer.is_working() {
+    while viewer.has_own_work() {
         viewer.work();
     }
     viewer

@@ -328,6 +328,11 @@ impl Viewer {
     }
 
     pub fn is_working(&self) -> bool {
+        self.pending.is_some() || self.sweep().is_some_and(SweepJob::is_running)
+    }
+
+    /// Whether there are runs to play that no worker takes care of.
+    pub fn has_own_work(&self) -> bool {
         self.pending.is_some() || self.sweep().is_some_and(|sweep| sweep.is_running() && !sweep.has_workers)
     }
 

@@ -438,8 +438,8 @@ pub struct CheckArguments {
     /// to standard error.
     #[arg(long, value_name = "T", value_parser = values::parse_seconds)]
     pub seconds: Option<u64>,
-    /// Search with N threads (default: one for each core). The number of threads affects only the speed, not the
-    /// result.
+    /// Search with N threads (default: one for each core). The number of threads doesn't change the result, unless
+    /// the search runs out of time or memory.
     #[arg(long, value_name = "N", value_parser = super::threads::parse_thread_count)]
     pub threads: Option<usize>,
     /// Write the counterexample to this file.

@@ -131,7 +131,7 @@ pub struct Tools {
     pub sweep_prepare: fn(&str, u32) -> bool,
     pub sweep_run: fn(u32, u32) -> String,
     pub task_prepare: fn(&str) -> bool,
-    pub task_work: fn(f64) -> bool,
+    pub task_work: fn(f64, f64) -> bool,
     pub task_news: fn() -> String,
     pub task_receive: fn(String, Function),
 }
@@ -277,10 +277,11 @@ pub fn task_prepare(task: &str) -> bool {
     loaded().is_some_and(|tools| (tools.task_prepare)(task))
 }
 
-/// In a worker: works for about `millis` milliseconds. Returns whether there is more to do.
+/// In a worker: works for about `millis` milliseconds, while the task's workers use `bytes` of memory together.
+/// Returns whether there is more to do.
 #[wasm_bindgen(js_name = taskWork)]
-pub fn task_work(millis: f64) -> bool {
-    loaded().is_some_and(|tools| (tools.task_work)(millis))
+pub fn task_work(millis: f64, bytes: f64) -> bool {
+    loaded().is_some_and(|tools| (tools.task_work)(millis, bytes))
 }
 
 /// In a worker: the task's progress as JSON, or nothing.

@@ -56,7 +56,7 @@ test("in the single file, a second worker finishes jobs of a plain check until i
       new Promise((done) => {
         const { postMessage } = MessagePort.prototype;
         MessagePort.prototype.postMessage = function (message) {
-          if (message?.includes('"is_done":true')) done();
+          if (String(message).includes('"is_done":true')) done();
           postMessage.call(this, message);
         };
       });
@@ -65,6 +65,16 @@ test("in the single file, a second worker finishes jobs of a plain check until i
     await until(() => assert.equal(page.workers().length, 0));
   };
   await on({ cores: 2 }, "/", search, onDisk(site.browser));
+});
+
+test("the reported memory is that of all the workers", async () => {
+  const bytes = async (page) => {
+    await orrery(page, "load", { algorithm: "paxos" });
+    return (await orrery(page, "check", { states: 120_000 })).peak_bytes;
+  };
+  const [one, three] = [await on({ cores: 1 }, "/", bytes), await on({ cores: 3 }, "/", bytes)];
+  // WebAssembly's memory comes in pages, which an estimate wouldn't fill exactly.
+  assert.ok(one % 65_536 === 0 && three > one, `${one} and ${three} bytes`);
 });
 
 test("a grade is the same on one core and on three", async () => {

@@ -366,11 +366,11 @@ impl Charts {
             return false;
         };
         self.runners.sync(viewer, &ctx.link().callback(|()| Message::Work));
-        while viewer.is_working() && browser::now_ms() < deadline {
+        while viewer.has_own_work() && browser::now_ms() < deadline {
             viewer.work();
         }
-        self.work_timer = viewer.is_working().then(|| after(ctx, 0, Message::Work));
-        viewer.is_working() || viewer.sweep().is_some_and(|sweep| sweep.is_running())
+        self.work_timer = viewer.has_own_work().then(|| after(ctx, 0, Message::Work));
+        viewer.is_working()
     }
 
     fn run_command(&mut self, ctx: &Context<Self>, command: ChartsCommand) {

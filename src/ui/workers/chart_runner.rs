@@ -41,6 +41,9 @@ impl ChartRunners {
         if !Rc::ptr_eq(&self.sweep, &sweep.identity) {
             (self.sweep, self.next_run, self.inbox) = (sweep.identity.clone(), 0, Rc::default());
         }
+        if self.runners.iter().any(CheckRunner::is_in_page) {
+            self.inbox.has_failure.set(true);
+        }
         let count = if self.inbox.has_failure.get() { 0 } else { browser::worker_count() as usize };
         self.runners.truncate(count);
         for index in 0..count {
@@ -58,7 +61,9 @@ impl ChartRunners {
                 None => self.runners.push(CheckRunner::start(&task, report)),
             }
         }
-        viewer.set_has_workers(count > 0 && self.inbox.has_answer.get());
+        // The page helps with the last runs, so that a worker that has stalled can't hold up the sweep.
+        let has_runs_left = self.next_run < sweep.all_runs;
+        viewer.set_has_workers(count > 0 && self.inbox.has_answer.get() && has_runs_left);
         for (number, summary) in self.inbox.runs.take() {
             viewer.receive_run(number, summary);
         }

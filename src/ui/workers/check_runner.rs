@@ -76,6 +76,11 @@ impl CheckRunner {
         self.0.is_finished.get()
     }
 
+    /// Whether no worker could start, so that the task runs in the page's own thread.
+    pub fn is_in_page(&self) -> bool {
+        self.0.worker.borrow().is_none()
+    }
+
     pub fn restart(&self, task: &Task, report: Report) {
         let task = task.to_text();
         self.0.worker.borrow_mut().take_if(|worker| worker.prepare(&[task.as_str().into()]).is_none());

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 
 use js_sys::Function;
-use orrery_core::internal::{PlainAssistant, ReportInbox, RunSummary};
+use orrery_core::internal::{PlainAssistant, ReportInbox, RunSummary, report_memory};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::JsValue;
 
@@ -124,7 +124,8 @@ pub fn prepare(task: &str) -> bool {
     TASK.with_borrow(Option::is_some)
 }
 
-pub fn work(millis: f64) -> bool {
+pub fn work(millis: f64, bytes: f64) -> bool {
+    report_memory(bytes as usize);
     TASK.with_borrow_mut(|task| task.as_mut().is_some_and(|task| task.work(millis)))
 }
 

@@ -13,10 +13,8 @@ pub fn report_memory(bytes: usize) {
     BYTES_IN_USE.store(bytes, Ordering::Relaxed);
 }
 
-/// The memory of the process or the web worker, if it is known.
+/// The memory of the process, or of all web workers of a check, if it is known.
 pub(super) fn bytes_in_use() -> Option<usize> {
-    #[cfg(target_arch = "wasm32")]
-    report_memory(core::arch::wasm32::memory_size::<0>().saturating_mul(1 << 16));
     Some(BYTES_IN_USE.load(Ordering::Relaxed)).filter(|bytes| *bytes > 0)
 }
 

@@ -29,7 +29,7 @@ pub struct SearchLimits {
     pub depth: u32,
     /// Greatest number of distinct states.
     pub states: u32,
-    /// Greatest memory in bytes. In the command and in a browser, this limits the whole process or worker. Elsewhere, it
+    /// Greatest memory in bytes. In the command and the app, this limits the process or all workers. Elsewhere, it
     /// limits an estimate for the visited states and those that wait.
     pub bytes: usize,
     /// Whether to keep the edges between states and look for cycles that repeat for ever (16 bytes an edge).

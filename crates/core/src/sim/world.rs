@@ -538,7 +538,7 @@ impl World {
         let tie_break = self.next_tie_break;
         self.next_tie_break += 1;
         let index = self.search_pending(due, tie_break).unwrap_or_else(|index| index);
-        // A copy of a world has no room to spare, and a search keeps so many that doubling each would waste much memory.
+        // A copy of a world has no room to spare, and doubling each of the copies in a search would waste memory.
         if self.pending.len() == self.pending.capacity() {
             self.pending.reserve_exact(4 + self.pending.len() / 8);
         }

@@ -40,7 +40,7 @@ const FUEL_PER_SLICE: u64 = 2_000_000;
 pub struct PlainLimits {
     /// The total number of states. Steps of single runs count as a fraction of a state.
     pub states: u64,
-    /// The memory of one search, in bytes.
+    /// The memory of all workers together, in bytes.
     pub bytes: usize,
     pub threads: usize,
 }
@@ -83,6 +83,8 @@ pub struct PlainCheck {
     workers: Workers,
     /// The job whose result the last slice of work needed and didn't have.
     awaited: Option<Job>,
+    /// Whether searches that ran side by side have filled the memory.
+    is_short_of_memory: bool,
 }
 
 impl PlainCheck {
@@ -102,6 +104,7 @@ impl PlainCheck {
         PlainCheck {
             workers,
             awaited: None,
+            is_short_of_memory: false,
             memo: Memo::default(),
             activity: if rules.is_empty() { Activity::Over } else { Activity::Ordinary(0) },
             subject,
@@ -194,7 +197,7 @@ impl PlainCheck {
             Activity::Shortening(shortening) => shortening.1.totals(),
             _ => awaited.map_or((0, 0, 0, 0), totals_of),
         };
-        let (earlier, bytes) = (self.totals, bytes.max(self.shared_bytes()));
+        let earlier = self.totals;
         (earlier.0 + states, earlier.1 + transitions + self.notes.steps(), earlier.2.max(depth), earlier.3.max(bytes))
     }
 
@@ -293,7 +296,7 @@ impl PlainCheck {
         else {
             return Activity::Ordinary(number + 1);
         };
-        match violation.shortening() {
+        match violation.shortening(self.limits.bytes) {
             Some(shortening) => Activity::Shortening(Box::new((violation, shortening))),
             None => {
                 self.finish_ordinary(violation, None);
@@ -343,15 +346,10 @@ impl PlainCheck {
         }
     }
 
-    /// The most memory that all workers have used together. A thread reports the memory of its whole process.
-    fn shared_bytes(&self) -> usize {
-        self.workers.peak_bytes / self.limits.threads.max(1)
-    }
-
     /// Whether there are other workers, and enough memory for each one to run a search of this round.
     fn can_share_searches(&self) -> bool {
         let expected = self.round_states().saturating_mul(BYTES_PER_STATE * self.workers.count() as u64);
-        self.workers.count() > 1 && expected.max(self.shared_bytes() as u64) <= self.limits.bytes as u64
+        self.workers.count() > 1 && !self.is_short_of_memory && expected <= self.limits.bytes as u64
     }
 
     /// Gives the workers the jobs that come next.
@@ -407,6 +405,7 @@ impl PlainCheck {
                 return Activity::Choosing;
             }
             match self.workers.result(&job) {
+                Some(JobResult::Search(outcome)) if outcome.is_out_of_memory => self.is_short_of_memory = true,
                 Some(JobResult::Search(outcome)) if outcome.work() < work_left => return self.go_on(&outcome.clone()),
                 _ => {}
             }

@@ -36,6 +36,7 @@ pub(super) struct SearchOutcome {
     pub progress: SearchProgress,
     /// Whether more states would have made no difference to the search.
     pub is_final: bool,
+    pub is_out_of_memory: bool,
     is_exhausted: bool,
     goal_count: usize,
     /// The index of the goal with the shortest violation, and the path to it.
@@ -97,6 +98,7 @@ impl StageSearch {
             notes: Notes::clone(&self.spec.notes),
             progress: search.progress(),
             is_final: shortest.is_none() && search.is_complete_to_depth(),
+            is_out_of_memory: shortest.is_none() && search.stop_reason() == Some(StopReason::Bytes),
             is_exhausted: shortest.is_none() && search.is_exhausted(),
             goal_count,
             found: shortest.and_then(|(_, goal)| Some((goal, search.found_path(goal)?))),

@@ -125,9 +125,9 @@ pub(super) fn play(
 
 impl OrdinaryViolation {
     /// A search for a shorter counterexample, if that is worthwhile.
-    pub fn shortening(&self) -> Option<StagedCheck> {
+    pub fn shortening(&self, bytes: usize) -> Option<StagedCheck> {
         let request = CheckRequest::new([(self.property, SearchGoal::Violation)])
-            .limits(SearchLimits::default().states(SHORTENING_STATES));
+            .limits(SearchLimits::default().states(SHORTENING_STATES).bytes(bytes));
         let is_worthwhile = self.is_violation
             && self.schedule.round.is_none()
             && (1..=MAX_STEPS_TO_SHORTEN).contains(&self.schedule.choices.len());

@@ -27,19 +27,11 @@ pub(super) struct Workers {
     reports: Vec<Report>,
     /// Whether a job has ended, or an assistant has come or gone, since the jobs were shared out.
     has_news: bool,
-    /// The most memory that unfinished searches have used at the same time.
-    pub peak_bytes: usize,
 }
 
 impl Workers {
     pub fn new(setup: Setup) -> Workers {
-        Workers {
-            own: JobQueue::new(setup),
-            assistants: Vec::new(),
-            reports: Vec::new(),
-            has_news: false,
-            peak_bytes: 0,
-        }
+        Workers { own: JobQueue::new(setup), assistants: Vec::new(), reports: Vec::new(), has_news: false }
     }
 
     pub fn add(&mut self, transport: Box<dyn Transport>) {
@@ -83,8 +75,6 @@ impl Workers {
             Some(_) => {}
             None => self.reports.push(report),
         }
-        let running = self.reports.iter().filter(|report| !report.is_done).filter_map(progress_of);
-        self.peak_bytes = self.peak_bytes.max(running.fold(0, |sum, progress| progress.bytes.saturating_add(sum)));
     }
 
     /// Makes the workers do the first of these jobs that have no result yet, and cancels any job that isn't listed.
