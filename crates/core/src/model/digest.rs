@@ -65,6 +65,8 @@ pub struct StateHasher<'a> {
     compact_words: usize,
     /// Value of `hashed_words` at the start of the compact section being hashed, if any.
     compact_start: Option<usize>,
+    /// Whether `END_RECORD` counts.
+    marks_records: bool,
 }
 
 /// Upper 64 bits of every marker. No number in a state has them.
@@ -79,6 +81,8 @@ pub(super) const END_UNORDERED: u128 = MARKER_PREFIX | 2;
 pub(super) const PER_PROCESS_MARKER: u128 = MARKER_PREFIX | 3;
 /// Begins and ends a part of a value that takes no memory of its own, however much of it there is to hash.
 pub(super) const TOGGLE_COMPACT: u128 = MARKER_PREFIX | 4;
+/// Follows the fields of a record in a program.
+pub(crate) const END_RECORD: u128 = MARKER_PREFIX | 5;
 /// Announces a process: the lowest 16 bits are its number.
 pub(super) const PROCESS_MARKER: u128 = MARKER_PREFIX | 1 << 16;
 
@@ -92,7 +96,14 @@ impl<'a> StateHasher<'a> {
             hashed_words: 0,
             compact_words: 0,
             compact_start: None,
+            marks_records: false,
         }
+    }
+
+    /// A hasher for fingerprints. In a digest, which can't change, the type of a record can pass for the start of the
+    /// next value, so `[Q(1), None]` may hash like `[[1], False]`.
+    pub(crate) fn for_fingerprint(renaming: Option<&'a [u64]>) -> Self {
+        StateHasher { marks_records: true, ..StateHasher::new(renaming) }
     }
 
     pub fn mix(&mut self, word: u64) {
@@ -109,6 +120,12 @@ impl<'a> StateHasher<'a> {
     fn handle_marker(&mut self, marker: u128) {
         if marker & PROCESS_MARKER == PROCESS_MARKER {
             return self.mix(self.name(marker as u16));
+        }
+        if marker == END_RECORD {
+            if self.marks_records {
+                self.digest.mix((MARKER_PREFIX >> 64) as u64);
+            }
+            return;
         }
         if marker == TOGGLE_COMPACT {
             match self.compact_start.take() {
@@ -208,6 +225,13 @@ impl Hasher for StateHasher<'_> {
 /// Digest of one value.
 pub fn digest_of(value: &(impl Hash + ?Sized)) -> u64 {
     let mut hasher = StateHasher::new(None);
+    value.hash(&mut hasher);
+    hasher.finish()
+}
+
+/// Fingerprint of one value: see [`StateHasher::for_fingerprint`].
+pub(crate) fn fingerprint_of(value: &impl Hash) -> u64 {
+    let mut hasher = StateHasher::for_fingerprint(None);
     value.hash(&mut hasher);
     hasher.finish()
 }

@@ -24,8 +24,8 @@ pub use added::{Added, Unhashed};
 pub use card::{
     Card, CardOf, FailureModel, LinkGuarantee, Parameter, ProcessRange, PseudocodeLine, Synchrony, Variant, line,
 };
-pub(crate) use digest::splitmix64;
 pub use digest::{Digest, StateHasher, digest_of, renamed_process};
+pub(crate) use digest::{END_RECORD, fingerprint_of, splitmix64};
 pub use id::{MILLISECOND, MessageId, ProcessId, SECOND, Time, name_processes};
 pub use log::{Log, LogEntry};
 pub use per_process::PerProcess;

@@ -10,7 +10,7 @@ use std::rc::{Rc, Weak};
 
 use super::limits::{MAX_VALUE_DEPTH, MAX_VALUE_SIZE_2};
 use super::mistake::ErrorKind;
-use crate::model::{Map, ProcessId, Set};
+use crate::model::{END_RECORD, Map, ProcessId, Set};
 
 /// Value of a program. Equal values have equal forms: an empty map is the empty set.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -44,6 +44,7 @@ impl<T: Hash> Hash for Measured<T> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         (&self.items, self.size, self.depth).hash(state);
         if let Some(shape) = &self.shape {
+            state.write_u128(END_RECORD);
             shape.id.hash(state);
         }
     }

@@ -9,8 +9,8 @@ use std::rc::Rc;
 use super::properties::observer_variables;
 use super::stamps::Stamps;
 use crate::model::{Digest, ProcessId, Set};
-use crate::program::EvalResult;
 use crate::program::definition::Definition;
+use crate::program::{ErrorKind, EvalResult};
 use crate::sim::DynGlobalState;
 
 /// The table of results grows between these sizes. It starts small because most runs are short.
@@ -80,7 +80,10 @@ impl Evaluations {
         let mut reads = Reads { stamps: &self.stamps, slots: Set::new(), observer: false, is_unrepeatable: false };
         let evaluation = evaluate(&mut reads);
         let Reads { slots, observer, is_unrepeatable, .. } = reads;
-        if !self.learn(code, &slots, observer) && !is_unrepeatable {
+        // Other errors may quote a value of any size.
+        let error = evaluation.result.as_ref().err().map(|error| &error.problem);
+        let is_small = matches!(error, None | Some(ErrorKind::ProcessDown { .. } | ErrorKind::OutOfFuel));
+        if !self.learn(code, &slots, observer) && !is_unrepeatable && is_small {
             self.keep(key, evaluation.clone());
         }
         evaluation

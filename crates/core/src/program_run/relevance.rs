@@ -2,7 +2,7 @@
 
 use super::algorithm::ProgramAlgorithm;
 use super::process::{ObserverState, ProcessState, StoredRecord};
-use crate::model::{Digest, Set, Synchrony, digest_of};
+use crate::model::{Digest, Set, Synchrony, digest_of, fingerprint_of};
 use crate::program::definition::{Definition, Owner};
 use crate::program::influence::{Factor, Influence, kept_values};
 use crate::program::output::{Input, Output};
@@ -43,7 +43,7 @@ impl ProgramAlgorithm {
     fn digest_of_relevant(&self, factors: impl Iterator<Item = Factor>, values: &[Datum]) -> u64 {
         let (relevant, mut digest) = (&self.matters().to_progress, Digest::new());
         for (_, value) in factors.zip(values).filter(|(factor, _)| relevant.contains(factor)) {
-            digest.mix(digest_of(value));
+            digest.mix(fingerprint_of(value));
         }
         digest.value()
     }

@@ -49,6 +49,13 @@ impl dyn DynValue {
         hasher.finish()
     }
 
+    /// The number by which a search recognizes the value.
+    pub(super) fn fingerprint(&self, renaming: Option<&[u64]>) -> u64 {
+        let mut hasher = StateHasher::for_fingerprint(renaming);
+        self.print(&mut hasher);
+        hasher.finish()
+    }
+
     /// State of the algorithm, without the state of a link layer around it.
     pub fn without_links(&self) -> &dyn Any {
         stack::without_links(self)

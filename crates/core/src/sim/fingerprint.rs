@@ -19,7 +19,7 @@ impl World {
 
     /// Fingerprint of a process under a renaming of the processes. Requires that [`World::uses_randomness`] is false.
     pub fn process_fingerprint_renamed(&self, process: ProcessId, renaming: Option<&[u64]>) -> u64 {
-        self.hash_process(process, |value| value.digest_renamed(renaming), self.algorithm.random_reaches_state())
+        self.hash_process(process, |value| value.fingerprint(renaming), self.algorithm.random_reaches_state())
     }
 
     fn hash_process(&self, process: ProcessId, hash: impl Fn(&dyn DynValue) -> u64, counts_draws: bool) -> u64 {
@@ -65,7 +65,7 @@ impl World {
     /// Fingerprint of all but processes, messages and timers: what observers remember, which links are cut or changed,
     /// which properties are violated.
     pub fn surroundings_fingerprint(&self) -> u64 {
-        self.hash_surroundings((*self.ghost).digest(), self.client_monitor.as_deref())
+        self.hash_surroundings((*self.ghost).fingerprint(None), self.client_monitor.as_deref())
     }
 
     /// [`World::surroundings_fingerprint`], given the one of an earlier world. It is only computed again if something
@@ -106,7 +106,7 @@ impl World {
         let rename = |process: ProcessId| renamed_process(Some(renaming), process.0);
         let cut_digest = |(from, to, _)| digest_of(&(rename(from), rename(to)));
         let mut digest = Digest::new();
-        digest.mix(self.ghost.digest_renamed(Some(renaming)));
+        digest.mix(self.ghost.fingerprint(Some(renaming)));
         if let Some(monitor) = &self.client_monitor {
             digest.mix(monitor.fingerprint(Some(renaming)));
         }
@@ -116,7 +116,7 @@ impl World {
     }
 
     fn relevant_digest(&self, value: &dyn DynValue) -> u64 {
-        self.algorithm.relevance().map_or_else(|| value.digest(), |relevance| relevance.digest(value))
+        self.algorithm.relevance().map_or_else(|| value.fingerprint(None), |relevance| relevance.digest(value))
     }
 
     /// Fingerprint of a message without the fields that can't influence progress.
@@ -184,7 +184,7 @@ impl InFlight {
     /// Fingerprint of a message: its content, its ends and its condition. Messages with equal fingerprints are
     /// interchangeable.
     pub fn fingerprint(&self) -> u64 {
-        self.fingerprint_with(self.payload.digest())
+        self.fingerprint_with(self.payload.fingerprint(None))
     }
 
     fn fingerprint_with(&self, payload_digest: u64) -> u64 {
@@ -204,7 +204,7 @@ impl InFlight {
         }
         let flags = u64::from(self.held) | u64::from(self.waits) << 1 | u64::from(self.corrupt) << 2;
         digest.mix(u64::from(self.kind) << 8 | flags);
-        digest.mix(self.payload.digest_renamed(Some(renaming)));
+        digest.mix(self.payload.fingerprint(Some(renaming)));
         digest.value()
     }
 }

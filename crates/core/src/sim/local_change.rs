@@ -44,7 +44,7 @@ impl World {
         if Rc::ptr_eq(&ghost, &self.ghost) && monitor.is_none() {
             return Some(current);
         }
-        Some(self.hash_surroundings((*ghost).digest(), monitor.as_deref().or(self.client_monitor.as_deref())))
+        Some(self.hash_surroundings((*ghost).fingerprint(None), monitor.as_deref().or(self.client_monitor.as_deref())))
     }
 
     /// A world that has the processes and observers after a change, but no pending events, so it can't go on. Returns

@@ -13,6 +13,7 @@ use crate::program::resolve::parse_definition;
 use crate::program_run::algorithm::ProgramAlgorithm;
 use crate::program_run::process::PropertySurroundings;
 use crate::program_run::settings::{default_plan, setup_of};
+use crate::program_run::stamps::Stamps;
 use crate::sim::{Action, Cause, DynAlgorithm, DynGlobalState, Step, World};
 
 const SYSTEM: &str = "language 2
@@ -146,9 +147,13 @@ fn evaluate(
 ) -> Vec<(EvalResult<bool>, u32, bool, Option<ProcessId>)> {
     let (program, setup, observer) = (algorithm.program(), &algorithm.setup, &algorithm.initial_observer);
     let (global, log) = (DynGlobalState::new(world.hosts(), observer, world.now(), None), RefCell::default());
+    let mut stamps = Stamps::default();
+    (0..program.variable_names.len() as u16).for_each(|slot| _ = stamps.watch(slot));
+    stamps.update(program, world.hosts());
     let results = program.properties.iter().map(|property| {
         let mut surroundings = PropertySurroundings::new(program, setup, &global);
         surroundings.reads = (!scans).then_some(&log);
+        surroundings.stamps = (scans && world.events().is_multiple_of(2)).then_some(&stamps);
         let observer_variables = &mut observer.variables.clone();
         let memory = Memory { variables: &mut Vec::new(), agenda: &mut Agenda::default(), observer_variables };
         let mut interpreter = Interpreter::new(program, setup, &mut surroundings, memory);
@@ -190,4 +195,23 @@ always \"short\": all(len(p.log) < 600 for p in processes)
     }
     // It takes two runs to learn what the property reads, and each of the three processes appends ten times.
     assert_eq!(algorithm.evaluations.borrow().run_count, 32);
+}
+
+#[test]
+fn a_record_is_not_mistaken_for_a_list_with_another_neighbor() {
+    let text = "language 2
+record P(a)
+record Q(a)
+state: x = [Q(1), None]
+on request change: x = [[1], False]
+on request keep: pass
+always \"none\": all(p.x[1] == None for p in processes)
+";
+    let (mut world, process) = (start(text).1, ProcessId(0));
+    let before = world.process_fingerprint(process);
+    for offer in [1, 1, 0] {
+        world.apply(&Action::Request { process, offer, argument: 0 }, Cause::User, &mut Step::default()).unwrap();
+    }
+    assert_eq!(world.violations().len(), 1);
+    assert_ne!(world.process_fingerprint(process), before);
 }
