@@ -2,6 +2,7 @@
 
 use orrery_scene::internal::Palette;
 use yew::prelude::*;
+use yew::virtual_dom::Key;
 
 use crate::model::ReplyVerdict;
 use crate::scene::draw::glyph::GlyphKind;
@@ -96,17 +97,21 @@ impl Component for Rows {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { rows, dispatch, .. } = ctx.props();
-        // A row keeps its elements whatever it shows next, because changing a text costs less than styling a new row.
-        let view_row = |(index, row): (usize, &Row)| match row.choice.possible {
-            true => self.possible_row(index, row, ctx),
-            false => blocked_row(index, row, dispatch),
+        let view_row = |(index, row): (usize, &Row)| {
+            // Messages come and go near the top. Counting the other rows from the end lets most of them keep their text.
+            let is_near_top = index == 0 || row.choice.message.is_some();
+            let key = Key::from(index as isize - if is_near_top { 0 } else { rows.len() as isize });
+            match row.choice.possible {
+                true => self.possible_row(key, index, row, ctx),
+                false => blocked_row(key, row, dispatch),
+            }
         };
         html! { <ol>{ for rows.iter().enumerate().map(view_row) }</ol> }
     }
 }
 
 impl Rows {
-    fn possible_row(&self, index: usize, row: &Row, ctx: &Context<Self>) -> Html {
+    fn possible_row(&self, key: Key, index: usize, row: &Row, ctx: &Context<Self>) -> Html {
         let (choice, dispatch) = (&row.choice, &ctx.props().dispatch);
         let number = ctx.props().skipped + index + 1;
         let has_buttons = self.active == index;
@@ -119,7 +124,7 @@ impl Rows {
         let onpointerover = ctx.link().callback(move |_| index);
         let onfocusin = ctx.link().callback(move |_| index);
         html! {
-            <li key={index} {class} {onpointerover} {onfocusin}>
+            <li {key} {class} {onpointerover} {onfocusin}>
                 <kbd class="kbd">{ if number <= NUMBERED_ROWS { number.to_string() } else { String::new() } }</kbd>
                 { row_icon(choice.kind, row.hue) }
                 <button type="button" class="what" onclick={on_click_send(dispatch, ActMessage::Action(choice.action.clone()))}>{ choice.text.clone() }</button>
@@ -130,7 +135,7 @@ impl Rows {
     }
 }
 
-fn blocked_row(key: usize, row: &Row, dispatch: &Callback<Input>) -> Html {
+fn blocked_row(key: Key, row: &Row, dispatch: &Callback<Input>) -> Html {
     let choice = &row.choice;
     html! {
         <li {key} class={classes!("no", row.is_selected.then_some("is-selected"))}>
