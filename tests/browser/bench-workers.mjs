@@ -2,33 +2,25 @@
 
 import { open, orrery } from "./harness.mjs";
 
-const SEARCHES = ["raft", "zab", "paxos"].flatMap((algorithm) => [
-  { name: algorithm, algorithm, options: {} },
-  { name: `${algorithm}, up to 3,000,000 states`, algorithm, options: { states: 3_000_000 } },
-]);
-
-/** The first check on a new page. Its time includes starting the workers. */
-async function check(site, { algorithm, options }, hasOneCore) {
+/** The states that the first check on a new page covers. */
+async function check(site, algorithm, hasOneCore) {
   const { page, context } = await open(site);
   if (hasOneCore) await page.evaluate(() => void Object.defineProperty(navigator, "hardwareConcurrency", { value: 1 }));
   await orrery(page, "load", { algorithm });
-  const began = performance.now();
-  const { states } = await orrery(page, "check", options);
-  const seconds = (performance.now() - began) / 1000;
+  const { states } = await orrery(page, "check", {});
   await context.close();
-  return { states, speed: states / seconds };
+  return states;
 }
 
 export async function checksOnCores(site, runs) {
   const rows = [];
-  for (const search of SEARCHES) {
+  for (const algorithm of ["raft", "zab", "paxos"]) {
     const pairs = [];
-    for (let run = 0; run < runs; run++) pairs.push({ one: await check(site, search, true), all: await check(site, search, false) });
-    const add = (what, unit, value, target) => rows.push({ what: `A plain check of ${search.name}: ${what}`, unit, target, values: pairs.map(value) });
-    add("one worker", "states", ({ one }) => one.states);
-    add("all cores", "states", ({ all }) => all.states);
-    // A check that reaches the state limit ends sooner instead of covering more.
-    add("states per second, all cores against one", "%", ({ one, all }) => (100 * all.speed) / one.speed, "≥ 170");
+    for (let run = 0; run < runs; run++) pairs.push({ one: await check(site, algorithm, true), all: await check(site, algorithm, false) });
+    const add = (what, unit, value, target) => rows.push({ what: `A plain check of ${algorithm}: ${what}`, unit, target, values: pairs.map(value) });
+    add("one worker", "states", ({ one }) => one);
+    add("all cores", "states", ({ all }) => all);
+    add("all cores against one", "%", ({ one, all }) => (100 * all) / one, "≥ 170");
   }
   return rows;
 }

@@ -37,9 +37,10 @@ pub fn reasons_not_promised(world: &World, counterexample: &Counterexample, prop
 
 /// Most states of a search in the page.
 pub(crate) const MAX_STATES: u32 = 5_000_000;
-/// Default limit of states, which takes about ten seconds.
+/// Default limit of states of a narrower search.
 const DEFAULT_MAX_STATES: u32 = 500_000;
-/// The time after which a plain check with the default limit of states stops, in milliseconds.
+/// The limits of a plain check for which no limit is given. Usually the time runs out first.
+const PLAIN_STATES: u32 = 4_000_000;
 const PLAIN_MILLIS: u64 = 5_000;
 
 /// The checker of a session: the options of the next search, and the last search.
@@ -51,6 +52,7 @@ pub struct CheckPanel {
     pub pace: Option<SchedulingMode>,
     /// Budget as it was typed, valid or not.
     pub budget: String,
+    /// The limit of states as it was typed. If it is empty, the default applies.
     pub states: String,
     pub symmetry: bool,
     pub last: Option<CheckJob>,
@@ -68,10 +70,10 @@ impl CheckPanel {
         Budget::default().read(&self.budget).err().map(|error| format!("{error}."))
     }
 
-    pub(in crate::session) fn max_states(&self) -> Result<u32, String> {
-        let states = self.states.trim().parse().ok().filter(|states| (1_000..=MAX_STATES).contains(states));
-        states.ok_or_else(|| {
-            let typed = if self.states.is_empty() { "nothing" } else { &self.states };
+    pub(in crate::session) fn max_states(&self) -> Result<Option<u32>, String> {
+        let typed = self.states.trim();
+        let states = typed.parse().ok().filter(|states| (1_000..=MAX_STATES).contains(states));
+        (states.is_some() || typed.is_empty()).then_some(states).ok_or_else(|| {
             format!(
                 "In the app, the state limit must be between 1000 and {MAX_STATES}, but you entered {typed}. Use \
                  the CLI for a larger search."
@@ -88,7 +90,7 @@ impl CheckPanel {
 impl Default for CheckPanel {
     fn default() -> Self {
         let (property, here, pace, budget) = (None, false, None, String::new());
-        let states = DEFAULT_MAX_STATES.to_string();
+        let states = String::new();
         CheckPanel { property, here, pace, budget, states, symmetry: false, last: None, jobs_started: 0 }
     }
 }
@@ -125,7 +127,7 @@ pub struct CheckTask {
     /// Whether events are ordered freely instead of by the clock. `None`: as each property needs.
     free: Option<bool>,
     budget: Option<String>,
-    states: u32,
+    states: Option<u32>,
     symmetry: bool,
     /// The latest news of a plain check, which the session keeps here because [`CheckJob`] can't grow.
     #[serde(skip)]
@@ -173,8 +175,8 @@ impl CheckTask {
         let task: CheckTask = serde_json::from_str(text).map_err(|error| error.to_string())?;
         let search = if task.is_plain() {
             let subject = task.subject()?;
-            let max_millis = (task.states == DEFAULT_MAX_STATES).then_some(PLAIN_MILLIS);
-            RunningSearch::Plain(Box::new(RunningPlainCheck::new(subject, task.states, max_millis)))
+            let (states, max_millis) = task.states.map_or((PLAIN_STATES, Some(PLAIN_MILLIS)), |states| (states, None));
+            RunningSearch::Plain(Box::new(RunningPlainCheck::new(subject, states, max_millis)))
         } else {
             let (world, request) = task.request()?;
             let check = StagedCheck::new(world.clone(), request);
@@ -210,7 +212,8 @@ impl CheckTask {
         let document = opened.document;
         let replayed = document.replay().map_err(|error| error.to_string())?;
         let mut recording = replayed.branches.get(document.view.branch as usize).recording.clone();
-        Ok((start_world(&mut recording, self.from), self.options()?.request(&self.properties, self.states)))
+        let request = self.options()?.request(&self.properties, self.states.unwrap_or(DEFAULT_MAX_STATES));
+        Ok((start_world(&mut recording, self.from), request))
     }
 }
 
