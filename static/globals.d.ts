@@ -2,7 +2,7 @@
 
 /** The exports of the program that scripts call. */
 interface OrreryProgram {
-  default(options: { module_or_path: string | BufferSource | WebAssembly.Module }): Promise<unknown>;
+  default(options: { module_or_path: string | BufferSource | WebAssembly.Module }): Promise<{ memory: WebAssembly.Memory }>;
   loadTools(): Promise<unknown>;
   sweepPrepare(...job: unknown[]): boolean;
   taskPrepare(...job: unknown[]): boolean;

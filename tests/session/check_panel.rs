@@ -40,7 +40,7 @@ fn what_was_typed_wrong_stays_and_nothing_is_searched() {
         assert_eq!(session.workspace.checks.budget, wrong);
         assert!(session.feedback.notice.as_ref().is_some_and(|notice| notice.bad && notice.text == why), "{wrong}");
     }
-    for wrong in ["99999999", "0", "-1", "1500.5", "many", ""] {
+    for wrong in ["99999999", "0", "-1", "1500.5", "many"] {
         let mut session = open("raft", "half-majority");
         ask(&mut session, CheckMessage::States(wrong.to_owned()));
         assert!(
@@ -49,6 +49,18 @@ fn what_was_typed_wrong_stays_and_nothing_is_searched() {
         );
         ask(&mut session, CheckMessage::Start);
         assert!(session.workspace.checks.last.is_none() && session.feedback.notice.is_some(), "{wrong}");
+    }
+}
+
+#[test]
+fn a_plain_check_stops_after_five_seconds_unless_it_has_a_limit_on_states() {
+    for (states, is_over) in [("", true), ("500000", false)] {
+        let mut session = open("raft", "cold-start");
+        ask(&mut session, CheckMessage::States(states.to_owned()));
+        ask(&mut session, CheckMessage::Start);
+        let mut check = CheckTask::begin(&session.workspace.checks.last.unwrap().task.to_text()).unwrap();
+        let time = std::cell::Cell::new(0.0);
+        assert_eq!(check.work(8_000.0, || time.replace(time.get() + 1_000.0)).over, is_over, "{states}");
     }
 }
 
