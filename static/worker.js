@@ -53,6 +53,7 @@ async function lead(/** @type {MessagePort} */ port) {
   const reply = (/** @type {string} */ order) => port.postMessage(order);
   if (!program) return;
   port.onmessage = ({ data }) => {
+    if (data === "failed") bytesBehind.delete(port);
     if (typeof data !== "number") return program.taskReceive(data, reply);
     bytesBehind.set(port, data);
     port.postMessage(allBytes() - data);

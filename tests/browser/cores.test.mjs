@@ -70,7 +70,7 @@ test("in the single file, a second worker finishes jobs of a plain check until i
 test("the reported memory is that of all the workers", async () => {
   const bytes = async (page) => {
     await orrery(page, "load", { algorithm: "paxos" });
-    return (await orrery(page, "check", { states: 120_000 })).peak_bytes;
+    return (await orrery(page, "check", { states: 400_000 })).peak_bytes;
   };
   const [one, three] = [await on({ cores: 1 }, "/", bytes), await on({ cores: 3 }, "/", bytes)];
   // WebAssembly's memory comes in pages, which an estimate wouldn't fill exactly.

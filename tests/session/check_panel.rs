@@ -44,7 +44,7 @@ fn what_was_typed_wrong_stays_and_nothing_is_searched() {
         let mut session = open("raft", "half-majority");
         ask(&mut session, CheckMessage::States(wrong.to_owned()));
         assert!(
-            session.workspace.checks.states_error().is_some_and(|why| why.contains("between 1000 and 5000000")),
+            session.workspace.checks.states_error().is_some_and(|why| why.contains("between 1000 and 20000000")),
             "{wrong}"
         );
         ask(&mut session, CheckMessage::Start);

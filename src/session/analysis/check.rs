@@ -36,7 +36,7 @@ pub fn reasons_not_promised(world: &World, counterexample: &Counterexample, prop
 }
 
 /// Most states of a search in the page.
-pub(crate) const MAX_STATES: u32 = 5_000_000;
+pub(crate) const MAX_STATES: u32 = 20_000_000;
 /// Default limit of states of a narrower search.
 const DEFAULT_MAX_STATES: u32 = 500_000;
 /// The limits of a plain check for which no limit is given. Usually the time runs out first.

@@ -98,7 +98,7 @@ pub fn panel(session: &Session, dispatch: &Callback<Input>) -> Html {
                         ]) }
                 }
                 <FieldLabel>{ "Maximum states per property" }
-                    <input class="field" type="number" min="1000" max="5000000" placeholder="automatic" value={checks.states.clone()}
+                    <input class="field" type="text" inputmode="numeric" placeholder="automatic" value={checks.states.clone()}
                         aria-invalid={aria_invalid(&states_error)} aria-describedby={aria_invalid(&states_error).map(|_| "wrong-states")}
                         onchange={on_change(dispatch, CheckMessage::States)} />
                 </FieldLabel>

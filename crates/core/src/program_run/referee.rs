@@ -300,7 +300,7 @@ impl AssignmentObserver {
     /// Shows a request or an indication to the ghost.
     pub fn observe(&self, ghost: &mut dyn DynValue, process: ProcessId, seen: &dyn DynValue) {
         let Some(before) = Observation::of(ghost).filter(|before| before.memories.error.is_none()) else { return };
-        let key = digest_of(&(before.fingerprint, process, seen.as_any().is::<Requested>(), seen.digest()));
+        let key = digest_of(&(before.fingerprint, process, seen.as_any().is::<Requested>(), seen.fingerprint(None)));
         let after = self.transition(before, key, &|memories| before.rulebook.note(memories, process, seen));
         let ghost: &mut dyn Any = ghost;
         if let Some(ghost) = ghost.downcast_mut() {

@@ -2,7 +2,7 @@
 
 use super::algorithm::ProgramAlgorithm;
 use super::process::{ObserverState, ProcessState, StoredRecord};
-use crate::model::{Digest, Set, Synchrony, digest_of, fingerprint_of};
+use crate::model::{Digest, Set, Synchrony, fingerprint_of};
 use crate::program::definition::{Definition, Owner};
 use crate::program::influence::{Factor, Influence, kept_values};
 use crate::program::output::{Input, Output};
@@ -50,7 +50,7 @@ impl ProgramAlgorithm {
 
     fn message_digest(&self, message: &TaggedValues) -> u64 {
         let fields = (0..).map(|index| Factor::Field(message.kind, index));
-        digest_of(&(message.kind, self.digest_of_relevant(fields, &message.fields)))
+        fingerprint_of(&(message.kind, self.digest_of_relevant(fields, &message.fields)))
     }
 
     fn record_digest(&self, role: Owner, values: &[Datum]) -> u64 {
@@ -60,28 +60,28 @@ impl ProgramAlgorithm {
 
     fn state_digest(&self, state: &ProcessState) -> u64 {
         let mut digest = Digest::new();
-        digest.mix(digest_of(&(&state.error, state.is_busy)));
+        digest.mix(fingerprint_of(&(&state.error, state.is_busy)));
         digest.mix(self.digest_of_relevant((0..).map(Factor::Variable), &state.variables));
         for (timer, (_, value)) in state.agenda.timers.iter() {
-            digest.mix(digest_of(timer));
+            digest.mix(fingerprint_of(timer));
             digest.mix(
                 self.digest_of_relevant(std::iter::once(Factor::TimerValue(timer.0)), std::slice::from_ref(value)),
             );
         }
         for input in state.agenda.waiting() {
             digest.mix(match input {
-                Input::Message { from, message } => digest_of(&(from, self.message_digest(message))),
-                other => digest_of(other),
+                Input::Message { from, message } => fingerprint_of(&(from, self.message_digest(message))),
+                other => fingerprint_of(other),
             });
         }
         for output in &state.held {
             digest.mix(match output {
-                Output::Send { to, message, .. } => digest_of(&(to, self.message_digest(message))),
+                Output::Send { to, message, .. } => fingerprint_of(&(to, self.message_digest(message))),
                 Output::Store(values) => self.record_digest(self.setup.role_of(state.me), values),
-                Output::Indicate(_) if self.program().specification.is_some() => digest_of(output),
-                Output::Indicate(_) if self.program().client_store.is_some() => digest_of(output),
+                Output::Indicate(_) if self.program().specification.is_some() => fingerprint_of(output),
+                Output::Indicate(_) if self.program().client_store.is_some() => fingerprint_of(output),
                 Output::Indicate(_) | Output::Report(_) => continue,
-                other => digest_of(other),
+                other => fingerprint_of(other),
             });
         }
         digest.value()
@@ -98,10 +98,10 @@ impl Relevance for ProgramAlgorithm {
         } else if let Some(StoredRecord { role, values }) = any.downcast_ref() {
             self.record_digest(*role, values)
         } else if let Some(ObserverState { variables, error }) = any.downcast_ref() {
-            digest_of(&(error, self.digest_of_relevant((0..).map(Factor::ObserverVariable), variables)))
+            fingerprint_of(&(error, self.digest_of_relevant((0..).map(Factor::ObserverVariable), variables)))
         } else {
             // This is the state or a message of a link layer, all of which matters.
-            value.digest()
+            value.fingerprint(None)
         }
     }
 

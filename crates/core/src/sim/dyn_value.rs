@@ -50,7 +50,7 @@ impl dyn DynValue {
     }
 
     /// The number by which a search recognizes the value.
-    pub(super) fn fingerprint(&self, renaming: Option<&[u64]>) -> u64 {
+    pub(crate) fn fingerprint(&self, renaming: Option<&[u64]>) -> u64 {
         let mut hasher = StateHasher::for_fingerprint(renaming);
         self.print(&mut hasher);
         hasher.finish()
