@@ -102,10 +102,10 @@ test("by keyboard alone, from where the playhead is, and stopped with what it ha
   const { page, faults, result } = await opened({ algorithm: "raft", scenario: "cold-start" });
   await result.getByRole("combobox").nth(1).focus();
   await page.keyboard.press("End");
-  await result.getByRole("textbox").focus();
+  await result.getByLabel("Budget for faults").focus();
   await page.keyboard.type("timers=any,requests=any,crashes=2,recoveries=2");
   await page.keyboard.press("Tab");
-  await result.getByRole("spinbutton").focus();
+  await result.getByLabel("Maximum states").focus();
   await page.keyboard.press("Control+A");
   await page.keyboard.type("5000000");
   await page.keyboard.press("Tab");
@@ -121,7 +121,7 @@ test("by keyboard alone, from where the playhead is, and stopped with what it ha
 
 test("what is typed wrong stays, is told to be wrong, and nothing else is searched in its place", async () => {
   const { page, context, faults, result } = await opened(HALF);
-  const budget = result.getByRole("textbox");
+  const budget = result.getByLabel("Budget for faults");
   await budget.fill("crash=1");
   await result.getByRole("button", { name: "Search" }).click();
   await result.getByText(/unknown name “crash”/).waitFor();
@@ -131,10 +131,10 @@ test("what is typed wrong stays, is told to be wrong, and nothing else is search
   assert.equal(await result.getByRole("status").count(), 0, "it was searched");
   assert.deepEqual(await axe(page), []);
   await budget.fill("timers=2,requests=1");
-  const states = result.getByRole("spinbutton");
+  const states = result.getByLabel("Maximum states");
   await states.fill("99999999");
   await result.getByRole("button", { name: "Search" }).click();
-  await result.getByText(/between 1000 and 5000000, but you entered 99999999/).waitFor();
+  await result.getByText(/between 1000 and 20000000, but you entered 99999999/).waitFor();
   assert.equal(await states.inputValue(), "99999999");
   await states.fill("20000");
   await result.getByRole("button", { name: "Search" }).click();
@@ -146,7 +146,7 @@ test("what is typed wrong stays, is told to be wrong, and nothing else is search
 test("states that differ only by renaming count once where that is chosen, and it says whom", async () => {
   const { page, faults, result } = await opened({ algorithm: "raft", scenario: "cold-start" });
   await result.getByRole("combobox").nth(0).selectOption({ index: 1 });
-  await result.getByRole("textbox").fill("timers=1");
+  await result.getByLabel("Budget for faults").fill("timers=1");
   await page.keyboard.press("Tab");
   const states = async () => {
     await result.getByRole("button", { name: "Search" }).click();
@@ -172,10 +172,10 @@ test("what cannot be asked is refused, and without workers the page searches in 
       }
     };
   });
-  await result.getByRole("textbox").fill("crash=1");
+  await result.getByLabel("Budget for faults").fill("crash=1");
   await page.keyboard.press("Tab");
   await page.getByText("unknown name “crash”").first().waitFor();
-  await result.getByRole("textbox").fill("");
+  await result.getByLabel("Budget for faults").fill("");
   await page.keyboard.press("Tab");
   await result.getByRole("combobox").nth(0).selectOption({ index: 1 });
   await result.getByRole("button", { name: "Search" }).click();
