@@ -16,6 +16,8 @@ use crate::sim::DynGlobalState;
 /// The table of results grows between these sizes. It starts small because most runs are short.
 const MIN_RESULTS: usize = 16;
 const MAX_RESULTS: usize = 1 << 14;
+/// If more processes than this have changed, the moment probably belongs to another copy of the run.
+const MAX_STALE: usize = 6;
 
 /// The result of code that sees all processes.
 #[derive(Clone)]
@@ -51,12 +53,14 @@ struct Inputs {
 
 #[derive(Default)]
 pub struct Evaluations {
-    stamps: Stamps,
+    pub stamps: Stamps,
     inputs: Vec<Inputs>,
     /// Each result is at the position that its key names, until another one takes that position.
     results: Vec<Option<(u64, Evaluation)>>,
     /// How often any code had to run.
     pub run_count: u64,
+    /// The same for a second copy of the run, because recording a run and reading it back take turns.
+    pub other: Option<Box<Evaluations>>,
 }
 
 impl Evaluations {
@@ -68,6 +72,7 @@ impl Evaluations {
         global: &DynGlobalState<'_>,
         evaluate: &mut dyn FnMut(&mut Reads<'_>) -> Evaluation,
     ) -> Evaluation {
+        self.switch_to_nearest_copy(global);
         self.inputs.resize_with(self.inputs.len().max(usize::from(code) + 1), Inputs::default);
         self.stamps.update(program, global.hosts());
         let key = self.key(code, global);
@@ -87,6 +92,17 @@ impl Evaluations {
             self.keep(key, evaluation.clone());
         }
         evaluation
+    }
+
+    fn switch_to_nearest_copy(&mut self, global: &DynGlobalState<'_>) {
+        let stale_count = self.stamps.stale_count(global.hosts());
+        if stale_count > MAX_STALE {
+            let mut other = self.other.take().unwrap_or_default();
+            if other.stamps.stale_count(global.hosts()) <= stale_count {
+                std::mem::swap(self, &mut other);
+            }
+            self.other = Some(other);
+        }
     }
 
     fn key(&mut self, code: u8, global: &DynGlobalState<'_>) -> u64 {

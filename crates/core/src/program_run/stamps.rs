@@ -73,6 +73,11 @@ impl Stamps {
         })
     }
 
+    /// The number of processes that have changed since they were stamped.
+    pub fn stale_count(&self, hosts: &[Rc<Host>]) -> usize {
+        hosts.iter().zip(&self.hosts).filter(|(host, known)| known.0.as_ptr() != Rc::as_ptr(host)).count()
+    }
+
     /// Stamps the processes that have changed. Their number must be the same each time.
     pub fn update(&mut self, program: &Definition, hosts: &[Rc<Host>]) {
         self.hosts.resize_with(hosts.len(), Default::default);

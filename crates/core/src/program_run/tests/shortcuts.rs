@@ -215,3 +215,16 @@ always \"none\": all(p.x[1] == None for p in processes)
     assert_eq!(world.violations().len(), 1);
     assert_ne!(world.process_fingerprint(process), before);
 }
+
+#[test]
+fn two_copies_of_a_run_that_take_turns_keep_their_stamps() {
+    let (algorithm, mut first) = start(SYSTEM);
+    let mut second = first.clone();
+    for _ in 0..200 {
+        take_step(&mut first, None);
+        take_step(&mut second, None);
+    }
+    let evaluations = algorithm.evaluations.borrow();
+    assert_eq!(evaluations.stamps.stale_count(second.hosts()), 0);
+    assert_eq!(evaluations.other.as_ref().unwrap().stamps.stale_count(first.hosts()), 0);
+}
