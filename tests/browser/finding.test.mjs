@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, backTo, goTo, open, openTool, orrery, painted, press, ready, reload, start } from "./harness.mjs";
+import { axe, backTo, goTo, open, openTool, orrery, painted, press, ready, reload, reloadedBy, start } from "./harness.mjs";
 import { clickButton } from "./live.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -61,6 +61,20 @@ test("search leads from a guide to a cut, and from a place to timestamps, the ch
   await goTo(page, "Teach");
   await find(page, "Open the Check tool");
   await page.getByRole("region", { name: "Check", exact: true }).waitFor();
+});
+
+test("the home page links to vector timestamps, a cut, and the checker", async (t) => {
+  const sights = {
+    "vector timestamps": (page) => page.getByRole("button", { name: "Vector", pressed: true }),
+    "a cut": cut,
+    "the checker": (page) => page.getByRole("button", { name: "Find a bug" }),
+  };
+  const page = await visit(t, "/");
+  for (const [name, sight] of Object.entries(sights)) {
+    await reloadedBy(page, () => page.getByRole("link", { name, exact: true }).click());
+    await sight(page).waitFor();
+    await page.getByRole("link", { name: "Orrery", exact: true }).click();
+  }
 });
 
 test("a cut is two clicks from the home page, and it survives the guide and a reload", async (t) => {
