@@ -98,9 +98,9 @@ impl Component for Rows {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { rows, dispatch, .. } = ctx.props();
         let view_row = |(index, row): (usize, &Row)| {
-            // Messages come and go near the top. Counting the other rows from the end lets most of them keep their text.
-            let is_near_top = index == 0 || row.choice.message.is_some();
-            let key = Key::from(index as isize - if is_near_top { 0 } else { rows.len() as isize });
+            // Messages come and go near the top, so rows are counted from the end. In a full list, every row then keeps
+            // its elements, and changing a text costs less than styling a new row.
+            let key = Key::from(if index == 0 { 0 } else { rows.len() - index });
             match row.choice.possible {
                 true => self.possible_row(key, index, row, ctx),
                 false => blocked_row(key, row, dispatch),
