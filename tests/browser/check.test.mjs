@@ -136,7 +136,7 @@ test("what is typed wrong stays, is told to be wrong, and nothing else is search
   await result.getByRole("button", { name: "Search" }).click();
   await result.getByText(/between 1000 and 20000000, but you entered 99999999/).waitFor();
   assert.equal(await states.inputValue(), "99999999");
-  await states.fill("20000");
+  await states.fill("20,000");
   await result.getByRole("button", { name: "Search" }).click();
   await done(result);
   assert.deepEqual(await faults(), []);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, backTo, goTo, open, openTool, orrery, painted, press, ready, reload, reloadedBy, start } from "./harness.mjs";
+import { axe, backTo, goTo, open, openTool, orrery, painted, press, ready, reload, reloadedBy, start, until } from "./harness.mjs";
 import { clickButton } from "./live.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -75,6 +75,17 @@ test("the home page links to vector timestamps, a cut, and the checker", async (
     await sight(page).waitFor();
     await page.getByRole("link", { name: "Orrery", exact: true }).click();
   }
+});
+
+test("on a phone, a violation that the checker finds comes into view", async (t) => {
+  const page = await visit(t, "/?algorithm=two-phase-commit&scenario=cohort-timeout-abort&tool=check", { width: 390, height: 844 });
+  await clickButton(page, "Find a bug");
+  await page.getByRole("button", { name: "Open it as a fork" }).waitFor();
+  const isInView = (element) => {
+    const { x, y } = element.getBoundingClientRect();
+    return element === document.elementFromPoint(x + 5, y + 5);
+  };
+  await until(async () => assert.ok(await page.locator(".search-answer strong").first().evaluate(isInView)));
 });
 
 test("a cut is two clicks from the home page, and it survives the guide and a reload", async (t) => {

@@ -49,7 +49,7 @@ test("before the program arrives, the page has its picture, its links, and a pre
   const { page, context } = await open(site, { view: null, wait: false, prepare });
   await page.getByRole("img", { name: "Five Raft servers replicate a write." }).getByText("leader", { exact: true }).first().waitFor();
   const links = await page.getByRole("link").evaluateAll((links) => links.map((link) => link.href));
-  assert.equal(links.length, 6);
+  assert.equal(links.length, 9);
   const preview = new URL(await page.getAttribute("meta[property='og:image']", "content"), site.base);
   for (const address of [...links, preview]) assert.ok((await fetch(address)).ok, `${address}`);
   await context.close();
@@ -128,7 +128,7 @@ test("search leads from the home page to the checker", async () => {
 
 test("a lesson opens with its idea, which can be read again", async () => {
   const { page, context, faults } = await open(site, { view: null, width: 390, height: 844 });
-  await reloadedBy(page, () => page.getByRole("link", { name: "Take a lesson" }).click());
+  await reloadedBy(page, () => page.getByRole("link", { name: "Test yourself" }).click());
   await page.locator("a[href$='#lesson=paxos']").click();
   const idea = page.locator(".idea-page");
   await idea.getByRole("heading", { name: "The problem" }).waitFor();

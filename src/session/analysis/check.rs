@@ -72,7 +72,9 @@ impl CheckPanel {
 
     pub(in crate::session) fn max_states(&self) -> Result<Option<u32>, String> {
         let typed = self.states.trim();
-        let states = typed.parse().ok().filter(|states| (1_000..=MAX_STATES).contains(states));
+        let is_grouped = typed.split(',').skip(1).all(|digits| digits.len() == 3);
+        let digits = if is_grouped { typed.replace(',', "") } else { typed.to_owned() };
+        let states = digits.parse().ok().filter(|states| (1_000..=MAX_STATES).contains(states));
         (states.is_some() || typed.is_empty()).then_some(states).ok_or_else(|| {
             format!(
                 "In the app, the state limit must be between 1000 and {MAX_STATES}, but you entered {typed}. Use \

@@ -49,6 +49,7 @@ impl WritingPanel {
             .then(CheckMessage::Budget(budget))
             .and((faults == KEEP_GOING).then(|| Response::send(CheckMessage::States(MAX_STATES.to_string()))))
             .then(CheckMessage::Start)
+            .then(CheckMessage::States(String::new()))
             .and(WriteContinuation::SearchStarted)
     }
 

@@ -12,10 +12,13 @@ use crate::session::analysis::plain_check::PlainNews;
 use crate::session::{
     CheckJob, CheckMessage, CheckProgress, Input, MAY_WAIT, PropertyReply, Session, SessionMessage, Shown, budget_words,
 };
-use crate::ui::widgets::buttons::text_button;
+use crate::ui::browser::browser;
+use crate::ui::widgets::buttons::{on_click_send, text_button};
 use crate::ui::widgets::field_label::FieldLabel;
 use crate::ui::widgets::fields::on_change;
 use crate::ui::widgets::icon::coloured_icon;
+
+const SEARCH_BUTTON: &str = "start-or-stop-search";
 
 fn select_field(
     name: &str,
@@ -102,10 +105,12 @@ pub fn panel(session: &Session, dispatch: &Callback<Input>) -> Html {
                         aria-invalid={aria_invalid(&states_error)} aria-describedby={aria_invalid(&states_error).map(|_| "wrong-states")}
                         onchange={on_change(dispatch, CheckMessage::States)} />
                 </FieldLabel>
-                if running {
-                    { text_button(dispatch, SessionMessage::Check(CheckMessage::Cancel), "boxed", html! { "Stop" }) }
-                    if is_other_run { { text_button(dispatch, SessionMessage::Check(CheckMessage::Start), "boxed", html! { "Search this run instead" }) } }
-                } else { { text_button(dispatch, SessionMessage::Check(CheckMessage::Start), "boxed", html! { "Search" }) } }
+                // It stays one button, so that it keeps the focus.
+                <button type="button" class="boxed" id={SEARCH_BUTTON}
+                    onclick={on_click_send(dispatch, if running { CheckMessage::Cancel } else { CheckMessage::Start })}>
+                    { if running { "Stop" } else { "Search" } }
+                </button>
+                if running && is_other_run { { text_button(dispatch, SessionMessage::Check(CheckMessage::Start), "boxed", html! { "Search this run instead" }) } }
             </div>
             { field_error("wrong-budget", budget_error) }
             { field_error("wrong-states", states_error) }
@@ -117,6 +122,27 @@ pub fn panel(session: &Session, dispatch: &Callback<Input>) -> Html {
 /// Is another algorithm on the screen than the one that was searched?
 fn is_other_algorithm(shown: &Shown, check: &CheckJob) -> bool {
     check.algorithm != shown.run.entry.card.id
+}
+
+#[derive(PartialEq, Properties)]
+struct HeadingProps {
+    title: String,
+    is_running: bool,
+}
+
+/// On a phone, the options fill the screen, so the results scroll into view when the search ends.
+#[function_component]
+fn ResultsHeading(props: &HeadingProps) -> Html {
+    let node = use_node_ref();
+    use_effect_with((node.clone(), props.is_running), |(node, is_running)| {
+        if !is_running
+            && browser::matches_media("(max-width: 720px)")
+            && let Some(heading) = node.cast::<web_sys::Element>()
+        {
+            heading.scroll_into_view();
+        }
+    });
+    html! { <h3 ref={node}>{ props.title.clone() }</h3> }
 }
 
 fn results(shown: &Shown, check: &CheckJob, dispatch: &Callback<Input>) -> Html {
@@ -149,7 +175,7 @@ fn results(shown: &Shown, check: &CheckJob, dispatch: &Callback<Input>) -> Html 
     let order = describe_order(*is_any_order);
     html! {
         <>
-            <h3>{ check.title.clone() }</h3>
+            <ResultsHeading title={check.title.clone()} is_running={check.running} />
             if check.running { <progress aria-label="Search in progress"></progress> }
             <p class="hint" role="status">{ status_text }</p>
             if check.news.rounds > 0 {
@@ -185,17 +211,19 @@ fn explored(news: &PlainNews, progress: &CheckProgress, dispatch: &Callback<Inpu
     let keep_going = move |_| {
         dispatch.emit(CheckMessage::States(MAX_STATES.to_string()).into());
         dispatch.emit(CheckMessage::Start.into());
+        dispatch.emit(CheckMessage::States(String::new()).into());
+        browser::focus(SEARCH_BUTTON);
     };
     html! {
         <section class="search-explored" aria-label="What was explored">
             <p>{ verdict }</p>
+            if news.can_go_on { <button type="button" class="boxed" onclick={keep_going}>{ "Keep going" }</button> }
             <dl>
                 for (heading, phrases) in explored_lists(&news.coverage) {
                     <dt>{ heading }</dt>
                     <dd><ul>for phrase in phrases { <li>{ phrase }</li> }</ul></dd>
                 }
             </dl>
-            if news.can_go_on { <button type="button" class="boxed" onclick={keep_going}>{ "Keep going" }</button> }
         </section>
     }
 }
