@@ -55,7 +55,8 @@ pub fn check(
     let subject = Subject { plan, build: Arc::new(build), properties: properties.clone(), scenarios, is_external };
     let states = options.states.map_or(u64::MAX, u64::from);
     let mut check =
-        PlainCheck::new(subject, PlainLimits { states, bytes: MAX_BYTES, threads: thread_count(options.threads) });
+        PlainCheck::new(subject, PlainLimits { states, bytes: MAX_BYTES, threads: thread_count(options.threads) })
+            .racing_the_clock(options.states.is_none());
     let default_seconds = if options.states.is_some() { DEFAULT_MAX_SECONDS } else { DEFAULT_SECONDS };
     let (seconds, limit) = measuring(|| search(&mut check, options.seconds.unwrap_or(default_seconds)));
 

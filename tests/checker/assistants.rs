@@ -133,3 +133,22 @@ fn assistants_get_no_searches_if_there_is_only_memory_for_one() {
     });
     assert!(remote.unwrap().orders.take().iter().all(|order| !order.contains("Search")));
 }
+
+#[test]
+fn a_check_that_races_the_clock_plays_random_runs_between_the_searches_of_a_long_round() {
+    let checked = |threads| {
+        let limits = PlainLimits { states: 560_000, threads, ..LIMITS };
+        let mut check = PlainCheck::new(subject("paxos", None), limits).racing_the_clock(true);
+        let random_runs =
+            |check: &PlainCheck| check.coverage().partly.into_iter().find(|it| it.contains("random runs"));
+        while check.round() < 4 {
+            assert!(!check.run_for(100));
+        }
+        let before = random_runs(&check);
+        while !check.run_for(100) {}
+        assert_eq!(check.round(), 4);
+        assert_ne!(random_runs(&check), before);
+        (check.totals().0, check.totals().1, check.coverage())
+    };
+    assert_eq!(checked(1), checked(2));
+}

@@ -168,7 +168,8 @@ pub(super) fn subject_of(document: &str, properties: &[u8]) -> Result<Subject, S
 impl RunningPlainCheck {
     pub fn new(subject: Subject, states: u32, max_millis: Option<u64>) -> Self {
         let properties = subject.properties.clone();
-        let check = PlainCheck::new(subject, PlainLimits { states: u64::from(states), bytes: MAX_BYTES, threads: 1 });
+        let check = PlainCheck::new(subject, PlainLimits { states: u64::from(states), bytes: MAX_BYTES, threads: 1 })
+            .racing_the_clock(max_millis.is_some());
         RunningPlainCheck { check, properties, max_millis, is_out_of_time: false }
     }
 

@@ -264,7 +264,7 @@ impl<S: SharedSystem> Team<S> {
             let Ok((findings, notes)) = self.helpers[index].reports.recv() else {
                 // A helper only stops early by panicking, and its states are lost, so the search can't go on.
                 let panic = self.helpers.swap_remove(index).thread.join().err();
-                std::panic::resume_unwind(panic.unwrap_or_else(|| Box::new("a thread of the search stopped")));
+                std::panic::resume_unwind(panic.unwrap_or_else(|| Box::new("one of the search threads stopped")));
             };
             search.system.add_notes(notes);
             all.push(findings);

@@ -209,7 +209,7 @@ impl Describer<'_> {
         let names: Vec<String> = goals.map(|goal| quoted_name(self.world, goal.property)).collect();
         match names.len() {
             count if count == self.property_count => String::new(),
-            0 => "; but that isn't enough to decide any of the properties".to_owned(),
+            0 => "; however, this search wasn't enough to determine whether any property holds".to_owned(),
             _ => format!("; only for {}", names.join(", ")),
         }
     }

@@ -10,6 +10,7 @@ use super::job::{Job, JobResult, Setup, Work, walks_with};
 use super::notes::{Notes, Remarks, STEPS_PER_STATE};
 use super::one_search::{SearchOutcome, StageSearch};
 use super::ordinary::{self, OrdinaryViolation};
+use super::random_share::RandomShare;
 use super::rules::Rules;
 use super::settle::MAX_STEPS;
 use super::stages::{MAX_LEVEL, Stage};
@@ -27,8 +28,6 @@ use crate::sim::World;
 const FIRST_ROUND_STATES: u64 = 1_000;
 /// Each round allows this many times the states of the previous one.
 const GROWTH: u64 = 4;
-/// The random runs of a round get as much work as this many searches.
-const RANDOM_SHARE: u64 = 3;
 /// A generous estimate of the memory that a search needs for each state.
 const BYTES_PER_STATE: u64 = 600;
 
@@ -53,7 +52,10 @@ enum Activity {
     Choosing,
     Searching(Box<StageSearch>),
     /// Playing random runs until the total work has reached this amount.
-    Walking(u64),
+    Walking {
+        until: u64,
+        ends_round: bool,
+    },
     Over,
 }
 
@@ -74,6 +76,7 @@ pub struct PlainCheck {
     /// The notes of the ordinary and random runs, with the remarks and steps of the finished searches.
     notes: Notes,
     random_runs: u64,
+    random_share: RandomShare,
     /// The states, transitions, greatest depth, and greatest memory of the finished searches.
     totals: (u64, u64, u32, usize),
     finding: Option<Finding>,
@@ -118,10 +121,17 @@ impl PlainCheck {
             explored: Vec::new(),
             notes,
             random_runs: 0,
+            random_share: RandomShare::default(),
             totals: (0, 0, 0, 0),
             finding: None,
             endless_run: None,
         }
+    }
+
+    /// Says whether the caller expects to stop the check at a time limit. If so, searches and random runs alternate.
+    pub fn racing_the_clock(mut self, is_racing: bool) -> PlainCheck {
+        self.random_share.is_spread = is_racing;
+        self
     }
 
     /// Lets a [`super::PlainAssistant`] take part from now on. `send` has to take orders to it without reordering them.
@@ -147,7 +157,7 @@ impl PlainCheck {
                 Activity::Shortening(shortening) => self.shorten(shortening),
                 Activity::Choosing => self.choose(),
                 Activity::Searching(search) => self.search(search),
-                Activity::Walking(until) => self.walk(until),
+                Activity::Walking { until, ends_round } => self.walk(until, ends_round),
                 Activity::Over => Activity::Over,
             };
             if algorithm.fuel_used().wrapping_sub(fuel_before) > FUEL_PER_SLICE {
@@ -168,7 +178,7 @@ impl PlainCheck {
                 let outcome = search.finish(&mut self.memo);
                 self.finish_search(self.tracks[self.track], &outcome);
             }
-            Activity::Choosing if self.work() < self.limits.states => self.finish_workers(),
+            Activity::Choosing | Activity::Walking { .. } if self.work() < self.limits.states => self.finish_workers(),
             Activity::Shortening(mut shortening) => self.finish_ordinary(shortening.0, Some(&mut shortening.1)),
             _ => {}
         }
@@ -290,7 +300,7 @@ impl PlainCheck {
             }
         };
         if self.can_share_searches() {
-            self.share_out_jobs();
+            self.share_out_jobs(None);
         }
         let Some(violation) = ordinary::play(&subject, plan, title, self.longer_run(), &self.rules[0], &self.notes)
         else {
@@ -352,8 +362,8 @@ impl PlainCheck {
         self.workers.count() > 1 && !self.is_short_of_memory && expected <= self.limits.bytes as u64
     }
 
-    /// Gives the workers the jobs that come next.
-    fn share_out_jobs(&mut self) {
+    /// Gives the workers the jobs that come next, beginning with the one that the check is waiting for.
+    fn share_out_jobs(&mut self, awaited: Option<&Job>) {
         if !self.workers.receive() {
             return;
         }
@@ -362,7 +372,13 @@ impl PlainCheck {
             Work::Search { states, .. } => states < round_states,
             Work::Walks { after } => walks_with(after).end <= random_runs,
         });
-        let jobs = self.agenda().look_ahead(&self.workers).1;
+        let mut jobs = self.agenda().look_ahead(&self.workers).1;
+        if !self.can_share_searches() {
+            jobs.retain(|job| matches!(job.work, Work::Walks { .. }));
+        }
+        if let Some(index) = jobs.iter().position(|job| Some(job) == awaited) {
+            jobs[..=index].rotate_right(1);
+        }
         self.workers.want(jobs, &mut self.memo);
     }
 
@@ -374,7 +390,7 @@ impl PlainCheck {
     /// Returns whether this job is done. If it isn't, does a slice of any job that is likely to be needed.
     fn await_job(&mut self, job: &Job) -> bool {
         if self.workers.result(job).is_none() {
-            self.share_out_jobs();
+            self.share_out_jobs(Some(job));
         }
         if self.workers.result(job).is_none() {
             self.workers.work(&mut self.memo);
@@ -387,14 +403,14 @@ impl PlainCheck {
     fn choose(&mut self) -> Activity {
         // A track with many small searches must not keep the others waiting.
         if self.track < self.tracks.len() && self.work() > self.turn_start + self.round_states() {
-            self.next_track();
+            return self.next_track();
         }
         let Some(track) = self.tracks.get_mut(self.track) else {
-            return Activity::Walking(self.work() + RANDOM_SHARE * self.round_states());
+            let work = self.random_share.after_round(self.round, self.round_states(), !self.can_go_on());
+            return Activity::Walking { until: self.work() + work, ends_round: true };
         };
         let Some(bounds) = track.next_bounds(&self.rules[track.rules], &self.explored, self.round) else {
-            self.next_track();
-            return Activity::Choosing;
+            return self.next_track();
         };
         let (track, work_left) = (*track, self.limits.states.saturating_sub(self.work()));
         let PlainLimits { bytes, threads, .. } = self.limits;
@@ -417,8 +433,10 @@ impl PlainCheck {
         Activity::Searching(Box::new(StageSearch::new(spec, states, bytes, threads, &mut self.memo)))
     }
 
-    fn next_track(&mut self) {
-        (self.track, self.turn_start) = (self.track + 1, self.work());
+    fn next_track(&mut self) -> Activity {
+        let work = self.random_share.after_turn(self.round, self.work().saturating_sub(self.turn_start));
+        (self.track, self.turn_start) = (self.track + 1, self.work() + work);
+        if work > 0 { Activity::Walking { until: self.turn_start, ends_round: false } } else { Activity::Choosing }
     }
 
     fn search(&mut self, mut search: Box<StageSearch>) -> Activity {
@@ -432,12 +450,13 @@ impl PlainCheck {
     /// Records the current track's search, and goes on to its next level or to the next track.
     fn go_on(&mut self, outcome: &SearchOutcome) -> Activity {
         self.finish_search(self.tracks[self.track], outcome);
-        if outcome.is_final {
+        let next = if outcome.is_final {
             self.tracks[self.track].level += 1;
+            Activity::Choosing
         } else {
-            self.next_track();
-        }
-        if self.finding.is_some() { Activity::Over } else { Activity::Choosing }
+            self.next_track()
+        };
+        if self.finding.is_some() { Activity::Over } else { next }
     }
 
     /// Records what a search has found and covered.
@@ -463,9 +482,13 @@ impl PlainCheck {
         }
     }
 
-    fn walk(&mut self, until: u64) -> Activity {
+    fn walk(&mut self, until: u64, ends_round: bool) -> Activity {
         if self.work() >= until {
-            (self.round, self.track, self.turn_start) = (self.round + 1, 0, self.work());
+            self.turn_start = self.work();
+            if !ends_round {
+                return Activity::Choosing;
+            }
+            (self.round, self.track) = (self.round + 1, 0);
             return match self.longer_run() {
                 Some(_) => Activity::Ordinary(0),
                 None if self.can_go_on() => Activity::Choosing,
@@ -475,7 +498,7 @@ impl PlainCheck {
         let after = walks_with(self.random_runs).start;
         let (job, index) = (self.agenda().walks_job(after), (self.random_runs - after) as usize);
         if self.workers.count() > 1 && !self.await_job(&job) {
-            return Activity::Walking(until);
+            return Activity::Walking { until, ends_round };
         }
         let played = match self.workers.result(&job) {
             Some(JobResult::Walks(runs)) => runs.get(index),
@@ -486,12 +509,12 @@ impl PlainCheck {
         self.notes.add_steps(STEPS_PER_STATE as u32);
         if let Some(notes) = played {
             self.notes.add(notes);
-            return Activity::Walking(until);
+            return Activity::Walking { until, ends_round };
         }
         let trace = walk(self.random_runs, &self.starts, rules, &self.notes);
         let finding = trace.and_then(|trace| trace.into_finding(&self.subject, rules));
         self.record(finding);
-        if self.finding.is_some() { Activity::Over } else { Activity::Walking(until) }
+        if self.finding.is_some() { Activity::Over } else { Activity::Walking { until, ends_round } }
     }
 }
 

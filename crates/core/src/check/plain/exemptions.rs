@@ -117,7 +117,7 @@ impl List<'_> {
         self.add(can_crash && !rules.recovers(), "restarts after a crash");
         self.add(
             rules.failures == FailureModel::Byzantine && !rules.forges,
-            "Byzantine behavior beyond that of the script",
+            "Byzantine behavior that isn't in the script",
         );
     }
 
