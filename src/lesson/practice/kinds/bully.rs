@@ -23,9 +23,12 @@ pub static KIND: ProblemKind = ProblemKind {
 const ALGORITHM: &str = "bully";
 /// The types of messages, each with the rule for counting it.
 const TYPES: [(&str, &str); 3] = [
-    ("ELECTION", "Find every process that starts an election, and count the processes above each of them."),
+    (
+        "ELECTION",
+        "Find every process that starts an election, and count the processes that have a higher ID than each one.",
+    ),
     ("ALIVE", "A live process answers every ELECTION that it receives."),
-    ("COORDINATOR", "Find the winner, and count the processes below it."),
+    ("COORDINATOR", "Find the winner, and count the processes with lower IDs."),
 ];
 
 fn worked(_: Conventions) -> Option<Problem> {
@@ -106,7 +109,9 @@ fn build(count: u16, down: &[ProcessId], starter: ProcessId) -> Option<Problem> 
         fields: TYPES.into_iter().zip(texts(totals)).map(field).collect(),
         misconceptions: vec![Misconception::new(only_starter, texts([asked, answered, announcements])), live_only],
         hint: "What does a process do after it answers an ELECTION message?".to_owned(),
-        told: "Every live process above the initiator holds an election, so the count grows quadratically.".to_owned(),
+        told: "Every live process with a higher ID than the initiator holds an election, so the number of messages \
+               grows quadratically."
+            .to_owned(),
         steps: steps.into_iter().enumerate().map(|(blank, text)| Step::new(text, &[blank])).collect(),
         runs: vec![simulation.shown("Watch the election")],
         ..Problem::default()

@@ -139,16 +139,19 @@ fn build(transaction: &Transaction) -> Option<Problem> {
     let (mut fields, mut steps) = (Vec::new(), Vec::new());
     for ((participant, decision), answer) in PARTICIPANTS.into_iter().zip(decided).zip(answers(decided).chunks(2)) {
         let text = match decision.map(|(outcome, time)| (outcome.name(), time)) {
-            None => format!("voted yes and asks at {inquiry} ms, but the others are in doubt too, so it waits"),
+            None => format!(
+                "voted yes and asks for the decision at {inquiry} ms, but the others are in doubt too, so it waits"
+            ),
             Some((_, time)) if transaction.refuser == Some(participant) => {
                 format!("votes no, so it aborts at once, at {time} ms")
             }
             Some((verb, time)) if time < inquiry => format!("receives A's decision and {verb}s at {time} ms"),
             Some((_, time)) if time == inquiry + DELAY => {
-                format!("hasn't voted, so it aborts when it's asked at {time} ms")
+                format!("hasn't voted, so it aborts when it's asked for the decision at {time} ms")
             }
             Some((verb, time)) => format!(
-                "is in doubt and asks at {inquiry} ms. It {verb}s at {time} ms, when {informed}'s answer arrives"
+                "is in doubt and asks for the decision at {inquiry} ms. It {verb}s at {time} ms, when {informed}'s \
+                 answer arrives"
             ),
         };
         steps.push(Step::new(format!("{participant} {text}."), &[fields.len(), fields.len() + 1]));
@@ -170,7 +173,7 @@ fn build(transaction: &Transaction) -> Option<Problem> {
         "always-blocked",
         "asking the other participants",
         &format!("{informed} can tell the others the outcome."),
-        "The participants are blocked only if all of them voted yes and none of them has the decision.",
+        "The participants are blocked only if all of them voted yes and none of them knows the decision.",
     );
     let mistaken = simulate(plan(transaction)?.variant(aborts.id))?;
     let run = Some(mistaken.shown("Watch them abort on timeout"));
@@ -179,9 +182,9 @@ fn build(transaction: &Transaction) -> Option<Problem> {
         ask: "Does each participant commit, abort, or wait?".to_owned(),
         situation,
         conventions: format!(
-            "A participant in doubt asks all the others {} ms after voting. A participant that hasn't voted aborts \
-             when it's asked, and one that votes no aborts at once. Messages take 10 ms, and they arrive even if \
-             their sender has crashed.",
+            "A participant in doubt asks all the others for the decision {} ms after voting. A participant that \
+             hasn't voted aborts when it's asked, and one that votes no aborts at once. Messages take 10 ms, and \
+             they arrive even if their sender has crashed.",
             transaction.timeout
         ),
         figures: vec![figure],

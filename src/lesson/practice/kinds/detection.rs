@@ -61,9 +61,10 @@ fn build(period: u32, timeout: u32, crash: u32) -> Option<Problem> {
             "B sends a heartbeat every {period} ms, and A's timeout is {timeout} ms. B crashes at {crash} ms. The \
              diagram shows the heartbeats up to the crash, with times in ms."
         ),
-        conventions: "The first heartbeat leaves at 0 ms, and each arrival restarts the timeout. Messages take 10 ms, \
+        conventions:
+            "The first heartbeat is sent at 0 ms, and each arrival restarts the timeout. Messages take 10 ms, \
                       and they arrive even if their sender has crashed."
-            .to_owned(),
+                .to_owned(),
         figures: vec![sketch.figure()?],
         fields: vec![Field::new(
             "A suspects B at",

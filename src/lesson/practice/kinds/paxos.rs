@@ -145,7 +145,8 @@ fn build(proposals: &Proposals) -> Option<Problem> {
     };
     let adoption = match reported.iter().max_by_key(|vote| vote.ballot) {
         Some(highest) => format!(
-            "The highest ballot that the three promises report is {}, so {proposer} proposes its value, {value}.",
+            "The highest ballot that the three promises report is {}, so {proposer} proposes that ballot's value, \
+             {value}.",
             highest.ballot
         ),
         None => format!("None of the three promises reports a value, so {proposer} proposes its own, {value}."),
@@ -164,8 +165,8 @@ fn build(proposals: &Proposals) -> Option<Problem> {
     Some(Problem {
         ask: format!("Which value does {proposer} propose?"),
         situation: format!(
-            "{proposer} wants the value {own}. It starts ballot {ballot} and gets promises from itself, {}, and {}. \
-             Which value does it propose in phase 2, and was any value already chosen before that?",
+            "{proposer} wants to propose the value {own}. It starts ballot {ballot} and gets promises from itself, \
+             {}, and {}. Which value does it propose in phase 2, and was any value already chosen before that?",
             one.min(other),
             one.max(other)
         ),
@@ -173,7 +174,7 @@ fn build(proposals: &Proposals) -> Option<Problem> {
                       first majority of promises, including its own."
             .to_owned(),
         figures: vec![table(
-            "Everything that was accepted so far",
+            "Proposals accepted so far",
             &["Acceptor", "Accepted", "Promise received"],
             ProcessId::all(5).map(row).collect(),
         )],
@@ -192,11 +193,11 @@ fn build(proposals: &Proposals) -> Option<Problem> {
             ),
         ],
         misconceptions: misconceptions(proposals, &votes, &reported)?,
-        hint: "The proposer knows only what its promises report, but whether a value is chosen depends on all five \
-               acceptors."
+        hint: "The proposer knows only the values reported in the promises it receives, but whether a value is \
+               chosen depends on all five acceptors."
             .to_owned(),
-        told: "A proposer can't always tell whether a value was chosen, so it adopts the only one that might have \
-               been."
+        told: "A proposer can't always tell whether a value was chosen, so it adopts the only value that might have \
+               been chosen."
             .to_owned(),
         steps: vec![Step { focus: texts(proposals.quorum), ..Step::new(adoption, &[0]) }, choice],
         runs: vec![simulation.shown("Watch the three ballots")],

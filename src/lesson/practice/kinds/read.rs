@@ -182,8 +182,8 @@ fn misconceptions(operations: &[ClientOperation], marked: usize, possible: &[usi
             true => "The write of a newer value has already returned.",
             false => "An earlier read has already returned a newer value.",
         };
-        let rule = "Sequential consistency allows your values, but linearizability also respects the real-time order \
-             of different clients' operations.";
+        let rule = "Sequential consistency allows the values that you selected, but linearizability also respects \
+                    the real-time order of different clients' operations.";
         let diagnosis = Diagnosis::new("sequential", "real-time order between clients", feedback, rule);
         misconceptions.push(Misconception::new(diagnosis, vec![list(&sequential)]));
     }

@@ -182,7 +182,7 @@ fn misconceptions(schedule: &[Access]) -> Vec<Misconception> {
         "reads-conflict",
         "pairs of reads",
         "Two reads never conflict.",
-        "Swapping two reads changes neither result, so they don't add an edge to the graph.",
+        "Swapping two reads doesn't change their results, so they don't add an edge to the graph.",
     );
     let write_first = |feedback| {
         Diagnosis::new(

@@ -59,7 +59,8 @@ pub const ALL: [Family; 6] = [
         ],
         parameters: &[("payments", 0)],
         moves: &[Delay],
-        assumptions: "Each bank begins with 100. The banks are in alphabetical order, and A follows the last one.",
+        assumptions: "Each bank begins with 100. The banks are in alphabetical order, and the order wraps around \
+                      from the last bank to A.",
     },
 ];
 

@@ -66,7 +66,8 @@ fn problem(sketch: Sketch, event: usize) -> Option<Problem> {
         ],
         misconceptions: direct_senders(&sketch, event).into_iter().chain([no_crossing(&sketch, event)]).collect(),
         hint: format!(
-            "Start at {name} and work backward. Whenever the cut contains a receive event, it needs the send event too."
+            "Start at {name} and work backward. Whenever the cut contains a receive event, it must also contain the \
+             matching send event."
         ),
         told: format!(
             "This cut is the causal past of {name}. The messages that cross it are in transit in that global state."
@@ -98,7 +99,10 @@ fn steps(sketch: &Sketch, event: usize, inside: &[bool]) -> Vec<Step> {
         }
     }
     let (last, crossing) = (in_words(&last_events(sketch, inside)), in_words(&in_transit(sketch, inside)));
-    steps.push(Step::new(format!("Now every receive event has its send event, so the cut ends at {last}."), &[0]));
+    steps.push(Step::new(
+        format!("Now the cut contains the send event for each of its receive events, so the cut ends at {last}."),
+        &[0],
+    ));
     steps.push(Step::new(
         format!("A message crosses the cut if only its send event is inside, which is true of {crossing}."),
         &[1],
@@ -113,7 +117,7 @@ fn direct_senders(sketch: &Sketch, event: usize) -> Option<Misconception> {
         "direct-senders",
         "receives without their sends",
         &format!("Your cut includes the receive event of {} but not its send event.", sketch.message_name(orphan)),
-        "Extending a cut can bring in more receive events, and those need their send events too.",
+        "Extending a cut can bring in more receive events, and the cut must then include their send events too.",
     );
     let answers = vec![vec![list(last_events(sketch, &inside))], Vec::new()];
     Some(Misconception { diagnosis, answers, steps: Vec::new(), run: None })

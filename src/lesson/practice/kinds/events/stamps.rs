@@ -172,7 +172,7 @@ fn steps(sketch: &Sketch, clock: Clock, stamps: &[StampEntries], slip: Option<Sl
     let step = |(index, event): (usize, &SketchEvent)| {
         let tick = clock.tick(sketch, event, stamps, slip);
         let mut text =
-            format!("Before {}, {} has {}.", event.name, PROCESSES[event.process], clock.quote(&tick.before));
+            format!("Before {}, {}'s clock is {}.", event.name, PROCESSES[event.process], clock.quote(&tick.before));
         if let Some(message) = &tick.message {
             let merge = match slip {
                 Some(Slip::IgnoresMessage) => "ignoring it leaves",
