@@ -190,7 +190,7 @@ fn each_client_has_a_row_of_ticks_and_the_headline_counts_the_writes() {
     assert!(
         ["Writes by process", "Client 1", "Client 8"].iter().all(|text| texts(&picture(&viewer, 0)).contains(text))
     );
-    assert!(words::heading(&viewer).headline.ends_with(", the run has counted 36 writes and 8 successful updates."));
+    assert!(words::heading(&viewer).headline.ends_with(" of the run had 36 writes and 8 successful updates."));
 }
 
 #[test]

@@ -45,7 +45,7 @@ pub fn sliders(card: &CardOf<'_>, choices: &ChartChoices, plan: &Plan, original:
         Slider {
             label: if is_extra_load { format!("Extra {}", setting.name()) } else { style.label() },
             meaning: match (counts_all, is_extra_load) {
-                (true, _) => "The number of processes in all roles together".to_owned(),
+                (true, _) => "The total number of processes across all roles".to_owned(),
                 (_, true) => {
                     "This load is in addition to the requests that the scenario makes at fixed times".to_owned()
                 }

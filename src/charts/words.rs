@@ -35,7 +35,7 @@ pub fn heading(viewer: &Viewer) -> Heading {
     match larger_scenario(viewer) {
         Some(title) if !heading.detail.is_empty() => Heading {
             detail: format!(
-                "This run is too small for good charts, so try “{title}” in the list above. {}",
+                "This run has too little data for useful charts, so try “{title}” in the list above. {}",
                 heading.detail
             ),
             ..heading
@@ -213,7 +213,7 @@ fn over_time(viewer: &Viewer, results: &Results) -> Heading {
     let headline = match &verdict {
         Some(verdict) => verdict.clone(),
         None if is_job && queue.is_none() && lead.is_some_and(|series| series.measure.kind == MeasureKind::Counter) => {
-            format!("After {}, the run has counted {}.", duration_text(now.0), main_totals(run, &viewer.choices, now))
+            format!("The first {} of the run had {}.", duration_text(now.0), main_totals(run, &viewer.choices, now))
         }
         None if summary.is_some() => summary.unwrap_or_default(),
         None if facts.is_empty() => format!("{when}, there is nothing to measure."),

@@ -290,7 +290,7 @@ pub struct LinkArguments {
     /// first violation or the last script entry).
     #[arg(long, value_name = "N", value_parser = number_parser::<u32>(EXPECTED_EVENT))]
     pub at: Option<u32>,
-    /// Start the link with this URL, which should be the address where you host Orrery.
+    /// Use this base URL for the link. It should be the address where you host Orrery.
     #[arg(long, value_name = "URL", value_hint = ValueHint::Url)]
     pub page: Option<String>,
     /// Set the random seed (default: taken from the scenario or file).
@@ -324,7 +324,7 @@ pub struct DrawArguments {
     /// specifies a different clock.
     #[arg(long, value_name = "WHICH", value_parser = one_of(values::BLANKS), default_value = "none")]
     pub blank: Blanks,
-    /// Start drawing a simulated run at this event.
+    /// For a simulated run, start the diagram at this event.
     #[arg(long, value_name = "N", value_parser = number_parser::<u32>(EXPECTED_EVENT))]
     pub from: Option<u32>,
     /// Hide messages of this type (such as heartbeats) or timers with this name. May be repeated.
@@ -430,7 +430,7 @@ pub struct CheckArguments {
     /// Stop at a depth of D steps (default: 1000).
     #[arg(long = "max-depth", value_name = "D", value_parser = number_parser::<u32>("a number of steps"))]
     pub depth: Option<u32>,
-    /// Stop after exploring M states per property (default: 20 million, or 1 GB of memory).
+    /// Stop after exploring M states, per property in a narrower search (default: 20 million, or 1 GB of memory).
     #[arg(long = "max-states", value_name = "M", value_parser = number_parser::<u32>("a whole number no greater \
         than 4294967295"))]
     pub states: Option<u32>,

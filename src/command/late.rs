@@ -67,7 +67,7 @@ pub fn sweep_from_each(
             Lateness::Never { max_violations } => {
                 format!("the violation was never likely: it happened in at most {max_violations} of {runs} runs")
             }
-            Lateness::From(event) => format!("it was too late after event {event}"),
+            Lateness::From(event) => format!("the violation became likely after event {event}"),
         };
         writeln!(out, "{conclusion}")?;
     }

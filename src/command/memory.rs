@@ -36,6 +36,8 @@ pub fn measuring<T>(search: impl FnOnce() -> T) -> T {
                 measure();
             }
             measure();
+            // Nothing keeps the figure current now, so a later search has to estimate.
+            report_memory(0);
         });
         search()
     })

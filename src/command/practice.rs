@@ -22,7 +22,7 @@ const CONVENTIONS: &str = "Conventions for timestamps";
 /// Generate a printable sheet of exam problems and its answer key.
 #[derive(Debug, Args)]
 pub struct PracticeArguments {
-    /// List one type for each problem, for up to 20 problems. Repeat a type to get several problems of that type.
+    /// List the types of problems to generate (up to 20 problems). Repeat a type to get several problems of that type.
     #[arg(value_name = "type", required = true)]
     #[arg(value_parser = PossibleValuesParser::new(KINDS.iter().map(|kind| kind.id)))]
     kinds: Vec<String>,
@@ -33,7 +33,7 @@ pub struct PracticeArguments {
     /// Set the sheet's heading.
     #[arg(long, value_name = "TEXT", default_value = DEFAULT_TITLE)]
     title: String,
-    /// Make a different version for each student in this file, which has one ID per line.
+    /// Make a different version of the sheet for each student ID listed in this file (one ID per line).
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
     students: Option<String>,
     /// Write the answer key to this HTML file (default: on separate pages after the sheets).

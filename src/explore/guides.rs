@@ -70,7 +70,7 @@ const CONTENTS: [[&str; 4]; 2] = [
     [
         "guides/route/",
         "Database Internals, Part II",
-        "A route through Alex Petrov's book, section by section.",
+        "A section-by-section companion to Alex Petrov's book.",
         "Database Internals; Alex Petrov; Petrov; book; reading route",
     ],
 ];

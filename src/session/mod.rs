@@ -56,9 +56,8 @@ pub use api::records as outside;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use message::{AssignmentMessage, LinkFor, Pane, StageNews, StageTask};
 
-pub use analysis::check::{
-    CheckJob, CheckPanel, CheckTask, MAY_WAIT, RunningCheck, budget_words, reasons_not_promised,
-};
+pub use analysis::check::{CheckJob, CheckTask, MAY_WAIT, RunningCheck, budget_words, reasons_not_promised};
+pub use analysis::check_panel::CheckPanel;
 pub use analysis::compare::{CompareView, DifferenceView, KnowledgeView};
 pub use analysis::explanation::{ExplanationView, RuleView};
 pub use analysis::history::{

@@ -6,7 +6,7 @@ use std::ops::{Deref, DerefMut};
 use crate::catalog::{self, CatalogEntry};
 use crate::model::name_processes;
 use crate::question::QuestionRef;
-use crate::session::analysis::check::CheckPanel;
+use crate::session::analysis::check_panel::CheckPanel;
 use crate::session::analysis::history::HistoryPanel;
 use crate::session::analysis::sweep::SweepPanel;
 use crate::session::assignment::desk::Assignments;

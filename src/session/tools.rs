@@ -243,6 +243,7 @@ fn dispatch_input(session: &mut Session, input: Input) {
         Input::Events(message) => features.events.update(message, stage),
         Input::Draw(message) => features.drawing.update_and_save(message, stage, &mut features.work.drawings),
         Input::Read(message) => features.reading.update(message),
+        Input::KeepSearching => features.checks.keep_searching(stage),
         Input::Check(message) => {
             let response = features.checks.update(message, stage);
             session.respond(response);

@@ -108,7 +108,7 @@ fn with_algorithm(first: &Setup, id: &str, notes: &mut Vec<String>) -> Result<Se
     let settings = first.plan.parameters.iter().map(|(name, value)| format!("{name} = {value}"));
     let settings = settings.collect::<Vec<_>>().join(", ");
     if !settings.is_empty() {
-        notes.push(format!("{} uses its default parameters. Only the first run has {settings}.", card.name));
+        notes.push(format!("{} uses its default parameters. Only the first run uses {settings}.", card.name));
     }
     if first.plan.broken_rules().next().is_some() {
         notes.push(format!("The first run has a rule disabled, but {} follows all of its rules.", card.name));
@@ -146,8 +146,7 @@ fn set_process_count(plan: &mut Plan, count: u16, notes: &mut Vec<String>) {
     plan.clocks.retain(|clock| exists(clock.process));
     if plan.links.len() + plan.clocks.len() < settings {
         notes.push(
-            "The second run has fewer processes, so it omits the link and clock settings of the missing \
-                    ones."
+            "The second run has fewer processes, so it omits the link and clock settings of the missing processes."
                 .to_owned(),
         );
     }

@@ -260,7 +260,6 @@ impl Component for App {
         if !browser::has_own_page() {
             browser::set_title(page_title(&self.session.borrow()).as_deref());
         }
-        browser::scroll_to_active_code();
         self.refresh_picture();
         if let Some(picture) = self.calm_picture.borrow_mut().as_mut() {
             let session = self.session.borrow();
@@ -272,6 +271,8 @@ impl Component for App {
             calm::fit_text();
             self.question_focus.follow(None);
         }
+        // This measures the page, which costs a second layout if the picture has yet to move its buttons.
+        browser::scroll_to_active_code();
         if let Some(tools) = tools::loaded() {
             (tools.follow_lesson)(&mut self.lesson_focus, &self.session.borrow());
         }

@@ -118,7 +118,7 @@ fn a_new_leader_takes_the_highest_certificate_which_opens_older_locks() {
 fn sentences_fit_a_lying_leader_a_repeated_proposal_and_two_variants_at_once() {
     let repeating = Network { duplicate: 1_000, ..scenario("pipeline").network };
     for (plan, words) in [
-        (scenario("locked"), "C includes the newest QC in its PROPOSE message for block 5"),
+        (scenario("locked"), "C proposes block 5 and commits block 2"),
         (
             scenario("commit-locked"),
             "that D has seen is for block 1. If the leader is correct, its proposal extends that block",

@@ -6,7 +6,7 @@ use orrery::catalog::{self, CatalogEntry};
 use orrery::scene::draw::text::FontTable;
 use orrery::scene::input::scene_input::SceneInput;
 use orrery::scene::words::sentence;
-use orrery::sim::{BuiltinScenario, EventKind};
+use orrery::sim::{BuiltinScenario, EventKind, read_script_entry};
 use orrery::trace::Recording;
 use orrery_scene::internal::{ColumnChoice, Outline, RunOptions, key_steps, message_fields, narration, state_panel};
 
@@ -195,4 +195,92 @@ fn every_algorithm_declares_its_view_in_names_that_exist() {
         problems.into_iter().for_each(|problem| found.add(entry, problem, String::new));
     }
     found.assert_none();
+}
+
+fn recorded_by_id(id: &str, scenario: &str) -> Recording {
+    let entry = catalog::find(id).expect("it is listed");
+    recorded(entry, &entry.scenario(scenario).expect("it is listed"))
+}
+
+/// The cells in the row of the process that takes this step.
+fn acting_cells(id: &str, scenario: &str, event: u32) -> Vec<String> {
+    let recording = recorded_by_id(id, scenario);
+    let choice = ColumnChoice { scenario: Some(scenario.to_owned()), ..ColumnChoice::default() };
+    let (outline, input) = (Outline::of(&recording, &choice, event), SceneInput::at(&recording, event, &FontTable));
+    let table = state_panel(&input, &outline, 900.0, 48.0).table;
+    let row = table.rows.iter().find(|row| row.is_acting).expect("a process acts");
+    row.cells.iter().map(|cell| cell.content.to_string()).collect()
+}
+
+#[test]
+fn pbft_shows_only_the_tally_that_the_step_is_about() {
+    for (scenario, event, tally) in [
+        ("three-phases", 7, "PREPARE seq 1: 2 of 3"),
+        ("two-orders", 33, "COMMIT seq 1: 3 of 4"),
+        ("two-orders", 63, "EXECUTED seq 1: 2 of 3"),
+        ("primary-crashes", 37, "VIEW-CHANGE 1: 3 of 4"),
+        ("checkpoint", 66, "CHECKPOINT 2: 3 of 4"),
+    ] {
+        assert_eq!(acting_cells("pbft", scenario, event)[2..], [tally], "{scenario} at {event}");
+    }
+}
+
+#[test]
+fn epaxos_shows_each_command_with_its_dependencies() {
+    let cells = acting_cells("epaxos", "execute-at-commit", 16);
+    assert!(cells.len() == 3 && cells[0].contains("A.1 needs B.1"), "{cells:?}");
+}
+
+#[test]
+fn a_headline_states_the_conclusion() {
+    for (id, scenario, event, conclusion) in [
+        ("three-phase-commit", "two-crashes", 18, "D is also in the wait state"),
+        ("ntp-offset", "falseticker", 13, "E appears to have the wrong time"),
+        ("epaxos", "cycle-by-name", 28, "can’t execute it yet"),
+        ("epaxos", "conflict", 20, "C.1 is already committed"),
+        ("pbft", "two-orders", 63, "D catches up and executes E’s write of 5 at sequence number 1"),
+    ] {
+        let headline = narration(&recorded_by_id(id, scenario), event).headline;
+        assert!(headline.contains(conclusion), "{headline}");
+    }
+}
+
+#[test]
+fn the_caption_of_an_edit_gives_its_verdict_or_else_the_change() {
+    for (scenario, event, caption) in [
+        ("untransformed", 5, "copies diverge"),
+        ("tie", 5, "x wins tie"),
+        ("stale-queue", 8, "wrong position"),
+        ("crossing", 4, "xabc → xab"),
+    ] {
+        assert_eq!(narration(&recorded_by_id("operational-transformation", scenario), event).caption, caption);
+    }
+}
+
+#[test]
+fn an_edit_to_a_long_text_names_its_position() {
+    let entry = catalog::find("operational-transformation").expect("it is listed");
+    let mut scenario = entry.scenario("tie").expect("it is listed");
+    let algorithm = entry.algorithm(&scenario.plan);
+    for (time, client) in [(5, 1), (6, 1), (7, 2), (8, 2)] {
+        let line = format!("{time}ms insert position=3 at Client {client}");
+        scenario.plan.script.push(read_script_entry(&line, &*algorithm, &scenario.plan).expect("it is valid"));
+    }
+    scenario.events = 19;
+    let headline = narration(&recorded(entry, &scenario), 18).headline;
+    assert!(headline.contains("at position") && !headline.contains('…'), "{headline}");
+}
+
+#[test]
+fn headings_are_in_lowercase_except_for_names_and_symbols() {
+    let is_capitalized = |heading: &str| {
+        let word = heading.split(' ').next().unwrap_or_default().as_bytes();
+        word.len() > 1 && word[0].is_ascii_uppercase() && word[1..].iter().all(u8::is_ascii_lowercase)
+    };
+    for entry in rust_entries() {
+        let columns = entry.algorithm(&(entry.scenarios)()[0].plan).view_spec().columns;
+        let has_capital = columns.iter().flat_map(|column| [column.heading, column.short_heading]).any(is_capitalized);
+        // Raft's capitals set its derived columns apart from the variables in the paper's Figure 2.
+        assert_eq!(has_capital, entry.card.id == "raft", "{}", entry.card.id);
+    }
 }

@@ -66,6 +66,7 @@ test("a worker finds a shortest way to two leaders, and it opens as a fork at th
   await done(result);
   const answer = result.locator(".search-answer");
   assert.match(await answer.textContent(), /election safety: violated in 6 steps without faults, in any order \(there is no shorter run/);
+  assert.match(await answer.textContent(), /This is the property “At most one leader per term\.”/);
   assert.equal(await answer.locator("li").count(), 6);
   assert.deepEqual(await axe(page), []);
   assert.ok((await overflow(page)) <= 0);
@@ -82,6 +83,17 @@ test("a worker finds a shortest way to two leaders, and it opens as a fork at th
   await result.waitFor({ state: "detached" });
   assert.deepEqual((await orrery(page, "summary")).violations, []);
   assert.deepEqual(await faults(), []);
+});
+
+test("the verdict comes before the properties, and only the searched run can keep going", async () => {
+  const { page, result } = await opened({ algorithm: "raft", scenario: "cold-start" });
+  await result.getByLabel("Maximum states").fill("1000");
+  await result.getByRole("button", { name: "Search" }).click();
+  await done(result);
+  assert.match(await result.innerText(), /This is not a proof\.\s+Keep going\s+election safety/);
+  await orrery(page, "load", { algorithm: "paxos" });
+  if (!(await result.isVisible())) await press(page, "Shift+W");
+  assert.match(await result.innerText(), /This is not a proof\.\s+election safety/);
 });
 
 test("a run that got stuck without a proof opens from the panel, by keyboard", async () => {

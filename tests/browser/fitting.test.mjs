@@ -123,7 +123,8 @@ test("a frame on the scrubber marks the part of the run that the Timeline shows"
   };
   await skip(page, 200);
   await fitsTheFrame();
-  await orrery(page, "load", { algorithm: "raft", scenario: "two-crowns" });
+  // The Timeline keeps landmarks in view, and this scenario has none in its first part.
+  await orrery(page, "load", { algorithm: "raft", scenario: "stale-read" });
   await painted(page);
   await page.locator(".story button").last().click();
   await fitsTheFrame();

@@ -102,7 +102,7 @@ test("the lens is turned by a key and by the pointer, and steps along the proces
   assert.deepEqual(await axe(page), []);
   assert.equal(await overflow(page), 0);
   await press(page, "x");
-  assert.match(await notice(page), /A can only find out through messages|a reason that A can't see/);
+  assert.match(await notice(page), /A can only find out through messages|leave A's view and try again/);
   await choose(page, "All");
   await painted(page);
   assert.doesNotMatch(await page.textContent("main"), /'s view/);

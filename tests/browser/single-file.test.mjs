@@ -178,7 +178,7 @@ test("an exporter's address opens, and then its files, as if they were chosen un
 test("Your work says that a moved copy of the file may not find it", async (t) => {
   const { page } = await openFresh(t, withOpens({ address: "?view=simple#write", files: [] }));
   await goTo(page, "Create");
-  assert.match(await page.locator(".work-risk").innerText(), /move it, rename it, or download it again/);
+  assert.match(await page.locator(".work-risk").innerText(), /move this file, rename it, or download it again/);
 });
 
 test("damaged content is reported", async (t) => {

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { axe, open, orrery, overflow, painted, press, ready, start } from "./harness.mjs";
-import { firstQuestion, shippedStory } from "./texts.mjs";
+import { firstQuestion, narrates, shippedStory } from "./texts.mjs";
 
 const STORY = shippedStory("consensus/raft", "cold-start");
 const [TIMEOUT, ELECTED] = ["B times out", "becomes the leader of term 1"];
@@ -98,6 +98,15 @@ test("on a phone everything has its room, and a popover opens as a sheet", async
   await press(page, "ArrowDown");
   const choices = await page.getByRole("dialog", { name: "A" }).boundingBox();
   assert.ok(choices.y >= 0 && choices.width > 360 && choices.y + choices.height <= 844 - 64, JSON.stringify(choices));
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a scenario says what is at stake in its crash", async () => {
+  const { page, context, faults } = await watch(SCRIPTED);
+  await orrery(page, "load", { algorithm: "two-phase-commit", scenario: "both-voted-yes" });
+  await orrery(page, "seek", 5);
+  await narrates(page, "Both have voted yes, so they are in doubt");
   assert.deepEqual(await faults(), []);
   await context.close();
 });

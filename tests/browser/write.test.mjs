@@ -206,7 +206,7 @@ test("a search that finds nothing says what it explored, and offers to keep goin
   const explored = page.getByRole("region", { name: "What was explored" });
   assert.match(await explored.innerText(), /Fully explored[^]*3 processes[^]*Partly explored[^]*NOT explored[^]*crashes/);
   assert.deepEqual(await axe(page), []);
-  await explored.getByRole("button", { name: "Keep going" }).click();
+  await page.getByRole("region", { name: "Verdict" }).getByRole("button", { name: "Keep going" }).click();
   await page.locator(".result button:focus", { hasText: "Stop" }).click();
   await page.locator(".result button:focus", { hasText: "Search" }).waitFor();
   assert.equal(await page.getByLabel("Maximum states").inputValue(), "", "the next search has the default limit again");

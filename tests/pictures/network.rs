@@ -235,6 +235,16 @@ fn each_virtual_node_is_named_on_a_small_ring() {
 }
 
 #[test]
+fn a_process_with_virtual_nodes_acts_inside_the_ring() {
+    let list = network(&Watched::new("consistent-hashing", "virtual-nodes"), 11, LAPTOP).list;
+    let glows = |at: Point| {
+        list.items.iter().any(|item| matches!(item, DrawItem::Circle { centre, fill: Some(Fill::Solid(Tone::Selection)), .. } if *centre == at))
+    };
+    let own: Vec<bool> = discs(&list).iter().filter(|disc| disc.2 == C.0).map(|disc| glows(disc.0)).collect();
+    assert_eq!(own, [&[true][..], &[false; 8]].concat());
+}
+
+#[test]
 fn every_declared_column_has_a_process() {
     for entry in entries() {
         let recording = Watched::new(entry.card.id, (entry.scenarios)()[0].id).recording;

@@ -157,7 +157,7 @@ fn a_durable_variable_of_another_role_does_not_save_a_value_from_a_crash() {
 }
 
 #[test]
-fn the_proposals_that_end_a_round_of_ben_or_stay_in_the_table() {
+fn the_proposals_that_end_a_round_of_ben_or_are_shown_only_in_that_step() {
     let run = Watched::new("ben-or", "all-alike");
     let proposals_of_a = |event: u32| {
         let table = run.at(event, LAPTOP).table;
@@ -167,7 +167,7 @@ fn the_proposals_that_end_a_round_of_ben_or_stay_in_the_table() {
     };
     assert!(narration(&run.recording, 16).headline.starts_with("A has received 3 PROPOSALs"));
     assert_eq!(proposals_of_a(16), ("(1, –, 1, 1)".to_owned(), true));
-    assert_eq!(proposals_of_a(17), ("(1, –, 1, 1)".to_owned(), false));
+    assert_eq!(proposals_of_a(17), ("(–, –, –, –)".to_owned(), false));
 }
 
 #[test]

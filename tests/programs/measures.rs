@@ -118,7 +118,8 @@ fn the_diagram_of_the_retry_storm_labels_a_late_reply() {
     let diagram = |at| answer(&["render", "retry-storm", "--scenario", "short-outage", "--view", "watch", "--at", at]);
     let (early, late) = (diagram("6"), diagram("45"));
     assert!(early.contains(">in time<") && !early.contains(">too late<"));
-    assert!(late.contains(">too late<") && !late.contains(">in time<"));
+    // The landmarks keep the start in view, with the one reply that arrived before the outage.
+    assert_eq!((late.matches(">too late<").count(), late.matches(">in time<").count()), (2, 1));
 }
 
 #[test]

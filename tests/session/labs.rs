@@ -352,5 +352,8 @@ fn the_command_counts_runs_that_go_wrong_later_than_the_given_one_ends() {
         "link lease-lock --scenario in-turn --variant no-fencing --set lease=60 --network reordering --seed 142",
     );
     let told = orrery(&format!("sweep {link} --from-each --seeds 200"));
-    assert!(told.contains("    0      65 ") && told.ends_with("too late after event 13\n"), "{told}");
+    assert!(
+        told.contains("    0      65 ") && told.ends_with("the violation became likely after event 13\n"),
+        "{told}"
+    );
 }

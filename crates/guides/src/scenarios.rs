@@ -13,6 +13,7 @@ use crate::mistake::{Mistake, Mistakes, unknown};
 
 const MAX_HEADLINE_CHARS: usize = 60;
 const MAX_ENDING_CHARS: usize = 90;
+const MAX_ANNOTATION_CHARS: usize = 170;
 /// The greatest number of events in a scenario that is watched step by step, unless it states a number.
 const MAX_WATCHED_EVENTS: u32 = 400;
 
@@ -70,6 +71,13 @@ fn check_scenario(scenario: &'static ListedScenario, mistakes: &mut Mistakes) {
                 mistakes.add(line, format!("the {keyword} has {count} characters, but the limit is {limit}"));
             }
             _ => {}
+        }
+    }
+    for annotation in &declared.annotations {
+        let count = annotation.text.chars().count();
+        if count > MAX_ANNOTATION_CHARS {
+            let problem = format!("the annotation has {count} characters, but the limit is {MAX_ANNOTATION_CHARS}");
+            mistakes.add(usize::from(annotation.line), problem);
         }
     }
     if declared.stated_events().is_none() && scenario.builtin().events > MAX_WATCHED_EVENTS {

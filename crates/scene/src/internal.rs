@@ -20,7 +20,9 @@ pub use crate::scene::run_view::network::partition::partition_sides;
 pub use crate::scene::run_view::network::{MAX_CAPTIONED, network_view};
 pub use crate::scene::run_view::news::outcome::outcome_of_move;
 pub use crate::scene::run_view::news::overtaken::is_overtaken;
-pub use crate::scene::run_view::options::{Cut, CutKind, LiveClock, Picture, QuestionMarks, RunOptions, Screen};
+pub use crate::scene::run_view::options::{
+    Cut, CutKind, Landmarks, LiveClock, Picture, QuestionMarks, RunOptions, Screen,
+};
 pub use crate::scene::run_view::outline::{ColumnChoice, Outline, PhaseStrip};
 pub use crate::scene::run_view::stacked::clock::SharedClock;
 pub use crate::scene::run_view::stacked::{StackedPicture, StackedRun, stacked_runs};
@@ -36,5 +38,5 @@ pub use crate::scene::run_view::{RunPicture, run_view, thumbnail};
 pub use crate::scene::words::generic::message_name;
 pub use crate::scene::words::incident::{incident_heading, violation_heading};
 pub use crate::scene::words::moves::{is_move, is_wait, moves_up_to};
-pub use crate::scene::words::narration::{narration, narration_in, property_label, unreached_property};
+pub use crate::scene::words::narration::{narration, narration_in, property_label, unreached_property, verdict_at};
 pub use crate::scene::words::symbols::sign_meaning;

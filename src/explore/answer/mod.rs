@@ -128,7 +128,7 @@ impl Guides {
             (Some(word), false) => Some(format!("Orrery has nothing about “{}.”", as_typed(&typed, word))),
             (None, false) => query.iter().find(|word| word.is_unknown).map(|word| {
                 format!(
-                    "Nothing matches “{}” exactly, so these results have a similar spelling.",
+                    "Nothing matches “{}” exactly, so here are results with a similar spelling.",
                     as_typed(&typed, word)
                 )
             }),

@@ -25,7 +25,7 @@ use crate::sim::Action;
 #[doc(hidden)]
 impl Shown {
     pub fn checkable_properties(&self) -> Vec<(&str, &str, bool)> {
-        analysis::check::checkable_properties(self)
+        analysis::check_panel::checkable_properties(self)
     }
 
     pub fn comparison_picture(

@@ -1,4 +1,4 @@
-//! Panel of the model checker: the options of a search, its progress, its results, and opening a counterexample.
+//! A search of the model checker: its task, its progress, and its results.
 
 use orrery_core::internal::{Subject, script_so_far};
 use serde::{Deserialize, Serialize};
@@ -8,17 +8,15 @@ use super::check_verdict::Verdict;
 use super::plain_check::{FoundRun, PlainNews, RunningPlainCheck, StuckRun, subject_of, with_fork_script};
 use crate::catalog;
 use crate::check::{
-    BUDGET_NAMES, Budget, CheckRequest, Counterexample, NothingPromised, PropertyResult, ReplayStep, SchedulingMode,
-    SearchCoverage, SearchQuery, StagedCheck, StopReason, Symmetry, SymmetryError, apply_initial_faults,
+    BUDGET_NAMES, Budget, CheckRequest, Counterexample, PropertyResult, ReplayStep, SchedulingMode, SearchCoverage,
+    StagedCheck, StopReason, Symmetry, SymmetryError,
 };
 use crate::document::{self, Document};
 use crate::faults::When;
 use crate::model::Time;
 use crate::scene::words::sentence;
 use crate::session::message::{CheckMessage, CheckProgress, CoverageReply, PropertyReply};
-use crate::session::response::{Response, SessionChange};
-use crate::session::shown::Shown;
-use crate::sim::{Action, PropertyKind, PropertyStatus, ScriptEntry, Step, World};
+use crate::sim::{Action, PropertyStatus, ScriptEntry, Step, World};
 
 /// Beginning of a sentence for a property that is not violated but may never be reached; the reason follows.
 pub const MAY_WAIT: &str = "The assumptions still allow runs in which the property never comes true";
@@ -35,67 +33,11 @@ pub fn reasons_not_promised(world: &World, counterexample: &Counterexample, prop
     info.map_or(Vec::new(), |info| world.plan().reasons_not_promised(&*algorithm, info))
 }
 
-/// Most states of a search in the page.
-pub(crate) const MAX_STATES: u32 = 20_000_000;
 /// Default limit of states of a narrower search.
-const DEFAULT_MAX_STATES: u32 = 500_000;
+pub(super) const DEFAULT_MAX_STATES: u32 = 500_000;
 /// The limits of a plain check for which no limit is given. Usually the time runs out first.
 const PLAIN_STATES: u32 = 4_000_000;
 const PLAIN_MILLIS: u64 = 5_000;
-
-/// The checker of a session: the options of the next search, and the last search.
-#[derive(Clone)]
-pub struct CheckPanel {
-    pub property: Option<u8>,
-    /// Whether the search begins at the playhead instead of at the start.
-    pub here: bool,
-    pub pace: Option<SchedulingMode>,
-    /// Budget as it was typed, valid or not.
-    pub budget: String,
-    /// The limit of states as it was typed. If it is empty, the default applies.
-    pub states: String,
-    pub symmetry: bool,
-    pub last: Option<CheckJob>,
-    pub(in crate::session) jobs_started: u32,
-}
-
-impl CheckPanel {
-    /// Default panel that keeps the last search.
-    pub(in crate::session) fn with_defaults(&self) -> CheckPanel {
-        CheckPanel { last: self.last.clone(), jobs_started: self.jobs_started, ..CheckPanel::default() }
-    }
-
-    /// Error in the typed budget, as a sentence.
-    pub fn budget_error(&self) -> Option<String> {
-        Budget::default().read(&self.budget).err().map(|error| format!("{error}."))
-    }
-
-    pub(in crate::session) fn max_states(&self) -> Result<Option<u32>, String> {
-        let typed = self.states.trim();
-        let is_grouped = typed.split(',').skip(1).all(|digits| digits.len() == 3);
-        let digits = if is_grouped { typed.replace(',', "") } else { typed.to_owned() };
-        let states = digits.parse().ok().filter(|states| (1_000..=MAX_STATES).contains(states));
-        (states.is_some() || typed.is_empty()).then_some(states).ok_or_else(|| {
-            format!(
-                "In the app, the state limit must be between 1000 and {MAX_STATES}, but you entered {typed}. Use \
-                 the CLI for a larger search."
-            )
-        })
-    }
-
-    /// Error in the typed number of states, as a sentence.
-    pub fn states_error(&self) -> Option<String> {
-        self.max_states().err()
-    }
-}
-
-impl Default for CheckPanel {
-    fn default() -> Self {
-        let (property, here, pace, budget) = (None, false, None, String::new());
-        let states = String::new();
-        CheckPanel { property, here, pace, budget, states, symmetry: false, last: None, jobs_started: 0 }
-    }
-}
 
 /// Search that was started, with its results so far.
 #[derive(Clone)]
@@ -122,21 +64,21 @@ pub struct CheckJob {
 /// Input of a search worker, sent as JSON.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CheckTask {
-    document: String,
+    pub(super) document: String,
     /// Event after which the search begins. `None`: at the start, after the script's initial faults.
-    from: Option<u32>,
-    properties: Vec<u8>,
+    pub(super) from: Option<u32>,
+    pub(super) properties: Vec<u8>,
     /// Whether events are ordered freely instead of by the clock. `None`: as each property needs.
-    free: Option<bool>,
-    budget: Option<String>,
-    states: Option<u32>,
-    symmetry: bool,
+    pub(super) free: Option<bool>,
+    pub(super) budget: Option<String>,
+    pub(super) states: Option<u32>,
+    pub(super) symmetry: bool,
     /// The latest news of a plain check, which the session keeps here because [`CheckJob`] can't grow.
     #[serde(skip)]
-    plain_news: Option<PlainNews>,
+    pub(super) plain_news: Option<PlainNews>,
     /// By goal: the number of faults in the counterexample that come from the script.
     #[serde(skip)]
-    script_faults: Vec<usize>,
+    pub(super) script_faults: Vec<usize>,
 }
 
 fn limit_name(stop: Option<StopReason>) -> Option<String> {
@@ -203,7 +145,7 @@ impl CheckTask {
     }
 
     /// Reason why no round of the search can use symmetry reduction.
-    fn symmetry_error(&self) -> Option<SymmetryError> {
+    pub(super) fn symmetry_error(&self) -> Option<SymmetryError> {
         let (world, request) = self.request().ok()?;
         StagedCheck::symmetry_error(&world, &request)
     }
@@ -309,15 +251,15 @@ pub(super) fn found_reply(world: &World, found: &Counterexample, property: u8) -
 }
 
 /// A schedule replayed with all rules kept, and how it ends.
-struct RunWithAllRules {
-    document: Document,
-    sentence: String,
+pub(super) struct RunWithAllRules {
+    pub document: Document,
+    pub sentence: String,
 }
 
 impl CheckJob {
     /// The searched document with the counterexample as a fork, and the event after which the fork begins. Uses
     /// `current` instead if it still contains all that was searched.
-    fn counterexample_fork(
+    pub(super) fn counterexample_fork(
         &self,
         progress: &CheckProgress,
         goal: usize,
@@ -369,7 +311,7 @@ impl CheckJob {
     }
 
     /// Counterexample with all rules kept: those of its steps that are still possible, and nothing else.
-    fn replay_with_all_rules(&self, goal: usize) -> Option<RunWithAllRules> {
+    pub(super) fn replay_with_all_rules(&self, goal: usize) -> Option<RunWithAllRules> {
         let PropertyReply::Found { from, acts, events, .. } = self.news.answers.get(goal)? else { return None };
         let name = self.names.get(goal)?;
         let mut document = document::open(&self.task.document).ok()?.document;
@@ -438,128 +380,8 @@ impl CheckJob {
     }
 }
 
-/// Does this run break a rule of the algorithm?
-fn breaks_a_rule(shown: &Shown) -> bool {
-    shown.recording().plan().broken_rules().next().is_some()
-}
-
-/// The properties that can be chosen: name, promise, and whether it is promised always.
-pub(crate) fn checkable_properties(shown: &Shown) -> Vec<(&str, &str, bool)> {
-    let infos = shown.recording().algorithm().properties();
-    infos.iter().map(|info| (info.name, info.promise, info.kind == PropertyKind::Always)).collect()
-}
-
-impl CheckPanel {
-    pub(in crate::session) fn update(&mut self, message: CheckMessage, shown: &Shown) -> Response {
-        match message {
-            CheckMessage::Property(property) => self.property = property,
-            CheckMessage::Here(here) => self.here = here,
-            CheckMessage::Pace(pace) => self.pace = pace,
-            CheckMessage::Budget(text) => self.budget = text,
-            CheckMessage::States(text) => self.states = text,
-            CheckMessage::Symmetry(symmetry) => self.symmetry = symmetry,
-            CheckMessage::Start => return self.start(shown).err().map_or_else(Response::default, Response::refuse),
-            CheckMessage::Open(goal) => return self.open_counterexample(goal, shown),
-            CheckMessage::Restore(goal) => return self.restore_rule(goal),
-            message => {
-                if let Some(check) = &mut self.last {
-                    check.update(message);
-                }
-            }
-        }
-        Response::default()
-    }
-
-    /// Begins a search. The error is a sentence that says why there is none.
-    fn start(&mut self, shown: &Shown) -> Result<(), String> {
-        if let Some(why) = self.budget_error() {
-            return Err(why);
-        }
-        let states = self.max_states()?;
-        let document = shown.document().to_json().map_err(|error| format!("{error}."))?;
-        if self.symmetry {
-            self.symmetry_of(shown).map_err(|why| format!("{why}."))?;
-        }
-        let infos = shown.recording().algorithm().properties();
-        let properties: Vec<u8> = match self.property {
-            Some(property) => vec![property],
-            None => (0..infos.len() as u8).collect(),
-        };
-        if properties.is_empty() {
-            return Err(NothingPromised { algorithm: shown.run.entry.card.name }.to_string() + ".");
-        }
-        let infos = properties.iter().filter_map(|&index| infos.get(usize::from(index)));
-        let names = infos.map(|info| info.name.to_owned()).collect();
-        let task = CheckTask {
-            document,
-            from: self.here.then_some(shown.playback.event),
-            properties,
-            free: self.pace.map(|pace| pace == SchedulingMode::Free),
-            budget: Some(self.budget.clone()).filter(|budget| !budget.is_empty()),
-            states,
-            symmetry: self.symmetry,
-            plain_news: None,
-            script_faults: Vec::new(),
-        };
-        // Symmetry reduction that no round could use is refused, not silently ignored.
-        if let Some(why) = task.symmetry.then(|| task.symmetry_error()).flatten() {
-            return Err(format!("{why}."));
-        }
-        self.jobs_started += 1;
-        self.last = Some(CheckJob {
-            number: self.jobs_started,
-            task,
-            title: shown.run.title.clone(),
-            algorithm: shown.run.entry.card.id,
-            breaks: breaks_a_rule(shown),
-            running: true,
-            failed: false,
-            news: CheckProgress::default(),
-            names,
-            told: Vec::new(),
-        });
-        Ok(())
-    }
-
-    /// Opens the counterexample as a fork of the searched run, at its last event, with its causes highlighted. Forks
-    /// made since the search are kept.
-    fn open_counterexample(&self, goal: usize, shown: &Shown) -> Response {
-        let found =
-            self.last.as_ref().and_then(|check| check.counterexample_fork(&check.news, goal, Some(shown.document())));
-        found.map_or_else(Response::default, |(document, _)| open_document(&document, Some(SessionChange::ShowCauses)))
-    }
-
-    /// Opens the same schedule with all rules kept, up to where none of its steps is possible any more.
-    fn restore_rule(&self, goal: usize) -> Response {
-        let restored = self.last.as_ref().and_then(|check| check.replay_with_all_rules(goal));
-        restored.map_or_else(Response::default, |restored| {
-            open_document(&restored.document, None).and(Response::notify(restored.sentence))
-        })
-    }
-
-    /// Symmetry of the processes in the world that would be searched.
-    pub fn symmetry_of(&self, shown: &Shown) -> Result<Symmetry, SymmetryError> {
-        let from = if self.here { shown.playback.event } else { 0 };
-        let mut world = (*shown.recording().world_at(from)).clone();
-        if from == 0 {
-            apply_initial_faults(&mut world);
-        }
-        Symmetry::of(&world, &SearchQuery::for_property(&world, 0).requests)
-    }
-}
-
-/// Response that opens a document and then applies `then`.
-fn open_document(document: &Document, then: Option<SessionChange>) -> Response {
-    match document.to_json() {
-        Ok(text) => {
-            Response::with_changes([SessionChange::OpenDocument(text)].into_iter().chain(then).collect::<Vec<_>>())
-        }
-        Err(error) => Response::refuse(format!("{error}.")),
-    }
-}
-
 impl CheckJob {
-    fn update(&mut self, message: CheckMessage) {
+    pub(super) fn update(&mut self, message: CheckMessage) {
         match message {
             CheckMessage::Cancel => self.running = false,
             CheckMessage::News(number, mut progress) if number == self.number && self.running => {

@@ -271,7 +271,7 @@ impl JudgedHistory {
                 let shortest = if refusal.shortest { "The shortest" } else { "A" };
                 let (why, prefix) = (&refusal.why, refusal.prefix);
                 let mut text = format!(
-                    "not {name}: {why} {shortest} prefix with no valid order is the first {prefix} calls and \
+                    "not {name}: {why} {shortest} prefix with no valid order consists of the first {prefix} calls and \
                      responses."
                 );
                 for set in &self.broken_guarantees {

@@ -2,6 +2,7 @@
 
 pub(crate) mod check;
 pub(crate) mod check_options;
+pub(crate) mod check_panel;
 pub(crate) mod check_verdict;
 pub(crate) mod plain_check;
 pub(in crate::session) mod client_history;

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::check::{Budget, SchedulingMode};
-use crate::session::analysis::check::checkable_properties;
+use crate::session::analysis::check_panel::checkable_properties;
 use crate::session::api::check_records::{MoveRecord, PropertyRecord, move_records, overall_verdict};
 use crate::session::api::records::describe_json_error;
 use crate::session::message::{CheckMessage, CheckProgress, PlaybackMessage, PropertyReply, SessionMessage};

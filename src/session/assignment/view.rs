@@ -89,7 +89,7 @@ impl Desk {
         let Some(assignment) = &self.assignment else {
             return neutral(
                 "The specification has an error.",
-                "Its task and stages will appear once you fix the error.",
+                "The task and its stages will appear once you fix the error.",
             );
         };
         if let Some((replay, program)) = &self.replay {
@@ -104,10 +104,13 @@ impl Desk {
         let Some(check) = self.check.as_ref().filter(|check| !self.is_outdated() || check.failure().is_some()) else {
             let advice = match self.solution.is_author {
                 true => {
-                    "Edit the specification, and test it with a correct program and a few wrong ones. The link for \
+                    "Edit the specification, and test it with a correct program and a few incorrect ones. The link for \
                          students leaves out your program, and it changes whenever you edit the specification."
                 }
-                false => "Write the state and the handlers, and then check them. You can check as often as you like.",
+                false => {
+                    "Declare the state, write the handlers, and then check your program. You can check as often as \
+                     you like."
+                }
             };
             return neutral(&assignment.title, advice);
         };

@@ -96,7 +96,7 @@ impl Input {
             Input::Check(CheckMessage::News(..)) | Input::Sweep(SweepMessage::Came { .. }) => {
                 Handling { changes_address: false, ..SEARCH }
             }
-            Input::Check(_) | Input::Sweep(_) => SEARCH,
+            Input::Check(_) | Input::KeepSearching | Input::Sweep(_) => SEARCH,
             Input::History(_) => FULL_PAGE,
             Input::Write(WriteMessage::SetText(_) | WriteMessage::ApplyCorrection | WriteMessage::Undo) => {
                 Handling { edits_program: true, ..TOOL }

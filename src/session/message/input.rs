@@ -24,6 +24,8 @@ macro_rules! input_with {
             Play(PlayMessage),
             /// Shows the steps that violated the property with this index, in the Timeline and under Check.
             ShowWhy(u8),
+            /// Searches again with the greatest limit of states.
+            KeepSearching,
             Scenario(ScenarioMessage),
             SideBySide(SideBySideCommand),
             /// Opens the drawer with this tool.

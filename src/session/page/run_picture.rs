@@ -1,7 +1,8 @@
 //! The picture and the options of the run view for a question, a lesson, and a run that is watched.
 
 use orrery_scene::internal::{
-    MAX_CAPTIONED, Outline, QuestionMarks, RunOptions, RunPicture, Screen, network_view, run_view, state_view,
+    Landmarks, MAX_CAPTIONED, Outline, QuestionMarks, RunOptions, RunPicture, Screen, network_view, run_view,
+    state_view,
 };
 
 use crate::faults::Fault;
@@ -11,8 +12,8 @@ use crate::session::questions::exercise;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::watch::changed::change_up_to;
-use crate::session::watch::marks::story_milestones;
-use crate::session::watch::view::is_violated_at;
+use crate::session::watch::marks::{shown_story, story_milestones};
+use crate::session::watch::view::{commentary, is_violated_at};
 use crate::session::{Panel, Phase, Picture, QuestionView};
 
 /// A violation is shown with this many of the key steps before it.
@@ -91,6 +92,9 @@ pub(crate) fn run_options(session: &Session, screen: Screen) -> RunOptions {
     let (shown, pins) = (session.calm_run(), &session.pins);
     let mut options = RunOptions { pinned_lanes: pins.lanes.clone(), ..guide_options(session, screen) };
     if session.is_watched() && shown.lens.viewpoint().is_none() {
+        if session.workspace.lectures.lecture_question(shown).is_none() {
+            options.landmarks = landmarks_at(shown, shown.playback.event);
+        }
         add_watch_marks(shown, &mut options);
     }
     options
@@ -114,6 +118,13 @@ pub(crate) fn guide_options(session: &Session, screen: Screen) -> RunOptions {
     options
 }
 
+/// The landmarks for a picture of this step.
+pub(super) fn landmarks_at(shown: &Shown, event: u32) -> Landmarks {
+    let story = shown_story(shown).filter(|_| shown.is_watched() && !shown.is_live());
+    let Some((story, scenario)) = story.zip(commentary(shown, event)) else { return Landmarks::default() };
+    Landmarks { all: scenario.landmarks.iter().map(|it| (it.event, it.text.as_str())).collect(), ending: story.ends_at }
+}
+
 /// Adds what only a run without a question has: the preview of a fault, and the events that explain the current step.
 pub(crate) fn add_watch_marks(shown: &Shown, options: &mut RunOptions) {
     let has_menu =
@@ -121,7 +132,12 @@ pub(crate) fn add_watch_marks(shown: &Shown, options: &mut RunOptions) {
     options.preview =
         shown.selection.previewed_fault.clone().filter(|_| has_menu).or_else(|| shown.dragged_partition());
     if !shown.is_live() {
-        options.kept_in_view.extend(events_to_keep(shown));
+        let (story, event) = (shown_story(shown), shown.playback.event);
+        options.is_ending = story.is_some_and(|story| story.ends_at == event);
+        // Landmarks name the causes of a violation better than the key steps do.
+        if event > options.landmarks.ending || options.landmarks.all.iter().all(|(landmark, _)| *landmark >= event) {
+            options.kept_in_view.extend(events_to_keep(shown));
+        }
     }
 }
 

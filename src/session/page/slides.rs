@@ -7,6 +7,7 @@ use crate::scene::draw::display_list::{DisplayList, ItemGroup};
 use crate::scene::draw::path::{Rect, pt};
 use crate::scene::input::scene_input::Selection;
 use crate::session::page::calm_export::{MAX_BOLD_NAMES, figure_title};
+use crate::session::page::run_picture::landmarks_at;
 use crate::session::watch::marks::story_milestones;
 use crate::session::watch::outline::outline_at;
 use crate::session::watch::view::watched_text_at;
@@ -80,9 +81,10 @@ fn pictures(shown: &Shown, events: &[u32], screen: Screen, size: (f32, f32)) -> 
             lanes: shown.view.looks.lanes.clone(),
             is_to_scale: false,
         };
-        pictures.extend(figure.slides(screen, size));
+        let last = steps.last().copied().unwrap_or(previous);
+        pictures.extend(figure.slides(landmarks_at(shown, last), screen, size));
         // The next diagram repeats this event, because the messages that it sent arrive there.
-        previous = steps.last().copied().unwrap_or(previous);
+        previous = last;
     }
     pictures
 }

@@ -46,7 +46,7 @@ pub(crate) fn consequence(shown: &Shown, rule: &Variant) -> String {
 pub(crate) fn process_count(shown: &Shown) -> Option<Setting> {
     let (range, count) = (shown.card().processes, shown.recording().plan().processes);
     let quantity = Quantity::new(Target::Processes, count.to_string(), "", Some((range.min.into(), range.max.into())));
-    let description = "The number of processes in all roles together".to_owned();
+    let description = "The total number of processes across all roles".to_owned();
     (range.min < range.max).then(|| Setting {
         name: "Processes".to_owned(),
         description,

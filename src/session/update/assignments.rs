@@ -10,7 +10,8 @@ use crate::session::response::{Response, SessionChange};
 use crate::session::session::{Session, Workspace};
 use crate::session::work::actions::FileRequest;
 
-const INTERRUPTED: &str = "the browser stopped its check, so grade it with the command “orrery grade” instead";
+const INTERRUPTED: &str =
+    "the browser stopped checking this program, so grade it with the command “orrery grade” instead";
 
 impl Session {
     pub(in crate::session) fn update_assignment(&mut self, message: AssignmentMessage) {

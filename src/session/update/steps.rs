@@ -76,7 +76,7 @@ impl Session {
             if is_act && before.lens.is_some() {
                 let bad = self.feedback.notice.as_ref().is_some_and(|notice| notice.bad);
                 let text = match bad {
-                    true => format!("You can't do that now, for a reason that {process} can't see."),
+                    true => format!("You can't do that now. To see why, leave {process}'s view and try again."),
                     false => format!(
                         "Done. You acted from outside the system, so {process} can only find out through messages."
                     ),

@@ -44,8 +44,8 @@ pub(crate) fn arena_label(shown: &Shown) -> String {
     let (process_count, layout_text) =
         (shown.recording().plan().processes, shown.view.looks.arrangement.layout.words());
     format!(
-        "Network view with {process_count} processes, {layout_text}. The list of processes has the same \
-         information as text."
+        "Network view with {process_count} processes, {layout_text}. The list of processes provides the same \
+         information in text form."
     )
 }
 

@@ -6,7 +6,8 @@ use crate::session::run::stage::Stage;
 pub(in crate::session) fn update_pins(stage: &mut Stage<'_>, message: PinMessage) {
     if matches!(message, PinMessage::Picture(Picture::State)) && stage.recording().algorithm().picture_title().is_none()
     {
-        return stage.refuse("This run has no state picture. Chord and the Merkle tree each have one.".to_owned());
+        return stage
+            .refuse("This run has no state picture. To see an example, open Chord or the Merkle tree.".to_owned());
     }
     if matches!(message, PinMessage::Picture(Picture::State)) && stage.lens.process.is_some() {
         return stage.refuse("The state picture shows every process, so leave this process's view first.".to_owned());

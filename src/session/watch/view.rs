@@ -1,6 +1,8 @@
 //! View data of a run in the calm view: its sentence, milestones and suggestions.
 
-use orrery_scene::internal::{Failure, Incident, KeyStep, incident_heading, property_label};
+use orrery_atlas::internal::listed_scenario;
+use orrery_core::internal::ProgramScenario;
+use orrery_scene::internal::{Failure, Incident, KeyStep, incident_heading, property_label, verdict_at};
 
 use crate::explore;
 use crate::faults::Fault;
@@ -87,7 +89,7 @@ fn described_step(shown: &Shown) -> u32 {
 /// The headline and the second line of a run without a question.
 ///
 /// At the start they introduce the scenario. At the end the headline draws the conclusion, and the step's own
-/// narration moves to the second line.
+/// narration moves to the second line. Where the scenario annotates a step, that is the second line instead.
 pub(in crate::session) fn watched_text(shown: &Shown) -> (String, String) {
     watched_text_at(shown, described_step(shown))
 }
@@ -117,18 +119,40 @@ pub(in crate::session) fn watched_text_at(shown: &Shown, event: u32) -> (String,
         return is_end.then(|| outcome_of_change(shown)).flatten().unwrap_or_else(|| live_text(shown, event));
     }
     let mut step = shown.narration(event);
+    let reminder = story.filter(|story| story.ends_at < event).and_then(|_| earlier_violation(shown, event));
+    if let Some(annotation) = story.and_then(|_| annotation_at(shown, event)) {
+        let second_line = format!("{annotation} {}", reminder.unwrap_or_default());
+        return (conclusion.unwrap_or(step.headline), second_line.trim_end().to_owned());
+    }
     if let Some(incident) = incident.filter(|incident| incident.turning_point() == Some(event)) {
         step.reason = format!("This step makes “{}” false. {}", incident.name, step.reason).trim_end().to_owned();
     }
-    if story.is_some_and(|story| story.ends_at < event)
-        && let Some(reminder) = earlier_violation(shown, event)
-    {
+    if let Some(reminder) = reminder {
         step.reason = format!("{reminder} {}", step.reason).trim_end().to_owned();
     }
     match conclusion.filter(|conclusion| *conclusion != step.headline) {
         Some(conclusion) => (conclusion, format!("{} {}", step.headline, step.reason).trim_end().to_owned()),
         None => (step.headline, step.reason),
     }
+}
+
+/// The scenario whose annotations and landmarks apply at this step. They may draw on the whole system and on what
+/// comes next, so they are left out of one process's view and wherever the user has something to work out.
+pub(in crate::session) fn commentary(shown: &Shown, event: u32) -> Option<&'static ProgramScenario> {
+    let is_withheld =
+        shown.lens.process.is_some() || shown.hides_future() || shown.is_in_lesson() || shown.is_in_challenge();
+    let is_untouched = shown.recording().decisions().iter().all(|decision| decision.after >= event);
+    let scenario = shown.run.shipped.as_ref().filter(|_| is_untouched && !is_withheld)?;
+    Some(&listed_scenario(shown.run.entry.card.id, scenario.id)?.declared)
+}
+
+/// What the scenario says about this step, followed by the run's own verdict.
+fn annotation_at(shown: &Shown, event: u32) -> Option<String> {
+    let text = commentary(shown, event)?.annotation_at(event)?;
+    Some(match verdict_at(shown.recording(), event) {
+        Some(verdict) => format!("{text} {verdict}"),
+        None => text.to_owned(),
+    })
 }
 
 /// The steps after a violation are narrated as usual, although the algorithm's guarantees no longer hold.

@@ -61,9 +61,10 @@ impl SavedWork {
                 WriteContinuation::SaveAfterUndo.into()
             }
             // An example stays an example, even if the user has a draft that began as the same text.
-            Input::Write(_) | Input::Check(_) | Input::Work(WorkMessage::Open(..) | WorkMessage::Delete(..)) => {
-                Response::default()
-            }
+            Input::Write(_)
+            | Input::Check(_)
+            | Input::KeepSearching
+            | Input::Work(WorkMessage::Open(..) | WorkMessage::Delete(..)) => Response::default(),
             _ => is_new_run.then_some(WriteContinuation::Recognize).into(),
         }
     }

@@ -7,7 +7,7 @@ use crate::assignment::is_graded_run;
 use crate::document::{Density, scenario_errors};
 use crate::model::strip_bom;
 use crate::program::{MAX_SOURCE_BYTES, ProgramError, is_program};
-use crate::session::analysis::check::CheckPanel;
+use crate::session::analysis::check_panel::CheckPanel;
 use crate::session::lesson::learning::Learning;
 use crate::session::message::{
     BranchMessage, CausalityMessage, FieldId, LessonMessage, LinkField, Panel, RunMessage, SessionMessage,

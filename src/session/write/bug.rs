@@ -3,9 +3,9 @@
 use orrery_core::internal::Act;
 
 use crate::session::CheckJob;
-use crate::session::analysis::check::{CheckPanel, MAX_STATES};
+use crate::session::analysis::check_panel::CheckPanel;
 use crate::session::analysis::check_verdict::describe_order;
-use crate::session::message::{CheckMessage, Continuation, PropertyReply, WriteContinuation};
+use crate::session::message::{CheckMessage, Continuation, Input, PropertyReply, WriteContinuation};
 use crate::session::response::{PlaybackChange, Response, SessionChange, ViewChange};
 use crate::session::shown::Shown;
 use crate::session::write::act::{FoundBug, WritingPanel};
@@ -47,9 +47,7 @@ impl WritingPanel {
         Response::of(PlaybackChange::SetPlaying(false))
             .and(Continuation::ResetChecker)
             .then(CheckMessage::Budget(budget))
-            .and((faults == KEEP_GOING).then(|| Response::send(CheckMessage::States(MAX_STATES.to_string()))))
-            .then(CheckMessage::Start)
-            .then(CheckMessage::States(String::new()))
+            .then(if faults == KEEP_GOING { Input::KeepSearching } else { CheckMessage::Start.into() })
             .and(WriteContinuation::SearchStarted)
     }
 

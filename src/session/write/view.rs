@@ -9,7 +9,7 @@ use crate::document::scenario_errors;
 use crate::model::ProcessId;
 use crate::program::{LineTrace, ProgramError, SourceLocation};
 use crate::scene::words::sentence;
-use crate::session::analysis::check::CheckPanel;
+use crate::session::analysis::check_panel::CheckPanel;
 use crate::session::message::PropertyReply;
 use crate::session::run::branches::UndoStack;
 use crate::session::shown::Shown;

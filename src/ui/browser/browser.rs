@@ -126,6 +126,13 @@ pub fn set_single_keys(on: bool) {
     write_storage(SINGLE_KEYS_KEY, if on { "on" } else { "off" });
 }
 
+/// Scrolls only as far as it takes to show the element.
+pub fn scroll_into_sight(element: &Element) {
+    let nearest = js_object(&[("block", "nearest".into())]);
+    // If this fails, the user can still scroll there.
+    let _ = call_method(element, "scrollIntoView", &[&nearest]);
+}
+
 /// Scrolls the first highlighted line of the docked pseudocode into sight, and moves nothing else.
 pub fn scroll_to_active_code() {
     if let Some(viewport) = element("code-room") {

@@ -177,7 +177,7 @@ fn step_row(view: &LectureView, index: u16, step: &PlannedStep, is_own: bool, di
             </span>
             <TextField label="Your own name for this slide" value={step.title.clone()} on_text={rename} limit={MAX_FIELD_CHARS} kind={TextKind::Line} />
             if matches!(step.show, LectureItem::Run(_)) {
-                { text_field("Question to ask before it plays", &step.ask, LectureField::StepQuestion(index), dispatch) }
+                { text_field("Question to ask before the run", &step.ask, LectureField::StepQuestion(index), dispatch) }
             }
             { text_field("Speaker notes (hidden from the audience)", &step.note, LectureField::Note(index), dispatch) }
             <div class="lecture-minutes">

@@ -1,18 +1,21 @@
 //! The panel of the checker: what is asked, how far the search has come, and what was found.
 
 use orrery_core::internal::with_commas;
+use orrery_scene::internal::property_label;
 use yew::prelude::*;
 
 use crate::check::SchedulingMode;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Hue;
-use crate::session::analysis::check::{MAX_STATES, checkable_properties};
+use crate::scene::words::sentence::capital;
+use crate::session::analysis::check_panel::checkable_properties;
 use crate::session::analysis::check_verdict::{Verdict, describe_no_violation, describe_order, explored_lists};
 use crate::session::analysis::plain_check::PlainNews;
 use crate::session::{
     CheckJob, CheckMessage, CheckProgress, Input, MAY_WAIT, PropertyReply, Session, SessionMessage, Shown, budget_words,
 };
 use crate::ui::browser::browser;
+use crate::ui::calm::NARROW_WINDOW_QUERY;
 use crate::ui::widgets::buttons::{on_click_send, text_button};
 use crate::ui::widgets::field_label::FieldLabel;
 use crate::ui::widgets::fields::on_change;
@@ -45,10 +48,7 @@ fn field_error(id: &'static str, error: Option<String>) -> Html {
 pub fn panel(session: &Session, dispatch: &Callback<Input>) -> Html {
     let checks = &session.workspace.checks;
     let running = checks.last.as_ref().is_some_and(|check| check.running);
-    let is_other_run = checks
-        .last
-        .as_ref()
-        .is_some_and(|check| check.title != session.run.title || is_other_algorithm(session, check));
+    let is_other_run = checks.last.as_ref().is_some_and(|check| is_other_run(session, check));
     let mut properties = vec![("all".to_owned(), "all properties".to_owned())];
     for (index, (name, promise, is_safety)) in checkable_properties(session).into_iter().enumerate() {
         let when = if is_safety { "always" } else { "eventually" };
@@ -87,7 +87,7 @@ pub fn panel(session: &Session, dispatch: &Callback<Input>) -> Html {
                     _ => None,
                 })), scheduling_options) }
                 <FieldLabel>{ "Budget for faults and other events" }
-                    <input class="field" value={checks.budget.clone()} placeholder="default: everything that the algorithm assumes"
+                    <input class="field" value={checks.budget.clone()} placeholder="default: everything that its assumptions allow"
                         title={format!("For example, crashes=1,timers=2. The available names are {}. Give each one a number or the word “any”. Any kind of event that you don't list won't happen.", budget_words())}
                         aria-invalid={aria_invalid(&budget_error)} aria-describedby={aria_invalid(&budget_error).map(|_| "wrong-budget")}
                         onchange={on_change(dispatch, CheckMessage::Budget)} />
@@ -100,8 +100,8 @@ pub fn panel(session: &Session, dispatch: &Callback<Input>) -> Html {
                                 symmetry.map_or("processes".to_owned(), |symmetry| symmetry.names().join(", ")))),
                         ]) }
                 }
-                <FieldLabel>{ "Maximum states per property" }
-                    <input class="field" type="text" inputmode="numeric" placeholder="automatic" value={checks.states.clone()}
+                <FieldLabel>{ "Maximum states" }
+                    <input class="field" type="text" inputmode="numeric" placeholder="automatic" value={checks.given_states().to_owned()}
                         aria-invalid={aria_invalid(&states_error)} aria-describedby={aria_invalid(&states_error).map(|_| "wrong-states")}
                         onchange={on_change(dispatch, CheckMessage::States)} />
                 </FieldLabel>
@@ -124,22 +124,24 @@ fn is_other_algorithm(shown: &Shown, check: &CheckJob) -> bool {
     check.algorithm != shown.run.entry.card.id
 }
 
+fn is_other_run(shown: &Shown, check: &CheckJob) -> bool {
+    check.title != shown.run.title || is_other_algorithm(shown, check)
+}
+
 #[derive(PartialEq, Properties)]
 struct HeadingProps {
     title: String,
     is_running: bool,
 }
 
-/// On a phone, the options fill the screen, so the results scroll into view when the search ends.
+/// On a phone, the options fill the screen, so Stop and the progress scroll into view, and then the results do.
 #[function_component]
 fn ResultsHeading(props: &HeadingProps) -> Html {
     let node = use_node_ref();
     use_effect_with((node.clone(), props.is_running), |(node, is_running)| {
-        if !is_running
-            && browser::matches_media("(max-width: 720px)")
-            && let Some(heading) = node.cast::<web_sys::Element>()
-        {
-            heading.scroll_into_view();
+        let top = if *is_running { browser::element(SEARCH_BUTTON) } else { node.cast::<web_sys::Element>() };
+        if let Some(top) = top.filter(|_| browser::matches_media(NARROW_WINDOW_QUERY)) {
+            top.scroll_into_view();
         }
     });
     html! { <h3 ref={node}>{ props.title.clone() }</h3> }
@@ -163,6 +165,7 @@ fn results(shown: &Shown, check: &CheckJob, dispatch: &Callback<Input>) -> Html 
         (_, true, _) => "The search couldn't run in this browser.",
         (true, ..) => "Searching …",
         (.., true) => "Done.",
+        _ if *rounds == 0 => "The search was stopped before it had any results.",
         _ => "The search was stopped. These are the results so far.",
     };
     let rate = if *millis < 100 {
@@ -173,6 +176,7 @@ fn results(shown: &Shown, check: &CheckJob, dispatch: &Callback<Input>) -> Html 
     let budget_text =
         if budget.is_empty() { "with no extra faults or events".to_owned() } else { format!("with at most {budget}") };
     let order = describe_order(*is_any_order);
+    let clean_result = check.plain_news().filter(|news| news.found.is_none() && !check.running);
     html! {
         <>
             <ResultsHeading title={check.title.clone()} is_running={check.running} />
@@ -191,33 +195,39 @@ fn results(shown: &Shown, check: &CheckJob, dispatch: &Callback<Input>) -> Html 
                     if !check.news.alike.is_empty() { { format!(" States that differ only by renaming {} are counted once.", check.news.alike.join(", ")) } }
                 </p>
             }
+            if let Some(news) = clean_result { { conclusion(shown, check, news, dispatch) } }
             for (property_index, (name, verdict)) in check.names.iter().zip(check.verdicts()).enumerate() {
                 if check.found_run().is_none() || matches!(verdict.reply, PropertyReply::Found { .. }) {
                     { property_result(shown, check, property_index, name, verdict, dispatch) }
                 }
             }
-            if let Some(news) = check.plain_news().filter(|news| news.found.is_none() && !check.running) {
-                { explored(news, &check.news, dispatch) }
-            }
+            if let Some(news) = clean_result { { explored(news) } }
         </>
     }
 }
 
-/// What a plain check that found nothing has explored, with an offer to keep going.
-fn explored(news: &PlainNews, progress: &CheckProgress, dispatch: &Callback<Input>) -> Html {
+/// The verdict of a plain check that found nothing, with an offer to keep going while its run is still open.
+fn conclusion(shown: &Shown, check: &CheckJob, news: &PlainNews, dispatch: &Callback<Input>) -> Html {
     let is_undecided = news.undecided.iter().any(Option::is_some);
-    let verdict = describe_no_violation(progress.millis as f64 / 1000.0, progress.states, is_undecided);
+    let verdict = describe_no_violation(check.news.millis as f64 / 1000.0, check.news.states, is_undecided);
     let dispatch = dispatch.clone();
     let keep_going = move |_| {
-        dispatch.emit(CheckMessage::States(MAX_STATES.to_string()).into());
-        dispatch.emit(CheckMessage::Start.into());
-        dispatch.emit(CheckMessage::States(String::new()).into());
+        dispatch.emit(Input::KeepSearching);
         browser::focus(SEARCH_BUTTON);
     };
     html! {
-        <section class="search-explored" aria-label="What was explored">
+        <section class="search-explored" aria-label="Verdict">
             <p>{ verdict }</p>
-            if news.can_go_on { <button type="button" class="boxed" onclick={keep_going}>{ "Keep going" }</button> }
+            if news.can_go_on && !is_other_run(shown, check) {
+                <button type="button" class="boxed" title="Search again with much higher limits" onclick={keep_going}>{ "Keep going" }</button>
+            }
+        </section>
+    }
+}
+
+fn explored(news: &PlainNews) -> Html {
+    html! {
+        <section class="search-explored" aria-label="What was explored">
             <dl>
                 for (heading, phrases) in explored_lists(&news.coverage) {
                     <dt>{ heading }</dt>
@@ -267,9 +277,16 @@ fn property_result(
     let has_counterexample = matches!(reply, PropertyReply::Found { steps: 1.., .. });
     let open_label =
         if is_other_algorithm(shown, check) { "Open it in place of this run" } else { "Open it as a fork" };
+    // The drawer lists a property by its label, and the command knows it by its name.
+    let world = shown.world();
+    let label = (world.algorithm().properties().iter().position(|property| property.name == name))
+        .filter(|_| has_counterexample && !is_other_run(shown, check))
+        .map(|index| capital(property_label(&world, index as u8, None)))
+        .filter(|label| !label.eq_ignore_ascii_case(name));
     html! {
         <section class="search-answer">
             <p><span class="standing">{ coloured_icon(glyph, hue) }<strong>{ name.to_owned() }</strong></span>{ format!(": {result}") }</p>
+            if let Some(label) = label { <p>{ format!("This is the property “{label}.”") }</p> }
             if let Some(waits) = verdict.waits() { <p>{ format!("{MAY_WAIT}: {waits}.") }</p> }
             if let PropertyReply::Found { not_promised, .. } = reply {
                 for reason in not_promised { <p>{ format!("Not guaranteed in this run: {reason}.") }</p> }

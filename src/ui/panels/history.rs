@@ -352,8 +352,8 @@ impl Component for HistoryCanvas {
         let (label, hint) = match ctx.props().movable {
             true => (
                 "Each lane is a client, and each bar is an operation. Press Up or Down to select an operation, Left \
-                 or Right to move its linearization point, and Enter to go to its call. The list below has the \
-                 same information as text.",
+                 or Right to move its linearization point, and Enter to go to its call. The list below provides the \
+                 same information in text form.",
                 "Drag a point along its bar, or use the arrow keys in the diagram.",
             ),
             false => (

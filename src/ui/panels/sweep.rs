@@ -165,7 +165,8 @@ fn table(sweep: &SweepJob, dispatch: &Callback<Input>) -> Html {
     html! {
         <>
             <table class="runs">
-                <caption>{ "Click a seed to open its run. A + marks a run that was stopped before it finished." }</caption>
+                <caption>{ "Click a seed to open its run. A plus sign (+) marks a run that was stopped before it \
+                            finished." }</caption>
                 <thead><tr>
                     { column_header("Seed", SweepSorting::Seed) }
                     { column_header("Outcome", SweepSorting::Outcome) }

@@ -113,7 +113,7 @@ fn printed_versions(form: &SheetForm) -> Result<Vec<Sheet>, String> {
             Err(format!("To print more than {MAX_PRINTED_PROBLEMS} problems, split the list or use “orrery practice.”"))
         }
         Err(_) if form.students.trim().is_empty() => {
-            Err("The link asks each student for an ID. To print, list the IDs.".to_owned())
+            Err("The link asks each student for an ID. To print the sheets, enter the student IDs.".to_owned())
         }
         Err(error) => Err(format!("To print, fix the student IDs: {error}.")),
     }

@@ -59,7 +59,7 @@ fn status(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let world = shown.world();
     let Some(property) = violated_property(shown) else {
         if let Some(assumed) = broken_assumption(shown) {
-            let title = "No property is violated so far, but the algorithm isn’t designed for these conditions.";
+            let title = "No property has been violated so far, but the algorithm isn’t designed for these conditions.";
             return html! { <p class="play-status is-unmet" {title}>{ format!("Assumption “{assumed}” is broken") }</p> };
         }
         let has_properties = !world.algorithm().properties().is_empty();

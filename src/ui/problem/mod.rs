@@ -128,7 +128,8 @@ fn side_panel(view: &ProblemView<'_>, beat: &BeatView, dispatch: &Callback<Input
             if view.detail != problem.situation {
                 if !has_answer_in_logs(view) { <p class="exam-aside">{ problem.situation.clone() }</p> }
             } else if is_on_events {
-                <p class="exam-aside">{ "Type each timestamp into the box at its event. Tab moves to the next event, and Enter checks your answer." }</p>
+                <p class="exam-aside">{ "Type each event's timestamp into its box. Tab moves to the next event, and \
+                                         Enter checks your answer." }</p>
             }
         </div>
     }

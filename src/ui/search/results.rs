@@ -1,6 +1,5 @@
 //! The field of the search, and its results.
 
-use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use crate::explore::SearchTarget;
@@ -164,8 +163,6 @@ pub fn needs_no_run(command: &Input) -> bool {
 /// Scrolls the chosen result into view.
 pub fn scroll_to_chosen() {
     if let Some(chosen) = browser::element(CHOSEN_RESULT_ID) {
-        let nearest = browser::js_object(&[("block", "nearest".into())]);
-        // Without it the list can still be scrolled.
-        let _ = browser::call_method(chosen.unchecked_ref(), "scrollIntoView", &[&nearest]);
+        browser::scroll_into_sight(&chosen);
     }
 }

@@ -10,9 +10,9 @@ const EXPORTED_KEY: &str = "orrery.exported";
 /// Set once the user has closed the warning about Safari.
 const WARNED_KEY: &str = "orrery.warned-of-expiry";
 
-const FILE_WARNING: &str = "You opened Orrery as a file. Some browsers keep separate work for each file, so if you \
-    move it, rename it, or download it again, your work may seem to be gone. Export your work first, and then import \
-    it in the new copy.";
+const FILE_WARNING: &str = "You opened Orrery as a file. Some browsers store your work separately for each file, so \
+                            if you move this file, rename it, or download it again, your work may seem to be gone. \
+                            Export your work first, and then import it in the new copy.";
 const EXPIRY_WARNING: &str = "Safari deletes a site's saved data if you don't use the site for seven days, and so \
     does every browser on an iPhone or iPad. Export your work to keep it.";
 

@@ -518,7 +518,7 @@ impl Checker<'_> {
         }
         let operation = self.indexed.answer_order[high - 1];
         let why = format!(
-            "{}: given the earlier results, this result is impossible if the operations are seen {rule}.",
+            "{}: given the earlier results, this result is impossible if clients see the operations {rule}.",
             self.describe(operation)
         );
         self.refusal(operation, is_shortest, why)

@@ -55,7 +55,7 @@ impl Checker<'_> {
         let (values, builtins_only) = (self.declared.value_names(role), Declarations::default());
         self.check_unique(values.clone());
         for name in values {
-            let as_word = self.program.symbol_names.contains(&name.name).then_some("one of a variable's words");
+            let as_word = self.program.symbol_names.contains(&name.name).then_some("a possible value of a variable");
             if let Some(what) = builtins_only.existing_meaning(None, &name.name).or(as_word) {
                 self.report(name.location, ErrorKind::NameTaken { name: name.name.clone(), what });
             }

@@ -94,7 +94,7 @@ impl Declarations {
             Some(ExprKind::Variable(Storage::Observer(_))) => "a variable of the observer",
             Some(ExprKind::Variable(_)) => "a variable",
             Some(ExprKind::Parameter(_)) => "a parameter",
-            Some(ExprKind::Constant(_)) => "one of a variable's words",
+            Some(ExprKind::Constant(_)) => "a possible value of a variable",
             Some(ExprKind::NamedConstant(_)) => "a constant",
             Some(ExprKind::Rule(_)) => "a rule",
             Some(ExprKind::Role(_)) => "a role",

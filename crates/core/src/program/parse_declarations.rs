@@ -162,7 +162,7 @@ impl SectionParser<'_, '_> {
     pub fn parse_scenario(&mut self, cursor: &mut Cursor<'_, '_>) -> ParseResult<()> {
         let id = cursor.expect_name("an id for the scenario")?;
         if !id.name.chars().all(is_id_character) {
-            let wanted = "an id that has only letters, digits, and hyphens".to_owned();
+            let wanted = "an id that contains only letters, digits, and hyphens".to_owned();
             return fail(id.location, ErrorKind::Missing { wanted });
         }
         let title = cursor.expect_quoted()?.name;

@@ -57,8 +57,8 @@ pub enum Concern {
     #[error("{role} has no handler for {message}, so it ignores the message; add “on {message}” to that role")]
     Unhandled { message: String, role: String },
     #[error(
-        "this condition fails unless “{name}” is True or False; use a comparison, or add “language 2” so that 0, \
-         None, and empty collections count as false"
+        "this condition causes an error unless “{name}” is True or False; use a comparison, or add “language 2” so \
+         that 0, None, and empty collections count as false"
     )]
     NotACondition { name: String },
     #[error(

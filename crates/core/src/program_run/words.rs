@@ -274,7 +274,7 @@ fn describe_cause(program: &Definition, step: &ProcessStep<'_>, before: &Process
             format!("{me} finishes its work.")
         }
         ProcessStepCause::Timer { timer: PROCESSING_TIMER, .. } => {
-            format!("{me} finishes its work and turns to the next waiting event.")
+            format!("{me} finishes its work and handles the next waiting event.")
         }
         ProcessStepCause::Timer { timer, .. } => {
             let name = &program.timers.get(usize::from(timer_index(timer)))?.name;

@@ -60,7 +60,7 @@ pub enum Refusal {
     NoLink,
     #[error("the link from {0} to {1} is cut, so its messages wait until it heals")]
     Waits(ProcessId, ProcessId),
-    #[error("a partition needs two groups that are still connected")]
+    #[error("a partition must separate two groups that are currently connected")]
     NoPartition,
     #[error("{0} is in two groups")]
     TwoGroups(ProcessId),

@@ -151,9 +151,9 @@ impl Plan {
             let role = hints.get_or_insert_with(|| algorithm.search_hints()).role_of(process)?;
             let name = &role.name;
             (given > role.failures).then(|| match role.failures {
-                FailureModel::None => {
-                    interned(&format!("assumes no failures in the role {name}, but the script has one"))
-                }
+                FailureModel::None => interned(&format!(
+                    "assumes no failures in the role {name}, but the script includes a failure in that role"
+                )),
                 _ => interned(&format!(
                     "assumes that the role {name} has only crash-stop failures, but the script includes other kinds"
                 )),

@@ -70,7 +70,7 @@ mod telling;
 mod transit;
 mod variables;
 pub(crate) mod verdict;
-mod view_spec;
+pub(crate) mod view_spec;
 mod world;
 
 #[doc(hidden)]

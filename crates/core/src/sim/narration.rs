@@ -9,7 +9,7 @@ use crate::model::ProcessId;
 pub struct Narration {
     /// What happened, in one sentence that names the message. Aim for 70 characters, and never exceed 90.
     pub headline: String,
-    /// The rule behind the step, in the textbook's terms and about 200 characters. It is empty for a routine step.
+    /// The rule behind the step, in the textbook's terms and about 200 characters. A routine step may have none.
     pub reason: String,
     /// The phase of this step, if it isn't that of the messages that the step sends or handles.
     pub phase: &'static str,
@@ -64,7 +64,7 @@ impl Narration {
     }
 
     /// Shows a cell as the rule counted it, although the process forgets it in the same step. The state table then
-    /// keeps showing it for as long as the process's own cell is blank.
+    /// keeps showing it for as long as the process's own cell is blank, or its pair of that name has only a note.
     pub fn counts(mut self, column: &'static str, cell: StateCell) -> Narration {
         self.counted.push((column, cell));
         self

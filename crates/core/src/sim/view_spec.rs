@@ -39,6 +39,17 @@ pub struct ViewSpec {
     /// Whether the events at which the processes get the same badge form a snapshot's cut, which the diagram draws.
     #[doc(hidden)]
     pub badges_form_cut: bool,
+    /// The legend's words for a thick lane, if several roles have one. Otherwise, the legend names the role.
+    pub(crate) holder_label: Option<&'static str>,
+}
+
+/// A view that declares only the legend's words for a thick lane.
+pub const fn view_with_holder_label(label: &'static str) -> ViewSpec {
+    ViewSpec { holder_label: Some(label), ..ViewSpec::new() }
+}
+
+pub fn holder_label(view: &ViewSpec) -> Option<&'static str> {
+    view.holder_label
 }
 
 impl ViewSpec {
@@ -61,6 +72,7 @@ impl ViewSpec {
             playground: PlaygroundSpec::new(),
             settings: "",
             badges_form_cut: false,
+            holder_label: None,
         }
     }
 

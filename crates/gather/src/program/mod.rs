@@ -46,7 +46,9 @@ fn card(algorithm: &Algorithm) -> Result<Card, Error> {
         return Err(error(format!("add a description to this role, as in: role {name} \"what it does\":")));
     }
     if let Some(name) = definition.rules.iter().find(|rule| rule.instead.is_empty()).map(|rule| &rule.name.name) {
-        return Err(error(format!("add a second string to the rule {name} that says what happens without it")));
+        return Err(error(format!(
+            "say what happens when this rule is disabled, as in: rule {name} \"what it does\" \"what happens instead\""
+        )));
     }
     let variant = |&Variant { id, rule, instead, breaks }: &Variant| {
         let mut alone = scenarios.iter().filter(|scenario| scenario.plan.broken_rules().eq([id]));

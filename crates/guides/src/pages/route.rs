@@ -14,8 +14,8 @@ use crate::runs;
 
 pub const ROUTE_FILE: &str = "crates/atlas/src/guides/route.tsv";
 const TITLE: &str = "Database Internals, Part\u{a0}II";
-const DESCRIPTION: &str = "Use Orrery as a companion to Alex Petrov’s book. It links the sections that Orrery \
-                           covers to their guides and runs.";
+const DESCRIPTION: &str = "Use Orrery as a companion to Alex Petrov’s book. This page links sections of the book to \
+                           the matching guides and runs.";
 const ROOT: &str = "../../";
 
 pub struct Route {

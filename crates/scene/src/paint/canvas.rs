@@ -448,7 +448,7 @@ impl CanvasPainter {
             self.context.stroke_text(text, x, y)?;
         }
         self.pen.set_solid_fill(*tone);
-        self.context.fill_text(text, x, y)?;
+        self.pen.fill_text(text, x, y);
         if *strike {
             let width = f64::from(FontTable.width(text, *face));
             let left = match anchor {

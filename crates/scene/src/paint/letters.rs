@@ -38,6 +38,7 @@ fn faces() -> &'static [Option<Face<'static>>] {
 /// Whether the fonts have this letter. What they lack is drawn as a box.
 fn has_letter(letter: char, font: Font) -> bool {
     letter.is_whitespace()
+        || letter == '†'
         || faces()[font_file_index(font)].as_ref().is_some_and(|face| face.glyph_index(letter).is_some())
 }
 
@@ -64,12 +65,23 @@ pub fn text_outline(text: &str, font: Font, at: Point) -> Path {
 pub fn letter_outline(letter: char, font: Font, at: Point) -> Path {
     let known = faces()[font_file_index(font)].as_ref().and_then(|face| Some((face, face.glyph_index(letter)?)));
     let Some((face, glyph)) = known else {
-        return if letter.is_whitespace() { Path::default() } else { fallback_box(letter, font, at) };
+        return match letter {
+            '†' => dagger(font, at),
+            _ if letter.is_whitespace() => Path::default(),
+            _ => fallback_box(letter, font, at),
+        };
     };
     let mut pen = OutlinePen { path: Path::default(), origin: at, scale: font.size / f32::from(face.units_per_em()) };
     // A space has no outline.
     let _ = face.outline_glyph(glyph, &mut pen);
     pen.path
+}
+
+/// The fonts lack the dagger that marks a death certificate, so it is built from two bars.
+fn dagger(font: Font, at: Point) -> Path {
+    let (size, middle) = (font.size, at.x + 0.5 * FontTable.width("†", font));
+    let stem = Rect::centred(pt(middle, at.y - 0.32 * size), 0.09 * size, 0.84 * size);
+    Path::boxes(&[stem, Rect::centred(pt(middle, at.y - 0.5 * size), 0.44 * size, 0.09 * size)])
 }
 
 /// Box for a letter that no font has.

@@ -14,6 +14,8 @@ use web_sys::CanvasRenderingContext2d;
 
 /// Zooming and animations produce fonts of any size, so only this many are remembered.
 const MAX_FONTS: usize = 32;
+/// Most texts are the same from one picture to the next, but clocks keep producing new ones.
+const MAX_TEXTS: usize = 1024;
 
 #[wasm_bindgen]
 extern "C" {
@@ -29,6 +31,8 @@ extern "C" {
     fn set_line_join(this: &Context, value: &JsValue);
     #[wasm_bindgen(method, setter = font)]
     fn set_font(this: &Context, value: &JsValue);
+    #[wasm_bindgen(method, js_name = fillText)]
+    fn fill_text(this: &Context, text: &JsValue, x: f64, y: f64);
 }
 
 pub(super) struct Pen {
@@ -36,6 +40,7 @@ pub(super) struct Pen {
     colours: Rc<Colours>,
     colour_names: Map<Tone, JsValue>,
     font_names: Vec<(Font, JsValue)>,
+    texts: Map<String, JsValue>,
     /// The line cap and the line join, first for sharp lines and then for round ones.
     line_ends: [[JsValue; 2]; 2],
     current: Style,
@@ -65,6 +70,7 @@ impl Pen {
             colours: Rc::new(Colours::of(Theme::Light)),
             colour_names: Map::new(),
             font_names: Vec::new(),
+            texts: Map::new(),
             line_ends: [["butt", "miter"], ["round", "round"]].map(|names| names.map(JsValue::from_str)),
             current: Style::default(),
         }
@@ -121,6 +127,17 @@ impl Pen {
             // It fails only for invalid lengths, and ours are constants.
             let _ = self.context.set_line_dash(&lengths);
         }
+    }
+
+    pub fn fill_text(&mut self, text: &str, x: f64, y: f64) {
+        let context = self.context.unchecked_ref::<Context>();
+        if let Some(converted) = self.texts.get(text) {
+            return context.fill_text(converted, x, y);
+        }
+        if self.texts.len() >= MAX_TEXTS {
+            self.texts.clear();
+        }
+        context.fill_text(self.texts.get_or_insert_with(text.to_owned(), || text.into()), x, y);
     }
 
     pub fn set_text_style(&mut self, font: Font, anchor: Anchor) {

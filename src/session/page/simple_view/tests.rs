@@ -1,5 +1,6 @@
 //! Tests of what the Simple view shows around its picture: the heading, popovers, pins, and parameters.
 
+use orrery_atlas::internal::listed_scenario;
 use orrery_scene::internal::{Screen, narration};
 
 use crate::catalog;
@@ -8,13 +9,14 @@ use crate::faults::Fault;
 use crate::model::ProcessId;
 use crate::question::{GivenAnswer, QuestionRef};
 use crate::scene::input::scene_input::Selection;
-use crate::session::message::{Input, Picture, PinMessage};
+use crate::session::message::{ActMessage, Input, Picture, PinMessage};
 use crate::session::page::heading::Heading;
 use crate::session::page::parameters::steppers;
 use crate::session::page::popover::{Entry, Popover, popover};
 use crate::session::page::run_picture::run_options;
 use crate::session::page::spoken_state::spoken_state;
 use crate::session::watch::marks::story_milestones;
+use crate::session::watch::view::{is_violated_at, watched_text_at};
 use crate::session::{
     ExerciseView, LensMessage, LessonMessage, PlaybackMessage, QuestionMessage, RunMessage, SelectionMessage, Session,
 };
@@ -83,13 +85,59 @@ fn a_verdict_says_whether_the_answer_was_correct() {
 
 #[test]
 fn the_ending_of_a_story_keeps_the_narration_of_its_step() {
-    for (algorithm, scenario) in [("percolator", "transfer"), ("raft", "deposed-leader"), ("paxos", "two-proposers")] {
+    let all = catalog::ALL.iter().flat_map(|entry| (entry.scenarios)().into_iter().map(|it| (entry.card.id, it.id)));
+    let is_unannotated = |(algorithm, scenario): &(&str, &str)| {
+        let listed = listed_scenario(algorithm, scenario).unwrap();
+        !listed.declared.opens_as_charts && listed.declared.annotation_at(listed.ends_at()).is_none()
+    };
+    let unannotated: Vec<_> = all.filter(is_unannotated).collect();
+    assert!(!unannotated.is_empty());
+    for (algorithm, scenario) in unannotated {
         let story = crate::explore::story(algorithm, scenario).expect("it has a story");
         let session = watch(algorithm, scenario, story.ends_at);
         let (text, step) = (heading(&session).spoken(), narration(session.recording(), story.ends_at));
         for part in [story.ending, &step.headline, &step.reason] {
             assert!(text.contains(part), "{algorithm}: “{text}” lacks “{part}”");
         }
+    }
+}
+
+#[test]
+fn every_annotation_is_the_second_line_of_its_step_and_keeps_the_verdict() {
+    let mut wrong = Vec::new();
+    for entry in catalog::ALL {
+        for scenario in (entry.scenarios)() {
+            let annotations = &listed_scenario(entry.card.id, scenario.id).unwrap().declared.annotations;
+            let mut session = watch(entry.card.id, scenario.id, 0);
+            for annotation in annotations {
+                session.update(PlaybackMessage::Seek(annotation.event));
+                let (_, detail) = watched_text_at(&session, annotation.event);
+                let has_verdict = |rest: &str| rest.contains("violates") || !is_violated_at(&session, annotation.event);
+                if !detail.strip_prefix(&annotation.text).is_some_and(has_verdict) {
+                    wrong.push(format!("{}/{} at {}", entry.card.id, scenario.id, annotation.event));
+                }
+            }
+        }
+    }
+    assert_eq!(wrong, [""; 0]);
+}
+
+#[test]
+fn an_annotation_is_left_out_where_it_could_be_wrong_or_give_something_away() {
+    let (algorithm, scenario, step) = ("remote-call", "no-memory", 6);
+    let text = listed_scenario(algorithm, scenario).unwrap().declared.annotation_at(step).unwrap();
+    assert_eq!(heading(&watch(algorithm, scenario, step)).detail, text);
+    let changes: [(u32, Input); 3] = [
+        (step, QuestionMessage::HideFuture.into()),
+        (step, LensMessage::SeeAs(Some(B)).into()),
+        (step - 1, ActMessage::Action(Action::Fault(Fault::Crash { process: B })).into()),
+    ];
+    for (at, change) in changes {
+        let mut session = watch(algorithm, scenario, at);
+        session.handle(change);
+        assert!(!heading(&session).spoken().contains(text));
+        // Slides read the run itself, and not its visible copy.
+        assert!(!watched_text_at(&session, step).1.contains(text));
     }
 }
 

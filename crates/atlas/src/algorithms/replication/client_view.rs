@@ -3,9 +3,12 @@
 use super::client::{Answer, Client, Command, CommandLog, Request};
 use crate::sim::prelude::*;
 
-/// A client’s row, with its pending operation.
+/// A client’s row, with its pending operation. [`reply_narration`] gives an idle client its last result.
 pub fn client_row(client: &Client) -> StateRow {
-    StateRow::new("client").pair("operation", StateCell::or_none(client.open.map(|request| request.text())))
+    match client.open {
+        Some(request) => StateRow::new("client").pair("pending", StateCell::value(request.text())),
+        None => StateRow::new("client").pair("", StateCell::noted("", "no operation")),
+    }
 }
 
 /// A command as an entry of a log: “x=5” or “read”.
@@ -32,10 +35,12 @@ pub fn reply_narration(
         Request::Write(_) => {
             Narration::new(format!("{me} receives {from}’s REPLY, so its write of {value} is complete."), write_reason)
                 .key(format!("{value} written"))
-                .caption("written")
+                .caption(format!("wrote {value}"))
+                .counts("", StateCell::value(format!("wrote {value}")))
         }
         Request::Read => Narration::new(format!("{me} receives {from}’s REPLY and reads {value}."), read_reason)
             .key(format!("{me} reads {value}"))
-            .caption(format!("reads {value}")),
+            .caption(format!("reads {value}"))
+            .counts("", StateCell::value(format!("has read {value}"))),
     }
 }

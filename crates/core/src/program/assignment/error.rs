@@ -27,7 +27,7 @@ pub enum AssignmentProblem {
     Language(ErrorKind),
     #[error("the assignment sets {what}, so remove this line")]
     SetByAssignment { what: &'static str },
-    #[error("a submission can't have “{word}”, so remove this line")]
+    #[error("a submission can't contain “{word}”, so remove this line")]
     NotInSubmission { word: String },
     #[error("the assignment decides when a request can be made and with which values, so remove this {what}")]
     RestrictedRequest { what: &'static str },

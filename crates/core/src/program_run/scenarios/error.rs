@@ -33,6 +33,8 @@ pub enum ScenarioProblem {
     Repeated { keyword: &'static str },
     #[error("this string has {given} characters, but it must have between 1 and {limit}")]
     TextLength { given: usize, limit: usize },
+    #[error("a scenario can have at most {limit} landmarks; remove one")]
+    TooManyLandmarks { limit: usize },
     #[error("this question needs {0}")]
     IncompleteQuestion(&'static str),
     #[error("the parameter “{name}” is {kind}; for example, write “set {name} = {example}”")]

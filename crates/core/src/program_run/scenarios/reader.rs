@@ -5,8 +5,10 @@ use std::rc::Rc;
 use super::error::{Parsed, ScenarioError, ScenarioProblem, malformed, position_of};
 use super::quantity::Quantity;
 use super::questions::{QUESTION_KEYWORDS, QuestionReader};
-use super::scenario::{Expectation, ExpectedRange, ProgramScenario, RunLength};
-use super::statements::{Statement, first_word, integer, sentence, split_unquoted, statements, thousandths, time};
+use super::scenario::{Annotation, Expectation, ExpectedRange, ProgramScenario, RunLength};
+use super::statements::{
+    Statement, first_word, integer, quoted, sentence, split_unquoted, statements, thousandths, time,
+};
 use super::{ProgramNames, ScenarioSource};
 use crate::faults::When;
 use crate::links::{DelayDistribution, LinkOverride, Network, PRESETS};
@@ -18,7 +20,7 @@ use crate::sim::{DynAlgorithm, Plan, PropertyKind, read_script_entry, read_time}
 
 /// The keywords of the statements that don't name a process. They are read first, because they decide which processes
 /// there are.
-const SETTING_KEYWORDS: [&str; 18] = [
+const SETTING_KEYWORDS: [&str; 20] = [
     "like",
     "variant",
     "set",
@@ -37,8 +39,12 @@ const SETTING_KEYWORDS: [&str; 18] = [
     "summary",
     "look",
     "ending",
+    "annotate",
+    "landmark",
 ];
 const OTHER_KEYWORDS: [&str; 5] = ["links", "no link", "clock", "expect", "question"];
+const MAX_LANDMARKS: usize = 4;
+const MAX_LANDMARK_CHARS: usize = 32;
 
 /// Everything that a statement can refer to by name.
 pub struct Scope<'a> {
@@ -108,11 +114,14 @@ pub fn read(
     // Another scenario and then a preset are the base for the other settings, wherever they are written.
     settings.sort_by_key(|statement| (statement.keyword().0 != "like", statement.keyword().0 != "network"));
     for (index, statement) in settings.into_iter().enumerate() {
-        let read = change_plan(&mut scenario, source, |scenario| match statement.keyword() {
+        let read = match statement.keyword() {
+            // There can be many of these two, and they leave the plan alone, so it needn't be validated again.
+            ("annotate", _) => read_annotation(&mut scenario, statement),
+            ("landmark", _) => read_landmark(&mut scenario, statement),
             ("like", _) if index > 0 => Err(ScenarioProblem::Repeated { keyword: "like" }),
-            ("like", id) => copy_plan(scenario, id, earlier),
-            _ => read_setting(scenario, &source.names, statement),
-        });
+            ("like", id) => change_plan(&mut scenario, source, |scenario| copy_plan(scenario, id, earlier)),
+            _ => change_plan(&mut scenario, source, |scenario| read_setting(scenario, &source.names, statement)),
+        };
         report(statement.line, read);
     }
     // A link of that other scenario keeps its delay, and follows this scenario's network otherwise.
@@ -209,6 +218,36 @@ fn read_setting(scenario: &mut ProgramScenario, names: &ProgramNames, statement:
         ("open", _) => return Err(malformed(statement.text, "“open as charts” or “open at” and an event number")),
         _ => return Err(malformed(rest, "the end of the line")),
     }
+    Ok(())
+}
+
+/// Reads `annotate "…" at 12`.
+fn read_annotation(scenario: &mut ProgramScenario, statement: Statement<'_>) -> Parsed<()> {
+    let [text, number] = split_unquoted(statement.keyword().1, " at ")[..] else {
+        return Err(malformed(statement.text, "“annotate”, a string, “at”, and an event number"));
+    };
+    let event = integer(number)?;
+    if scenario.annotation_at(event).is_some() {
+        return Err(malformed(number, "an event that has no annotation yet"));
+    }
+    scenario.annotations.push(Annotation { line: statement.line, event, text: sentence(text)?.to_owned() });
+    Ok(())
+}
+
+/// Reads `landmark "…" at 12`.
+fn read_landmark(scenario: &mut ProgramScenario, statement: Statement<'_>) -> Parsed<()> {
+    let (text, rest) = quoted(statement.keyword().1, MAX_LANDMARK_CHARS)?;
+    let ("at", number) = first_word(rest) else {
+        return Err(malformed(statement.text, "“landmark”, a string, “at”, and an event number"));
+    };
+    let event = integer(number)?;
+    let Err(index) = scenario.landmarks.binary_search_by_key(&event, |it| it.event) else {
+        return Err(malformed(number, "an event that has no landmark yet"));
+    };
+    if scenario.landmarks.len() == MAX_LANDMARKS {
+        return Err(ScenarioProblem::TooManyLandmarks { limit: MAX_LANDMARKS });
+    }
+    scenario.landmarks.insert(index, Annotation { line: statement.line, event, text: text.to_owned() });
     Ok(())
 }
 

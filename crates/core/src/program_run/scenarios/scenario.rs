@@ -43,12 +43,24 @@ pub struct ProgramScenario {
     pub ending: String,
     /// The event at which the ending is shown, with its line, if the scenario states it.
     pub(super) ends_at: Option<(u16, u32)>,
+    pub annotations: Vec<Annotation>,
+    /// The turning points that the Timeline calls out, in the order of their events.
+    pub landmarks: Vec<Annotation>,
     pub questions: Vec<ScenarioQuestion>,
     /// The expected outcome, with its line. Without one, no property may be violated.
     pub(super) expected: Option<(u16, Expectation)>,
     pub(super) ranges: Vec<ExpectedRange>,
     /// The line of each entry of the plan's script.
     pub(crate) script_lines: Vec<u16>,
+}
+
+/// Why a step matters in this scenario. A handler can't always say that, because it sees only its own process, and
+/// it doesn't run at all for a fault.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Annotation {
+    pub line: u16,
+    pub event: u32,
+    pub text: String,
 }
 
 /// How long a scenario runs, unless it ends by itself before that.
@@ -130,6 +142,8 @@ impl ProgramScenario {
             look: String::new(),
             ending: String::new(),
             ends_at: None,
+            annotations: Vec::new(),
+            landmarks: Vec::new(),
             questions: Vec::new(),
             expected: None,
             ranges: Vec::new(),
@@ -205,6 +219,10 @@ impl ProgramScenario {
         with_process_names(algorithm.process_names().unwrap_or_default(), || self.report(algorithm))
     }
 
+    pub fn annotation_at(&self, event: u32) -> Option<&str> {
+        self.annotations.iter().find(|it| it.event == event).map(|it| it.text.as_str())
+    }
+
     fn report(&self, algorithm: Rc<dyn DynAlgorithm>) -> ScenarioReport {
         let (run, world) = self.play(algorithm, self.limit());
         let cutoff = run.cutoff();
@@ -219,8 +237,11 @@ impl ProgramScenario {
             errors.push(ScenarioError { line, problem: ScenarioProblem::Skipped(why) });
         }
         let (last, is_over) = (world.events() - 1, run.stop_reason() == Some(StopReason::Finished));
-        if let Some((line, event)) = self.ends_at.filter(|&(_, event)| event == 0 || is_over && event > last) {
-            let expected = format!("the ending to be at an event from 1 to {last}");
+        let annotated = self.annotations.iter().map(|it| ("annotation", (it.line, it.event)));
+        let landmarks = self.landmarks.iter().map(|it| ("landmark", (it.line, it.event)));
+        let texts = annotated.chain(landmarks).chain(self.ends_at.map(|place| ("ending", place)));
+        for (text, (line, event)) in texts.filter(|&(_, (_, event))| event == 0 || is_over && event > last) {
+            let expected = format!("the {text} to be at an event from 1 to {last}");
             let problem = ScenarioProblem::Unmet { expected, found: format!("it is at {event}") };
             errors.push(ScenarioError { line, problem });
         }

@@ -23,7 +23,7 @@ fn code_that_does_nothing_gets_one_warning() {
         ("on start when me == A: pass", "add “language 2”"),
         ("on start: send M to others\non M: pass\non M when holder == me: pass", "the one on line 3 comes first"),
         ("role X:\n  on start: send M to Y\n  on M: pass\nrole Y: pass", "Y has no handler for M"),
-        ("when jobs: jobs.pop()", "fails unless “jobs” is True or False"),
+        ("when jobs: jobs.pop()", "causes an error unless “jobs” is True or False"),
         ("assumes fair-loss links, fifo links\non start: pass", "replaces the earlier assumption about links"),
         ("on M: pass", "M is never sent"),
     ] {

@@ -102,8 +102,11 @@ impl TextMeasure for FontTable {
 }
 
 fn inter_width(c: char, weight: FontWeight) -> f32 {
-    let table_index =
-        u16::try_from(u32::from(c)).ok().and_then(|c| INTER.binary_search_by_key(&c, |entry| entry.0).ok());
+    let table_index = match c {
+        // The table starts with these, and they make up nearly every text.
+        ' '..='~' => Some(c as usize - ' ' as usize),
+        _ => u16::try_from(u32::from(c)).ok().and_then(|c| INTER.binary_search_by_key(&c, |entry| entry.0).ok()),
+    };
     match table_index {
         Some(at) => {
             let (_, regular, bold) = INTER[at];
@@ -247,6 +250,11 @@ pub(crate) fn wrap(measure: &dyn TextMeasure, text: &str, font: Font, width: f32
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_table_starts_with_all_printable_ascii() {
+        assert!(INTER.iter().map(|entry| entry.0).take(95).eq(0x20..=0x7e));
+    }
 
     #[test]
     fn widths_agree_with_a_browser() {

@@ -232,9 +232,15 @@ impl Frame<'_> {
                 stretches.push(Vec::new());
                 continue;
             };
-            let y = range.y(*value, area);
-            stretch.push(pt(self.scale.x(*at), y));
-            if form == Form::Steps {
+            // A step that lasts for many samples needs only its two ends.
+            let is_level_with = |other: usize| {
+                form == Form::Steps && points.get(other).is_some_and(|(_, other)| *other == Some(*value))
+            };
+            if index == 0 || !is_level_with(index - 1) {
+                stretch.push(pt(self.scale.x(*at), range.y(*value, area)));
+            }
+            if form == Form::Steps && !is_level_with(index + 1) {
+                let y = range.y(*value, area);
                 stretch.push(pt(self.scale.x(points.get(index + 1).map_or(self.charts.run_end, |next| next.0)), y));
             }
         }

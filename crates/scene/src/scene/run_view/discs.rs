@@ -22,6 +22,21 @@ use crate::sim::ProcessStatus;
 pub(super) const UNKNOWN_OPACITY: f32 = 0.45;
 /// The role shown for a crashed process, which has no state to take one from.
 pub const CRASHED: Role = Role { name: "crashed", style: RoleStyle::Retired };
+/// The built-in roles that take a plural. Most others are adjectives, such as “susceptible.”
+const NOUN_ROLES: [&str; 12] = [
+    "acceptor",
+    "backup",
+    "candidate",
+    "client",
+    "follower",
+    "leader",
+    "member",
+    "node",
+    "participant",
+    "process",
+    "replica",
+    "server",
+];
 
 pub fn draw(
     list: &mut DisplayList,
@@ -158,7 +173,9 @@ fn draw_others(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &Geomet
         return count.draw(list, at + pt(0.0, geometry.disc_radius() + 2.0), Anchor::Middle);
     }
     count.draw_after(list, pt(sizes.margin, across));
-    let counts = role_counts(input, &others).into_iter().map(|(role, count)| format!("{count} {}", role.name));
+    let counts = role_counts(input, &others)
+        .into_iter()
+        .map(|(role, count)| format!("{count} {}", counted_name(input, role, count)));
     let text = if input.viewpoint().is_some() { String::new() } else { counts.collect::<Vec<_>>().join(", ") };
     let left = at + pt(geometry.disc_radius() + 16.0 * sizes.scale, 0.0);
     let room = (geometry.table.right() - left.x - 6.0, geometry.pitch - 4.0);
@@ -186,6 +203,23 @@ pub fn role_counts(input: &SceneInput<'_>, processes: &[ProcessId]) -> Vec<(Role
     }
     counts.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
     counts
+}
+
+/// A role's name after this number, as in “96 shards.” A role after which processes are named is a noun.
+pub fn counted_name(input: &SceneInput<'_>, role: Role, count: u16) -> String {
+    let first = format!("{} 1", role.name);
+    let is_noun = NOUN_ROLES.contains(&role.name)
+        || role.name.starts_with(char::is_uppercase)
+            && ProcessId::all(input.process_count()).any(|process| process.to_string() == first);
+    let name = role.name.to_lowercase();
+    match name.as_bytes() {
+        _ if !is_noun => role.name.to_owned(),
+        _ if count == 1 => name,
+        [.., b's', b's'] | [.., b'c' | b's', b'h'] | [.., b'x'] => name + "es",
+        [.., b's'] => name,
+        [.., before, b'y'] if !b"aeou".contains(before) => format!("{}ies", name.trim_end_matches('y')),
+        _ => name + "s",
+    }
 }
 
 /// Draws a process as a disc with its name, its crown, and the symbol of its fault. `tint` colors a plain disc.
@@ -262,7 +296,7 @@ pub(super) fn abbreviation(process: ProcessId, process_count: u16) -> String {
         return name.chars().take(1).chain(sign).collect();
     }
     match name.chars().collect::<Vec<char>>()[..] {
-        [_, hundreds, tens, ones] if [hundreds, tens, ones].iter().all(char::is_ascii_digit) => {
+        [_, .., hundreds, tens, ones] if [hundreds, tens, ones].iter().all(char::is_ascii_digit) => {
             [hundreds, tens, ones].iter().collect()
         }
         [_, _, .., tens, ones] if tens.is_ascii_digit() && ones.is_ascii_digit() => [tens, ones].iter().collect(),

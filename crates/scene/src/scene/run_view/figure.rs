@@ -7,7 +7,7 @@ use orrery_core::internal::with_process_names;
 
 use super::geometry::{Geometry, MAX_LANES};
 use super::legend;
-use super::options::{RunOptions, Screen};
+use super::options::{Landmarks, RunOptions, Screen};
 use super::outline::Outline;
 use super::rich_text::{Span, TextBlock};
 use super::sizes::Sizes;
@@ -97,9 +97,9 @@ impl<'a> Figure<'a> {
     }
 
     /// Draws one picture of this size for each step. Everything stays in its place, and what comes later is left out.
-    pub fn slides(&self, screen: Screen, size: (f32, f32)) -> Vec<DisplayList> {
+    pub fn slides(&self, landmarks: Landmarks, screen: Screen, size: (f32, f32)) -> Vec<DisplayList> {
         with_process_names(self.recording.process_names(), || {
-            let (input, options) = (self.input(self.last_event()), self.options(screen));
+            let (input, options) = (self.input(self.last_event()), RunOptions { landmarks, ..self.options(screen) });
             let (geometry, plan) = Geometry::new(&input, self.outline, &options, false, size);
             let mut base = DisplayList::new(size.0, size.1);
             base.fill_rect(Rect::new(0.0, 0.0, size.0, size.1), Fill::Solid(Tone::Panel));
@@ -122,7 +122,7 @@ impl<'a> Figure<'a> {
                 list.items.extend(shown.flat_map(|(_, items)| items.iter().cloned()));
                 let (table, _) = draw_table(&mut list, &input, self.outline, &options, &geometry, &plan);
                 discs::draw(&mut list, &input, &options, &geometry, &table);
-                phases::draw(&mut list, &self.outline.phases(*event), &geometry, 0.0, true);
+                phases::draw(&mut list, &self.outline.drawn_phases(*event), &geometry, 0.0, true);
                 legend::draw(&mut list, symbols.clone(), (&table, &plan), &geometry);
                 list
             };
@@ -240,7 +240,7 @@ impl<'a> Figure<'a> {
             layer.line(pt(edge, 0.0), pt(edge, geometry.height), Stroke::new(Tone::Hairline, 1.0));
             network::draw_inset(&mut layer, &input, self.outline, area);
         }
-        phases::draw(&mut layer, &self.outline.phases(input.event), geometry, 0.0, true);
+        phases::draw(&mut layer, &self.outline.drawn_phases(input.event), geometry, 0.0, true);
         if !geometry.is_vertical() {
             let flag = Rect::centred(pt(geometry.now, 12.0), 52.0, 22.0);
             layer.rect(flag, 4.0, Some(Fill::Solid(Tone::Ink0)), None);

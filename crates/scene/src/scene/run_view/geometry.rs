@@ -20,6 +20,8 @@ use crate::sim::StateCell;
 pub(super) const MAX_LANES: usize = 9;
 const ACTIVE_LANES: usize = 5;
 const TIGHT_LANE_PITCH: f32 = 21.0;
+/// Two lanes may be this many times as far apart as usual, because all labels go in the one gap between them.
+const PAIR_STRETCH: f32 = 1.7;
 /// A live table takes at most this share of the picture.
 const MAX_LIVE_SHARE: f32 = 0.5;
 /// The side of the square in which a guide's figure shows its network.
@@ -105,7 +107,8 @@ impl Geometry {
         };
         let (processes, has_others) = shown_processes(input, options, span);
         let count = (processes.len() + usize::from(has_others)).max(1) as f32;
-        let pitch = (span / count).clamp(1.0, sizes.max_lane_pitch);
+        let is_pair = processes.len() == 2 && matches!(screen, Screen::Laptop | Screen::Room);
+        let pitch = (span / count).clamp(1.0, sizes.max_lane_pitch * if is_pair { PAIR_STRETCH } else { 1.0 });
         let first = start
             + if screen == Screen::Laptop || screen == Screen::Room {
                 0.5 * pitch
@@ -391,7 +394,9 @@ fn shown_processes(input: &SceneInput<'_>, options: &RunOptions, span: f32) -> (
     let usual = if options.screen == Screen::Phone { ACTIVE_LANES - 1 } else { ACTIVE_LANES };
     let count = usual.max(options.pinned_lanes.len() + 2).min(fitting - 1);
     let mut active: Vec<ProcessId> = Vec::new();
-    for process in named.chain(exchange).chain(all.iter().copied()) {
+    let of_landmarks = options.landmarks.kept_at(input.event).rev().filter_map(|it| recording.row(it)?.at_process());
+    for process in named.chain(exchange.clone().take(2)).chain(of_landmarks).chain(exchange).chain(all.iter().copied())
+    {
         if active.len() < count && !active.contains(&process) && !input.is_hidden(process) {
             active.push(process);
         }

@@ -11,20 +11,23 @@ use crate::scene::draw::theme::Tone;
 /// Splits a text into pieces, and says for each whether it is one of these process names.
 pub fn split_names<'a>(text: &'a str, names: &[String]) -> Vec<(&'a str, bool)> {
     let is_part_of_word = |character: char| character.is_alphanumeric() || matches!(character, '-' | '_');
-    let (mut pieces, mut start, mut previous) = (Vec::new(), 0, ' ');
-    for (index, character) in text.char_indices() {
+    // A dot or a colon joins the parts of an identifier, such as “A.1”.
+    let joiners = ['.', ':'];
+    let (mut pieces, mut start) = (Vec::new(), 0);
+    for (index, _) in text.char_indices() {
         let is_whole_word = |name: &&String| {
             !name.is_empty()
-                && text[index..].strip_prefix(name.as_str()).is_some_and(|rest| !rest.starts_with(is_part_of_word))
+                && text[index..]
+                    .strip_prefix(name.as_str())
+                    .is_some_and(|rest| !rest.trim_start_matches(joiners).starts_with(is_part_of_word))
         };
         if index >= start
-            && !is_part_of_word(previous)
+            && !text[..index].trim_end_matches(joiners).ends_with(is_part_of_word)
             && let Some(name) = names.iter().filter(is_whole_word).max_by_key(|name| name.len())
         {
             pieces.extend([(&text[start..index], false), (&text[index..index + name.len()], true)]);
             start = index + name.len();
         }
-        previous = character;
     }
     pieces.push((&text[start..], false));
     pieces.retain(|(piece, _)| !piece.is_empty());

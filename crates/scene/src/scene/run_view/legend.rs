@@ -9,7 +9,7 @@ use super::table::beside::draw_disk;
 use super::table::model::StateTable;
 use super::table::plan::TablePlan;
 use super::table::strips::{ItemForm, is_committed, tint_of};
-use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke};
+use crate::scene::draw::display_list::{Dash, DisplayList, DrawItem, Fill, Glyph, HitShape, HitTarget, Stroke};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Path, Point, Rect, pt, zigzag};
 use crate::scene::draw::text::FontWeight;
@@ -207,6 +207,13 @@ pub fn table_symbols(table: &StateTable, plan: &TablePlan, screen: Screen) -> Ve
     symbols.into_iter().flatten().collect()
 }
 
+/// A caption explains most symbols, but that of a violation usually says only what the process did.
+fn unexplained_violation(list: &DisplayList) -> Option<Symbol> {
+    let is_drawn = list.items.iter().any(|item| matches!(item, DrawItem::Glyph(it) if it.kind == GlyphKind::Violation));
+    let is_named = list.items.iter().any(|item| matches!(item, DrawItem::Text(it) if it.text == "violation"));
+    (is_drawn && !is_named).then_some(Symbol::Event(GlyphKind::Violation, Tone::Hue(Hue::Red), "violation"))
+}
+
 /// Adds the symbols that a legend doesn't have yet. One example of a log's numbers is enough.
 pub fn add_new(symbols: &mut Vec<Symbol>, more: Vec<Symbol>) {
     let is_tint = |symbol: &Symbol| matches!(symbol, Symbol::Tint(..));
@@ -239,6 +246,7 @@ pub fn draw(
     (table, plan): (&StateTable, &TablePlan),
     geometry: &Geometry,
 ) -> Vec<String> {
+    add_new(&mut symbols, unexplained_violation(list).into_iter().collect());
     add_new(&mut symbols, table_symbols(table, plan, geometry.screen));
     symbols.retain(|symbol| !geometry.is_live || *symbol != Symbol::ThisStep);
     let sizes = geometry.sizes;

@@ -116,7 +116,7 @@ fn draw_around(
     }
     phases::draw(
         &mut list,
-        &outline.phases(input.event),
+        &outline.drawn_phases(input.event),
         &geometry,
         phases::switch_width(input, options),
         !options.has_switch,

@@ -3,6 +3,7 @@
 use crate::faults::Fault;
 use crate::model::{Map, ProcessId, Set, Time};
 use crate::scene::draw::display_list::HitTarget;
+use crate::scene::input::scene_input::SceneInput;
 
 /// Kind of screen.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -52,6 +53,9 @@ pub struct RunOptions {
     pub highlighted: Set<u32>,
     /// Events that stay in view, even if others have to be left out to make room.
     pub kept_in_view: Set<u32>,
+    pub landmarks: Landmarks,
+    /// Whether the headline sums up a scenario. The diagram then looks further back, to include the cause.
+    pub is_ending: bool,
     /// Processes that keep their lane in a run with too many processes to show them all.
     pub pinned_lanes: Vec<ProcessId>,
     pub cuts: Vec<Cut>,
@@ -84,6 +88,35 @@ pub struct RunOptions {
     /// Whether the picture leaves the page. Nobody can click it there, so it keeps every lane that fits, and its legend
     /// has no link to the rest.
     pub is_exported: bool,
+}
+
+/// The turning points of a scenario, which the Timeline calls out once they have happened.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Landmarks {
+    /// The event and the words of each, in order.
+    pub all: Vec<(u32, &'static str)>,
+    /// The event at which the story ends. After that, they scroll away like any other event.
+    pub ending: u32,
+}
+
+impl Landmarks {
+    pub(super) fn up_to(&self, now: u32) -> impl DoubleEndedIterator<Item = (u32, &'static str)> {
+        self.all.iter().copied().filter(move |(event, _)| *event <= now)
+    }
+
+    /// The events that should stay in view after the event `now`.
+    pub(super) fn kept_at(&self, now: u32) -> impl DoubleEndedIterator<Item = u32> {
+        self.up_to(now).map(|(event, _)| event).filter(move |_| now <= self.ending)
+    }
+
+    pub(super) fn has_event(&self, event: u32) -> bool {
+        self.all.iter().any(|(own, _)| *own == event)
+    }
+
+    /// Whether one of them has received this message by now, or is a fault that has hit it.
+    pub(super) fn has_message(&self, input: &SceneInput<'_>, serial: u32) -> bool {
+        self.up_to(input.event).any(|(event, _)| input.recording.row(event).is_some_and(|row| row.message == serial))
+    }
 }
 
 /// The playhead of a playground, in simulated time.

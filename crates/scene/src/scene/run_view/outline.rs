@@ -14,7 +14,7 @@ use super::rows::Reading;
 use super::table::model::former_role;
 use super::table::plan::live_width;
 use super::table::samples::Samples;
-use crate::model::{Map, ProcessId, ReplyVerdict, RoleStyle, Set, Value, interned};
+use crate::model::{IndicationKind, Map, ProcessId, ReplyVerdict, RoleStyle, Set, Value, interned};
 use crate::scene::input::timestamps::{TimestampCache, own_stamp};
 use crate::scene::words::moves::is_wait;
 use crate::scene::words::narration::{is_program, narrate_replayed};
@@ -61,6 +61,7 @@ pub struct PhaseStrip {
 #[derive(Clone, Debug, Default)]
 pub(super) struct StepNote {
     pub phases: PhaseStrip,
+    ignored_phases: Option<PhaseStrip>,
     pub caption: String,
     /// Whether the caption is a logical clock's timestamp, which every event shows.
     pub is_timestamp: bool,
@@ -161,6 +162,11 @@ impl Outline {
         self.step(event).map(|step| step.phases.clone()).unwrap_or_default()
     }
 
+    /// The phases to draw. An ignored message from another scope names that scope, and advances none of its phases.
+    pub(super) fn drawn_phases(&self, event: u32) -> PhaseStrip {
+        self.step(event).and_then(|step| step.ignored_phases.clone()).unwrap_or_else(|| self.phases(event))
+    }
+
     pub fn is_routine(&self, event: u32) -> bool {
         self.step(event).is_some_and(|step| step.is_routine)
     }
@@ -209,6 +215,10 @@ impl Outline {
         let first_sequence = recording.algorithm().view_spec().phases.first().copied().unwrap_or_default();
         let earlier = earlier.unwrap_or(PhaseStrip { sequence: first_sequence, ..PhaseStrip::default() });
         let phases = if is_routine { earlier } else { self.phases_after(recording, row, &narration, earlier) };
+        // In a live run, the strip would flicker.
+        let is_aside = is_routine && row.has(flags::IGNORED) && !self.choice.is_live;
+        let own = is_aside.then(|| self.phases_after(recording, row, &narration, phases.clone()));
+        let ignored_phases = own.filter(|own| own.scope != phases.scope).map(|own| PhaseStrip { current: "", ..own });
         let timestamp = own_stamp(recording, event).map(|(_, text)| text);
         let read = |process: ProcessId| {
             [&replayed.before, &replayed.after].map(|world| Reading::of(world, process, replayed.after.true_time()))
@@ -231,6 +241,7 @@ impl Outline {
         }
         let mut step = StepNote {
             phases,
+            ignored_phases,
             is_timestamp: timestamp.is_some(),
             caption: timestamp.unwrap_or_else(|| narration.caption.clone()),
             key: narration.key.clone(),
@@ -291,23 +302,53 @@ impl Outline {
         for index in 0..self.samples.columns.len() {
             let column = self.samples.columns[index].column;
             let Some(before) = before.as_ref().filter(|_| !column.counted_kinds.is_empty()) else { continue };
-            let cell = match (before.cell(&column), after) {
-                (_, None) => StateCell::Blank,
-                (quorum @ StateCell::Quorum { .. }, Some(after)) if after.cell(&column) == StateCell::Blank => {
-                    let finished = with_last_reply(quorum.clone(), &column, recording, row);
-                    // The tally of a role that the process has lost, such as a deposed leader's, is out of date.
-                    let has_lost_role = row.has(flags::ROLE)
-                        && matches!(replayed.before.style(process), RoleStyle::Leader | RoleStyle::Candidate)
-                        && row.role == RoleStyle::Plain
-                        && row.badge > 0;
-                    let is_completed = finished != quorum && row.mark.is_some();
-                    if has_lost_role && !is_completed { StateCell::Blank } else { finished }
-                }
-                _ => continue,
+            let cell = match after {
+                Some(after) => kept_tally(recording, replayed, &column, [before.cell(&column), after.cell(&column)]),
+                None => Some(StateCell::Blank),
             };
-            self.finish_quorum(event, process, column.name, cell);
+            if let Some(cell) = cell {
+                self.finish_quorum(event, process, column.name, cell);
+            }
         }
     }
+}
+
+/// The tally to show although the process no longer has it. A blank cell clears the last one, and `None` leaves it.
+fn kept_tally(
+    recording: &Recording,
+    replayed: &ReplayedEvent,
+    column: &StateColumn,
+    [before, after]: [StateCell; 2],
+) -> Option<StateCell> {
+    let row = &replayed.step.row;
+    let has_lost_role = row.has(flags::ROLE)
+        && matches!(replayed.before.style(row.process), RoleStyle::Leader | RoleStyle::Candidate)
+        && row.role == RoleStyle::Plain
+        && row.badge > 0;
+    let has_moved_on = has_lost_role
+        || row.has(flags::BADGE)
+        || row.kind == EventKind::Request && !row.has(flags::IGNORED)
+        || row.mark == Some(IndicationKind::Leave);
+    let StateCell::Quorum { subject, .. } = &before else {
+        return (has_moved_on && after == StateCell::Blank).then_some(after);
+    };
+    let finished = with_last_reply(before.clone(), column, recording, row);
+    let has_result = row.mark.is_some_and(|mark| mark != IndicationKind::Note);
+    match &after {
+        // The step that completes one quorum shows that one, and not the next one that is pending.
+        StateCell::Quorum { subject: next, members, .. } => {
+            let is_completed = has_result && !is_reached(&before) && is_reached(&finished);
+            (is_completed && next != subject && !members.contains(&row.peer)).then_some(finished)
+        }
+        StateCell::Blank if finished != before && (row.mark.is_some() || !has_lost_role) => Some(finished),
+        // A tally that fell short stays, because it explains why the process gave up.
+        StateCell::Blank => Some(if has_moved_on || is_reached(&before) && !has_result { after } else { finished }),
+        _ => None,
+    }
+}
+
+fn is_reached(quorum: &StateCell) -> bool {
+    matches!(quorum, StateCell::Quorum { members, needed, .. } if members.len() >= usize::from(*needed))
 }
 
 /// The cells of the run's first events without any moves, so that a live table has its columns from the start.
@@ -331,13 +372,19 @@ fn with_last_reply(mut quorum: StateCell, column: &StateColumn, recording: &Reco
         let is_counted = kind.is_some_and(|kind| column.counted_kinds.contains(&kind.name));
         is_counted
             && row.kind == EventKind::Deliver
-            && !row.has(flags::IGNORED)
+            // A step with a result has used its message, even if it went on to ignore something else.
+            && (!row.has(flags::IGNORED) || row.mark.is_some_and(|mark| mark != IndicationKind::Note))
             && message.sign != Some(ReplyVerdict::No)
     });
-    if let (StateCell::Quorum { members, .. }, Some(reply)) = (&mut quorum, reply)
+    if let (StateCell::Quorum { members, needed, .. }, Some(reply)) = (&mut quorum, reply)
         && !members.contains(&reply.id.from)
     {
         members.push(reply.id.from);
+        // A process that joins in with the same kind of message counts its own, too.
+        let joins = sentence::sent_by(recording, row).iter().any(|sent| sent.kind == reply.kind);
+        if joins && members.len() < usize::from(*needed) && !members.contains(&row.process) {
+            members.push(row.process);
+        }
     }
     quorum
 }

@@ -6,6 +6,7 @@ use crate::scene::draw::text::{Font, FontTable, TextMeasure, fit};
 use crate::scene::draw::theme::Tone;
 
 const LINE_SPACING: f32 = 1.2;
+const BREAKS: [char; 2] = [' ', '-'];
 
 /// A piece of text in one font and color. A space that separates two spans belongs at the end of the first.
 #[derive(Clone, Debug, PartialEq)]
@@ -44,11 +45,13 @@ impl TextBlock {
     pub fn wrapped(spans: &[Span], max_width: f32) -> TextBlock {
         let mut block = TextBlock::default();
         let (mut line, mut used): (Vec<Span>, f32) = (Vec::new(), 0.0);
-        for span in spans {
+        for (index, span) in spans.iter().enumerate() {
             let mut is_continued = false;
-            for word in span.text.split_inclusive([' ', '-']) {
+            for word in span.text.split_inclusive(BREAKS) {
                 let width = text_width(word.trim_end(), span.font);
-                if used + width > max_width + 0.5 && !line.is_empty() {
+                let rest = if word.ends_with(BREAKS) { 0.0 } else { width_to_break(&spans[index + 1..]) };
+                let needed = if width + rest > max_width { width } else { width + rest };
+                if used + needed > max_width + 0.5 && !line.is_empty() {
                     block.lines.push(std::mem::take(&mut line));
                     (used, is_continued) = (0.0, false);
                 }
@@ -139,6 +142,13 @@ impl TextBlock {
     pub fn draw_after(&self, list: &mut DisplayList, left: Point) {
         self.draw(list, left - pt(0.0, 0.5 * self.height()), Anchor::Start);
     }
+}
+
+/// The width of the text before the first break, such as the “’s” that follows a bold name.
+fn width_to_break(spans: &[Span]) -> f32 {
+    let Some((span, later)) = spans.split_first() else { return 0.0 };
+    let word = span.text.split_inclusive(BREAKS).next().unwrap_or("");
+    text_width(word.trim_end(), span.font) + if word.ends_with(BREAKS) { 0.0 } else { width_to_break(later) }
 }
 
 /// The largest font on a line.

@@ -116,6 +116,15 @@ pub fn timer_cell(world: &World, host: &Host, names: &[&str], now: Time) -> Stat
     let Some(next) = timers.min_by_key(|armed| armed.due) else { return StateCell::Blank };
     let (left, whole) = (next.due.since(now), next.due.since(next.set).max(1));
     let rounded = left.div_ceil(1_000).saturating_mul(1_000);
-    let item = CellItem::new(short_duration(rounded)).note(if names.len() == 1 { "" } else { name_of(next.timer) });
+    let note = if names.len() == 1 { String::new() } else { timer_label(name_of(next.timer)) };
+    let item = CellItem::new(short_duration(rounded)).note(note);
     StateCell::Gauge(item, (left.saturating_mul(100) / whole).min(100) as u8)
+}
+
+/// A timer's released name can't change, but “missing leader” would read as a status, and Chord's is British.
+pub fn timer_label(name: &str) -> String {
+    match name.strip_prefix("missing ") {
+        Some(awaited) => format!("{awaited} timeout"),
+        None => name.replace('_', " ").replace("stabilisation", "stabilization"),
+    }
 }

@@ -10,7 +10,7 @@ use orrery_core::internal::typical_delay;
 use super::options::RunOptions;
 use super::outline::Outline;
 use super::sizes::Sizes;
-use crate::model::{Map, ProcessId, Set, Time};
+use crate::model::{IndicationKind, Map, ProcessId, Set, Time};
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::input::palette::Palette;
 use crate::scene::input::scene_input::SceneInput;
@@ -54,6 +54,23 @@ const ATTEMPTS: [(Omission, &[f32]); 3] = [
     (Omission::Unnamed, &[1.0, 0.82, 0.66, 0.52, 0.4, 0.3, 0.2, 0.1]),
 ];
 const FACTORS_FOR_A_SHORT_RUN: [f32; 5] = [1.6, 1.25, 1.0, 0.82, 0.66];
+const FACTORS_FOR_AN_ENDING: [f32; 5] = [1.0, 0.82, 0.66, 0.52, 0.4];
+/// An ending shows the first of these numbers of events that fits.
+const EVENTS_IN_AN_ENDING: [usize; 3] = [16, 12, 9];
+/// A landmark stays in view for at most this many events.
+const MAX_LANDMARK_AGE: u32 = 600;
+/// More folds than this look like stripes.
+const MAX_FOLDS: usize = 3;
+/// The attempts to fold what lies between landmarks, in order: how many of the newest events stay, whether their
+/// context stays too, the least number of events in a fold, and the factors on the usual distances.
+const ATTEMPTS_WITH_LANDMARKS: [(usize, bool, u32, &[f32]); 6] = [
+    (16, true, 6, &[0.82, 0.66, 0.52]),
+    (10, true, 6, &[0.66, 0.52]),
+    (6, true, 6, &[0.66, 0.52, 0.4]),
+    (6, false, 12, &[0.82, 0.52, 0.4]),
+    (6, false, MIN_FOLDED, &[0.66, 0.52]),
+    (2, false, MIN_FOLDED, &[0.82, 0.66, 0.52, 0.4, 0.3]),
+];
 const FACTORS_FOR_A_FIGURE: [f32; 12] = [2.0, 1.6, 1.3, 1.1, 0.95, 0.82, 0.66, 0.52, 0.4, 0.3, 0.2, 0.1];
 
 /// The distance of each drawn event from the now line.
@@ -91,10 +108,14 @@ impl TimeAxis {
         TimeAxis { events, hop, ..TimeAxis::default() }
     }
 
-    /// An event that isn't drawn counts as the one before it.
+    /// An event that isn't drawn lies in its fold, or else counts as the one before it.
     pub fn distance(&self, event: u32) -> f32 {
         match self.events.partition_point(|(drawn, _)| *drawn <= event).checked_sub(1) {
-            Some(index) => self.events[index].1,
+            Some(index) if self.events[index].0 == event => self.events[index].1,
+            Some(index) => {
+                let (before, after) = (self.events[index].1, self.events.get(index + 1).map_or(0.0, |next| next.1));
+                self.folds.iter().map(|(fold, _)| *fold).find(|fold| (after..before).contains(fold)).unwrap_or(before)
+            }
             None => self.events.first().map_or(0.0, |(_, distance)| *distance) + self.hop,
         }
     }
@@ -133,7 +154,12 @@ impl TimeAxis {
             let earlier = if event > newest { entry } else { before.distance(event) };
             (event, distance + (earlier - distance) * lag.min(1.0))
         };
-        TimeAxis::of_distances(self.events.iter().map(moved).collect(), self.hop)
+        let moved_fold = |&(distance, count): &(f32, u32)| {
+            let older = self.events.iter().rfind(|(_, older)| *older > distance)?;
+            Some((distance + moved(older).1 - older.1, count))
+        };
+        let folds = self.folds.iter().filter_map(moved_fold).collect();
+        TimeAxis { folds, ..TimeAxis::of_distances(self.events.iter().map(moved).collect(), self.hop) }
     }
 }
 
@@ -162,21 +188,10 @@ impl AxisPlanner<'_> {
         let named = self.named_events(now);
         let first_named = named.first().copied().unwrap_or(now);
         let first = self.options.first_event.unwrap_or(now.saturating_sub(LOOKBACK).min(first_named));
-        let rows = self.input.recording.rows(first, now);
-        let events: Vec<(u32, &EventRow)> = rows
-            .filter(|(event, row)| {
-                named.contains(event) && is_on_a_lane(self.input, *event, row, self.has_lane)
-                    || self.is_drawn(*event, row)
-            })
-            .collect();
-        let fits = |axis: &TimeAxis, event: u32| {
-            axis.events.first().is_none_or(|(oldest, _)| *oldest <= event && axis.distance(event) <= self.room)
-        };
+        let events = self.drawn_events(first, now, &named);
         let oldest = events.first().map_or(now, |(event, _)| *event);
-        let showing = |event: u32, events: &[(u32, &EventRow)], factors: &[f32]| {
-            let needed = events.iter().map(|(drawn, _)| *drawn).find(|drawn| *drawn >= event).unwrap_or(now);
-            factors.iter().map(|factor| self.lay_out(events, now, *factor)).find(|axis| fits(axis, needed))
-        };
+        let showing =
+            |event: u32, events: &[(u32, &EventRow)], factors: &[f32]| self.showing(event, events, now, factors);
         if !self.options.figure_steps.is_empty() {
             return self.stretched(&events, now);
         }
@@ -187,7 +202,13 @@ impl AxisPlanner<'_> {
         if self.options.first_event.is_some() || !self.options.cuts.is_empty() {
             return showing(oldest, &events, &FACTORS_FOR_A_FIGURE).unwrap_or_else(|| self.squeezed(&events, now));
         }
-        let whole = showing(oldest, &events, &FACTORS_FOR_A_SHORT_RUN);
+        let ending = |count: &usize| {
+            let (event, _) = events.get(events.len().saturating_sub(*count)).filter(|_| self.options.is_ending)?;
+            showing(first_named.min(*event), &events, &FACTORS_FOR_AN_ENDING)
+        };
+        let whole =
+            showing(oldest, &events, &FACTORS_FOR_A_SHORT_RUN).or_else(|| EVENTS_IN_AN_ENDING.iter().find_map(ending));
+        let whole = self.with_landmarks(whole, &named, now);
         let with_omissions = |(omission, factors): &(Omission, &[f32])| {
             let is_kept = |(event, row): &&(u32, &EventRow)| {
                 named.contains(event) || !self.is_omitted(*event, row, *omission, now)
@@ -197,6 +218,82 @@ impl AxisPlanner<'_> {
         whole.or_else(|| ATTEMPTS.iter().find_map(with_omissions)).unwrap_or_else(|| {
             self.squeezed(&events.iter().filter(|(event, _)| named.contains(event)).copied().collect::<Vec<_>>(), now)
         })
+    }
+
+    fn drawn_events(&self, first: u32, now: u32, named: &Set<u32>) -> Vec<(u32, &EventRow)> {
+        let is_drawn = |(event, row): &(u32, &EventRow)| {
+            let is_named = named.contains(event) || self.options.landmarks.has_event(*event);
+            is_named && is_on_a_lane(self.input, *event, row, self.has_lane) || self.is_drawn(*event, row)
+        };
+        self.input.recording.rows(first, now).filter(is_drawn).collect()
+    }
+
+    /// Lays out these events with the first factor at which the view reaches back to `event`.
+    fn showing(&self, event: u32, events: &[(u32, &EventRow)], now: u32, factors: &[f32]) -> Option<TimeAxis> {
+        let needed = events.iter().map(|(drawn, _)| *drawn).find(|drawn| *drawn >= event).unwrap_or(now);
+        factors.iter().map(|factor| self.lay_out(events, now, *factor)).find(|axis| self.reaches(axis, needed))
+    }
+
+    fn reaches(&self, axis: &TimeAxis, event: u32) -> bool {
+        axis.events.first().is_none_or(|(oldest, _)| *oldest <= event && axis.distance(event) <= self.room)
+    }
+
+    /// Replaces the usual axis if it misses a landmark. Where not all of them fit, the oldest are given up.
+    fn with_landmarks(&self, usual: Option<TimeAxis>, named: &Set<u32>, now: u32) -> Option<TimeAxis> {
+        let recording = self.input.recording;
+        let can_stay = |event: &u32| {
+            event + MAX_LANDMARK_AGE >= now
+                && recording.row(*event).is_some_and(|row| is_on_a_lane(self.input, *event, row, self.has_lane))
+        };
+        let sender = |event: &u32| Some(recording.message(recording.row(*event)?.message)?.sent);
+        let landmarks: Vec<u32> = self.options.landmarks.kept_at(now).filter(can_stay).collect();
+        for kept in (0..landmarks.len()).map(|skipped| &landmarks[skipped..]) {
+            let senders: Vec<u32> = kept.iter().filter_map(sender).filter(can_stay).collect();
+            let named: Set<u32> = named.iter().chain(kept).chain(&senders).copied().collect();
+            let first = named.first().copied().unwrap_or(now);
+            if usual.as_ref().is_some_and(|axis| self.reaches(axis, first)) {
+                break;
+            }
+            if let Some(axis) = self.folded_around(&named, first, now) {
+                return Some(axis);
+            }
+        }
+        usual
+    }
+
+    /// Shows the named events from `first` on, and folds as little between them as it can.
+    fn folded_around(&self, named: &Set<u32>, first: u32, now: u32) -> Option<TimeAxis> {
+        let events = self.drawn_events(first.saturating_sub(LOOKBACK), now, named);
+        let attempt = |is_wanted: &dyn Fn(u32, &EventRow) -> bool, min_folded: u32, factors: &[f32]| {
+            let is_kept =
+                |(event, row): &(u32, &EventRow)| *event < first || named.contains(event) || is_wanted(*event, row);
+            let stretches = events.chunk_by(|one, next| is_kept(one) == is_kept(next));
+            let kept = stretches.filter(|stretch| is_kept(&stretch[0]) || stretch.len() < min_folded as usize);
+            self.showing(first, &kept.flatten().copied().collect::<Vec<_>>(), now, factors)
+        };
+        // The context of the landmarks is what their messages brought about, and who has crashed or taken over.
+        let is_context = |event: u32, row: &EventRow| {
+            let is_effect =
+                |it: &MessageRow| self.options.landmarks.has_event(it.sent) && !self.palette.is_heartbeat(it);
+            matches!(row.kind, EventKind::Crash | EventKind::Heal)
+                || row.mark == Some(IndicationKind::Elected)
+                || arriving(self.input.recording, event, row).is_some_and(is_effect) && !self.outline.is_routine(event)
+        };
+        let folded = |&(newest, has_context, min_folded, factors): &(usize, bool, u32, &[f32])| {
+            let (recent, _) = *events.get(events.len().saturating_sub(newest))?;
+            attempt(&|event, row| event >= recent || has_context && is_context(event, row), min_folded, factors)
+                .filter(|axis| !has_context || axis.folds.len() <= MAX_FOLDS)
+        };
+        self.showing(first, &events, now, &FACTORS_FOR_AN_ENDING)
+            .or_else(|| {
+                attempt(
+                    &|event, row| !self.is_omitted(event, row, Omission::Routine, now),
+                    MIN_FOLDED,
+                    &FACTORS_FOR_AN_ENDING[1..4],
+                )
+                .filter(|axis| axis.folds.len() <= MAX_FOLDS)
+            })
+            .or_else(|| ATTEMPTS_WITH_LANDMARKS.iter().find_map(folded))
     }
 
     /// Replies to heartbeats that change nothing are left out, except where a cut has to pass between all events.
@@ -338,7 +435,7 @@ impl AxisPlanner<'_> {
         let lane_gap = (15.0 * factor.sqrt()).clamp(7.0, 16.0) * scale;
         let fold_gap = 40.0 * scale * (2.0 * factor).clamp(0.4, 1.0);
         let mut axis = TimeAxis { hop, ..TimeAxis::default() };
-        let mut on_lane: Map<ProcessId, f32> = Map::new();
+        let mut on_lane: Map<ProcessId, (u32, f32)> = Map::new();
         let mut for_arrivals: Map<u32, f32> = Map::new();
         let mut later: Option<(u32, &EventRow, f32)> = None;
         for column in self.columns(events).into_iter().rev() {
@@ -357,6 +454,11 @@ impl AxisPlanner<'_> {
             for (event, row) in column {
                 let has_caption = self.outline.step(*event).is_some_and(|step| !step.caption.is_empty());
                 let gap = if has_caption { lane_gap.max(0.3 * hop) } else { lane_gap };
+                // The ring of a landmark must not enclose its neighbors.
+                let has_ring = |event: u32| self.options.landmarks.has_event(event);
+                let beside = |&(next, distance): &(u32, f32)| {
+                    distance + if has_ring(*event) || has_ring(next) { gap.max(22.0 * scale) } else { gap }
+                };
                 let sent = recording.sent_between(*event, *event);
                 let is_under_way =
                     sent.take(8).filter(|serial| !self.options.hidden_messages.contains(serial)).any(|serial| {
@@ -365,7 +467,7 @@ impl AxisPlanner<'_> {
                             .is_some_and(|message| message.ended > now || message.ended == message.sent)
                     });
                 distance = distance
-                    .max(on_lane.get(&row.process).map_or(0.0, |next| next + gap))
+                    .max(on_lane.get(&row.process).map_or(0.0, beside))
                     .max(for_arrivals.get(event).copied().unwrap_or(0.0))
                     .max(if is_under_way { self.sizes.disc_radius + 0.85 * hop } else { 0.0 });
             }
@@ -374,7 +476,7 @@ impl AxisPlanner<'_> {
             }
             for (event, row) in column.iter().rev() {
                 axis.events.push((*event, distance));
-                on_lane.insert(row.process, distance);
+                on_lane.insert(row.process, (*event, distance));
                 if let Some(message) = arriving(recording, *event, row) {
                     let is_recent = distance < 1.6 * hop || !self.options.figure_steps.is_empty();
                     let room = if is_recent { hop } else { OLD_HOP_SHARE * hop };

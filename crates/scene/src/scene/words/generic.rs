@@ -75,10 +75,14 @@ pub(super) fn caption(recording: &Recording, event: u32, row: &EventRow) -> Stri
         EventKind::Clock => "clock changes",
         EventKind::Byzantine => "Byzantine",
         EventKind::Omission => "omissions",
-        EventKind::Cut if row.peer == NO_PROCESS => "partition",
+        EventKind::Cut if row.peer == NO_PROCESS => match recording.act(event) {
+            Some(Action::Fault(Fault::Partition { one_way: true, .. })) => "one-way partition",
+            _ => "partition",
+        },
         EventKind::Heal if row.peer == NO_PROCESS => "network heals",
         EventKind::Cut if row.peer.to_string().len() == 1 => {
-            return format!("link {}–{} cut", row.process, row.peer);
+            let is_one_way = matches!(recording.act(event), Some(Action::Fault(Fault::Cut { both: false, .. })));
+            return cut_caption(row.process, row.peer, !is_one_way);
         }
         EventKind::Cut => "link cut",
         EventKind::Heal => "link restored",
@@ -99,6 +103,10 @@ pub(super) fn caption(recording: &Recording, event: u32, row: &EventRow) -> Stri
         },
     };
     caption.to_owned()
+}
+
+pub(in crate::scene) fn cut_caption(from: ProcessId, to: ProcessId, is_two_way: bool) -> String {
+    format!("link {from}{}{to} cut", if is_two_way { "–" } else { "→" })
 }
 
 /// The directive that this event carries out, if any.

@@ -71,6 +71,39 @@ fn logged_event(recording: &Recording, event: u32, row: &EventRow) -> Narration 
     Narration::new(format!("{start}…"), format!("…{rest}")).caption(caption)
 }
 
+/// The first property that an event violates.
+struct Violated<'a> {
+    property: &'a str,
+    /// What went wrong, as a sentence.
+    what: String,
+    /// Whether it is a liveness property that can no longer come true.
+    is_stuck: bool,
+}
+
+impl Violated<'_> {
+    fn at(event: u32, replayed: &ReplayedEvent) -> Option<Violated<'_>> {
+        let safety = replayed.after.violations().iter().find(|violated| violated.event == event);
+        let safety = safety.map(|first| (first.property, first.violation.sentence.clone()));
+        let is_stuck = safety.is_none();
+        let (index, what) = safety.or_else(|| unreached_property(&replayed.after))?;
+        let property = property_label(&replayed.after, index, replayed.step.row.at_process());
+        Some(Violated { property, what: sentence::with_full_stop(sentence::capital(&what)), is_stuck })
+    }
+
+    fn verdict(&self) -> String {
+        match self.is_stuck {
+            // The last step of a run that gets stuck is usually not to blame.
+            true => format!("Nothing else will happen, which violates “{}.”", self.property),
+            false => format!("This violates the property “{}.”", self.property),
+        }
+    }
+}
+
+/// A sentence that names the property that this event violates, if there is one.
+pub fn verdict_at(recording: &Recording, event: u32) -> Option<String> {
+    Violated::at(event, &recording.replayed(event)).map(|violated| violated.verdict())
+}
+
 /// Puts the first violation of this event in the headline, and what the process did on the second line.
 fn with_violation(
     mut narration: Narration,
@@ -79,18 +112,9 @@ fn with_violation(
     replayed: &ReplayedEvent,
     is_move: bool,
 ) -> Narration {
-    let safety = replayed.after.violations().iter().find(|violated| violated.event == event);
-    let safety = safety.map(|first| (first.property, first.violation.sentence.clone()));
-    let is_stuck = safety.is_none();
-    let Some((index, what)) = safety.or_else(|| unreached_property(&replayed.after)) else { return narration };
-    let property = property_label(&replayed.after, index, replayed.step.row.at_process());
-    let what = sentence::with_full_stop(sentence::capital(&what));
+    let Some(violated) = Violated::at(event, replayed) else { return narration };
+    let (verdict, Violated { property, what, is_stuck }) = (violated.verdict(), violated);
     let step = std::mem::take(&mut narration.headline);
-    let verdict = match is_stuck {
-        // The last step of a run that gets stuck is usually not to blame.
-        true => format!("Nothing else will happen, which violates “{property}.”"),
-        false => format!("This violates the property “{property}.”"),
-    };
     // The step's own reason often explains the disabled rule, so it stays if there is room.
     let with_reason = format!("{step} {} {verdict}", narration.reason);
     let keeps_reason = !narration.reason.is_empty() && with_reason.chars().count() <= MAX_REASON_CHARS;
@@ -107,7 +131,7 @@ fn with_violation(
             (step, verdict)
         }
         _ if lists_values => {
-            let candidates = [format!("{verdict} {}", narration.reason), format!("{verdict} {what}")];
+            let candidates = [format!("{} {verdict}", narration.reason), format!("{verdict} {what}")];
             let has_room = |reason: &String| reason.chars().count() <= MAX_REASON_CHARS;
             let mut candidates = candidates.into_iter().skip(usize::from(narration.reason.is_empty()));
             (step, candidates.find(has_room).unwrap_or(verdict))
@@ -118,7 +142,20 @@ fn with_violation(
     };
     narration.is_routine = false;
     if narration.caption.is_empty() {
-        "violation".clone_into(&mut narration.caption);
+        let caption = match narration.key.as_str() {
+            _ if is_stuck && is_move => "stuck",
+            _ if is_stuck => "run ends",
+            "" => "violation",
+            // The lane already names the process.
+            key => key.strip_prefix(&format!("{} ", replayed.step.row.process)).unwrap_or(key),
+        };
+        caption.clone_into(&mut narration.caption);
+        // Captions are in lowercase, except for names such as “B”, “AppendEntries”, and “Client 1”.
+        let word = caption.split(' ').next().unwrap_or("");
+        let is_name = recording.process_names().iter().any(|name| name.split(' ').next() == Some(word));
+        if word.len() > 1 && !is_name && word.bytes().skip(1).all(|letter| letter.is_ascii_lowercase()) {
+            narration.caption[..1].make_ascii_lowercase();
+        }
     }
     narration.key("Violation")
 }

@@ -17,9 +17,9 @@ pub const VIEW: ViewSpec = ViewSpec::new()
         StateColumn::new("TT.now()").shown_as("TrueTime").note("earliest to latest, in ms"),
         StateColumn::new("versions").note("value and timestamp"),
         StateColumn::new("lock").note("pending write"),
-        StateColumn::new("Commit wait").short("Wait").timer(&["end of commit wait"]),
+        StateColumn::new("Commit wait").shown_as("commit wait").short("wait").timer(&["end of commit wait"]),
         StateColumn::new("last").note("highest timestamp").optional(),
-        StateColumn::new("reads that wait").shown_as("Waiting reads").short("Reads").optional(),
+        StateColumn::new("reads that wait").shown_as("waiting reads").short("reads").optional(),
     ])
     .messages(&[
         MessageLabel::new("WRITE", "value {value}").phase(LOCKING),
@@ -69,8 +69,10 @@ pub fn state_row(state: &Spanner, env: &LocalEnv, options: &Options) -> StateRow
     let shard = match state {
         Spanner::Shard(shard) => shard,
         Spanner::Client(client) => {
-            let operation = client.pending_request.map_or("no transaction".to_owned(), |request| request.description());
-            return StateRow::new("client").pair("", StateCell::value(operation));
+            return match client.pending_request {
+                Some(request) => StateRow::new("client").pair("pending", StateCell::value(request.description())),
+                None => StateRow::new("client").pair("", StateCell::noted("", "no transaction")),
+            };
         }
     };
     let role = match shard.lock.as_ref().map(|write| write.role) {

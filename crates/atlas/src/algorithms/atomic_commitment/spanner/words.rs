@@ -47,6 +47,7 @@ fn client(step: &Step<'_>) -> Option<Narration> {
                 "This is a read-only transaction. It takes no locks and reads a snapshot of both shards. Its \
                  timestamp is the upper bound of the client’s TrueTime interval.",
             )
+            .caption(format!("read at {}", exact_millis(*at)))
         }
         (StepCause::Request(request), _) => Narration::new(
             format!("{me} wants to {}, so it sends WRITE to {to}.", request.description()),
@@ -59,13 +60,15 @@ fn client(step: &Step<'_>) -> Option<Narration> {
             "The transaction has now finished, so external consistency holds only if every write that starts later \
              gets a higher timestamp.",
         )
-        .caption(format!("done at {}", exact_millis(*at))),
+        .caption(format!("timestamp {}", exact_millis(*at)))
+        .counts("", StateCell::value(format!("committed at {}", exact_millis(*at)))),
         (StepCause::Message { from, .. }, Some(Indication::Read { x, y, at })) => Narration::new(
             format!("{me} receives a VALUE message from {from}, so it has now read x = {x} and y = {y}."),
             format!("The snapshot read should show exactly the writes with timestamps up to {}.", exact_millis(*at)),
         )
         .key("Snapshot read")
-        .caption(format!("reads {x}, {y}")),
+        .caption(format!("reads {x}, {y}"))
+        .counts("", StateCell::value(format!("has read x = {x}, y = {y}"))),
         (StepCause::Message { from, message: Message::Value { value, .. } }, _) => Narration::new(
             format!("{me} receives the value {value} in a VALUE message from {from} and waits for the other shard."),
             "",
@@ -121,8 +124,8 @@ fn shard(step: &Step<'_>, after: &Shard) -> Option<Narration> {
                 )
             } else {
                 format!(
-                    "{me} skips the commit wait. That’s only safe if the timestamp is already in the past on every \
-                     clock."
+                    "{me} skips the commit wait. That’s only safe if its whole TrueTime interval is already past the \
+                     timestamp."
                 )
             },
         )
@@ -144,8 +147,9 @@ fn shard(step: &Step<'_>, after: &Shard) -> Option<Narration> {
         _ if step.ran_line(label::PREPARE) => Narration::new(
             format!("{me} receives PREPARE, locks {variable}, and replies with PREPARED."),
             format!(
-                "The reply carries a lower bound on the commit timestamp. This bound is higher than any timestamp that \
-                 {me} has used."
+                "The reply says that the commit timestamp must be at least {}, which is just above the highest \
+                 timestamp that {me} had used.",
+                exact_millis(after.last)
             ),
         )
         .caption(format!("locks {variable}")),
@@ -186,6 +190,7 @@ fn read(step: &Step<'_>, after: &Shard, from: ProcessId, at: u64) -> Narration {
             format!("{me} answers {from}’s READ with a VALUE message that contains {}.", after.versions.at(at)),
             reason,
         )
+        .caption(format!("returns {}", after.versions.at(at)))
     } else {
         Narration::new(format!("{me} receives {from}’s READ request but can’t answer it yet."), reason)
             .key("Read waits")

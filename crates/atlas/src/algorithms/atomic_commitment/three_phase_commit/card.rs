@@ -18,7 +18,7 @@ pub const CARD: Card = Card {
     timing: Synchrony::Synchronous,
     failures: FailureModel::CrashStop,
     links: LinkGuarantee::Perfect,
-    assumes: "A message is late only if its sender has crashed. A network partition violates this \
+    assumes: "A timeout expires only if the expected sender has crashed. A network partition violates this \
               assumption, and the two sides might then reach different decisions. Any number of processes can crash.",
     roles: &[
         ("coordinator", "initially A; after a crash, the next live process"),

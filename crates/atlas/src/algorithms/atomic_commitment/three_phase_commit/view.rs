@@ -14,8 +14,8 @@ pub const VIEW: ViewSpec = ViewSpec::new()
     .columns(&[
         StateColumn::new("state"),
         StateColumn::new("coordinator").short("coord.").note("as far as it knows"),
-        StateColumn::new("answered").shown_as("Replies").counts(&["VOTE", "ACK"]),
-        StateColumn::new("Timeout").timer(&[]),
+        StateColumn::new("answered").shown_as("replies").counts(&["VOTE", "ACK"]),
+        StateColumn::new("Timeout").shown_as("timeout").timer(&[]),
     ])
     .messages(&[
         MessageLabel::new("CAN-COMMIT", "").phase(VOTING),
@@ -33,6 +33,10 @@ pub const VIEW: ViewSpec = ViewSpec::new()
         ("state", "initial, wait, prepared, committed, or aborted"),
         ("coordinator", "the first process that it doesn’t suspect"),
         ("answered", "participants that have replied in this phase"),
+    ])
+    .scenarios(&[
+        ScenarioView::of(&["three-phases", "one-refuses"]).columns(&["state", "answered", "Timeout"]),
+        ScenarioView::of(&["decide-alone"]).columns(&["state", "Timeout"]),
     ]);
 
 pub fn state_row(process: &ThreePhaseCommit, env: &LocalEnv) -> StateRow {
@@ -43,7 +47,7 @@ pub fn state_row(process: &ThreePhaseCommit, env: &LocalEnv) -> StateRow {
     };
     let note = match process.state {
         Phase::Initial if process.will_vote_no => "will vote no",
-        Phase::Wait if !process.is_coordinator() => "in doubt",
+        Phase::Wait if process.id != COORDINATOR => "in doubt",
         Phase::Prepared => "all voted yes",
         Phase::Recovered => "no state",
         _ => "",

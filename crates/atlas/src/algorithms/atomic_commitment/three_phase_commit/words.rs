@@ -59,7 +59,8 @@ fn received(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
             "Any process that knows the outcome can pass it on, so there is no need for another round of messages.",
         )
         .phase(TERMINATING)
-        .key("Decision shared"),
+        .key("Decision shared")
+        .caption("shares the decision"),
         Message::CanCommit if step.ran_line(label::VOTE_NO) => Narration::new(
             format!("{me} receives CAN-COMMIT, replies with a “no” vote, and aborts."),
             format!(
@@ -135,13 +136,18 @@ fn decision(step: &Step<'_>) -> Narration {
             "Even a single “no” vote aborts the transaction, and aborting doesn’t require a pre-commit phase.",
         ),
         StepCause::Message { .. } => Narration::new(
-            format!("{me} gets the last ACK, so it {verb}s and sends {name} to {to}."),
+            format!(
+                "{me} {verb}s because the last ACK confirms that {} {} {}.",
+                names(&after.answered),
+                if after.answered.len() == 1 { "is" } else { "are" },
+                if commits { "prepared" } else { "also in the wait state" }
+            ),
             if commits {
                 "Every participant that replied is prepared, so any of them would also commit if it had to take over."
                     .to_owned()
             } else {
                 format!(
-                    "{me} is in the wait state. The protocol lets a process commit only after every live process is \
+                    "{me} was in the wait state. The protocol lets a process commit only after every live process is \
                      prepared, so {me} concludes that no process has committed."
                 )
             },
@@ -181,7 +187,8 @@ fn termination(step: &Step<'_>, before: &ThreePhaseCommit) -> Narration {
         return Narration::new(
             format!("{me} times out waiting for {suspect} and sends a HELP message to {to}."),
             format!("After a timeout, {me} assumes that {suspect} has crashed and turns to the next process in line."),
-        );
+        )
+        .caption("timeout");
     }
     let (verb, _) = outcome(step.after);
     Narration::new(

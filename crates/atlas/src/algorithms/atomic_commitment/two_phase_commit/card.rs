@@ -96,7 +96,7 @@ pub const CARD: Card = Card {
         Variant {
             id: "always-abort",
             rule: "When every participant has voted yes, the coordinator commits.",
-            instead: "The coordinator aborts regardless of the votes. All processes agree and none blocks, but \
+            instead: "The coordinator aborts regardless of the votes. All processes agree and no process blocks, but \
                       nothing ever commits.",
             breaks: "abort validity",
         },

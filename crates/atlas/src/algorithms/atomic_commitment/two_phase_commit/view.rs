@@ -11,11 +11,11 @@ pub const VIEW: ViewSpec = ViewSpec::new()
     .tiers(&[&["coordinator"], &["participant"]])
     .playground(PlaygroundSpec::new().manual().opening(&[(1, A, "commit")]))
     .columns(&[
-        StateColumn::new("State"),
+        StateColumn::new("State").shown_as("state"),
         StateColumn::new("log").note("write-ahead log").on_disk(),
-        StateColumn::new("voted yes").shown_as("Yes votes").short("Votes").counts(&["VOTE"]),
-        StateColumn::new("Timeout").timer(&[]),
-        StateColumn::new("not acknowledged").shown_as("Missing ACKs").short("No ACK").optional(),
+        StateColumn::new("voted yes").shown_as("yes votes").short("votes").counts(&["VOTE"]),
+        StateColumn::new("Timeout").shown_as("timeout").timer(&[]),
+        StateColumn::new("not acknowledged").shown_as("missing ACKs").short("no ACK").optional(),
     ])
     .messages(&[
         MessageLabel::new("PREPARE", "T{transaction}").phase(PREPARING),

@@ -150,7 +150,8 @@ fn participant(step: &Step<'_>, after: &Cohort) -> Option<Narration> {
                 "{me} voted yes, so it can neither commit nor abort on its own. It keeps its locks and asks whether \
                  any other process knows the decision."
             ),
-        ),
+        )
+        .caption("timeout"),
         _ if step.ran_line(label::VOTE_YES) => Narration::new(
             format!("{me} receives PREPARE and replies with a “yes” vote."),
             format!(
@@ -203,8 +204,7 @@ fn decision_received(step: &Step<'_>, from: ProcessId, outcome: Outcome, own: Ph
         COORDINATOR => format!("{me} writes the outcome to its log, releases its locks, and replies with an ACK."),
         _ => format!("It doesn’t matter which process passes on the decision. {me} logs it and releases its locks."),
     };
-    Narration::new(format!("{me} receives a DECISION message from {from} that says to {verb}, so it {verb}s."), reason)
-        .caption(format!("{verb}s"))
+    Narration::new(format!("{me} receives {from}’s DECISION and {verb}s."), reason).caption(format!("{verb}s"))
 }
 
 /// The step in which a process that knows the outcome answers an inquiry.
@@ -218,7 +218,7 @@ fn answer(step: &Step<'_>) -> Option<Narration> {
         ),
         "Any process that knows the outcome can pass it on. This is called the cooperative termination protocol.",
     );
-    Some(narration.phase(RECOVERING).key("Decision shared"))
+    Some(narration.phase(RECOVERING).key("Decision shared").caption("shares the decision"))
 }
 
 fn sent_outcome(step: &Step<'_>) -> Option<Outcome> {

@@ -70,7 +70,9 @@ fn receipt(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
             (
                 "",
                 format!(
-                    "{me} now has 2f + 1 = {ready_quorum} READY messages for the value {m}, so at least f + 1 of them come from correct processes."
+                    "{me} now has the {ready_quorum} READYs for {m} that it needs (2f + 1). At least {} of them must \
+                     be from correct processes, which send the same READY to every process.",
+                    faulty + 1
                 ),
             )
         };
@@ -88,14 +90,16 @@ fn receipt(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
         };
         let reason = format!("{me} now has a quorum of {echoes} ECHO messages for the value {m}. {uniqueness}");
         return Narration::new(format!("{receives} and broadcasts a READY message."), reason)
-            .key(format!("READY for {m}"));
+            .key(format!("READY for {m}"))
+            .caption(format!("ready for {m}"));
     }
     if step.ran_line(label::JOIN) {
         let reason = format!(
             "{joined}. This rule ensures that if one correct process delivers a value, all correct processes do."
         );
         return Narration::new(format!("{receives} and broadcasts its own READY message."), reason)
-            .key("Amplification");
+            .key("Amplification")
+            .caption("amplifies");
     }
     match message {
         Message::Send(_) => Narration::new(
@@ -123,7 +127,8 @@ fn receipt(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
             format!("{receives} but doesn’t send a READY message of its own."),
             format!("{joined}. It should now send its own READY, but that rule (amplification) is disabled."),
         )
-        .key("No amplification"),
+        .key("No amplification")
+        .caption("no READY"),
         Message::Ready(_) => Narration::new(
             format!("{receives} and keeps waiting."),
             format!(

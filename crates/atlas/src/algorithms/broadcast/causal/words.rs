@@ -51,7 +51,19 @@ fn arrival(step: &Step<'_>, carrier: &str, data: &Data<Stamped>) -> Option<Narra
     let (origin, message) = (data.key.0, &data.payload);
     let (m, vector) = (message.name(origin), StateCell::slots(message.stamp.iter()));
     if step.ignore_reason().is_some() || origin == me {
-        return Some(Narration::routine(format!("{me} ignores {carrier} because it already has {m}.")));
+        let mut narration = Narration::routine(format!("{me} ignores {carrier} because it already has {m}."));
+        narration.reason = if origin == me {
+            format!(
+                "{m} is {me}’s own message. It comes back because the receivers relay it to every process in case \
+                 the sender has crashed."
+            )
+        } else {
+            format!(
+                "Another copy of {m} reached {me} first. Only the first copy counts, so that no message is delivered \
+                 twice."
+            )
+        };
+        return Some(narration);
     }
     let delivered = after.delivered.get(before.delivered.len()..)?;
     let Some((_, released)) = delivered.split_first() else { return Some(held_back(step, carrier, data)) };
@@ -65,11 +77,15 @@ fn arrival(step: &Step<'_>, carrier: &str, data: &Data<Stamped>) -> Option<Narra
             format!("{m} was the missing dependency, so {} can now leave the hold-back queue.", message_names(released))
         }
         None if message.stamp.iter().sum::<u32>() == 1 => {
-            format!("The vector {vector} shows that {m} has no causal dependencies.")
+            format!("{m}’s vector, {vector}, counts only {m} itself, so there is no earlier message to wait for.")
         }
+        None if dependencies(step, origin, message).iter().any(|key| !before.delivered.contains(key)) => format!(
+            "{m} depends on a message that {me} hasn’t delivered. In this run, {me}’s vector counts that message \
+             anyway, so {me} doesn’t wait for it."
+        ),
         None => format!(
-            "{m} is the next message from {origin}, and the vector {vector} shows that {me} has already delivered \
-             all of its dependencies."
+            "{m}’s vector, {vector}, shows that it depends on {}, which {me} has already delivered.",
+            message_names(&dependencies(step, origin, message))
         ),
     };
     let relays = if step.ran_line(reliable::label::EAGER) {
@@ -83,6 +99,15 @@ fn arrival(step: &Step<'_>, carrier: &str, data: &Data<Stamped>) -> Option<Narra
         Some((sender, _)) => narration.key("Out of order").compares(me, "V", u32::from(sender.0) + 1),
         None => narration,
     })
+}
+
+/// The messages that a message’s vector counts, apart from the message itself.
+fn dependencies(step: &Step<'_>, origin: ProcessId, message: &Stamped) -> Vec<BroadcastId> {
+    let own = (origin, message.stamp[origin.index()]);
+    ProcessId::all(step.process_count)
+        .flat_map(|sender| (1..=message.stamp[sender.index()]).map(move |number| (sender, number)))
+        .filter(|key| *key != own)
+        .collect()
 }
 
 fn held_back(step: &Step<'_>, carrier: &str, data: &Data<Stamped>) -> Narration {

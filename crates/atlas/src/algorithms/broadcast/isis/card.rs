@@ -16,7 +16,7 @@ pub const CARD: Card = Card {
     timing: Synchrony::Asynchronous,
     failures: FailureModel::None,
     links: LinkGuarantee::Perfect,
-    assumes: "No process crashes, because every process must propose a sequence number for every message. Messages \
+    assumes: "No process may crash, because every process must propose a sequence number for every message. Messages \
               may be reordered.",
     roles: &[("member", "broadcasts messages, proposes sequence numbers, and delivers in the agreed order")],
     costs: &[

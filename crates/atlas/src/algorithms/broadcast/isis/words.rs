@@ -144,8 +144,15 @@ fn agreed(step: &Step<'_>, key: BroadcastId, stamp: Stamp) -> Option<Narration> 
                 number_text(other)
             )
         }
-        ([_], _) => "The message at the head of the hold-back queue can be delivered once its sequence number is final, because the numbers of the other messages can only increase."
-            .to_owned(),
+        ([only], Some((next, proposed))) => format!(
+            "{}’s number is final. {next} is still in {me}’s queue with {}, and that number can’t go down, so {me} \
+             doesn’t wait for it.",
+            broadcast_name(*only),
+            number_text(proposed)
+        ),
+        ([_], None) => {
+            format!("{m}’s number is now final, and {me} has no other message in its queue that could come first.")
+        }
         _ => "The message at the head of the hold-back queue now has a final sequence number, so it can be \
              delivered. The messages right behind it are delivered too, because their numbers are also final."
             .to_owned(),

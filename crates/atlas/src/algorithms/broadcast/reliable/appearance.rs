@@ -11,7 +11,7 @@ impl<P: Payload> Appearance for Reliable<P> {
         .plain_role("receiver")
         .columns(&[
             StateColumn::new("delivered").queue(),
-            StateColumn::new("Relayed").queue(),
+            StateColumn::new("Relayed").shown_as("relayed").queue(),
             StateColumn::new("from").shown_as("saved").note("to relay after a crash").queue(),
             StateColumn::new("crashed").shown_as("suspected"),
         ])

@@ -35,13 +35,25 @@ pub fn narrate<P: Payload>(step: &StepView<'_, Reliable<P>>) -> Option<Narration
 fn arrival<P: Payload>(step: &StepView<'_, Reliable<P>>, message: &str, key: BroadcastId) -> Option<Narration> {
     let (me, origin, m) = (step.me, key.0, broadcast_name(key));
     if step.ignore_reason().is_some() {
-        return Some(Narration::routine(format!("{me} ignores {message} because it has already delivered {m}.")));
+        let mut narration = Narration::routine(format!("{me} ignores {message} because it has already delivered {m}."));
+        narration.reason = match step.sender() {
+            Some(from) if from != origin => format!(
+                "{from} can’t tell which processes are missing {m}, so it relays the message to all of them. {me} \
+                 doesn’t need this copy and must not deliver {m} twice."
+            ),
+            _ => format!("Another copy of {m} arrived first, and a process must not deliver the same message twice."),
+        };
+        return Some(narration);
     }
     let relays = step.sent().next().is_some();
     let relaying = if relays { " and relays it" } else { "" };
     if step.before?.delivered.contains(&key) {
-        let reason = "Duplicate detection is disabled, so every copy is treated as a new message.";
-        return delivery(&[key], format!("After receiving {message}, {me} delivers {m} again{relaying}."), reason);
+        let reason = format!(
+            "{me} already has {m} and should ignore this copy. Duplicate detection is disabled, so every copy is \
+             treated as a new message."
+        );
+        let headline = format!("After receiving {message}, {me} delivers {m} again{relaying}.");
+        return Some(delivery(&[key], headline, reason)?.caption(format!("{m} again")));
     }
     let reason = match (step.ran_line(label::EAGER), step.ran_line(label::ORPHAN)) {
         (true, _) | (_, true) if !relays => {
@@ -95,5 +107,5 @@ fn suspicion<P: Payload>(step: &StepView<'_, Reliable<P>>) -> Option<Narration> 
         )
         .key("Suspicion"),
     }
-    .caption("suspects"))
+    .caption(if suspected.contains(' ') { "suspects".to_owned() } else { format!("suspects {suspected}") }))
 }

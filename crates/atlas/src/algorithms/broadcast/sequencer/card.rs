@@ -17,8 +17,8 @@ pub const CARD: Card = Card {
     timing: Synchrony::Asynchronous,
     failures: FailureModel::None,
     links: LinkGuarantee::Perfect,
-    assumes: "No process crashes, because messages can't be ordered without the sequencer. Messages may be reordered. \
-              If channels are FIFO, each sender's messages are also delivered in the order they were sent.",
+    assumes: "No process may crash, because messages can't be ordered without the sequencer. Messages may be \
+              reordered. If channels are FIFO, each sender's messages are also delivered in the order they were sent.",
     roles: &[
         ("sequencer", "is process A, which assigns a sequence number to every message"),
         ("member", "broadcasts messages and delivers them in sequence number order"),

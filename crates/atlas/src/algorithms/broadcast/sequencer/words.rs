@@ -50,6 +50,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                 ),
             )
             .key("DATA missing")
+            .caption("waits for DATA")
         }
         StepCause::Message { message: Message::Order { place, key }, .. } => ordered(step, "ORDER", *key, *place)?,
         StepCause::Message { message: Message::Sequenced { place, data }, .. } => {
@@ -131,7 +132,17 @@ fn ordered(step: &Step<'_>, name: &str, key: BroadcastId, number: u32) -> Option
                 "{m} has sequence number {number} and {me} expected number {next}, but it doesn’t wait because in-order delivery is disabled."
             )
         }
-        [_] => format!("{m} has sequence number {number}, which is the next one that {me} expects."),
+        [only] if *only == key && before.delivered.contains(&key) => format!(
+            "{me} has already delivered {m}, but this copy has a new sequence number, {number}, so {me} mistakes it \
+             for a new message."
+        ),
+        [_] if number == 1 => {
+            format!("{m} has sequence number 1, so {me} has no earlier message to wait for.")
+        }
+        [_] => format!(
+            "{m} has sequence number {number}, and {me} has already delivered number {}, so it is {m}’s turn.",
+            number.saturating_sub(1)
+        ),
         _ => {
             format!(
                 "The message with sequence number {number} fills the gap, so the messages after it can leave the \

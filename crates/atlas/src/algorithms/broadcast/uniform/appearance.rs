@@ -13,7 +13,7 @@ impl Appearance for Uniform {
         .columns(&[
             StateColumn::new("ack").shown_as("acks").note("who has the message").counts(&["DATA"]),
             StateColumn::new("delivered").queue(),
-            StateColumn::new("pending").note("received").queue(),
+            StateColumn::new("pending").shown_as("received").queue(),
             StateColumn::new("crashed").shown_as("suspected"),
         ])
         .messages(&[MessageLabel::new("DATA", "{message}"), PING_LABEL, ACK_LABEL, HEARTBEAT_LABEL])

@@ -59,8 +59,8 @@ pub const CARD: Card = Card {
     variants: &[
         Variant {
             id: "deliver-first",
-            rule: "A process delivers a message only after a majority has it. With all-ack, a process waits for every \
-                   process that it doesn't suspect.",
+            rule: "A process delivers a message only after a majority has received it. With all-ack, a process waits \
+                   for every process that it doesn't suspect.",
             instead: "A process delivers a message as soon as it receives it, as in eager reliable broadcast.",
             breaks: "uniform agreement",
         },

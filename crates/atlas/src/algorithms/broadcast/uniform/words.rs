@@ -51,7 +51,10 @@ fn arrival(step: &Step<'_>, from: ProcessId, key: BroadcastId) -> Option<Narrati
         return Some(Narration::routine(format!("{me} ignores a duplicate DATA message from {from}.")));
     }
     if before.delivered.contains(&key) {
-        return Some(Narration::routine(format!("{me} receives {from}’s DATA message but has already delivered {m}.")));
+        let mut narration =
+            Narration::routine(format!("{me} receives {from}’s DATA message but has already delivered {m}."));
+        narration.reason = format!("This copy shows that {from} has {m} too, but {me} is no longer waiting for acks.");
+        return Some(narration);
     }
     let receives = format!("{me} receives {from}’s DATA message");
     match (before.pending.contains_key(&key), step.after.delivered.contains(&key)) {
@@ -109,8 +112,8 @@ fn why_delivered(step: &Step<'_>, key: BroadcastId) -> String {
             format!("Every process that {me} doesn’t suspect has now acknowledged {m}.")
         }
         None if count > usize::from(total / 2) => format!(
-            "{me} knows that {count} of the {total} processes have {m}. That is a majority. As long as most processes \
-             stay up, at least one correct process has the message and will relay it."
+            "{me} knows that {count} of the {total} processes have {m}. That is a majority, so a copy survives as \
+             long as only a minority crashes."
         ),
         _ => format!(
             "As far as {me} knows, {m} has reached only {count} of the {total} processes. It should wait for more acknowledgments, but that rule is disabled."

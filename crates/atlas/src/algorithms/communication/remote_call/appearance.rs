@@ -16,14 +16,14 @@ impl Appearance for RemoteCall {
             StateColumn::new("answered").shown_as("saved reply").short("saved"),
             StateColumn::new("number").shown_as("call number").short("call"),
             StateColumn::new("waiting").shown_as("waiting for").short("waiting"),
-            StateColumn::new("Retry").timer(&["answer"]),
+            StateColumn::new("Retry").shown_as("retry").timer(&["answer"]),
         ])
         .messages(&[
             MessageLabel::new("CALL", "#{number} · charge {amount}").phase(words::CALL),
             MessageLabel::new("RESULT", "#{number} · total {total}").phase(words::REPLY).reply(),
         ])
         .phases(&[&[words::CALL, words::EXECUTE, words::REPLY]])
-        .unsaved(&[("volatile-memory", "answered")])
+        .unsaved(&[("volatile-memory", "answered"), ("forgotten-number", "number")])
         .meanings(&[
             ("number", "the client’s call number"),
             ("amount", "how much to charge"),
@@ -37,7 +37,7 @@ impl Appearance for RemoteCall {
             return StateRow::new("client").cell("total", None).cell("answered", None);
         }
         let reply = |(client, last): (&ProcessId, &Answered)| {
-            CellItem::new(last.result).note(format!("{client}’s #{}", last.number))
+            CellItem::new(last.result).note(format!("to {client} #{}", last.number))
         };
         let saved = if self.stable.answered.is_empty() {
             StateCell::value("none")

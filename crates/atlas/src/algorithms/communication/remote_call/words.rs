@@ -75,7 +75,7 @@ fn serve(step: &StepView<'_, RemoteCall>, from: ProcessId, number: u32, amount: 
     let last = step.before?.stable.answered.get(&from).map_or(0, |answered| answered.number);
     Some(if step.ran_line(label::REMEMBERED) {
         Narration::new(
-            format!("{me} treats CALL #{number} as a duplicate and resends its saved RESULT."),
+            format!("{me} treats CALL #{number} as a duplicate and sends its saved RESULT."),
             format!(
                 "{me} has already executed call {number} from {from}, so it doesn’t charge the account again. \
                  Duplicate detection provides at-most-once semantics."

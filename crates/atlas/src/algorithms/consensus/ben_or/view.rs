@@ -12,7 +12,7 @@ pub const VIEW: ViewSpec = ViewSpec::new()
         StateColumn::new("x").shown_as("estimate"),
         StateColumn::new("decided"),
         StateColumn::new("reports").note("in this round"),
-        StateColumn::new("proposals").shown_as("last proposals").short("proposals").note("? means no value"),
+        StateColumn::new("proposals").note("? means no value"),
         StateColumn::new("k").shown_as("round"),
     ])
     .messages(&[
@@ -46,7 +46,7 @@ fn proposal_text(value: Option<u32>) -> String {
 }
 
 /// A proposed value for labels and sentences, where a bare “?” would be unclear.
-pub fn proposal_phrase(value: Option<u32>) -> String {
+fn proposal_phrase(value: Option<u32>) -> String {
     value.map_or("with no value".to_owned(), |value| value.to_string())
 }
 
@@ -55,16 +55,18 @@ fn slots(process_count: u16, text: impl Fn(ProcessId) -> Option<String>) -> Stat
     StateCell::slots(ProcessId::all(process_count).map(|sender| text(sender).unwrap_or_else(|| "–".to_owned())))
 }
 
+pub fn reports_cell(process_count: u16, reports: Option<&Map<ProcessId, u32>>) -> StateCell {
+    slots(process_count, |sender| Some(reports?.get(&sender)?.to_string()))
+}
+
 pub fn proposals_cell(process_count: u16, proposals: Option<&Map<ProcessId, Option<u32>>>) -> StateCell {
     slots(process_count, |sender| Some(proposal_text(*proposals?.get(&sender)?)))
 }
 
 pub fn state_row(process: &BenOr, env: &LocalEnv) -> StateRow {
     let (reports, proposals) = (process.reports.get(&process.round), process.proposals.get(&process.round));
-    // Until the process proposes again, the table keeps the proposals that ended its previous round.
-    let is_current = process.proposed || process.round <= 1;
     StateRow::new("process")
         .note(if process.halted { "halted" } else { "" })
-        .cell("reports", slots(env.process_count, |sender| Some(reports?.get(&sender)?.to_string())))
-        .cell("proposals", is_current.then(|| proposals_cell(env.process_count, proposals)))
+        .cell("reports", reports_cell(env.process_count, reports))
+        .cell("proposals", proposals_cell(env.process_count, proposals))
 }

@@ -1,7 +1,8 @@
 //! The narration of Ben-Or's consensus.
 
-use super::view::{ENDING, PROPOSING, proposal_phrase, proposals_cell};
+use super::view::{ENDING, PROPOSING, proposals_cell, reports_cell};
 use super::*;
+use crate::algorithms::consensus::narration::with_reason;
 
 type Step<'a> = StepView<'a, BenOr>;
 
@@ -19,14 +20,27 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     };
     let before = step.before?;
     let (round, name, value) = match *message {
-        Message::Report { round, value } => (round, "REPORT", value.to_string()),
-        Message::Proposal { round, value } => (round, "PROPOSAL", proposal_phrase(value)),
+        Message::Report { round, value } => (round, "REPORT", Some(value)),
+        Message::Proposal { round, value } => (round, "PROPOSAL", value),
     };
+    let value = value.map_or("no value".to_owned(), |value| format!("the value {value}"));
     let narration = match step.ignore_reason() {
-        Some(reason::ENOUGH_OTHER_ANSWERS) => {
-            Narration::routine(format!("{me} ignores {from}’s {name} because it has already moved on."))
-        }
-        Some(_) => Narration::routine(format!("{me} has halted, so it ignores {from}’s {name}.")),
+        Some(reason::ENOUGH_OTHER_ANSWERS) => with_reason(
+            Narration::routine(format!(
+                "{me} ignores {from}’s {name} because it already had enough {name}s for round {round}."
+            )),
+            format!(
+                "{me} moves on once it has {name}s from n − f of the {} processes. It couldn’t wait for {from}, \
+                 because it can’t tell a slow process from a crashed one.",
+                step.process_count
+            ),
+        ),
+        Some(_) => with_reason(
+            Narration::routine(format!("{me} has halted, so it ignores {from}’s {name}.")),
+            after.decided.map_or_else(String::new, |value| {
+                format!("{me} decided {value} and has already run one extra round to help the others decide.")
+            }),
+        ),
         None if step.ran_line(label::HALT) && after.round == before.round => Narration::new(
             format!("{me} finishes one extra round and halts."),
             format!("{me} decided in the previous round, and it kept running only to help the other processes decide."),
@@ -37,9 +51,9 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         None if step.ran_line(label::PROPOSE) => proposed(step)?,
         None if after.holds(message) => Narration::routine(format!("{me} saves {from}’s {name} for later.")),
         None => Narration::new(
-            format!("{me} receives a {name} message ({value}) from {from} and waits for more messages."),
-            "In each phase, a process waits for n − f messages, including its own. It can’t wait for any more \
-             messages, because f processes may have crashed.",
+            format!("{me} receives {from}’s {name} with {value} and waits for more messages."),
+            "In each phase, a process waits for n − f messages, including its own. Waiting for more than n − f could \
+             block forever, because f processes may have crashed.",
         ),
     };
     Some(narration.scope(format!("Round {round}")))
@@ -65,6 +79,7 @@ fn proposed(step: &Step<'_>) -> Option<Narration> {
                     )
                 },
             )
+            .caption(format!("proposes {value}"))
         }
         None => Narration::new(
             format!(
@@ -84,22 +99,24 @@ fn proposed(step: &Step<'_>) -> Option<Narration> {
 fn round_ended(step: &Step<'_>, before: &BenOr, from: ProcessId, message: &Message) -> Option<Narration> {
     let (me, after, value) = (step.me, step.after, step.after.value);
     let proposals = known_proposals(step, before, from, message);
-    let count = proposals.values().flatten().count();
-    let seen = if count == 1 { "one PROPOSAL".to_owned() } else { format!("{count} PROPOSALs") };
+    let proposed = proposals.iter().find_map(|(sender, proposal)| Some((*sender, (*proposal)?)));
+    let whose = |sender: ProcessId| if sender == me { "its own".to_owned() } else { format!("{sender}’s") };
+    let matching = proposals.values().filter(|proposal| **proposal == Some(value)).count();
+    let seen = if matching == 1 { "one PROPOSAL".to_owned() } else { format!("{matching} PROPOSALs") };
     let narration = if step.ran_line(label::DECIDE) {
         let value = after.decided?;
         let headline = match after.decision_round == before.round {
             true => format!("{me} has received {seen} for the value {value}, so it decides {value}."),
             false => format!("{me} catches up by processing the messages that it saved, and it decides {value}."),
         };
-        let reason = match count {
+        let reason = match matching {
             1 => {
                 "One proposal is enough only if no process can crash. Otherwise, the other processes might never see \
                  it."
             }
             _ => {
-                "More than f processes proposed this value, so every other process will receive at least one of \
-                 those proposals before it finishes this round."
+                "That’s more proposals than any process can miss, so every other process sees this value at least \
+                 once before it finishes the round."
             }
         };
         Narration::new(headline, reason).key(format!("Decision: {value}")).caption(format!("decides {value}"))
@@ -109,6 +126,10 @@ fn round_ended(step: &Step<'_>, before: &BenOr, from: ProcessId, message: &Messa
             format!("The messages for those rounds had already arrived. {me}’s estimate is now {value}."),
         )
     } else if step.ran_line(label::ADOPT) {
+        let seen = match proposed {
+            Some((sender, only)) if matching == 1 && only == value => format!("{} PROPOSAL", whose(sender)),
+            _ => seen,
+        };
         Narration::new(
             format!("{me} has only {seen} for the value {value}, so it adopts {value} but doesn’t decide yet."),
             format!(
@@ -125,20 +146,34 @@ fn round_ended(step: &Step<'_>, before: &BenOr, from: ProcessId, message: &Messa
         )
         .caption(format!("keeps {value}"))
     } else {
-        let (headline, reason) = match count {
-            0 => (
+        let (headline, reason) = match proposed {
+            None => (
                 format!("No PROPOSAL carries a value, so {me} flips a coin and gets {value}."),
-                "It picks 0 or 1 at random as its next estimate, because the tie could last forever if every \
-                 process kept its old estimate. Sooner or later, enough coin flips will match to form a majority.",
+                "Each “?” in the table comes from a process that saw no majority. Picking the next estimate at \
+                 random will break the tie sooner or later.",
             ),
-            _ => (
-                format!("{me} ignores a proposed value, flips a coin, and gets {value}."),
+            Some((sender, ignored)) => (
+                format!("{me} ignores {} PROPOSAL for {ignored}, flips a coin, and gets {value}.", whose(sender)),
                 "This is unsafe, because another process may already have decided the value that was proposed.",
             ),
         };
-        Narration::new(headline, reason).caption(format!("coin: {value}"))
+        Narration::new(headline, reason)
+            .caption(format!("coin: {value}"))
+            .counts("x", StateCell::noted(value, "(coin)"))
     };
-    Some(narration.phase(ENDING).counts("proposals", proposals_cell(step.process_count, Some(&proposals))))
+    if after.round > before.round + 1 && after.decision_round != before.round {
+        return Some(narration.phase(ENDING));
+    }
+    // For this one step, the whole row shows the round that has just ended.
+    let mut reports = before.reports.get(&before.round).cloned().unwrap_or_default();
+    if let Message::Report { value, .. } = message {
+        reports.insert(from, *value);
+    }
+    let narration = narration
+        .counts("reports", reports_cell(step.process_count, Some(&reports)))
+        .counts("proposals", proposals_cell(step.process_count, Some(&proposals)))
+        .counts("k", StateCell::noted(before.round, "ends"));
+    Some(narration.phase(ENDING))
 }
 
 /// Proposals that the process knows for the round it was in before the step, including the incoming one and its own.

@@ -11,7 +11,7 @@ pub const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
     .tiers(&[&["commander"]])
     .columns(&[
-        StateColumn::new("val").shown_as("Orders heard").short("Orders").note("according to each general"),
+        StateColumn::new("val").shown_as("orders from").short("orders").note("according to each general"),
         StateColumn::new("decision"),
     ])
     .messages(&[MessageLabel::new("ORDER attack", "path {path}"), MessageLabel::new("ORDER retreat", "path {path}")])

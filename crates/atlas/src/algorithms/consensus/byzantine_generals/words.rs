@@ -65,7 +65,8 @@ fn received(step: &Step<'_>, from: ProcessId, Message { path, order }: &Message)
                 "{me} can’t tell whether a message is slow or was never sent, so it has already moved on without \
                      this order."
             ),
-        ),
+        )
+        .caption("too late"),
         (Some(reason::DUPLICATE_PATH), _) => Narration::routine(format!("{me} ignores a duplicate ORDER from {from}.")),
         (Some(_), _) => Narration::routine(format!("{me} ignores {from}’s ORDER because its path is invalid.")),
         (None, [_]) => Narration::new(
@@ -91,7 +92,12 @@ fn decision(step: &Step<'_>) -> Option<Narration> {
     let (decision, rounds) = (after.decision?, usize::from(step.before?.round));
     let verb = decision.label();
     if me == COMMANDER {
-        return Some(Narration::routine(format!("The last round ends, and {me} sticks to its own plan to {verb}.")));
+        let mut narration = Narration::new(
+            format!("The last round ends, and {me} sticks to its own plan to {verb}."),
+            "The commander doesn’t count votes. The lieutenants have to match its decision only if it is loyal.",
+        );
+        narration.is_routine = true;
+        return Some(narration);
     }
     let votes = |no_default: bool| -> Vec<Order> {
         after.votes_under(&vec![COMMANDER], rounds, no_default).into_iter().filter_map(|(_, vote)| vote).collect()
@@ -130,6 +136,7 @@ fn decision(step: &Step<'_>) -> Option<Narration> {
     };
     let headline = match rounds {
         0 | 1 => format!("{me} decides to {verb} without comparing its order with anyone else’s."),
+        _ if after.orders.is_empty() => format!("{me} didn’t receive any orders in time, so it decides to {verb}."),
         _ => format!("{me} counts the orders that it received and decides to {verb}."),
     };
     let narration = Narration::new(headline, reason).phase(DECIDING).compares(me, "val", None);

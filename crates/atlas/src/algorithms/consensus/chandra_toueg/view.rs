@@ -14,8 +14,8 @@ pub const VIEW: ViewSpec = ViewSpec::new()
         StateColumn::new("x").shown_as("estimate").note("and round adopted"),
         StateColumn::new("decided"),
         StateColumn::new("r").shown_as("round"),
-        StateColumn::new("Quorum").note("at the coordinator"),
-        StateColumn::new("Timeout").timer(&["patience"]),
+        StateColumn::new("Quorum").shown_as("quorum").note("at the coordinator"),
+        StateColumn::new("Timeout").shown_as("timeout").timer(&["patience"]),
     ])
     .messages(&[
         MessageLabel::new("ESTIMATE", "value {x} · timestamp {ts} · round {r}").phase(ESTIMATING),

@@ -50,7 +50,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             format!("{me} times out without a decision and moves to round {round}."),
             format!("{me} keeps its estimate of {} and {next}. The timeout grows with each round.", after.x),
         )
-        .phase(ESTIMATING),
+        .phase(ESTIMATING)
+        .caption("timeout"),
         _ if step.ran_line(label::GIVE_UP) => Narration::new(
             format!("{me} has received a negative REPLY (nack), so it moves to round {round}."),
             format!(
@@ -120,8 +121,8 @@ fn decided(step: &Step<'_>) -> Narration {
     let (me, value, count, total) = (step.me, step.after.x, step.after.replies.len(), step.process_count);
     let reason = if 2 * count > usize::from(total) {
         format!(
-            "{count} of the {total} processes have adopted {value}. That’s a majority, so every later coordinator \
-             will receive this value in at least one ESTIMATE."
+            "{me} knows that {count} of the {total} processes have adopted {value}. That’s a majority, so every \
+             later coordinator will receive this value in at least one ESTIMATE."
         )
     } else {
         format!(
@@ -148,10 +149,15 @@ fn ignored(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
             "Every process relays DECIDE, so it can arrive more than once.".to_owned()
         }
         (Phase::Decided, _) => {
-            format!("{from} sent this message in round {round}, but it arrived too late. A decision is final.")
+            format!("{from} sent this message in round {round}, but it arrived too late. Decisions are final.")
         }
-        _ if round < after.round => "A process never returns to an earlier round.".to_owned(),
-        _ => "The coordinator proposes only one value per round.".to_owned(),
+        _ if round < after.round => {
+            format!("{me} left round {round} before this message arrived, and it never returns to an earlier round.")
+        }
+        _ => format!(
+            "{me} proposed {} as soon as it had a quorum of estimates, and it proposes only once per round.",
+            after.x
+        ),
     };
     let headline = match after.phase {
         Phase::Decided => format!("{me} has already decided, so it ignores {from}’s {name} message."),

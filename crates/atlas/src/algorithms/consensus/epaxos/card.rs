@@ -84,16 +84,16 @@ pub const CARD: Card = Card {
          proposal, not just each other, and recovery counts only those replies (section 4.4). With \
          three replicas, sending PRE-ACCEPT to just one other replica would avoid the second round \
          trip even when commands conflict.",
-        "The paper’s Figure 3 considers only the replies with the highest ballot. Orrery follows the \
-         authors’ TLA+ specification, in which recovery considers every reply, and an uncommitted \
-         reply from the command leader rules out the fast path.",
+        "The paper’s Figure 3 considers only the replies with the highest ballot. Orrery follows the authors’ TLA+ \
+         specification, in which recovery considers every reply, and the fast path is ruled out if the command leader \
+         replies that it hasn’t committed.",
         "Commands are writes to x or y, and they conflict if they have the same key. A no-op counts \
          as a conflict until it is committed. A write that was replaced by a no-op isn’t proposed \
          again.",
         "There are no NACKs or retransmissions. Instead, each timeout triggers recovery for one instance. A \
          replica that misses every message about an instance learns of it only when a committed \
          command depends on it.",
-        "Dependencies list every conflicting instance, not just the latest one from each replica. \
+        "A command’s dependencies include every conflicting instance, not just the latest one from each replica. \
          Reads, batching, and membership changes are omitted.",
     ],
     parameters: &[Parameter::new(

@@ -1,6 +1,6 @@
 //! The roles, columns, message labels, and phases of EPaxos in the run view.
 
-use super::appearance::replies_needed;
+use super::appearance::{dependencies_text, replies_needed};
 use super::*;
 
 pub(super) const PRE_ACCEPTING: &str = "Pre-accept";
@@ -14,10 +14,16 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
     .playground(PlaygroundSpec::new().requests(&["write x", "write y"]).processes(5).in_turn().every(4))
     .columns(&[
-        StateColumn::new("cmds").shown_as("instances").note("dashed until committed").queue(),
-        StateColumn::new("Dependencies").short("deps").note("and sequence number").on_disk(),
+        StateColumn::new("Commands").shown_as("commands").note("dashed until committed").queue().on_disk(),
+        StateColumn::new("cmds").shown_as("instances").note("dashed until committed").queue().optional(),
+        StateColumn::new("Dependencies")
+            .shown_as("dependencies")
+            .short("deps")
+            .note("→ means depends on")
+            .on_disk()
+            .optional(),
         StateColumn::new("executed").note("in order"),
-        StateColumn::new("Replies").counts(&["PRE-ACCEPT-OK", "ACCEPT-OK", "PREPARE-OK"]),
+        StateColumn::new("Replies").shown_as("replies").counts(&["PRE-ACCEPT-OK", "ACCEPT-OK", "PREPARE-OK"]),
     ])
     .messages(&[
         MessageLabel::new("PRE-ACCEPT", "{instance} · depends on {deps}").phase(PRE_ACCEPTING),
@@ -41,7 +47,9 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
         ("seq", "orders the commands in a cycle"),
         ("status", "the instance’s status at the sender"),
         ("voted in", "ballot of the sender’s vote"),
-    ]);
+    ])
+    // Sequence numbers matter only for sorting a cycle.
+    .scenarios(&[ScenarioView::of(&["cycle", "cycle-by-name"]).columns(&["cmds", "Dependencies", "executed"])]);
 
 pub(super) fn state_row(replica: &EPaxos, env: &LocalEnv, _: &Options) -> StateRow {
     let attempt = replica.leading.last();
@@ -53,9 +61,15 @@ pub(super) fn state_row(replica: &EPaxos, env: &LocalEnv, _: &Options) -> StateR
         Some(attempt) => StateRow::new("replica").note(format!("recovering {}", attempt.instance)),
     };
     let votes = || replica.records.iter().filter_map(|(instance, record)| Some((instance, record.vote.as_ref()?)));
-    let instances = votes().map(|(instance, vote)| {
-        CellItem::new(vote.proposal.command).note(instance.to_string()).pending(vote.status != Status::Committed)
-    });
+    let instances = |has_dependencies: bool| {
+        StateCell::queue(votes().map(|(instance, Vote { proposal, status, .. })| {
+            let note = match has_dependencies && !proposal.deps.is_empty() {
+                true => format!("{instance} needs {}", dependencies_text(proposal)),
+                false => instance.to_string(),
+            };
+            CellItem::new(proposal.command).note(note).pending(*status != Status::Committed)
+        }))
+    };
     let edges: Vec<CellItem> = votes()
         .filter(|(_, vote)| !vote.proposal.deps.is_empty())
         .map(|(instance, Vote { proposal, .. })| {
@@ -66,7 +80,8 @@ pub(super) fn state_row(replica: &EPaxos, env: &LocalEnv, _: &Options) -> StateR
         let sizes = (replies_needed(attempt, env.process_count), env.process_count);
         StateCell::quorum(attempt.replies.keys(), sizes, attempt.instance.to_string())
     });
-    row.cell("cmds", StateCell::queue(instances))
+    row.cell("Commands", instances(true))
+        .cell("cmds", instances(false))
         .cell("Dependencies", if edges.is_empty() { StateCell::value("none") } else { StateCell::versions(edges) })
         .cell("Replies", replies)
 }

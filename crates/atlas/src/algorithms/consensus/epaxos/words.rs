@@ -3,7 +3,7 @@
 use super::appearance::{dependencies_text, replies_needed};
 use super::view::{ACCEPTING, COMMITTING, EXECUTING, RECOVERY, status_text};
 use super::*;
-use crate::algorithms::consensus::narration::{ignored, message_name};
+use crate::algorithms::consensus::narration::{self, message_name, with_reason};
 
 type Step<'a> = StepView<'a, EPaxos>;
 
@@ -58,7 +58,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                 format!("{me} stops waiting for a fast quorum and sends ACCEPT."),
                 "It has replies from a majority, which is enough for the slow path.",
             );
-            (narration.key("Slow path"), after.leading.last()?.instance)
+            (narration.key("Slow path").caption("slow path"), after.leading.last()?.instance)
         }
         StepCause::Message { from, message } => {
             (ignored(step).or_else(|| received(step, *from, message))?, message.instance())
@@ -83,17 +83,17 @@ fn received(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narra
     }
     let vote = step.after.vote(instance);
     let deps = vote.map(|vote| dependencies(&vote.proposal)).unwrap_or_default();
-    let sends_accept = |reason: String| {
-        Narration::new(format!("{me} receives {from}’s {name} and sends ACCEPT for instance {instance}."), reason)
+    let sends_accept = |decision: &str, reason: String| {
+        Narration::new(format!("After {from}’s {name}, {me} {decision} for {instance} and sends ACCEPT."), reason)
             .phase(ACCEPTING)
     };
     Some(match message {
         Message::PreAccept { proposal, .. } if vote?.proposal == *proposal => Narration::new(
-            format!("{me} answers {from}’s PRE-ACCEPT for instance {instance} without adding any dependencies."),
+            format!("{me} finds no new conflict for instance {instance} and replies with PRE-ACCEPT-OK."),
             format!("{me} doesn’t know of any conflicting command that {from} has missed."),
         ),
         Message::PreAccept { proposal, .. } => Narration::new(
-            format!("{me} replies with PRE-ACCEPT-OK, reporting that instance {instance} has a conflict."),
+            format!("{me} finds a conflict for instance {instance} and reports it in its PRE-ACCEPT-OK."),
             match vote?.proposal.deps == proposal.deps {
                 true => format!(
                     "{me} knows a higher sequence number for one of the dependencies, so it raises {instance}’s \
@@ -108,14 +108,17 @@ fn received(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narra
         )
         .caption("conflict"),
         Message::Accept { .. } => Narration::new(
-            format!("{me} receives {from}’s ACCEPT for instance {instance} and replies with ACCEPT-OK."),
+            format!("{me} accepts {instance} with {deps} and replies with ACCEPT-OK."),
             format!(
-                "{me} hasn’t promised a higher ballot, so it records {instance} with {deps}. Replicas can’t add \
+                "{me} hasn’t promised a higher ballot, so it follows {from}’s ACCEPT. Replicas can’t add \
                  dependencies in this phase."
             ),
         ),
         Message::Prepare { .. } => Narration::new(
-            format!("{me} receives {from}’s PREPARE for instance {instance} and replies with PREPARE-OK."),
+            match vote.is_some_and(|vote| vote.status == Status::Committed) {
+                true => format!("{me} reports in its PREPARE-OK that instance {instance} is already committed."),
+                false => format!("{me} lets {from} take over instance {instance} and replies with PREPARE-OK."),
+            },
             match vote {
                 Some(vote) => format!(
                     "{me} promises to reject lower ballots and reports that it has {} {instance} with {deps}.",
@@ -126,7 +129,7 @@ fn received(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narra
                 }
             },
         ),
-        _ if step.ran_line(label::SLOW_PATH) => sends_accept(match vote?.ballot.round {
+        _ if step.ran_line(label::SLOW_PATH) => sends_accept("takes the slow path", match vote?.ballot.round {
             0 => format!(
                 "The replies don’t all match the proposal, so {me} takes the slow path. It merges the replies and \
                  asks a majority to accept {instance} with {deps}."
@@ -135,15 +138,15 @@ fn received(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narra
         })
         .key("Slow path")
         .caption("slow path"),
-        _ if step.ran_line(label::FOUND_ACCEPTED) => sends_accept(format!(
+        _ if step.ran_line(label::FOUND_ACCEPTED) => sends_accept("adopts an earlier vote", format!(
             "As in Paxos, {me} adopts the vote that was accepted in the highest ballot, so it proposes {instance} \
              with {deps}."
-        )),
-        _ if step.ran_line(label::MAYBE_FAST) => sends_accept(format!(
+        )).caption("adopts a vote"),
+        _ if step.ran_line(label::MAYBE_FAST) => sends_accept("keeps the original proposal", format!(
             "Because enough replicas pre-accepted {instance} unchanged, {} might have committed it on the fast path. \
              {me} must therefore propose it with {deps}.",
             instance.leader
-        )),
+        )).caption("keeps the proposal"),
         _ if step.ran_line(label::START_OVER) => Narration::new(
             format!("{me} receives {from}’s {name} and restarts instance {instance} with a new PRE-ACCEPT."),
             format!(
@@ -152,12 +155,12 @@ fn received(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narra
                 vote?.proposal.command
             ),
         )
-        .phase(RECOVERY),
+        .phase(RECOVERY).caption("starts over"),
         _ => {
             let attempt = step.after.attempt(instance)?;
             let (count, needed) = (attempt.replies.len(), replies_needed(attempt, step.process_count));
             Narration::new(
-                format!("{me} receives {from}’s {name} for instance {instance}."),
+                format!("{me} receives {from}’s {name} for instance {instance} but needs more replies."),
                 format!("{me} has {count} of the {needed} replies that it needs, including its own."),
             )
         }
@@ -173,7 +176,7 @@ fn commits(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
         }
         Message::PreAcceptOk { .. } => (
             fast,
-            format!("The command leader heard from a fast quorum ({} of the {total} replicas). ", fast_quorum(total)),
+            format!("{} of the {total} replicas (a fast quorum) agree on the original proposal. ", fast_quorum(total)),
         ),
         Message::AcceptOk { .. } => (
             format!("{me} receives ACCEPT-OK from {from} and commits instance {instance} on the slow path."),
@@ -188,14 +191,23 @@ fn commits(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
         ),
     };
     let has_executed = step.before.is_some_and(|before| before.executed.len() < step.after.executed.len());
+    let headline = match message {
+        Message::Commit { .. } if step.after.has_executed(instance) => {
+            format!("{me} learns from {from}’s COMMIT that instance {instance} is committed and executes it.")
+        }
+        Message::Commit { .. } => {
+            format!("{me} learns from {from}’s COMMIT that {instance} is committed but can’t execute it yet.")
+        }
+        _ => headline,
+    };
     let narration = Narration::new(headline, rule + &execution(step, instance));
     match message {
         Message::Commit { .. } if step.ran_line(label::CYCLE) => {
             narration.phase(EXECUTING).key("Cycle executed").caption("executes")
         }
         Message::Commit { .. } if has_executed => narration.phase(EXECUTING).caption("executes"),
-        Message::Commit { .. } => narration,
-        _ => narration.phase(COMMITTING).key(format!("{instance} committed")).caption("commit"),
+        Message::Commit { .. } => narration.caption("must wait"),
+        _ => narration.phase(COMMITTING).key(format!("{instance} committed")).caption(format!("commits {instance}")),
     }
 }
 
@@ -218,4 +230,31 @@ fn execution(step: &Step<'_>, instance: Instance) -> String {
         ),
         Ok(_) => format!("There are no dependencies left to wait for, so {me} executes {order}."),
     }
+}
+
+/// Narrates an ignored event, and explains the common cases.
+fn ignored(step: &Step<'_>) -> Option<Narration> {
+    let StepCause::Message { message, .. } = step.cause else { return narration::ignored(step) };
+    let (me, instance) = (step.me, message.instance());
+    let reason = match (step.ignore_reason()?, message) {
+        (reason::ALREADY_COMMITTED, Message::Commit { .. }) => {
+            format!("Any replica that recovers {instance} also broadcasts COMMIT, so it can arrive more than once.")
+        }
+        (reason::ALREADY_COMMITTED, _) => format!(
+            "{me} didn’t need this message to commit {instance}, and an instance’s dependencies can’t change once \
+             it is committed."
+        ),
+        (reason::PHASE_OVER, _) => {
+            format!(
+                "{me} doesn’t wait for every replica, and it left that phase of {instance} before this reply arrived."
+            )
+        }
+        _ => String::new(),
+    };
+    let mut narration = narration::ignored(step)?;
+    if step.ignore_reason() == Some(reason::ALREADY_COMMITTED) {
+        let (from, name) = (step.sender()?, message_name(message));
+        narration.headline = format!("{me} has already committed {instance}, so it ignores {from}’s {name}.");
+    }
+    Some(with_reason(narration, reason))
 }

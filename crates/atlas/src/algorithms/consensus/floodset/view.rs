@@ -11,7 +11,7 @@ pub const VIEW: ViewSpec = ViewSpec::new()
         StateColumn::new("W").shown_as("known values").short("values"),
         StateColumn::new("decided"),
         StateColumn::new("round"),
-        StateColumn::new("Round ends").short("Timer").timer(&["next round"]),
+        StateColumn::new("Round ends").shown_as("round ends").short("timer").timer(&["next round"]).optional(),
     ])
     .messages(&[MessageLabel::new("VALUES", "{values} · round {round}").phase(FLOODING)])
     .phases(&[&[FLOODING, DECIDING]])

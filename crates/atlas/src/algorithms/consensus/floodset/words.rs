@@ -47,6 +47,8 @@ pub fn narrate(step: &StepView<'_, FloodSet>) -> Option<Narration> {
                 );
                 if round > 1 {
                     narration.key(format!("{me} learns more")).caption(format!("learns {new}"))
+                } else if after.values.iter().min() != before.iter().min() {
+                    narration.caption(format!("learns {new}"))
                 } else {
                     narration
                 }
@@ -57,11 +59,12 @@ pub fn narrate(step: &StepView<'_, FloodSet>) -> Option<Narration> {
             Narration::new(
                 format!("{me} decides {value}, the smallest value in its set."),
                 format!(
-                    "{me}’s set is {known}. Processes with the same set decide the same value. Validity holds because \
-                     each value was some process’s input."
+                    "{me} has finished its last round with the set {known}. Every process that has the same set \
+                     decides the same value."
                 ),
             )
             .phase(DECIDING)
+            .compares(me, "W", None)
             .key(format!("Decision: {value}"))
             .caption(format!("decides {value}"))
         }
@@ -78,7 +81,8 @@ pub fn narrate(step: &StepView<'_, FloodSet>) -> Option<Narration> {
                 }
             },
         )
-        .key(format!("Round {round}")),
+        .key(format!("Round {round}"))
+        .caption(format!("round {round}")),
         _ => return None,
     };
     Some(narration.scope(format!("Round {round}")))

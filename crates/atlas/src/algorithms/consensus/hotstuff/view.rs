@@ -13,15 +13,15 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
     .columns(&[
         StateColumn::new("view"),
-        StateColumn::new("voted").shown_as("blocks").log(),
+        StateColumn::new("voted").shown_as("chain").log(),
         StateColumn::new("highest").shown_as("certified").note("highest QC"),
         StateColumn::new("locked").shown_as("locked on").short("locked"),
-        StateColumn::new("votes").shown_as("Quorum").counts(&["VOTE", "NEW-VIEW"]),
+        StateColumn::new("votes").shown_as("quorum").counts(&["VOTE", "NEW-VIEW"]),
         StateColumn::new("committed").note("latest write").optional(),
     ])
     .messages(&[
         MessageLabel::new("REQUEST", "x={x}"),
-        MessageLabel::new("PROPOSE", "{block} · extends {justify}").phase(PROPOSING),
+        MessageLabel::new("PROPOSE", "{block} · QC for {justify}").phase(PROPOSING),
         MessageLabel::new("VOTE", "{block}").phase(VOTING).reply().like("PROPOSE"),
         MessageLabel::new("NEW-VIEW", "view {view} · certified {highest}").phase(VIEW_CHANGE),
         MessageLabel::new("CATCH-UP", "certificate for {proof}").reply(),
@@ -50,9 +50,13 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
         "votes",
     ])]);
 
-pub(super) fn state_row(replica: &HotStuff, env: &LocalEnv, _: &Options) -> StateRow {
+pub(super) fn state_row(replica: &HotStuff, env: &LocalEnv, options: &Options) -> StateRow {
+    // A leader votes for its own block at once, so it's in the next view while its proposal is still in flight.
+    let voted = replica.voted.view();
+    let has_just_led = voted > 0 && voted + 1 == replica.view && options.leader(voted, env.process_count) == env.me;
     let row = match replica.part {
         ReplicaRole::Gone => return StateRow::new("faulty").pair("", StateCell::value("state lost")),
+        ReplicaRole::Replica if has_just_led => StateRow::new("replica").note(format!("led view {voted}")),
         ReplicaRole::Replica => StateRow::new("replica"),
         ReplicaRole::Collecting | ReplicaRole::Leader => {
             StateRow::new("leader").note(format!("of view {}", replica.view))

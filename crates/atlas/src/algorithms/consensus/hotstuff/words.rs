@@ -30,6 +30,18 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     let narration = match step.cause {
         _ if step.ran_line(label::COMMIT) => commits(step),
         _ if step.ran_line(label::PROPOSE) => proposes(step),
+        StepCause::Message { from, message: Message::Vote { block } }
+            if step.ignore_reason() == Some(reason::VOTE_NOT_NEEDED) && *block == after.highest =>
+        {
+            let headline = format!("{me} ignores {from}’s VOTE because {} already has enough votes.", block.name());
+            let reason = format!(
+                "It takes only {} of the {} votes to certify a block. The leader can’t wait for all of them, because \
+                 a faulty replica might never vote.",
+                quorum_size(step.process_count),
+                step.process_count
+            );
+            Narration::new(headline, reason).phase(CERTIFYING)
+        }
         _ if step.ignore_reason().is_some() => ignored(step)?,
         StepCause::Request(Request::Write(x)) => Narration::new(
             format!("{me} broadcasts a client’s REQUEST for x={x}."),
@@ -49,7 +61,28 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         .phase(view::VIEW_CHANGE)
         .caption("timeout"),
     };
-    Some(narration.scope(format!("View {view}")))
+    let narration = narration.scope(format!("View {view}"));
+    Some(match completed_quorum(step, before, view) {
+        Some(quorum) => narration.counts("votes", quorum),
+        None => narration,
+    })
+}
+
+/// The quorum that this step completes. A leader stops collecting at once, so no state shows it.
+fn completed_quorum(step: &Step<'_>, before: &HotStuff, view: u32) -> Option<StateCell> {
+    let sizes = (quorum_size(step.process_count), step.process_count);
+    let (block, last) = match step.cause {
+        _ if step.ran_line(label::NEW_VIEW) && step.ran_line(label::PROPOSE) => {
+            let senders = step.after.new_view_senders(view);
+            return (senders.len() >= usize::from(sizes.0)).then(|| StateCell::quorum(senders, sizes, "NEW-VIEW"));
+        }
+        _ if !step.ran_line(label::CERTIFY) => return None,
+        StepCause::Message { from, message: Message::Vote { block } } => (block, from),
+        _ => (&step.after.highest, step.me),
+    };
+    let mut voters = before.voters(block);
+    voters.push(last);
+    Some(StateCell::quorum(voters, sizes, block.name()))
 }
 
 fn received(step: &Step<'_>, before: &HotStuff, from: ProcessId, message: &Message) -> Narration {
@@ -121,23 +154,27 @@ fn commits(step: &Step<'_>) -> Narration {
                  enough to commit."
             )
         }
+        2 if voted.parent() == *proof => format!(
+            "The new block {} carries a quorum certificate (QC) for block {last}. Blocks {first}, {middle}, and \
+             {last} now all have QCs, and this three-chain commits block {first}.",
+            voted.view()
+        ),
         2 => format!(
             "Blocks {first}, {middle}, and {last} have quorum certificates (QCs) from consecutive views. They form a \
-             three-chain, which commits the first block."
+             three-chain, which commits block {first}."
         ),
         _ => format!(
             "Blocks {first}, {middle}, and {last} have QCs. Their views should also be consecutive, but that rule is \
              disabled."
         ),
     };
-    let next = match () {
-        () if step.ran_line(label::PROPOSE) => {
-            format!(" {me} includes the newest QC in its PROPOSE message for {}.", voted.name())
-        }
-        () if step.ran_line(label::VOTE) => format!(" {me} also sends a VOTE for {}.", voted.name()),
-        () => String::new(),
-    };
-    Narration::new(headline, rule + &next).key(format!("Block {first} committed")).caption("commit")
+    let narration = Narration::new(headline, rule)
+        .key(format!("Block {first} committed"))
+        .caption(format!("commits block {first}"));
+    match step.after.tip().extends(committed) {
+        true => narration.compares(me, "voted", committed.chain.len() as u32),
+        false => narration,
+    }
 }
 
 fn proposes(step: &Step<'_>) -> Narration {
@@ -166,7 +203,8 @@ fn proposes(step: &Step<'_>) -> Narration {
                      its proposal extends that block."
             ),
         )
-        .key(format!("{me} takes over")),
+        .key(format!("{me} takes over"))
+        .caption("takes over"),
         _ => Narration::new(
             format!("{me} is the leader of view {} and sends a PROPOSE message for {block}.", after.voted.view()),
             format!(

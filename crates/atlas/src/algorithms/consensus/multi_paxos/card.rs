@@ -93,7 +93,8 @@ pub const CARD: Card = Card {
         },
         Variant {
             id: "commit-by-index",
-            rule: "On COMMIT, a process marks a slot as chosen only if it accepted that slot in the leader’s ballot.",
+            rule: "On COMMIT, a process marks a slot as chosen only if it accepted that slot’s command in the \
+                   leader’s ballot.",
             instead: "A process treats every slot up to the commit index as chosen.",
             breaks: "agreement",
         },

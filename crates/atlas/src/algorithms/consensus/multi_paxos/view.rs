@@ -15,8 +15,12 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
         StateColumn::new("log").log(),
         StateColumn::new("committed").short("commit").note("up to slot"),
         StateColumn::new("executed").queue().optional(),
-        StateColumn::new("Quorum").counts(&["PROMISE", "ACCEPTED"]),
-        StateColumn::new("Timer").note("for the leader").timer(&["missing leader", "heartbeat"]).optional(),
+        StateColumn::new("Quorum").shown_as("quorum").counts(&["PROMISE", "ACCEPTED"]),
+        StateColumn::new("Timer")
+            .shown_as("timer")
+            .note("time left")
+            .timer(&["missing leader", "heartbeat"])
+            .optional(),
     ])
     .messages(&[
         MessageLabel::new("REQUEST", "{command}"),
@@ -25,7 +29,7 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
         MessageLabel::new("ACCEPT", "slot {slot} · {command} · ballot {b}").phase(ACCEPTING),
         MessageLabel::new("ACCEPTED", "slot {slot}").phase(ACCEPTING).reply(),
         MessageLabel::new("NACK", "promised {promised}").reply(),
-        MessageLabel::new("COMMIT", "up to slot {committed}").heartbeat(),
+        MessageLabel::new("COMMIT", "up to slot {committed} · {purpose}").heartbeat(),
         MessageLabel::new("MISSING", "from slot {slot}"),
     ])
     .phases(&[&[PREPARING, ACCEPTING, COMMITTING]])
@@ -34,6 +38,7 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
         ("promised", "it rejects ballots below this"),
         ("log", "command and ballot of each slot"),
         ("committed", "all slots up to here are chosen"),
+        ("purpose", "there is no chosen slot to report"),
         ("executed", "commands applied, in order"),
         ("leader", "who it thinks is the leader"),
         ("operation", "its client’s pending request"),
@@ -91,8 +96,11 @@ pub(super) fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
         Message::Promise { accepted, .. } if accepted.is_empty() => fields_with(message, "accepted", Value::Nothing),
         Message::Promise { accepted, .. } => {
             let slots =
-                accepted.iter().map(|(index, slot)| Value::text(format!("{index}: {}", entry_text(slot.command))));
+                accepted.iter().map(|(index, slot)| Value::text(format!("slot {index}: {}", entry_text(slot.command))));
             fields_with(message, "accepted", Value::List(slots.collect()))
+        }
+        Message::Commit { ballot, committed: 0 } => {
+            vec![("b", ballot.to_value()), ("purpose", Value::text("heartbeat"))]
         }
         _ => crate::sim::Message::fields(message),
     };

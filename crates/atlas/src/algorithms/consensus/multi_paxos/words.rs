@@ -2,7 +2,7 @@
 
 use super::view::{ACCEPTING, COMMITTING, PREPARING};
 use super::*;
-use crate::algorithms::consensus::narration::{entry_phrase, ignored, message_name};
+use crate::algorithms::consensus::narration::{self, entry_phrase, message_name, with_reason};
 
 type Step<'a> = StepView<'a, MultiPaxos>;
 
@@ -57,7 +57,7 @@ fn local(step: &Step<'_>) -> Option<Narration> {
         StepCause::Timer { timer: Timer::HeartbeatDue, .. } => {
             Narration::routine(match step.sent().any(|(_, message)| matches!(message, Message::Accept { .. })) {
                 true => format!("{me} resends ACCEPT to the acceptors that haven’t replied."),
-                false => format!("{me} sends a COMMIT message as a heartbeat."),
+                false => format!("{me} sends a COMMIT heartbeat to show that it is still running."),
             })
         }
         _ if step.ran_line(label::PROPOSE) => proposes(step)?,
@@ -70,9 +70,20 @@ fn local(step: &Step<'_>) -> Option<Narration> {
                 ),
             )
             .caption("retries"),
-            None => Narration::routine(format!("{me}’s client is still waiting for its command to be executed.")),
+            None => with_reason(
+                Narration::routine(format!("{me}’s client is still waiting for its command to be executed.")),
+                format!(
+                    "Commands are executed in slot order, and {me} doesn’t know of a chosen command for slot {}.",
+                    after.committed + 1
+                ),
+            ),
         },
     })
+}
+
+/// A log entry in a sentence whose subject is `me`, as "its write of 5" if the command is its own.
+fn entry_for(me: ProcessId, command: Option<Command>) -> String {
+    entry_phrase(command).replace(&format!("{me}’s"), "its")
 }
 
 /// The slots and commands of the ACCEPT messages that were sent.
@@ -87,7 +98,7 @@ fn proposes(step: &Step<'_>) -> Option<Narration> {
     let (me, (slot, command)) = (step.me, accepts(step).next()?);
     let is_repeated = step.before?.stable.log.values().any(|known| known.command == command);
     Some(Narration::new(
-        format!("{me} assigns {} to slot {slot} and sends an ACCEPT message.", entry_phrase(command)),
+        format!("{me} assigns {} to slot {slot} and sends an ACCEPT message.", entry_for(me, command)),
         match is_repeated {
             true => {
                 "This command already has a slot, but duplicate detection is disabled, so the leader treats it as new."
@@ -116,8 +127,8 @@ fn leads(step: &Step<'_>) -> Option<Narration> {
                      ACCEPT with the command from the highest ballot."
                 ),
                 _ => format!(
-                    "None of the promises reports an unfinished slot. From now on, {me} can skip phase 1 and commit each \
-                     command in one round trip."
+                    "None of the promises reports an unfinished slot. {me} announces itself with a COMMIT heartbeat, and \
+                     from now on it can skip phase 1."
                 ),
             },
         ),
@@ -197,7 +208,7 @@ fn execution(step: &Step<'_>) -> Option<String> {
     let (me, after) = (step.me, step.after);
     Some(match after.executed.0.get(step.before?.executed.0.len()..)? {
         [] => format!("The slot doesn’t contain a new command, so {me} just moves on to the next slot."),
-        [command] => format!("{me} executes {}.", entry_phrase(Some(*command))),
+        [command] => format!("{me} executes {}.", entry_for(me, Some(*command))),
         commands => format!("{me} executes {} commands in slot order.", commands.len()),
     })
 }
@@ -213,7 +224,9 @@ fn voted(step: &Step<'_>, from: ProcessId, slot: u32) -> Option<Narration> {
                 execution(step)?
             ),
         );
-        return Some(narration.phase(COMMITTING).key(format!("Slot {slot} chosen")).caption("chosen"));
+        return Some(
+            narration.phase(COMMITTING).key(format!("Slot {slot} chosen")).caption(format!("slot {slot} chosen")),
+        );
     }
     let Leading::Yes { votes, .. } = &after.leadership else { return None };
     let count = votes.get(&slot)?.len();
@@ -248,6 +261,7 @@ fn commit(step: &Step<'_>, from: ProcessId, ballot: Ballot, committed: u32) -> O
             ),
         )
         .phase(COMMITTING)
+        .caption("stale entry")
         .compares(me, "log", slot)
         .compares(from, "log", slot),
         None if step.ran_line(label::ASK_FOR) => Narration::new(
@@ -258,11 +272,38 @@ fn commit(step: &Step<'_>, from: ProcessId, ballot: Ballot, committed: u32) -> O
                 after.committed + 1
             ),
         )
-        .phase(COMMITTING),
-        None if after.committed > before.committed => Narration::new(learned, execution(step)?).phase(COMMITTING),
-        None if before.leader != Some(from) => {
-            Narration::routine(format!("{me} learns from a COMMIT message that {from} is the leader."))
+        .phase(COMMITTING)
+        .caption("is behind"),
+        None if after.committed > before.committed => {
+            let reason = format!("The COMMIT confirms that a majority has accepted the entry. {}", execution(step)?);
+            Narration::new(learned, reason).phase(COMMITTING)
         }
-        None => Narration::routine(format!("{me} receives {from}’s COMMIT heartbeat and resets its timer.")),
+        None if before.leader != Some(from) => {
+            Narration::routine(format!("{me} learns from a COMMIT heartbeat that {from} is the leader."))
+        }
+        None => Narration::routine(format!("{me} keeps following {from}, whose COMMIT heartbeat reports nothing new.")),
     })
+}
+
+/// Narrates an ignored event, and explains the common cases.
+fn ignored(step: &Step<'_>) -> Option<Narration> {
+    let (me, total, majority) = (step.me, step.process_count, step.process_count / 2 + 1);
+    let reason = match step.ignore_reason()? {
+        reason::PROMISE_NOT_AWAITED if matches!(step.after.leadership, Leading::Yes { .. }) => format!(
+            "{me} became the leader as soon as it had promises from {majority} of the {total} acceptors, including \
+             itself."
+        ),
+        reason::SLOT_CHOSEN => format!(
+            "It takes only {majority} of the {total} acceptors to choose a command, so {me} didn’t have to wait for \
+             this reply."
+        ),
+        reason::BALLOT_ALREADY_SEEN => {
+            format!("The NACK rejects a message that {me} sent in an old ballot, which it has since given up.")
+        }
+        reason::COMMAND_HAS_SLOT => {
+            "This request is a duplicate, and each command should be executed only once.".to_owned()
+        }
+        _ => String::new(),
+    };
+    Some(with_reason(narration::ignored(step)?, reason))
 }

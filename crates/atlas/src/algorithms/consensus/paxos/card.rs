@@ -83,7 +83,7 @@ pub const CARD: Card = Card {
          optimization. A proposer abandons its ballot as soon as it promises a higher one.",
         "There is no leader election. Instead, a preempted proposer waits for a random time before it retries. The \
          maximum wait is the “backoff” parameter multiplied by the proposer’s round number.",
-        "A process that recovers has forgotten what it proposed and what it learned.",
+        "A process that recovers has forgotten both the value that it proposed and the value that it learned.",
         "ACCEPTED messages aren’t retransmitted, so a learner that misses them finds out only when some process \
          proposes again. In the paper, the learner asks a proposer to issue a new proposal.",
         "The algorithm makes a single decision. For a sequence of decisions that share one phase 1 \
@@ -93,9 +93,9 @@ pub const CARD: Card = Card {
         "In Orrery’s Flexible Paxos, quorums are defined by size, so the paper’s grid quorums are omitted. A proposer \
          contacts every acceptor, not just a quorum. A small phase 2 quorum helps most in a sequence of decisions, \
          where phase 1 is rare.",
-        "In Orrery’s Fast Paxos, only the lowest ballot is fast, and that ballot needs no promises. The paper also \
-         lets a coordinator open later fast ballots. The ANY message is sent once and isn’t stored. A proposer that \
-         times out starts its own classic ballot.",
+        "In Orrery’s Fast Paxos, only the lowest ballot is fast, and that ballot skips phase 1. The paper also lets a \
+         coordinator open later fast ballots. The ANY message is sent once and isn’t stored. A proposer that times \
+         out starts its own classic ballot.",
         "In Fast Paxos, process A coordinates recovery after a collision. Orrery omits uncoordinated recovery, in \
          which the acceptors pick a value themselves to save a message delay. The fast quorum is as small as safety \
          allows.",

@@ -2,6 +2,7 @@
 
 use super::view::{ACCEPTING, FAST_ACCEPTING, LEARNING};
 use super::*;
+use crate::algorithms::consensus::narration::with_reason;
 
 /// Narrates a step that concerns the fast ballot, and returns `None` for a step of classic Paxos.
 pub fn narrate(step: &StepView<'_, Paxos>) -> Option<Narration> {
@@ -42,6 +43,18 @@ pub fn narrate(step: &StepView<'_, Paxos>) -> Option<Narration> {
             )
             .phase(FAST_ACCEPTING)
             .caption(format!("accepts {value}"))
+        }
+        StepCause::Message { message: Message::Proposal(_), .. }
+            if step.ignore_reason() == Some(super::reason::VOTED_OR_PROMISED) =>
+        {
+            let value = after.stable.accepted?.value;
+            let headline =
+                format!("{me} ignores {from}’s PROPOSAL because it has already voted for the value {value}.");
+            let reason = format!(
+                "An acceptor can’t vote again in the fast ballot, so competing proposals can split the vote. It \
+                 takes {fast_quorum} matching votes to choose a value."
+            );
+            with_reason(Narration::routine(headline), reason)
         }
         _ if step.ran_line(label::ANY) => Narration::new(
             format!("{me} receives {from}’s ANY message and waits for a proposal."),

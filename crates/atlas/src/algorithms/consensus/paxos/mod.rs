@@ -67,6 +67,16 @@ pub struct Paxos {
     /// Sizes of quorums for pictures and sentences, which cannot see the settings.
     #[variable(skip)]
     quorums: Unhashed<Quorums>,
+    #[variable(skip)]
+    learned: Unhashed<Option<Learned>>,
+}
+
+/// What the state table still shows after a process has learned the value. No handler reads it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Learned {
+    own: Option<u32>,
+    ballot: Ballot,
+    voters: Set<ProcessId>,
 }
 
 /// Stable storage.
@@ -344,6 +354,8 @@ impl Paxos {
     }
 
     fn learn(&mut self, Vote { ballot, value }: Vote, ctx: &mut Context<'_, Self>) {
+        let voters = if ballot == FAST_BALLOT { self.fast.tally.get(&value) } else { self.votes.get(&ballot) };
+        self.learned = Unhashed(voters.map(|voters| Learned { own: self.own, ballot, voters: voters.clone() }));
         (self.own, self.attempt, self.votes) = (None, None, Map::new());
         self.fast.tally.clear();
         self.chosen = Some(value);

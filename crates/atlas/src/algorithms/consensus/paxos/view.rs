@@ -22,13 +22,13 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
     .playground(PlaygroundSpec::new().processes(5).manual().opening(&[(1, A, "propose")]))
     .columns(&[
-        StateColumn::new("own").shown_as("Own value").short("Own"),
+        StateColumn::new("own").shown_as("own value").short("own"),
         StateColumn::new("promised").note("highest ballot"),
         StateColumn::new("accepted").note("latest value"),
-        StateColumn::new("promises").shown_as("Promises").counts(&["PROMISE"]),
-        StateColumn::new("votes").shown_as("Acceptances").short("Accepts").counts(&["ACCEPTED"]).optional(),
+        StateColumn::new("promises").shown_as("promises").counts(&["PROMISE"]),
+        StateColumn::new("votes").shown_as("acceptances").short("accepts").counts(&["ACCEPTED"]).optional(),
         StateColumn::new("chosen").note("as learned").optional(),
-        StateColumn::new("Retry").timer(&["retry"]).optional(),
+        StateColumn::new("Retry").shown_as("retry").timer(&["retry"]).optional(),
     ])
     .messages(&[
         MessageLabel::new("PREPARE", "{b}").phase(PREPARING),
@@ -61,7 +61,7 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
             .columns(&["promised", "accepted", "promises", "votes", "chosen"]),
         ScenarioView::of(&["chosen-unknown", "acceptor-returns", "volatile-acceptor", "bad-wifi"])
             .columns(&["own", "promised", "accepted", "chosen", "promises"]),
-        ScenarioView::of(&["own-value", "lowest-ballot", "no-check"])
+        ScenarioView::of(&["two-proposers", "own-value", "lowest-ballot", "no-check"])
             .columns(&["own", "promised", "accepted", "chosen", "promises"]),
         ScenarioView::of(&["no-backoff"]).columns(&["own", "promised", "accepted", "promises", "Retry"]),
         ScenarioView::of(FLEXIBLE).columns(&["promised", "accepted", "promises", "votes", "chosen"]),
@@ -69,10 +69,12 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
     ]);
 
 pub(super) fn state_row(process: &Paxos, env: &LocalEnv, options: &Options) -> StateRow {
-    let row = match (process.chosen, process.own) {
-        (Some(_), _) => StateRow::new("learner").note("and acceptor"),
-        _ if options.is_fast() && env.me == COORDINATOR => StateRow::new("coordinator").note("and acceptor"),
-        (None, Some(_)) => StateRow::new("proposer").note("and acceptor"),
+    let learned = (*process.learned).as_ref();
+    let own = learned.map_or(process.own, |learned| learned.own);
+    let role = if options.is_fast() && env.me == COORDINATOR { Some("coordinator") } else { own.map(|_| "proposer") };
+    let row = match (process.chosen, role) {
+        (Some(_), _) => StateRow::new("learner").note(format!("and {}", role.unwrap_or("acceptor"))),
+        (None, Some(role)) => StateRow::new(role).note("and acceptor"),
         (None, None) => StateRow::new("acceptor"),
     };
     let (quorums, total) = (*process.quorums, env.process_count);
@@ -81,12 +83,14 @@ pub(super) fn state_row(process: &Paxos, env: &LocalEnv, options: &Options) -> S
     let promises = process.attempt.as_ref().map(|attempt| {
         StateCell::quorum(attempt.promises.keys(), (quorums.promises, total), format!("ballot {}", attempt.ballot))
     });
+    let classic_quorum = learned.filter(|it| it.ballot != FAST_BALLOT).map(|it| (&it.ballot, &it.voters));
     let classic_votes =
-        process.votes.iter().last().map(|(ballot, voters)| {
+        process.votes.iter().last().or(classic_quorum).map(|(ballot, voters)| {
             StateCell::quorum(voters.iter(), (quorums.votes, total), format!("ballot {ballot}"))
         });
     let fast_votes = process
         .most_voted_fast_value()
+        .or(process.chosen.as_ref().zip(learned.map(|it| &it.voters)))
         .zip(quorums.fast_votes)
         .map(|((value, voters), needed)| StateCell::quorum(voters.iter(), (needed, total), format!("value {value}")));
     let has_promises =
@@ -100,7 +104,7 @@ pub(super) fn state_row(process: &Paxos, env: &LocalEnv, options: &Options) -> S
     };
     row.waits_to(goal, if has_promises { "votes" } else { "promises" }, ("acceptors", ProcessId::all(total)))
         .remembers(remembered)
-        .cell("own", process.own.map(StateCell::value))
+        .cell("own", own.map(StateCell::value))
         .cell("accepted", accepted.unwrap_or_else(|| StateCell::value("none")))
         .cell("promises", promises)
         .cell("votes", classic_votes.or(fast_votes))

@@ -2,7 +2,7 @@
 
 use super::view::{ACCEPTING, LEARNING, PREPARING};
 use super::*;
-use crate::algorithms::consensus::narration::{ignored, message_name};
+use crate::algorithms::consensus::narration::{self, message_name, with_reason};
 
 pub fn narrate(step: &StepView<'_, Paxos>) -> Option<Narration> {
     let narration = fast_words::narrate(step).or_else(|| classic(step))?;
@@ -55,7 +55,7 @@ fn classic(step: &StepView<'_, Paxos>) -> Option<Narration> {
         StepCause::Request(Propose(own)) => Narration::new(
             format!("{me} wants to propose {own}, so it sends PREPARE with ballot {}.", after.stable.promised?),
             format!(
-                "In phase 1, a proposer picks a ballot higher than any it has seen and collects promises. {me} \
+                "Each ballot is a round number plus the proposer’s name, which breaks ties. In phase 1, {me} \
                  needs promises from {} of the {} acceptors, including itself.",
                 after.quorums.promises, step.process_count
             ),
@@ -230,12 +230,46 @@ fn pick(step: &StepView<'_, Paxos>, attempt: &Attempt) -> Option<Narration> {
             "{report}. That is the highest reported ballot, but {me} takes {value} from a lower ballot because the \
              highest-ballot rule is disabled."
         ))
-        .key(format!("{me} picks {value}")),
+        .key(format!("{me} picks {value}"))
+        .caption(format!("picks {value}")),
         false => narration(format!(
             "{report}, but {me} proposes its own value, {}, because the rule that makes it adopt a reported value is \
              disabled.",
             own?
         ))
-        .key(format!("{me} keeps {value}")),
+        .key(format!("{me} keeps {value}"))
+        .caption(format!("keeps {value}")),
     })
+}
+
+/// Narrates an ignored event, and explains the common cases.
+fn ignored(step: &StepView<'_, Paxos>) -> Option<Narration> {
+    let StepCause::Message { message, .. } = step.cause else { return narration::ignored(step) };
+    let (me, after) = (step.me, step.after);
+    let reason = match (message, after.chosen) {
+        (Message::Promise { ballot, .. }, _) => match after.attempt.as_ref().filter(|own| own.ballot == *ballot) {
+            Some(_) => format!(
+                "{me} needed promises from only {} of the {} acceptors, including itself, and it has already sent \
+                 its ACCEPT messages.",
+                after.quorums.promises, step.process_count
+            ),
+            None => match after.chosen {
+                Some(value) => format!("{me} has learned that {value} is chosen, so it doesn’t need more promises."),
+                None => format!("This PROMISE is for ballot {ballot}, which {me} has given up on."),
+            },
+        },
+        (Message::Nack { ballot, promised }, _) => format!(
+            "The NACK says that ballot {promised} has overtaken {ballot}, but {me} had already moved on before \
+             this reply arrived."
+        ),
+        (Message::Accepted(Vote { value, .. }), Some(chosen)) if *value == chosen => {
+            format!("{me} has already seen a quorum accept the value {chosen}, so one more acceptance changes nothing.")
+        }
+        (Message::Accepted(Vote { value, .. }), Some(chosen)) => format!(
+            "This message is for the value {value}, but {me} has learned that {chosen} is chosen, and a learner \
+             never changes its mind."
+        ),
+        _ => String::new(),
+    };
+    Some(with_reason(narration::ignored(step)?, reason))
 }

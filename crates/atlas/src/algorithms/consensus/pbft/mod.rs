@@ -55,6 +55,8 @@ pub struct Replica {
     view: u32,
     /// For observers: it is the primary of the view.
     is_primary: Unhashed<bool>,
+    /// For observers: the sizes of its quorums.
+    thresholds: Unhashed<view::Thresholds>,
     /// Whether it has left the view before and waits for the primary of this one.
     is_changing_view: bool,
     /// Primary only: the last sequence number that it has assigned.
@@ -167,7 +169,11 @@ impl Algorithm for Pbft {
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
         if ctx.me().0 < ctx.options().replicas {
-            Pbft::Replica(Replica { is_primary: Unhashed(ctx.me() == ctx.options().primary(0)), ..Replica::default() })
+            Pbft::Replica(Replica {
+                is_primary: Unhashed(ctx.me() == ctx.options().primary(0)),
+                thresholds: Unhashed(view::Thresholds::of(ctx.options())),
+                ..Replica::default()
+            })
         } else {
             Pbft::Client(RequestingClient::default())
         }

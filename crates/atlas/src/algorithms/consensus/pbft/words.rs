@@ -1,8 +1,8 @@
 //! The narration of PBFT's steps. One step doesn't show who is Byzantine, so the text has to be true either way.
 
-use super::view::{CHECKPOINT, COMMITTING, PRE_PREPARING, PREPARING, VIEW_CHANGE, matching};
+use super::view::{CATCHING_UP, CHECKPOINT, COMMITTING, PRE_PREPARING, PREPARING, VIEW_CHANGE, matching, step_tally};
 use super::*;
-use crate::algorithms::consensus::narration::{entry_phrase, ignored, message_name};
+use crate::algorithms::consensus::narration::{self, entry_phrase, message_name, with_reason};
 
 type Step<'a> = StepView<'a, Pbft>;
 
@@ -18,13 +18,46 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
              primary.",
         )),
         (Some(Pbft::Replica(before)), Pbft::Replica(after)) => {
-            let narration =
-                view_change(step, after).or_else(|| ignored(step)).or_else(|| normal(step, before, after))?;
+            let mut narration = view_change(step, after)
+                .or_else(|| unassigned(step, after))
+                .or_else(|| ignored(step))
+                .or_else(|| normal(step, before, after))?;
+            if !narration.is_routine
+                && let Some(tally) = step_tally(step, before, after)
+            {
+                narration = narration.counts("Quorum", tally);
+            }
             Some(narration.scope(format!("View {}", after.view)))
         }
         (_, Pbft::Client(after)) => ignored(step).or_else(|| client(step, after)),
         _ => ignored(step),
     }
+}
+
+/// A REQUEST to which the primary assigns no sequence number.
+fn unassigned(step: &Step<'_>, after: &Replica) -> Option<Narration> {
+    let StepCause::Message { from, message: Message::Request(command) } = step.cause else { return None };
+    if step.ignore_reason() != Some(reason::NO_NUMBER_TO_ASSIGN) {
+        return None;
+    }
+    let (me, view) = (step.me, after.view);
+    let (headline, reason) = if after.is_changing_view {
+        (
+            format!("{me} can’t assign a sequence number to {from}’s REQUEST until view {view} has started."),
+            "The new primary must first learn from a quorum of VIEW-CHANGE messages which numbers are taken.",
+        )
+    } else if after.slots.values().any(|slot| slot.view == view && slot.request == Some(*command)) {
+        (
+            format!("{me} ignores {from}’s REQUEST because that request already has a sequence number."),
+            "Clients retry and backups forward those retries, so the primary can get the same request several times.",
+        )
+    } else {
+        (
+            format!("{me} can’t assign a sequence number to {from}’s REQUEST until the next checkpoint is stable."),
+            "The primary may use only a limited range of sequence numbers after the last stable checkpoint.",
+        )
+    };
+    Some(with_reason(Narration::routine(headline), reason))
 }
 
 fn client(step: &Step<'_>, after: &RequestingClient) -> Option<Narration> {
@@ -101,7 +134,7 @@ fn view_change(step: &Step<'_>, after: &Replica) -> Option<Narration> {
                 "{me} has VIEW-CHANGE messages from f + 1 replicas, so at least one correct replica has given up on the \
                  primary."
             ),
-        ),
+        ).caption("joins"),
         _ if step.ran_line(label::REJECT) => Narration::new(
             format!("{me} rejects {from}’s NEW-VIEW and broadcasts VIEW-CHANGE for view {view}."),
             format!(
@@ -117,7 +150,7 @@ fn view_change(step: &Step<'_>, after: &Replica) -> Option<Narration> {
                 "The list of requests is consistent with the attached VIEW-CHANGE messages. {me} sends PREPARE for \
                  each request on that list."
             ),
-        ),
+        ).caption(format!("enters view {view}")),
         StepCause::Message { message: Message::ViewChange(change), .. } if step.ran_line(label::COUNT_CHANGES) => {
             Narration::new(
                 format!("{me} receives {from}’s VIEW-CHANGE message for view {}.", change.view),
@@ -146,7 +179,7 @@ fn normal(step: &Step<'_>, before: &Replica, after: &Replica) -> Option<Narratio
             "The primary chooses the order. The backups don’t trust the primary, because it could send each of them \
              a different order.",
         )
-        .phase(PRE_PREPARING),
+        .phase(PRE_PREPARING).caption(format!("assigns seq {}", after.last_number)),
         Message::Request(_) if step.ran_line(label::REPLY_AGAIN) => {
             Narration::routine(format!("{me} has already executed this REQUEST, so it resends its REPLY."))
         }
@@ -176,26 +209,34 @@ fn normal(step: &Step<'_>, before: &Replica, after: &Replica) -> Option<Narratio
             "The checkpoint becomes stable once 2f + 1 replicas have reported the same state digest.",
         )
         .phase(CHECKPOINT),
-        Message::Missing { .. } => Narration::routine(match step.sent().next() {
-            Some(_) => format!("{me} answers {from}’s MISSING message with an EXECUTED message for each missed \
-                                request."),
-            None => format!("{me} receives {from}’s MISSING message but hasn’t executed anything newer."),
-        }),
-        Message::Executed { number, request } if after.last_executed() > before.last_executed() => Narration::new(
+        Message::Missing { .. } if step.sent().next().is_some() => Narration::new(
+            format!("{me} helps {from} catch up by sending EXECUTED for each request that {from} missed."),
+            format!("{from}’s MISSING message asks which requests the other replicas have executed without it."),
+        ),
+        Message::Missing { .. } => Narration::routine(format!(
+            "{from}’s MISSING message asks what it missed, but {me} hasn’t executed anything newer."
+        )),
+        Message::Executed { .. } if after.last_executed() > before.last_executed() => Narration::new(
+            // Reports that arrived earlier may confirm a request other than the one in this message.
             format!(
-                "{me} receives {from}’s EXECUTED message and executes {} at sequence number {number}.",
-                entry_phrase(request)
+                "{me} catches up and executes {} at sequence number {}.",
+                entry_phrase(*after.executed.get(before.executed.len())?),
+                before.last_executed() + 1
             ),
             format!(
-                "{me} has the same report from f + 1 replicas, so at least one correct replica has executed this \
-                 request."
+                "{me} has matching EXECUTED messages from f + 1 replicas, so at least one correct replica has \
+                 executed this request."
             ),
         )
+        .phase(CATCHING_UP)
         .key(format!("{me} catches up"))
-        .caption("executes"),
-        Message::Executed { number, .. } => Narration::new(
-            format!("{me} receives {from}’s EXECUTED message for sequence number {number}."),
-            format!("{me} executes missed requests in order, and only when f + 1 replicas report the same request."),
+        .caption("catches up"),
+        Message::Executed { number, request } => Narration::new(
+            format!("{from} reports executing {}, but {me} can’t execute it yet.", entry_phrase(request)),
+            format!(
+                "{from} might be lying, so {me} needs f + 1 matching EXECUTED messages for sequence number {number}. \
+                 It also has to execute the requests in order."
+            ),
         ),
         _ => return None,
     })
@@ -226,9 +267,8 @@ fn agreement(
                      of COMMITs."
                 ),
                 _ => format!(
-                    "{me} has a quorum of {commits} matching COMMITs. If any two quorums share a correct replica, every \
-                     view change will include a correct replica that prepared this request with sequence number \
-                     {number}."
+                    "{me} has a quorum of {commits} matching COMMITs, including its own. That should keep the request \
+                     at sequence number {number} even if the primary is replaced."
                 ),
             },
         )
@@ -304,4 +344,24 @@ fn agreement(
             format!("{me} needs 2f + 1 matching COMMITs and has {commits} so far, including its own."),
         ),
     })
+}
+
+/// Narrates an ignored event, and explains the common cases.
+fn ignored(step: &Step<'_>) -> Option<Narration> {
+    let me = step.me;
+    let reason = match step.ignore_reason()? {
+        reason::DUPLICATE_ANSWER => {
+            format!(
+                "Every replica replies, but {me} can’t wait for all of them, because a faulty one might stay silent."
+            )
+        }
+        reason::ALREADY_EXECUTED => {
+            format!("{me} asked every replica for the requests that it missed, and it no longer needs this answer.")
+        }
+        reason::OLD_CHECKPOINT => {
+            format!("It takes only 2f + 1 matching CHECKPOINT messages, so {me} didn’t have to wait for this one.")
+        }
+        _ => String::new(),
+    };
+    Some(with_reason(narration::ignored(step)?, reason))
 }

@@ -60,8 +60,8 @@ pub(super) const CARD: Card = Card {
         "A lost RequestVote or AppendEntries is retransmitted at the next heartbeat interval.",
         "Unlike in the paper, a reply to AppendEntries carries the last matching index on success, or the mismatched \
          index on failure. This makes late and duplicate replies harmless.",
-        "Unlike in the paper, AppendEntries carries at most 64 entries. Any remaining entries are sent with the next \
-         heartbeat.",
+        "An AppendEntries message carries at most 64 entries, whereas the paper sets no limit. Any remaining entries \
+         are sent with the next heartbeat.",
         "If a follower’s disk loses entries that it had acknowledged, the leader sends them again. The paper assumes \
          that this never happens. If a majority of the disks lose an entry, it can be lost permanently.",
     ],

@@ -28,8 +28,13 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
         StateColumn::new("snapshot").note("last index").on_disk().optional(),
         StateColumn::new("members").note("configuration").optional(),
         StateColumn::new("reads").note("waiting").optional(),
-        StateColumn::new("Lease").note("won’t vote for").timer(&["lease"]).optional(),
-        StateColumn::new("Timer").note("until election").timer(&["election", "heartbeat"]),
+        StateColumn::new("Lease")
+            .shown_as("No-vote promise")
+            .short("Promise")
+            .note("time left")
+            .timer(&["lease"])
+            .optional(),
+        StateColumn::new("Timer").note("time left").timer(&["election", "heartbeat"]),
     ])
     .messages(&[
         MessageLabel::new("RequestVote", "term {term} · lastLogTerm {lastLogTerm} · lastLogIndex {lastLogIndex}")
@@ -43,7 +48,7 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
         .phase(REPLICATION),
         MessageLabel::new(
             "AppendEntries (heartbeat)",
-            "term {term} · prevLogIndex {prevLogIndex} · prevLogTerm {prevLogTerm}",
+            "term {term} · prevLogIndex {prevLogIndex} · leaderCommit {leaderCommit} · prevLogTerm {prevLogTerm}",
         )
         .shown_as("AppendEntries")
         .like("AppendEntries")
@@ -89,8 +94,15 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
         ("round", "matches replies to reads and leases"),
     ])
     .scenarios(&[
-        ScenarioView::of(&["cold-start", "split-vote", "fixed-timeouts", "vote-forgotten", "returning-server"])
-            .columns(&["currentTerm", "votedFor", "votes", "Timer"]),
+        ScenarioView::of(&[
+            "cold-start",
+            "split-vote",
+            "fixed-timeouts",
+            "vote-forgotten",
+            "returning-server",
+            "broken-link",
+        ])
+        .columns(&["currentTerm", "votedFor", "votes", "Timer"]),
         ScenarioView::of(&["leader-crashes"]).columns(&["currentTerm", "votedFor", "log", "commitIndex", "Timer"]),
         ScenarioView::of(&["short-log", "half-majority", "new-disk"]).columns(&[
             "currentTerm",
@@ -104,12 +116,8 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
             "commitIndex",
             "nextIndex",
         ]),
-        ScenarioView::of(&["figure-8", "figure-8-counting", "late-message"]).columns(&[
-            "currentTerm",
-            "log",
-            "commitIndex",
-            "Acknowledged",
-        ]),
+        ScenarioView::of(&["figure-8", "figure-8-counting", "late-message", "conflicting-entries", "deposed-leader"])
+            .columns(&["currentTerm", "log", "commitIndex", "Acknowledged"]),
         ScenarioView::of(&["two-leaders-asked", "stale-read"]).columns(&["currentTerm", "log", "x", "reads"]),
         ScenarioView::of(&["lease", "disloyal"]).columns(&["currentTerm", "log", "x", "Lease"]),
         ScenarioView::of(&["write-again", "no-sessions", "forget-clients"]).columns(&[

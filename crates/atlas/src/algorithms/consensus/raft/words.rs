@@ -26,6 +26,10 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         (StepCause::Request(_), _) => request(step),
         _ => election::narrate(step).or_else(|| replication::narrate(step))?,
     };
+    // Beside “wins with 2 of 3 votes,” a tally of “1 of 3” would read as the votes.
+    let wins =
+        step.after.role == ServerRole::Leader && step.before.is_some_and(|before| before.role != ServerRole::Leader);
+    let narration = if wins { narration.counts("Acknowledged", StateCell::Blank) } else { narration };
     Some(if term == 0 { narration } else { narration.scope(format!("Term {term}")) })
 }
 
@@ -94,7 +98,7 @@ fn ignored(step: &Step<'_>, reason: &str) -> Option<Narration> {
         reason::REFUSAL_NOT_COUNTED if after.role != ServerRole::Leader => {
             return Some(Narration::new(
                 format!("{me} receives a {name} in which {from} refuses to vote for it."),
-                format!("{me} still has {} votes. One refusal doesn’t end the election.", election::votes(step)),
+                format!("{me} still has only {} votes.", election::votes(step)),
             ));
         }
         reason::REFUSAL_NOT_COUNTED => "it is already the leader",

@@ -73,7 +73,7 @@ pub const CARD: Card = Card {
     variants: &[
         Variant {
             id: "always-attack",
-            rule: "A general that is missing a message doesn’t attack.",
+            rule: "A general doesn’t attack if an expected message hasn’t arrived.",
             instead: "Both generals attack at the deadline no matter what. They always agree, but they attack even if \
                       no attack was proposed.",
             breaks: "validity",

@@ -10,10 +10,10 @@ pub const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
     .playground(PlaygroundSpec::new().manual().opening(&[(1, A, "propose")]).values(RequestValues::Default))
     .columns(&[
-        StateColumn::new("got").shown_as("Messages received").short("Received"),
+        StateColumn::new("got").shown_as("messages received").short("received"),
         StateColumn::new("decision"),
         StateColumn::new("plan").note("time of the attack"),
-        StateColumn::new("Deadline").timer(&["deadline"]),
+        StateColumn::new("Deadline").shown_as("deadline").timer(&["deadline"]),
     ])
     .messages(&[
         MessageLabel::new("PROPOSAL", "#{i} · attack at {attack at}").phase(PROPOSING),
@@ -38,7 +38,7 @@ pub fn settings_note(settings: &PlanSettings<'_>) -> String {
 
 pub fn state_row(general: &TwoGenerals) -> StateRow {
     StateRow::new("general")
-        .note(if general.is_proposer { "proposes" } else { "" })
+        .note(if general.is_proposer && general.plan.is_some() { "proposes" } else { "" })
         .cell("got", StateCell::list(general.got.iter().map(|number| format!("#{number}"))))
         .cell("plan", StateCell::or_none(general.plan.map(|time| format!("{time} ms"))))
 }

@@ -40,7 +40,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                 knowledge(me, other, message.number)
             ),
         )
-        .phase(ACKNOWLEDGING),
+        .phase(ACKNOWLEDGING)
+        .caption(format!("sends #{}", message.number + 1)),
         (StepCause::Message { message, .. }, ..) => Narration::new(
             format!("{me} receives {}, the last message of the handshake.", name(message.number)),
             format!(
@@ -48,7 +49,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                 knowledge(me, other, message.number)
             ),
         )
-        .key("Last message"),
+        .key("Last message")
+        .caption("last message"),
         (StepCause::Timer { .. }, _, Some(copy)) => Narration::new(
             format!("{me} hasn’t received a reply, so it retransmits {copy}."),
             "Each copy makes delivery more likely, but no finite number of copies can guarantee it.",
@@ -75,7 +77,7 @@ fn decision(step: &Step<'_>, other: ProcessId) -> Option<Narration> {
     let (me, after) = (step.me, step.after);
     let decision = after.decision?;
     let reason = match (decision, after.plan, after.unanswered) {
-        (Decision::Attack, None, _) => format!("{me} has no plan, but in this variant a general always attacks."),
+        (Decision::Attack, None, _) => format!("{me} has no plan, but in this run a general always attacks."),
         (Decision::Attack, _, Some(number)) => {
             format!("{me} can’t tell whether {} arrived, so it has to act the same way in both cases.", name(number))
         }

@@ -97,10 +97,10 @@ pub const CARD: Card = Card {
         "During state transfer, a replica keeps its log until the new one arrives. The paper \
          truncates the log first, which can lose a committed operation (Vanlightly). State is always \
          requested from the primary.",
-        "View change and recovery messages carry crash vectors, which in Orrery are growing sets of \
-         random nonces. The paper’s protocol doesn’t use them, so it can lose a committed operation (Michael et al.). \
-         Those authors fix the problem with virtual stable storage built on crash vectors. Putting \
-         the vectors in STARTVIEWCHANGE is our adaptation, and their proof doesn’t cover it.",
+        "View change and recovery messages carry crash vectors, which in Orrery are growing sets of random nonces. \
+         The paper’s protocol doesn’t use them, so it can lose a committed operation (Michael et al.). Michael et al. \
+         fix the problem with virtual stable storage built on crash vectors. Putting the vectors in STARTVIEWCHANGE \
+         is our adaptation, and their proof doesn’t cover it.",
         "The client table holds only executed requests, and pending ones are looked up in the log. A \
          client keeps its request number on disk, whereas in the paper it gets the number from the \
          replicas.",

@@ -19,7 +19,7 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
         StateColumn::new("log").log(),
         StateColumn::new("commit").shown_as("commit-number").short("commit"),
         StateColumn::new("last normal").note("view").optional(),
-        StateColumn::new("Quorum").counts(&["PREPAREOK", "DOVIEWCHANGE", "RECOVERYRESPONSE"]),
+        StateColumn::new("Quorum").shown_as("quorum").counts(&["PREPAREOK", "DOVIEWCHANGE", "RECOVERYRESPONSE"]),
         StateColumn::new("status"),
     ])
     .messages(&[
@@ -27,7 +27,7 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
         MessageLabel::new("PREPARE", "op {op} · {command} · view {view}").phase(PREPARING),
         MessageLabel::new("PREPAREOK", "op {op} · view {view}").phase(PREPARING).reply().like("PREPARE"),
         MessageLabel::new("REPLY", "value {value}").phase(COMMITTING).reply().like("REQUEST"),
-        MessageLabel::new("COMMIT", "commit {commit} · view {view}").heartbeat(),
+        MessageLabel::new("COMMIT", "up to op {commit} · view {view}").heartbeat(),
         MessageLabel::new("STARTVIEWCHANGE", "view {view}").phase(VIEW_CHANGE),
         MessageLabel::new("DOVIEWCHANGE", "view {view} · log {log}").phase(VIEW_CHANGE).like("STARTVIEWCHANGE"),
         MessageLabel::new("STARTVIEW", "view {normal in} · log {log}").phase(VIEW_CHANGE).like("STARTVIEWCHANGE"),
@@ -83,7 +83,7 @@ pub(super) fn state_row(process: &ViewstampedReplication, _: &LocalEnv, _: &Opti
             ("next primary", Some(StateCell::quorum(replica.states.keys(), majority, "logs")))
         }
         Status::ViewChange => ("backup", None),
-        Status::Recovering => ("recovering", Some(StateCell::quorum(replica.heard.iter(), majority, "responses"))),
+        Status::Recovering => ("recovering", Some(StateCell::quorum(replica.heard.iter(), majority, "recovery"))),
     };
     let entry = |command: &Command| CellItem::new(command.what.text()).note(format!("from {}", command.client));
     let goal = match replica.status {

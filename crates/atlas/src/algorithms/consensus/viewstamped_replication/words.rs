@@ -2,7 +2,7 @@
 
 use super::view::{COMMITTING, RECOVERY, STATE_TRANSFER, VIEW_CHANGE};
 use super::*;
-use crate::algorithms::consensus::narration::{ignored, message_name};
+use crate::algorithms::consensus::narration::{self, message_name, with_reason};
 use crate::algorithms::replication::words::command_text;
 
 type Step<'a> = StepView<'a, ViewstampedReplication>;
@@ -122,7 +122,8 @@ fn normal(step: &Step<'_>, from: ProcessId, message: &Message, states: (&Replica
              result without executing the request again.",
         )
         .phase(COMMITTING)
-        .key("Duplicate request"),
+        .key("Duplicate request")
+        .caption("duplicate"),
         Message::Request(command) => Narration::new(
             format!(
                 "{me} adds {} to its log as operation {} and sends PREPARE.",
@@ -172,7 +173,8 @@ fn normal(step: &Step<'_>, from: ProcessId, message: &Message, states: (&Replica
                 format!("{me} receives {from}’s COMMIT and executes {what}."),
                 "Backups execute an operation only after they learn that the primary has committed it.",
             )
-            .phase(COMMITTING),
+            .phase(COMMITTING)
+            .caption("executes"),
             None => Narration::routine(format!("{me} receives {from}’s COMMIT heartbeat and resets its timer.")),
         },
         _ => return None,
@@ -215,9 +217,8 @@ fn view_change(step: &Step<'_>, from: ProcessId, message: &Message, states: (&Re
                 format!("{me} receives {from}’s DOVIEWCHANGE, starts view {view} as primary, and sends STARTVIEW."),
                 match newest.log == after.log {
                     true => format!(
-                        "{me} has logs from a majority. It adopts the log of the replica that was in normal \
-                         operation in the most recent view. If there is a tie, it picks the log with the highest op \
-                         number."
+                        "{me} has logs from a majority. It adopts the log from the most recent normal view. If there \
+                         is a tie, it picks the longest."
                     ),
                     false => format!(
                         "In this run, {me} adopts the longest log, although a shorter log comes from a later view."
@@ -266,7 +267,8 @@ fn catch_up(step: &Step<'_>, from: ProcessId, message: &Message, states: (&Repli
                 ),
             },
         )
-        .phase(STATE_TRANSFER),
+        .phase(STATE_TRANSFER)
+        .caption(if after.log.len() < before.log.len() { "truncates log" } else { "" }),
         Message::GetState { after: op, .. } => Narration::new(
             format!("{me} answers {from}’s GETSTATE request with a NEWSTATE message."),
             format!("The reply contains {me}’s log from operation {} onward, along with its commit number.", op + 1),
@@ -308,4 +310,22 @@ fn catch_up(step: &Step<'_>, from: ProcessId, message: &Message, states: (&Repli
         ),
         _ => return None,
     })
+}
+
+/// Narrates an ignored event, and explains the common cases.
+fn ignored(step: &Step<'_>) -> Option<Narration> {
+    let me = step.me;
+    let reason = match (step.ignore_reason()?, &step.cause) {
+        (reason::OPERATION_COMMITTED, _) => {
+            format!("{me} needed only a majority, including itself, so it didn’t have to wait for this backup.")
+        }
+        (reason::NOT_PRIMARY, StepCause::Message { message: Message::Request(_), .. }) => {
+            "The client can’t be sure which replica is the primary, so it sends its retries to all of them.".to_owned()
+        }
+        (reason::REQUEST_IN_LOG, _) => {
+            format!("{me} can’t reply yet, because it is still waiting for a majority to log the operation.")
+        }
+        _ => String::new(),
+    };
+    Some(with_reason(narration::ignored(step)?, reason))
 }

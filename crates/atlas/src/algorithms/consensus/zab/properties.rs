@@ -89,9 +89,8 @@ fn primary_order(view: &Global<'_>) -> Option<Violation> {
         false => next.epoch > before.epoch && next.counter == 1,
     };
     let bad_pair = view.ghost().delivered.windows(2).find(|pair| !follows(&pair[0], &pair[1]))?;
-    let (before, next) =
-        (super::messages::transaction_text(&bad_pair[0]), super::messages::transaction_text(&bad_pair[1]));
-    let sentence = format!("{next} is delivered right after {before}");
+    let (before, next) = (bad_pair[0].zxid(), bad_pair[1].zxid());
+    let sentence = format!("transaction {next} is delivered right after transaction {before}");
     Some(Violation { process: None, variable: "history", sentence })
 }
 

@@ -15,15 +15,19 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
         StateColumn::new("history").log(),
         StateColumn::new("accepted epoch").shown_as("acceptedEpoch").short("accepted").note("latest promise"),
         StateColumn::new("delivered").optional(),
-        StateColumn::new("Quorum"),
-        StateColumn::new("Timer").note("for the leader").timer(&["missing leader", "missing majority"]).optional(),
+        StateColumn::new("Quorum").shown_as("quorum"),
+        StateColumn::new("Timer")
+            .shown_as("timer")
+            .note("time left")
+            .timer(&["missing leader", "missing majority"])
+            .optional(),
     ])
     .messages(&[
         MessageLabel::new("INVITE", "").phase(DISCOVERY),
         MessageLabel::new("CEPOCH", "epoch {epoch}").phase(DISCOVERY).reply().like("INVITE"),
         MessageLabel::new("NEWEPOCH", "epoch {epoch}").phase(DISCOVERY).like("INVITE"),
         MessageLabel::new("ACK-E", "currentEpoch {current} · {history}").phase(DISCOVERY).reply(),
-        MessageLabel::new("NEWLEADER", "epoch {epoch} · {history}").phase(SYNCHRONIZATION),
+        MessageLabel::new("NEWLEADER", "epoch {epoch} · history {history}").phase(SYNCHRONIZATION),
         MessageLabel::new("ACK-LD", "epoch {epoch}").phase(SYNCHRONIZATION).reply(),
         MessageLabel::new("PROPOSE", "{transaction}").phase(BROADCAST),
         MessageLabel::new("ACK", "up to entry {length}").reply().like("PROPOSE"),

@@ -2,7 +2,7 @@
 
 use super::view::{BROADCAST, DISCOVERY, SYNCHRONIZATION};
 use super::*;
-use crate::algorithms::consensus::narration::{ignored, message_name};
+use crate::algorithms::consensus::narration::{ignored, message_name, with_reason};
 use crate::algorithms::replication::words::command_text;
 
 type Step<'a> = StepView<'a, Zab>;
@@ -10,6 +10,9 @@ type Step<'a> = StepView<'a, Zab>;
 pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     let narration = match step.cause {
         StepCause::Message { from, .. } if step.ran_line(label::ESTABLISH) => established(step, from),
+        StepCause::Message { from, message: Message::Invite } if step.ignore_reason().is_some() => {
+            declines(step, from)?
+        }
         StepCause::Message { from, message } => {
             ignored(step).or_else(|| discovery(step, from, message)).or_else(|| broadcast(step, from, message))?
         }
@@ -51,7 +54,8 @@ fn local(step: &Step<'_>) -> Option<Narration> {
                 None => format!("{me}’s client wants to {}, but there is no established leader yet.", request.text()),
             },
             "Only the leader puts transactions in order. The request is retried until it has been delivered.",
-        ),
+        )
+        .phase(if matches!(step.after.phase, Phase::Following { synced: true, .. }) { BROADCAST } else { "" }),
         _ if step.ran_line(label::INVITE) => Narration::new(
             format!("{me} times out and sends an INVITE message in an attempt to become the leader."),
             format!(
@@ -75,6 +79,26 @@ fn local(step: &Step<'_>) -> Option<Narration> {
         }),
         _ => return ignored(step),
     })
+}
+
+/// A server ignores an INVITE message.
+fn declines(step: &Step<'_>, from: ProcessId) -> Option<Narration> {
+    let reason = match &step.after.phase {
+        Phase::Following { leader, .. } => format!("it is following {leader}"),
+        Phase::Leading { established: true, .. } => "it still considers itself the leader".to_owned(),
+        Phase::Leading { .. } | Phase::Discovering { .. } => "it is trying to become the leader itself".to_owned(),
+        Phase::Looking => return ignored(step),
+    };
+    let headline = format!("{} ignores {from}’s INVITE because {reason}.", step.me);
+    let rule = match &step.after.phase {
+        Phase::Following { synced: false, .. } | Phase::Discovering { epoch: None, .. } => {
+            "Several servers are competing to become the leader. Orrery’s election favors the one whose name comes \
+             first in the alphabet."
+        }
+        Phase::Following { .. } => "Followers don’t answer invitations until they have given up on their leader.",
+        _ => "An INVITE isn’t enough to make a server give up the epoch that it has started.",
+    };
+    Some(with_reason(Narration::routine(headline), rule))
 }
 
 /// A step of discovery or synchronization.
@@ -206,10 +230,13 @@ fn established(step: &Step<'_>, from: ProcessId) -> Narration {
     let (me, epoch) = (step.me, step.after.stable.current_epoch);
     Narration::new(
         format!("{me} receives {from}’s ACK-LD and becomes the established leader of epoch {epoch}."),
-        format!(
-            "Now that a quorum has stored {me}’s history, that whole history is committed. New transactions are \
-             always appended to the end, which preserves primary order."
-        ),
+        match step.after.delivered {
+            0 => format!("Now that a quorum has acknowledged its NEWLEADER message, {me} can propose transactions."),
+            _ => format!(
+                "Now that a quorum has stored {me}’s history, that whole history is committed. New transactions are \
+                 always appended to the end, which preserves primary order."
+            ),
+        },
     )
     .phase(SYNCHRONIZATION)
     .key(format!("{me} established"))
@@ -263,16 +290,24 @@ fn broadcast(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narr
         )
         .phase(BROADCAST)
         .key(format!("{} committed", last.zxid()))
-        .caption("commit"),
+        .caption(format!("commits {}", last.zxid())),
         (Message::Ack { length, .. }, None) if *length > after.delivered => Narration::new(
             format!("{me} receives {from}’s ACK but doesn’t have a quorum yet."),
             "The leader commits a transaction once a majority, including itself, has stored it.",
         ),
-        (_, Some(_)) => Narration::new(
+        (_, Some(last)) => Narration::new(
             format!("{me} receives {from}’s {name} and delivers {what}."),
-            "Followers deliver committed transactions in the order in which they appear in the history.",
+            format!(
+                "{me} had already stored transaction {}, but it couldn’t deliver it until the leader confirmed that \
+                 it is committed.",
+                last.zxid()
+            ),
         )
-        .phase(BROADCAST),
+        .phase(BROADCAST)
+        .caption(match delivered.len() {
+            1 => format!("delivers {}", last.zxid()),
+            _ => format!("delivers up to {}", last.zxid()),
+        }),
         (Message::Ack { .. }, None) => {
             Narration::routine(format!("{me} receives an ACK from {from} but has nothing new to commit."))
         }

@@ -86,8 +86,13 @@ impl Appearance for Echo {
             if process == root && view.live().any(|(_, state)| state.waves.len() > 1) {
                 return Some((root, format!("{root}’s wave")));
             }
-            let missing = wave(process)?.missing.len();
-            (missing > 0).then(|| (process, format!("waits for {missing}")))
+            let Wave { missing, is_over, .. } = wave(process)?;
+            match missing.len() {
+                _ if *is_over => Some((process, if process == root { "decided" } else { "has echoed" }.to_owned())),
+                0 => None,
+                1 | 2 => Some((process, format!("waits for {}", StateCell::list(missing)))),
+                count => Some((process, format!("{count} replies due"))),
+            }
         };
         Some(Shape::Tree(TreeShape {
             roots: vec![root],

@@ -33,8 +33,7 @@ pub const CARD: Card = Card {
         line(label::DECIDE, "when missing = ∅, at the initiator:  DECIDE(total)"),
     ],
     simplified: &[
-        "The ECHO messages are used to count the processes. They could just as well compute a sum, a minimum, or a \
-         list.",
+        "The ECHO messages count the processes. These messages could just as well compute a sum, a minimum, or a list.",
         "This is Segall's version, except that he uses the same message for the wave and the reply. Here, the reply \
          is called ECHO. In Chang's version, every message gets a reply, which takes up to 4 messages per link.",
         "Several processes can start waves at the same time. Each wave runs independently.",

@@ -72,7 +72,8 @@ fn join(step: &StepView<'_, Echo>, from: ProcessId, wave: &Wave) -> Narration {
             ),
         )
         .phase(ECHO)
-        .key("Echoes start");
+        .key("Echoes start")
+        .caption("echoes");
     }
     let headline = if receivers.is_empty() {
         format!("{me} receives WAVE from {from} but doesn’t reply with ECHO.")
@@ -121,7 +122,8 @@ fn hear(step: &StepView<'_, Echo>, from: ProcessId, message: &Message, wave: &Wa
             ),
         )
         .phase(ECHO)
-        .key("Echoes start"),
+        .key("Echoes start")
+        .caption("echoes"),
         None if wave.missing.is_empty() => Narration::new(
             format!("{receives} and decides that the wave is complete."),
             format!(

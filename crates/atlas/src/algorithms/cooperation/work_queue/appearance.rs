@@ -13,9 +13,9 @@ impl Appearance for WorkQueue {
         .playground(PlaygroundSpec::new().every(3).target(C))
         .columns(&[
             StateColumn::new("tasks").note("the queue").queue(),
-            StateColumn::new("task").note("current lease"),
+            StateColumn::new("task").note("worker’s view"),
             StateColumn::new("outputs").queue(),
-            StateColumn::new("Lease").note("time left").timer(&["lease"]),
+            StateColumn::new("Lease").shown_as("lease").note("time left").timer(&["lease"]),
             StateColumn::new("on its disk").shown_as("local outputs").optional(),
         ])
         .messages(&[
@@ -54,7 +54,7 @@ impl Appearance for WorkQueue {
         Role { name, style }
     }
 
-    fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
+    fn state_row(&self, _: &LocalEnv, options: &Options) -> StateRow {
         let task_item = |id: &TaskId| CellItem::new(format!("task {id}"));
         match self {
             Self::Supervisor(supervisor) => {
@@ -74,9 +74,17 @@ impl Appearance for WorkQueue {
                 let lease = worker
                     .lease()
                     .map(|lease| StateCell::noted(format!("task {}", lease.task), format!("token {}", lease.token)));
+                // The output exists as soon as the work is done, although the worker only records it at the ACK.
+                let mut local_tasks = worker.local_tasks();
+                if options.local_output
+                    && let WorkerState::Reporting(finished) = worker.state
+                {
+                    local_tasks.insert(finished.task);
+                }
                 StateRow::new("worker")
                     .note(self.role().name)
                     .cell("task", lease.unwrap_or_else(|| StateCell::value("none")))
+                    .cell("on its disk", StateCell::list(&local_tasks))
             }
         }
     }

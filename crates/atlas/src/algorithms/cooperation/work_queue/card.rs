@@ -30,10 +30,14 @@ pub const CARD: Card = Card {
         ("reporting", "a worker that has sent DONE and is waiting for the supervisor's ACK"),
     ],
     costs: &[
-        ("messages per task, if nothing fails", "6: PULL, TASK, PUT, REPLY, DONE, ACK; 4 without the storage"),
+        ("messages per task, if nothing fails", "6: PULL, TASK, PUT, REPLY, DONE, ACK; 4 without the storage service"),
         ("extra messages for a long task", "three EXTEND messages per lease period"),
-        ("time from a PULL until the task is done", "5 message delays plus the work itself; 3 without the storage"),
-        ("delay caused by a worker's crash", "up to one lease, plus 1 message delay"),
+        (
+            "time from a PULL until the task is done",
+            "5 message delays plus the work itself; 3 without the storage \
+                                                     service",
+        ),
+        ("delay caused by a worker's crash", "up to one lease period, plus 1 message delay"),
     ],
     pseudocode: &[
         line("", "Supervisor"),
@@ -55,7 +59,7 @@ pub const CARD: Card = Card {
         line(label::IDLE, "upon start, and whenever it has no task:  send PULL"),
         line(label::WORK, "upon TASK(t, k), idle:  work on t"),
         line(label::EXTEND, "every L/3, while it holds t or the output of t:  send EXTEND(t, k)"),
-        line(label::PUT, "when t is finished:  send PUT(t, k, output) to the storage"),
+        line(label::PUT, "when t is finished:  send PUT(t, k, output) to the storage service"),
         line(
             label::REPORT,
             "upon REPLY(t, k, stored), or when t is finished and its output is kept locally:  send DONE(t, k)",
@@ -88,8 +92,8 @@ pub const CARD: Card = Card {
         Parameter::new("resend", "time before an unanswered message is retransmitted, in ms", 200, 1..=100_000),
         Parameter::new(
             "local-output",
-            "1: outputs stay on the worker's disk, as for a map task; 0: outputs go to the storage, as for a reduce \
-             task",
+            "1: outputs stay on the worker's disk, as for a map task; 0: outputs go to the storage service, as for a \
+             reduce task",
             0,
             0..=1,
         ),
@@ -103,7 +107,8 @@ pub const CARD: Card = Card {
         },
         Variant {
             id: "overwrite-done",
-            rule: "The supervisor keeps the first result of a task and only acknowledges later ones.",
+            rule: "The supervisor keeps the first result of a task and acknowledges later results without keeping \
+                   them.",
             instead: "Each result replaces the previous one.",
             breaks: "one result",
         },

@@ -160,7 +160,7 @@ impl Algorithm for WorkQueue {
         ..Hints::DEFAULT
     };
     const CORRECTIONS_SINCE_2: &'static [&'static str] =
-        &["the storage makes a payment and records it in one atomic step, so a crash can't separate the two"];
+        &["the storage service makes a payment and records it in one atomic step, so a crash can't separate the two"];
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         match ctx.me() {
@@ -225,7 +225,7 @@ impl Algorithm for WorkQueue {
 
     fn idle_variant(id: &str, settings: &PlanSettings<'_>) -> Option<&'static str> {
         let is_idle = ["no-fencing", "no-idempotency-key"].contains(&id) && settings.number("local-output") == 1;
-        is_idle.then_some("outputs stay with the workers, so the storage is not used")
+        is_idle.then_some("outputs stay with the workers, so the storage service is not used")
     }
 
     fn uses_storage(_: &Options, process: ProcessId) -> bool {

@@ -66,7 +66,7 @@ fn supervisor(step: &Step<'_>, before: &Supervisor, after: &Supervisor) -> Optio
             format!("{me} receives another PULL from {to} and resends task {task}."),
             format!("{to} already holds this lease, so it must have restarted or missed the TASK message. The token is still {token}."),
         )
-        .key("TASK resent"),
+        .key("TASK resent").caption("resends"),
         (cause, Some((to, Lease { task, token }))) => about(
             task,
             match cause {
@@ -122,13 +122,15 @@ fn report(step: &Step<'_>, before: &Supervisor, from: ProcessId, Lease { task, t
             format!("{me} receives {from}’s late DONE message and replaces {by}’s result."),
             "The supervisor should keep the first result that it receives, but that rule is disabled.",
         )
-        .key("Result replaced"),
+        .key("Result replaced")
+        .caption("replaces result"),
         TaskState::Done(by, _) => about(
             task,
             format!("{me} acknowledges {from}’s late DONE message but keeps {by}’s result."),
             "Only the first DONE message for a task takes effect. The ACK just tells the worker to stop resending.",
         )
-        .key("Late DONE"),
+        .key("Late DONE")
+        .caption("late DONE"),
         TaskState::Ready | TaskState::Leased(_) => about(
             task,
             format!("{me} receives {from}’s DONE message, marks task {task} as done, and replies with an ACK."),
@@ -146,7 +148,7 @@ fn storage(step: &Step<'_>, before: &Storage) -> Option<Narration> {
     let Some(known) = before.outputs.get(&task).map(|output| output.token) else {
         let headline = format!("{me} accepts {from}’s PUT and makes the payment for task {task}.");
         let reason =
-            "This is the first output of the task. The payment is an example of a side effect that can’t be undone.";
+            "Storing a task’s first output triggers a payment. It can’t be undone, so it must happen only once.";
         return Some(about(task, headline, reason).key(format!("Task {task} stored")).caption("pays"));
     };
     Some(if step.ran_line(label::REFUSE) {
@@ -167,6 +169,7 @@ fn storage(step: &Step<'_>, before: &Storage) -> Option<Narration> {
         let reason = format!("Token {token} is lower than {known}, so this output is stale, but fencing is disabled.");
         about(task, format!("{me} overwrites the output of task {task} with the stale output in {from}’s PUT."), reason)
             .key("Stale output")
+            .caption("overwrites")
     } else if known == token {
         Narration::routine(format!("{me} receives {from}’s PUT again and resends its REPLY."))
     } else {

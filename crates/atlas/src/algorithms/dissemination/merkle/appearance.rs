@@ -19,9 +19,9 @@ impl Appearance for Merkle {
         .columns(&[
             StateColumn::new("root").shown_as("root hash").short("root"),
             StateColumn::new("store").note("key:version"),
-            StateColumn::new(LEVELS[1]).note("16 keys per hash").optional(),
-            StateColumn::new(LEVELS[2]).note("8 keys per hash").optional(),
-            StateColumn::new(LEVELS[3]).note("4 keys per hash").optional(),
+            StateColumn::new(LEVELS[1]).shown_as("level 1").note("16 keys per hash").optional(),
+            StateColumn::new(LEVELS[2]).shown_as("level 2").note("8 keys per hash").optional(),
+            StateColumn::new(LEVELS[3]).shown_as("level 3").note("4 keys per hash").optional(),
         ])
         .messages(&[
             MessageLabel::new("NODES", "{ranges}"),

@@ -26,9 +26,10 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                 true => {
                     format!("In this run, {me} doesn’t update its Merkle tree, so its hashes no longer match its data.")
                 }
-                false => "The write changes the hash of the key’s leaf and every hash on the path from that \
-                          leaf to the root."
-                    .to_owned(),
+                false => format!(
+                    "The write changes every hash from key {key}’s leaf up to {me}’s root, so the next comparison \
+                     can follow the differing hashes down to that key."
+                ),
             },
         ),
         StepCause::Message { from, message: Message::Nodes(nodes) } => compare(step, from, nodes),
@@ -67,6 +68,7 @@ fn compare(step: &Step<'_>, from: ProcessId, nodes: &[(u32, u64)]) -> Narration 
         );
         Narration::new(format!("{me}’s {subject} {from}’s, so it replies with a SAME message."), reason)
             .key("Hashes match")
+            .caption("hashes match")
     } else if step.ran_line(label::DIFFER) {
         Narration::new(
             format!("{finding}, so it sends a LEAF message with the entries."),
@@ -89,7 +91,7 @@ fn compare(step: &Step<'_>, from: ProcessId, nodes: &[(u32, u64)]) -> Narration 
     }
     let narration = narration.phase(if is_root { COMPARING } else { DESCENDING });
     match differing.first() {
-        Some(node) if !is_root => narration.key(format!("Level {} differs", node.ilog2())),
+        Some(node) if !is_root => narration.key(format!("Level {} differs", node.ilog2())).caption("hashes differ"),
         _ => narration,
     }
 }
@@ -109,11 +111,19 @@ fn exchange(step: &Step<'_>, before: &Merkle, from: ProcessId, message: &Message
         _ if matches!(message, Message::Leaf { .. }) => ("LEAF", " and replies with an empty NEWER message".to_owned()),
         _ => ("NEWER", String::new()),
     };
-    let reason = match store.iter().any(|(key, version)| before.store.get(key).is_some_and(|known| known > version)) {
-        true => format!(
+    let has_reverted = store.iter().any(|(key, version)| before.store.get(key).is_some_and(|known| known > version));
+    let reason = match changed[..] {
+        _ if has_reverted => format!(
             "In this run, versions aren’t compared when merging, so {me} overwrites a newer version with an older one."
         ),
-        false => "Hashes don’t show which data is newer, so one replica sends the whole key range in a LEAF \
+        [(key, _)] => {
+            let problem = if before.store.contains_key(key) { "had an older version of" } else { "was missing" };
+            format!(
+                "{me} {problem} key {key}, so its hash for that key range differed from {from}’s. It now stores \
+                 {from}’s version."
+            )
+        }
+        _ => "Hashes don’t show which data is newer, so one replica sends the whole key range in a LEAF \
              message. The other replica replies with any newer versions that it has."
             .to_owned(),
     };
@@ -122,7 +132,7 @@ fn exchange(step: &Step<'_>, before: &Merkle, from: ProcessId, message: &Message
         0 => Narration::new(format!("{me} finds nothing new in {from}’s {name} message{reply}."), reason),
         _ => Narration::new(format!("{me} copies {copied} from {from}’s {name} message{reply}."), reason)
             .key(format!("{me} updated"))
-            .caption("updated"),
+            .caption(if has_reverted { "reverts".to_owned() } else { format!("gets {copied}") }),
     }
 }
 

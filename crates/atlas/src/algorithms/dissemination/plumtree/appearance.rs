@@ -43,6 +43,13 @@ impl Appearance for Plumtree {
             .cell("received", StateCell::queue(received.chain(missing)))
     }
 
+    fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+        match message {
+            Message::Graft { key: None } => Vec::new(),
+            _ => crate::sim::Message::fields(message),
+        }
+    }
+
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
         words::narrate(step)
     }

@@ -60,8 +60,8 @@ pub const CARD: Card = Card {
         },
         Variant {
             id: "ask-once",
-            rule: "If the first announcer doesn't reply to GRAFT, the process tries the next one.",
-            instead: "A process sends GRAFT only to the first announcer.",
+            rule: "If a GRAFT gets no reply, the process tries the next neighbor that sent IHAVE.",
+            instead: "A process sends GRAFT only to the first neighbor that sent IHAVE.",
             breaks: "everybody delivers",
         },
     ],

@@ -95,7 +95,14 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
         )
         .phase(PRUNING),
         Message::IHave { key, .. } if step.ignore_reason().is_some() => {
-            Narration::routine(format!("{me} ignores {from}’s IHAVE because it already has message {}.", broadcast_name(*key)))
+            let name = broadcast_name(*key);
+            let mut narration =
+                Narration::routine(format!("{me} ignores {from}’s IHAVE because it already has message {name}."));
+            narration.reason = format!(
+                "IHAVE carries only the message’s ID and serves as a backup. If the tree had failed to deliver \
+                 {name}, {me} could have requested it from {from}."
+            );
+            narration
         }
         Message::IHave { key, .. } => Narration::new(
             format!("{me} learns from {from}’s IHAVE that it is missing message {}.", broadcast_name(*key)),

@@ -101,19 +101,20 @@ pub const CARD: Card = Card {
         Parameter::new("fan-out", "F, the number of peers contacted per round", 1, 1..=10),
         Parameter::new(
             "feedback",
-            "when to lose interest (1: when a peer already has the rumor; 0: blindly, after every round)",
+            "what counts toward losing interest in a rumor (1: contacting a peer that already has it; 0: every round)",
             1,
             0..=1,
         ),
         Parameter::new(
             "coin",
-            "how to lose interest (0: on the kth occasion; 1: with probability 1/k on each occasion)",
+            "when a process stops spreading a rumor (0: when its counter reaches k; 1: at random, with probability \
+             1/k each time)",
             0,
             0..=1,
         ),
         Parameter::new(
             "k",
-            "how long a process stays interested (the counter resets after each useful contact)",
+            "how long a process keeps spreading a rumor (the counter resets after each useful contact)",
             2,
             1..=100,
         ),
@@ -140,7 +141,7 @@ pub const CARD: Card = Card {
         },
         Variant {
             id: "too-early",
-            rule: "A process loses interest only after its peers report that they already have the rumor.",
+            rule: "A process stops spreading a rumor only after its peers report that they already have it.",
             instead: "A process stops spreading a rumor after one round, whether or not its peers already had it.",
             breaks: "everyone knows",
         },

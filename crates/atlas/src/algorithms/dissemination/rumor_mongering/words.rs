@@ -30,18 +30,32 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         StepCause::Request(Request::Delete(rumor)) if step.after.known.contains_key(rumor) => Narration::new(
             format!("{me} replaces r{rumor} with the death certificate †r{rumor}."),
             "The certificate spreads like any other rumor and overrides every old copy of the deleted rumor.",
-        ),
+        )
+        .caption(format!("deletes r{rumor}")),
         StepCause::Request(Request::Delete(rumor)) => Narration::new(
             format!("{me} deletes r{rumor} without keeping a death certificate."),
             format!("In this run, a deletion leaves no record, so {me} behaves as if it had never received r{rumor}."),
-        ),
+        )
+        .caption(format!("deletes r{rumor}")),
     };
+    let narration = with_final_count(step, narration);
     // Aligned rounds begin at the end of the first period, and the others at some moment within it.
     let Options { period, aligned_rounds, .. } = *step.after.options;
     let round = (step.time().0 / period + u64::from(!aligned_rounds)).max(1);
     let scope = format!("Round {round}");
     let is_plain = narration.key.is_empty() && !narration.is_routine && !matches!(step.cause, StepCause::Request(_));
     Some(if is_plain { narration.key(&scope) } else { narration }.phase(GOSSIPING).scope(scope))
+}
+
+/// Keeps the counter in the state table when it reaches k, although the process then stops counting.
+fn with_final_count(step: &Step<'_>, narration: Narration) -> Narration {
+    let options = &*step.after.options;
+    let has_stopped = !dropped_items(step).is_empty() && step.after.infective_items().next().is_none();
+    if has_stopped && !options.coin && !options.too_early {
+        narration.counts("cnt", StateCell::value(options.k))
+    } else {
+        narration
+    }
 }
 
 /// “r1 and r2”, or “4 rumors” if there are many.
@@ -64,13 +78,8 @@ fn dropped_items(step: &Step<'_>) -> Vec<Item> {
 fn stopping_rule(options: &Options) -> String {
     let k = options.k;
     match (options.feedback, options.coin) {
-        (true, false) if k == 1 => {
-            "With k = 1, a process loses interest the first time it contacts a partner that already has the rumor."
-                .to_owned()
-        }
-        (true, false) => format!(
-            "Each process loses interest after k = {k} consecutive contacts with partners that already have the rumor."
-        ),
+        (true, false) if k == 1 => "With k = 1, a process loses interest after a single wasted contact.".to_owned(),
+        (true, false) => format!("Each process loses interest after k = {k} wasted contacts in a row."),
         (true, true) => format!(
             "After each contact with a partner that already has the rumor, a process loses interest with probability 1/{k}."
         ),
@@ -79,6 +88,12 @@ fn stopping_rule(options: &Options) -> String {
         ),
         (false, true) => format!("Without feedback, a process loses interest with probability 1/{k} after each round."),
     }
+}
+
+fn explained_routine(headline: String, reason: String) -> Narration {
+    let mut narration = Narration::routine(headline);
+    narration.reason = reason;
+    narration
 }
 
 fn losing_interest(headline: String, reason: impl Into<String>) -> Narration {
@@ -140,9 +155,10 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
             let news: Vec<Item> = items.iter().copied().filter(|item| before.is_news(*item)).collect();
             infection(step, &format!("{from}’s {name}"), &news)
         }
-        Message::Push(items) if !options.feedback => {
-            Narration::routine(format!("{me} ignores {from}’s PUSH because it already has {}.", items_text(items)))
-        }
+        Message::Push(items) if !options.feedback => explained_routine(
+            format!("{me} ignores {from}’s PUSH because it already has {}.", items_text(items)),
+            format!("The push was wasted, but there are no replies in this run, so {from} never finds out."),
+        ),
         Message::Push(items) if step.ran_line(label::STALE) => Narration::new(
             format!("{me} replies to {from}’s PUSH with STALE because it already knows about {}.", items_text(items)),
             format!(
@@ -169,16 +185,31 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
                 "{me} receives a STALE reply from {from} and stops spreading {}.",
                 items_text(&dropped_items(step))
             ),
-            stopping_rule(options),
+            format!("The partner already knew about the rumor, so the push was wasted. {}", stopping_rule(options)),
         ),
         Message::Stale(_) => Narration::new(
             format!("{me} receives a STALE reply from {from} and counts one more wasted push."),
             stopping_rule(options),
         ),
-        Message::PullResponse(_) => Narration::routine(format!(
-            "{me} receives {from}’s PULL-RESP but learns \
-            nothing new from it."
-        )),
+        Message::PullResponse(items) => explained_routine(
+            format!("{me} receives {from}’s PULL-RESP but learns nothing new from it."),
+            if !items.is_empty() {
+                format!(
+                    "{me} already got {} from another message while it was waiting for this reply.",
+                    items_text(items)
+                )
+            } else if before.known.is_empty() {
+                format!(
+                    "The reply is empty because {from} wasn’t spreading any rumor when it answered, so \
+                     {me} is still susceptible."
+                )
+            } else {
+                format!(
+                    "{me} already has {}, and {from} had nothing to add when it answered, so the reply is empty.",
+                    items_text(&before.known_items())
+                )
+            },
+        ),
         Message::PullRequest(_) => match step.sent().next()? {
             (_, Message::PullResponse(items)) if !items.is_empty() => Narration::new(
                 format!("{me} answers {from}’s PULL-REQ with a PULL-RESP containing {}.", items_text(items)),
@@ -210,7 +241,7 @@ fn infection(step: &Step<'_>, source: &str, news: &[Item]) -> Narration {
         if step.sent().next().is_some() { " It replies with FRESH to report that the push was useful." } else { "" };
     let narration = Narration::new(
         format!("{me} receives {items} in {source} and becomes infective."),
-        format!("{me} hadn’t heard this rumor before and will now help spread it.{feedback}"),
+        format!("{me} didn’t have this rumor and will now help spread it.{feedback}"),
     );
     narration.key("Rumor spreads").caption("infected")
 }

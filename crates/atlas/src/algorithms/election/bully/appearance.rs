@@ -12,8 +12,8 @@ impl Appearance for Bully {
         .playground(PlaygroundSpec::new().manual().opening(&[(1, A, "start an election")]))
         .columns(&[
             StateColumn::new("ID"),
-            StateColumn::new("leader").shown_as("coordinator").short("coord.").note("as it believes"),
-            StateColumn::new("Timeout").timer(&[]),
+            StateColumn::new("leader").shown_as("coordinator").short("coord.").note("in its view"),
+            StateColumn::new("Timeout").shown_as("timeout").timer(&[]),
         ])
         .messages(&[
             MessageLabel::new("ELECTION", "").phase(words::ELECTION),

@@ -16,9 +16,8 @@ pub const CARD: Card = Card {
     timing: Synchrony::Synchronous,
     failures: FailureModel::CrashRecovery,
     links: LinkGuarantee::Perfect,
-    assumes: "Every process knows all the IDs. Replies arrive within the timeout T, so silence means a \
-              crash. No process recovers during an election, because otherwise two announcements could cross in \
-              transit.",
+    assumes: "Every process knows all the IDs. Replies arrive within the timeout T, so silence means a crash. No \
+              process recovers during an election. Otherwise, two announcements could cross in transit.",
     roles: &[
         ("follower", "follows the coordinator that it last heard from"),
         ("candidate", "has sent ELECTION to every higher process and is waiting for a reply"),
@@ -67,7 +66,8 @@ pub const CARD: Card = Card {
         ),
         Parameter::new(
             "coordinator-timeout",
-            "T′, how long it then waits for COORDINATOR, in ms; it should be at least T plus two message delays",
+            "T′, how long a candidate waits for COORDINATOR after ALIVE, in ms; it should be at least T plus two \
+             message delays",
             60,
             1..=100_000,
         ),

@@ -81,6 +81,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                 format!("{me} receives a COORDINATOR message from {from} and accepts {from} as the coordinator."),
                 reason,
             )
+            .caption(format!("follows {from}"))
         }
         _ => return None,
     })

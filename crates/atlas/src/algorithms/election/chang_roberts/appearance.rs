@@ -58,7 +58,7 @@ impl Appearance for ChangRoberts {
     }
 
     fn shape(view: &GlobalState<'_, Self>) -> Option<Shape> {
-        let label = |process: ProcessId| view.options().ids[process.index()].to_string();
+        let label = |process: ProcessId| format!("ID {}", view.options().ids[process.index()]);
         Some(Shape::Ring(RingShape::one_way(view.count(), label)))
     }
 

@@ -18,10 +18,9 @@ pub const CARD: Card = Card {
     timing: Synchrony::Asynchronous,
     failures: FailureModel::None,
     links: LinkGuarantee::PerfectFifo,
-    assumes: "Every process has a unique ID and knows its successor, but it doesn’t need to know the size \
-              of the ring. No process crashes, because a single crash breaks the ring. Without FIFO \
-              channels, the right leader is still elected, but leftover messages may start another \
-              election.",
+    assumes: "Every process has a unique ID and knows its successor, but it doesn’t need to know the size of the \
+              ring. No process may crash, because a single crash breaks the ring. Without FIFO channels, the right \
+              leader is still elected, but leftover messages may start another election.",
     roles: &[
         ("idle", "isn’t participating, but may start an election"),
         ("participant", "has sent an ID around the ring and is waiting for the result"),

@@ -33,7 +33,8 @@ pub fn narrate(step: &StepView<'_, ChangRoberts>) -> Option<Narration> {
                  finished."
             ),
         )
-        .key("Election finished"),
+        .key("Election finished")
+        .caption("election ends"),
         StepCause::Message { message: &Message::Elected(winner), .. } => Narration::new(
             format!("{me} records that ID {winner} has won and forwards the ELECTED message to {next}."),
             "The announcement travels once around the ring so that every process learns the result and becomes a \

@@ -12,8 +12,8 @@ impl Appearance for Heartbeat {
             StateColumn::new("suspected"),
             StateColumn::new("alive").shown_as("heard from").short("heard").note("this round"),
             StateColumn::new("T").shown_as("timeout"),
-            StateColumn::new("Next check").short("Check").timer(&["heartbeat"]),
-            StateColumn::new("Next timeout").short("Expires").timer(&["suspicion"]).optional(),
+            StateColumn::new("Next check").shown_as("next check").short("check").timer(&["heartbeat"]),
+            StateColumn::new("Next timeout").shown_as("next timeout").short("expires").timer(&["suspicion"]).optional(),
         ])
         .messages(&[
             MessageLabel::new("PING", "round {seq}").capsule("seq").phase(words::PROBE),

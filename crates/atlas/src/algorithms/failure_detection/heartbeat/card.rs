@@ -16,12 +16,12 @@ pub const CLASS: Parameter = Parameter::new(
 
 pub const TIMEOUT: Parameter = Parameter::new(
     "timeout",
-    "pull: the period T, in ms; push: how long to wait for a heartbeat, in ms",
+    "pull: the time T between pings, in ms; push: how long to wait for a heartbeat, in ms",
     50,
     1..=100_000,
 );
 
-pub const PERIOD: Parameter = Parameter::new("period", "push: the period h, in ms", 30, 1..=100_000);
+pub const PERIOD: Parameter = Parameter::new("period", "push: the time h between heartbeats, in ms", 30, 1..=100_000);
 
 pub const STEP: Parameter =
     Parameter::new("step", "◇P: how much each false suspicion adds to the timeout, in ms", 10, 1..=10_000);

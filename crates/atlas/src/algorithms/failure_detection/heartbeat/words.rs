@@ -34,7 +34,9 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         StepCause::Timer { timer: Timer::Period, .. } if step.ran_line(label::BEAT) => {
             Narration::routine(format!("{me} sends its next HEARTBEAT to all the other processes."))
         }
-        StepCause::Timer { timer: Timer::Period, .. } => end_of_round(step)?,
+        StepCause::Timer { timer: Timer::Period, .. } => {
+            end_of_round(step)?.counts("alive", StateCell::list(&step.before?.alive))
+        }
         StepCause::Timer { timer: Timer::Deadline(peer), .. } => Narration::new(
             format!("{me} suspects {peer} after {} without a HEARTBEAT.", timer_duration(step)),
             format!(
@@ -70,7 +72,7 @@ fn end_of_round(step: &Step<'_>) -> Option<Narration> {
             names(after.suspected.keys())
         )),
         (false, true) => Narration::new(
-            format!("{me} suspects {suspects} because no ACK arrived during this round."),
+            format!("{me} suspects {suspects} because no ACK arrived in time."),
             format!(
                 "The timeout of {} has expired. {me} can’t tell a crash from a slow or lost message, so this is only \
                  a suspicion.",
@@ -79,20 +81,21 @@ fn end_of_round(step: &Step<'_>) -> Option<Narration> {
         )
         .phase(SUSPECT)
         .key("Suspicion")
-        .caption("suspects"),
+        .caption(format!("suspects {suspects}")),
         (true, false) => Narration::new(
             format!("{me} trusts {restored} again after receiving an ACK."),
             format!("The suspicion was a false positive, so {me} retracts it. {adapts}"),
         )
         .phase(RESTORE)
         .key("Retraction")
-        .caption("trusts again"),
+        .caption(format!("trusts {restored}")),
         (false, false) => Narration::new(
             format!("{me} trusts {restored} again but now suspects {suspects}."),
             format!("In this round, an ACK arrived from {restored} but not from {suspects}. {adapts}"),
         )
         .phase(SUSPECT)
-        .key("Suspicion"),
+        .key("Suspicion")
+        .caption(format!("suspects {suspects}")),
     })
 }
 
@@ -154,7 +157,7 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
             )
             .phase(RESTORE)
             .key(format!("{me} trusts {from} again"))
-            .caption("trusts again")
+            .caption(format!("trusts {from}"))
         }
         (None, Message::Heartbeat(_)) => ordinary(
             format!("{me} receives {from}’s HEARTBEAT and restarts its timeout for {from}."),

@@ -60,6 +60,10 @@ fn level(step: &Step<'_>, peer: ProcessId, waited: u64, is_early: bool) -> Optio
         3 => "Only one heartbeat in 1,000 would be this late. Each time φ rises by 1, the chance of such a long \
              delay drops by a factor of ten."
             .to_owned(),
+        8 => format!(
+            "If {peer} were behaving as usual, only one heartbeat in 100 million would be this late. {me} still \
+             can’t be certain."
+        ),
         _ => format!(
             "If {peer} were behaving as usual, the chance of a heartbeat this late would be 1 in 10 to the \
              power of {phi}. {me} still can’t be certain."
@@ -99,7 +103,7 @@ fn heartbeat(step: &Step<'_>, from: ProcessId) -> Option<Narration> {
         return Some(
             Narration::new(format!("{me} receives {from}’s HEARTBEAT and trusts {from} again."), reason)
                 .key(format!("{from} trusted again"))
-                .caption("trusts again"),
+                .caption(format!("trusts {from}")),
         );
     }
     let headline = format!("{me} receives another HEARTBEAT from {from}, {gap} after the previous one.");

@@ -17,7 +17,7 @@ impl Appearance for Swim {
             StateColumn::new("suspected"),
             StateColumn::new("failed").note("removed"),
             StateColumn::new("inc").shown_as("incarnation").short("inc"),
-            StateColumn::new("Removal").note("of a suspect").timer(&["suspicion"]),
+            StateColumn::new("Removal").shown_as("removal").note("of a suspect").timer(&["suspicion"]),
         ])
         .messages(&[
             MessageLabel::new("PING", "{news} · for {asker}").phase(words::DIRECT),
@@ -60,8 +60,8 @@ impl Appearance for Swim {
         let (Message::Ping { updates, .. } | Message::Ack { updates, .. } | Message::PingRequest { updates, .. }) =
             message;
         let summary = |update: &Update| match update.status {
-            Status::Alive => format!("{} is alive", update.member),
-            Status::Suspect => format!("{} is suspected", update.member),
+            Status::Alive => format!("{} alive, inc {}", update.member, update.incarnation),
+            Status::Suspect => format!("{} suspected, inc {}", update.member, update.incarnation),
             Status::Failed => format!("{} has failed", update.member),
         };
         let news = match updates.is_empty() {

@@ -17,9 +17,9 @@ pub const CARD: Card = Card {
     timing: Synchrony::PartiallySynchronous,
     failures: FailureModel::CrashStop,
     links: LinkGuarantee::FairLoss,
-    assumes: "Replies usually arrive within the timeout, and a protocol period is at least three times as long as \
-              the timeout. False removals are ruled out only if every reply arrives within a period. Otherwise, a \
-              suspected member must learn of the suspicion and refute it in time. A removed member can \
+    assumes: "Replies usually arrive within the timeout, and a protocol period is at least three times as long as the \
+              timeout. A live member is guaranteed to stay in the group only if every reply arrives within a period. \
+              Otherwise, a suspected member must learn of the suspicion and refute it in time. A removed member can \
               rejoin only under a new name.",
     roles: &[
         ("member", "pings one other member each period and replies to pings"),

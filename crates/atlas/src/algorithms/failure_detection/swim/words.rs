@@ -153,7 +153,7 @@ fn membership_change(step: &Step<'_>, from: ProcessId, message: &Message) -> Opt
             )
             .phase(RESOLVE)
             .key(format!("{me} refutes"))
-            .caption("refutes"),
+            .caption(if incarnation == before.incarnation { "says it’s alive" } else { "refutes" }),
         );
     }
     let changed = after.members.iter().filter_map(|(member, belief)| {
@@ -177,7 +177,8 @@ fn membership_change(step: &Step<'_>, from: ProcessId, message: &Message) -> Opt
                 ),
             )
             .phase(RESOLVE)
-            .key("Update ignored"),
+            .key("Update ignored")
+            .caption("still suspects"),
         );
     };
     let number = belief.incarnation;
@@ -253,7 +254,8 @@ fn probe_message(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<
                 ),
             )
             .phase(INDIRECT)
-            .key(format!("{target} reached via {from}")),
+            .key(format!("{target} reached via {from}"))
+            .caption(format!("reaches {target}")),
         },
     })
 }

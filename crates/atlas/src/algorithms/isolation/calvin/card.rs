@@ -25,7 +25,7 @@ pub const CARD: Card = Card {
         ("messages per epoch, with P partitions and R replicas", "P(R − 1) REPLICATE and RP(P − 1) BATCH"),
         (
             "messages per transaction, in each replica",
-            "one READS from each participant to every other participant that writes",
+            "one READS message from each participant to every other participant that writes",
         ),
         ("messages to commit", "none"),
         (
@@ -81,7 +81,7 @@ pub const CARD: Card = Card {
         Variant {
             id: "skip-late-batch",
             rule: "A scheduler waits for a batch from every sequencer.",
-            instead: "A scheduler treats a batch that is three epochs late as empty.",
+            instead: "If a batch is three epochs late, the scheduler treats it as empty.",
             breaks: "replicas agree",
         },
         Variant {

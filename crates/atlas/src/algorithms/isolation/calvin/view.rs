@@ -16,12 +16,12 @@ pub const VIEW: ViewSpec = ViewSpec::new()
         StateColumn::new("balance"),
         StateColumn::new("lock queue").short("queue").note("the first holds the lock"),
         StateColumn::new("input log").short("log").note("its own batches").on_disk(),
-        StateColumn::new("collected").shown_as("Open batch").short("Batch"),
+        StateColumn::new("collected").shown_as("open batch").short("batch"),
     ])
     .messages(&[
         MessageLabel::new("REPLICATE", "{batch}").phase(SEQUENCING),
         MessageLabel::new("BATCH", "{batch}").phase(SEQUENCING),
-        MessageLabel::new("READS", "{balance} · for {transaction}").phase(READING),
+        MessageLabel::new("READS", "balance {balance} · for {transaction}").phase(READING),
         MessageLabel::new("RECOVER", "").phase(RECOVERING),
     ])
     .phases(&[&[SEQUENCING, SCHEDULING, READING, EXECUTING], &[RECOVERING]])
@@ -67,6 +67,9 @@ pub fn state_row(node: &Calvin) -> StateRow {
         .note(replica)
         .cell("balance", StateCell::value(format!("{account}={}", node.balance)))
         .cell("lock queue", StateCell::list(&node.lock_queue))
-        .cell("input log", StateCell::versions(log))
+        .cell(
+            "input log",
+            if node.log.batches.is_empty() { StateCell::value("none") } else { StateCell::versions(log) },
+        )
         .cell("collected", placement.is_master().then(|| StateCell::list(&node.collected)))
 }

@@ -118,12 +118,13 @@ fn progress(step: &Step<'_>, before: &Calvin) -> Option<Narration> {
                 format!("{rule} The READS message tells the other partition that {account}={}.", after.balance),
             )
             .phase(SCHEDULING)
-            .caption(format!("locks {account}"))
+            .caption(format!("{transaction} locks {account}"))
         }
         (StepCause::Message { message: Message::Reads { transaction, .. }, .. }, _) => Narration::new(
             format!("{cause} for transaction {transaction} and saves it for later."),
             format!("{transaction} {}. It can’t run here until it holds the lock on {account}.", purpose(*transaction)),
-        ),
+        )
+        .caption(format!("{transaction} waits")),
         (_, Some(holder)) if after.lock_queue.len() > before.lock_queue.len() => Narration::new(
             format!("{cause} and queues transaction {} for the lock on {account}.", after.lock_queue.last()?),
             format!("{holder} holds the lock and is waiting for a READS message from the other partition."),
@@ -166,8 +167,8 @@ fn sequenced(step: &Step<'_>, cause: &str) -> Narration {
         ),
         _ => Narration::new(
             format!("{cause}, logs its batch, and sends it to {to}."),
-            "The sequencer logs the batch first so that it survives a crash. It then sends a BATCH message to the \
-             other partitions and a REPLICATE message to any other replicas.",
+            "The sequencer logs the batch first so that it survives a crash. Replicas get the whole batch, while \
+             other partitions get only the transactions that involve them.",
         ),
     }
 }
@@ -191,7 +192,8 @@ fn executed(step: &Step<'_>, before: &Calvin, cause: &str) -> Option<Narration> 
         return Some(
             Narration::new(format!("{cause} and runs {list}."), reason)
                 .phase(EXECUTING)
-                .key(format!("{} runs", ran.last()?)),
+                .key(format!("{} runs", ran.last()?))
+                .caption(format!("runs {list}")),
         );
     };
     let remote_balance = after.remote_read(one).unwrap_or(0);

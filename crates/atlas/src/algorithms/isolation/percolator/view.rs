@@ -72,7 +72,7 @@ pub fn state_row(state: &Percolator, env: &LocalEnv) -> StateRow {
 fn server_row(account: &Account, is_primary: bool) -> StateRow {
     let version = |ts: Timestamp, value: String| CellItem::new(value).note(format!("at time {ts}"));
     let data = account.data.iter().rev();
-    let data = data.map(|(&start, value)| version(start, value.to_string()));
+    let data = data.map(|(&start, value)| version(start, value.to_string()).pending(account.lock == Some(start)));
     let write = account
         .write
         .iter()

@@ -28,7 +28,9 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         (Percolator::Account(after), Some(Percolator::Account(before))) => {
             (server(step, before, after)?, step.sender()?)
         }
-        (Percolator::Client(after), Some(Percolator::Client(before))) => (client(step, before, after)?, me),
+        (Percolator::Client(after), Some(Percolator::Client(before))) => {
+            (with_result(step, client(step, before, after)?), me)
+        }
         _ => return None,
     };
     Some(narration.scope(format!("{client}’s transaction")))
@@ -143,7 +145,9 @@ fn commit(step: &Step<'_>, before: &Account, after: &Account, from: ProcessId, s
                 "The transaction with start timestamp {start} was rolled back, and it can’t commit without its lock."
             ),
         )
-        .key("Commit rejected"),
+        .key("Commit rejected")
+        .caption("lock is gone")
+        .compares(me, "lock", None),
         _ if before.lock == after.lock => Narration::routine(format!(
             "{me} has already applied this commit, so {from}’s COMMIT message changes nothing."
         )),
@@ -168,11 +172,22 @@ fn commit(step: &Step<'_>, before: &Account, after: &Account, from: ProcessId, s
     }
 }
 
+/// Keeps the result of a finished transaction in the client's row.
+fn with_result(step: &Step<'_>, narration: Narration) -> Narration {
+    let result = match step.indications().next() {
+        Some(Indication::Read(primary, secondary)) => format!("has read {primary} and {secondary}"),
+        Some(Indication::Transferred(amount)) => format!("transferred {amount}"),
+        Some(Indication::Refused) => "canceled its transfer".to_owned(),
+        _ => return narration,
+    };
+    narration.counts("", StateCell::value(result))
+}
+
 fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration> {
     let (me, to) = (step.me, receiver_names(step));
     Some(match step.cause {
         StepCause::Message { from, message } if step.ignore_reason().is_some() => Narration::routine(match message {
-            Message::Reply { .. } => format!("{me} receives {from}’s REPLY, but it wasn’t waiting for one."),
+            Message::Reply { .. } => format!("{me} receives {from}’s REPLY but doesn’t need to act on it."),
             _ => format!("{me} ignores a late message from {from}."),
         }),
         _ if step.ignore_reason().is_some() => return None,
@@ -229,7 +244,8 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
                          clean up the lock."
                 ),
             )
-            .key("Read blocked"),
+            .key("Read blocked")
+            .caption("must wait"),
             Message::Fate { commit: Some(_), .. } => Narration::new(
                 format!("{me} learns from STATUS that the transaction committed, so it sends COMMIT to {SECONDARY}."),
                 format!(
@@ -310,7 +326,8 @@ fn reply_received(step: &Step<'_>, before: &Client, from: ProcessId, done: bool)
                 "The transfer committed when {from} stored its write record, so {me} doesn’t wait for the secondary."
             ),
         )
-        .phase(COMMITTING_SECONDARY),
+        .phase(COMMITTING_SECONDARY)
+        .caption("transfer done"),
         _ => Narration::new(
             format!("{me} receives {from}’s REPLY, reports success, and sends COMMIT to {to}."),
             "It is too early to report success, because another client can still roll back the primary lock.",

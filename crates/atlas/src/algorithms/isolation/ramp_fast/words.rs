@@ -39,7 +39,8 @@ fn partition(step: &Step<'_>, before: &Partition, after: &Partition) -> Option<N
         Message::Prepare { .. } if has_changed => Narration::new(
             format!("{me} receives PREPARE and immediately makes the version {visible} visible."),
             format!("{me} doesn’t wait for COMMIT, so the other partitions may not have their part of the write yet."),
-        ),
+        )
+        .caption(format!("commits {visible}")),
         Message::Prepare { version } => Narration::new(
             format!("{me} receives PREPARE, stores {version}, and replies with PREPARED."),
             if version.siblings.is_empty() {
@@ -63,7 +64,7 @@ fn partition(step: &Step<'_>, before: &Partition, after: &Partition) -> Option<N
                 )
             },
         )
-        .caption("commits"),
+        .caption(format!("commits {visible}")),
         Message::Commit { timestamp } => Narration::new(
             format!("{me} receives COMMIT for timestamp {timestamp}, but {visible} stays visible."),
             format!("The highest committed timestamp wins, and latestCommit is already {}.", after.latest_commit),
@@ -138,11 +139,12 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
         (Phase::Committing, Phase::Committing) => Narration::routine(format!(
             "{me} receives a COMMITTED reply from {from} but is still waiting for {awaited}."
         )),
-        (Phase::Committing, _) => {
-            Narration::new(format!("{me} receives the last COMMITTED message, so its write is complete."), "")
-                .key(format!("{me}’s write done"))
-                .caption("write done")
-        }
+        (Phase::Committing, _) => Narration::new(
+            format!("{me} receives the last COMMITTED message, so its write is complete."),
+            "Every partition has committed the write, so any read that starts now will see it or a newer one.",
+        )
+        .key(format!("{me}’s write done"))
+        .caption("write done"),
         (_, Phase::Preparing) => Narration::new(
             format!("{me} has read {read}, so it adds 1 to each item and sends PREPARE."),
             format!(
@@ -157,8 +159,8 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
             Narration::new(
                 format!("{me} sees that its version of {item} is stale and sends a second GET to {to}."),
                 format!(
-                    "The metadata of {sibling} shows that transaction {} also wrote {item}. Returning the older \
-                     {item} would be a fractured read, so {me} asks for that exact version.",
+                    "The metadata of {sibling} says that the same transaction also wrote {item}. To avoid returning \
+                     only part of that write, {me} asks for {item} with timestamp {}.",
                     sibling.timestamp
                 ),
             )
@@ -181,7 +183,7 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
             },
         )
         .key(format!("{me}’s read done"))
-        .caption("read done"),
+        .caption(if after.read.len() > 2 { "read done".to_owned() } else { format!("reads {read}") }),
         _ => Narration::new(format!("{me} receives {from}’s VERSION reply but is still waiting for {awaited}."), ""),
     })
 }

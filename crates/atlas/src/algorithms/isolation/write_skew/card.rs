@@ -6,7 +6,7 @@ use crate::sim::prelude::*;
 pub const CARD: Card = Card {
     id: "write-skew",
     name: "Write skew",
-    purpose: "Shows an anomaly that snapshot isolation allows, and how validating reads makes concurrent transactions \
+    purpose: "Shows an anomaly that snapshot isolation allows. Validating reads prevents it by making transactions \
               serializable.",
     sources: &[
         "H. Berenson, P. Bernstein, J. Gray, J. Melton, E. O'Neil, P. O'Neil: A Critique of ANSI SQL Isolation Levels, \
@@ -28,7 +28,7 @@ pub const CARD: Card = Card {
     costs: &[
         ("messages per change", "4: READ, ROWS, COMMIT, REPLY"),
         ("time from request to reply", "4 message delays, plus the doctor's thinking time"),
-        ("extra cost of each abort", "the same messages and time again"),
+        ("extra cost of each abort", "another attempt, with the same number of messages and delays"),
     ],
     pseudocode: &[
         line("", "Doctor"),
@@ -57,7 +57,7 @@ pub const CARD: Card = Card {
     ],
     parameters: &[Parameter::new(
         "think",
-        "time that a doctor thinks after reading the schedule, in ms",
+        "how long a doctor thinks after reading the schedule, in ms",
         20,
         1..=10_000,
     )],

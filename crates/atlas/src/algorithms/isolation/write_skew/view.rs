@@ -13,7 +13,7 @@ pub const VIEW: ViewSpec = ViewSpec::new()
     .columns(&[
         StateColumn::new("state").note("as the doctor knows it"),
         StateColumn::new("transaction").short("txn"),
-        StateColumn::new("read after commit").shown_as("Snapshot").note("version that it read"),
+        StateColumn::new("read after commit").shown_as("snapshot").note("version that it read"),
     ])
     .messages(&[
         MessageLabel::new("READ", "").phase(READING),
@@ -54,7 +54,14 @@ pub fn state_row(state: &WriteSkew) -> StateRow {
         WriteSkew::Doctor(doctor) => {
             let goal = if doctor.on_call { "sign off" } else { "sign on" };
             let is_open = doctor.transaction != Transaction::None;
+            // Once it has sent COMMIT, the doctor doesn't know what the database says.
+            let status = match doctor.transaction {
+                Transaction::Committing { on_call: true, .. } => "signing on",
+                Transaction::Committing { on_call: false, .. } => "signing off",
+                _ => Appearance::role(state).name,
+            };
             StateRow::new("doctor")
+                .cell("state", StateCell::value(status))
                 .cell("transaction", is_open.then(|| StateCell::noted(goal, doctor.transaction.label())))
                 .cell("read after commit", doctor.snapshot().map(StateCell::value))
         }

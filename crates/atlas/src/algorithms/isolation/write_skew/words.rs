@@ -71,7 +71,8 @@ fn doctor(step: &Step<'_>, after: &Doctor) -> Option<Narration> {
             format!("{me} learns from the REPLY that its transaction aborted, so it retries with a new READ."),
             "The retry has to start from a fresh snapshot because the new data may lead to a different decision.",
         )
-        .phase(READING),
+        .phase(READING)
+        .caption("retries"),
         _ if step.ran_line(label::AGAIN) => Narration::new(
             format!("{me} learns that its transaction aborted, but it sends the same COMMIT again."),
             format!("{me} doesn’t take a new snapshot, so the database will find the same conflict."),
@@ -101,8 +102,8 @@ fn database(step: &Step<'_>, before: &Database) -> Option<Narration> {
         Narration::new(
             format!("{me} rejects {from}’s COMMIT because {from}’s snapshot is out of date."),
             format!(
-                "{} changed a row in {from}’s read set after the snapshot was taken. The database aborts any \
-                 transaction with such a read-write conflict, which guarantees serializability.",
+                "{from} read version {snapshot}, but {} changed the schedule afterward. To guarantee \
+                 serializability, the database aborts on any such read-write conflict.",
                 names(&writers)
             ),
         )

@@ -60,7 +60,8 @@ fn server_step(step: &Step<'_>, before: &Server) -> Option<Narration> {
             format!("{me} sends a GRANT to {from}, although it has already granted the lock to {holder}."),
             "The server should queue a request while the lock is taken, but that rule is disabled.",
         )
-        .key("Granted twice"),
+        .key("Granted twice")
+        .caption("grants twice"),
         (Message::Request, Some(holder), None) if step.ignore_reason().is_some() => Narration::new(
             format!("{me} discards {from}’s REQUEST because it has already granted the lock to {holder}."),
             format!("The queue is disabled, so {me} won’t remember this request when the lock becomes free."),
@@ -86,9 +87,11 @@ fn release(me: ProcessId, from: ProcessId, before: &Server, granted: Option<Proc
         }
         let headline = format!("{me} receives {from}’s RELEASE and marks the lock as free.");
         let reason = "The queue is empty, so the server can grant the next REQUEST immediately.";
-        return serving(from, RELEASING, Narration::new(headline, reason));
+        return serving(from, RELEASING, Narration::new(headline, reason).caption("frees the lock"));
     };
-    let reason = if before.queue.first() == Some(&next) {
+    let skipped = before.queue.first().filter(|head| **head != next);
+    let caption = skipped.map_or(String::new(), |head| format!("skips {head}"));
+    let reason = if skipped.is_none() {
         format!("{next} was at the head of the queue. Handing over the lock takes two messages, a RELEASE and a GRANT.")
     } else {
         format!("FIFO order is disabled, so {me} serves the newest request in its queue. Older requests can starve.")
@@ -96,6 +99,6 @@ fn release(me: ProcessId, from: ProcessId, before: &Server, granted: Option<Proc
     serving(
         next,
         WAITING,
-        Narration::new(format!("{me} receives {from}’s RELEASE and sends a GRANT to {next}."), reason),
+        Narration::new(format!("{me} receives {from}’s RELEASE and sends a GRANT to {next}."), reason).caption(caption),
     )
 }

@@ -13,8 +13,8 @@ impl Appearance for LamportMutex {
         .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().in_turn().every(5))
         .columns(&[
-            StateColumn::new("queue").shown_as("request queue").short("queue").note("in timestamp order").queue(),
-            StateColumn::new("Heard from").note("later timestamp").counts(&["ACK"]),
+            StateColumn::new("queue").shown_as("request queue").short("queue").note("by (clock, ID)").queue(),
+            StateColumn::new("Heard from").shown_as("heard from").note("later timestamp").counts(&["ACK"]),
             StateColumn::new("state"),
             StateColumn::new("clock"),
         ])

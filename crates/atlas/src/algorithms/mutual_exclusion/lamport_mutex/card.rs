@@ -17,8 +17,8 @@ pub const CARD: Card = Card {
     timing: Synchrony::Asynchronous,
     failures: FailureModel::None,
     links: LinkGuarantee::PerfectFifo,
-    assumes: "No process crashes, because the crash of even an idle process would block every later request. Channels \
-              are FIFO. Every process eventually leaves the critical section.",
+    assumes: "No process may crash, because the crash of even an idle process would block every later request. \
+              Channels are FIFO. Every process eventually leaves the critical section.",
     roles: &[
         ("released", "doesn't need the critical section, but acknowledges every request"),
         (

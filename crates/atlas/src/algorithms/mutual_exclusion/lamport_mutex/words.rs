@@ -81,6 +81,7 @@ fn request(step: &Step<'_>, from: ProcessId, theirs: LamportTimestamp) -> Narrat
                 "Acknowledgments are disabled, so {from} won’t hear from {me} unless {me} sends some other message."
             ),
         )
+        .caption("no ACK")
     } else {
         let reason = match (queue.iter().rfind(|other| **other < theirs), queue.iter().find(|other| **other > theirs)) {
             (Some(earlier), _) => {
@@ -123,7 +124,7 @@ fn ack(step: &Step<'_>, from: ProcessId) -> Option<Narration> {
                 "{me} has now heard from every other process, but it has to wait until the request with timestamp {head} has been served."
             ),
         )
-        .key(format!("{me} must wait"))
+        .key(format!("{me} must wait")).caption("must wait")
         .compares(me, "queue", 1)
     } else {
         Narration::new(
@@ -151,7 +152,7 @@ fn release(step: &Step<'_>, from: ProcessId, released: LamportTimestamp) -> Opti
                 removed.to_value()
             ),
         )
-        .key("New request lost")
+        .key("New request lost").caption("loses request")
     } else {
         let reason = match step.after.queue.first() {
             Some(head) => format!("{}’s request is now first in {me}’s queue.", head.process),

@@ -1,15 +1,17 @@
 //! How the pictures and the inspector show a process.
 
+use orrery_core::internal::view_with_holder_label;
+
 use super::*;
 use crate::sim::StatePicture;
 use words::{ACQUIRING, READING, RELEASING, WRITING};
 
 impl Appearance for LeaseLock {
     const TAKEAWAY: &'static str =
-        "Leases can expire without the holder noticing, so the storage must check fencing tokens.";
+        "Leases can expire without the holder noticing, so the storage service must check fencing tokens.";
     const NEXT: &'static str = "zookeeper-locks";
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide];
-    const VIEW: ViewSpec = ViewSpec::new()
+    const VIEW: ViewSpec = view_with_holder_label("thinks it holds the lock")
         .picture("Leases")
         .settings(include_str!("settings.tsv"))
         .tiers(&[&["lock service"], &["idle"], &["storage"]])
@@ -19,7 +21,7 @@ impl Appearance for LeaseLock {
             StateColumn::new("token").shown_as("fencing token").short("token"),
             StateColumn::new("file"),
             StateColumn::new("greatest token").shown_as("highest token").short("highest"),
-            StateColumn::new("Lease").note("time left").timer(&["lease"]),
+            StateColumn::new("Lease").shown_as("lease").note("time left").timer(&["lease"]),
         ])
         .messages(&[
             MessageLabel::new("ACQUIRE", "").phase(ACQUIRING),
@@ -32,14 +34,15 @@ impl Appearance for LeaseLock {
             MessageLabel::new("RELEASE", "token {token}").phase(RELEASING).like("ACQUIRE"),
         ])
         .phases(&[&[ACQUIRING, READING, WRITING, RELEASING]])
+        .unsaved(&[("forget-tokens", "token")])
         .parameters(&[("lease", "lease")])
         .meanings(&[
             ("token", "the fencing token, which increases with every lease"),
             ("value", "the number that is read or written"),
-            ("stored", "whether the storage accepted the request"),
+            ("stored", "whether the storage service accepted the request"),
             ("lock", "the client that holds the lease"),
             ("file", "the shared counter"),
-            ("greatest token", "the highest token that the storage has seen"),
+            ("greatest token", "the highest token that the storage service has seen"),
             ("written with", "the tokens of the writes so far"),
             ("last token", "the highest token that the client has received"),
             ("lease until", "when the lease expires, by the client’s clock"),

@@ -26,7 +26,7 @@ pub const CARD: Card = Card {
         ("asking", "a client that is waiting for the lock"),
         ("reading", "a client that holds the lock and is waiting for the file's contents"),
         ("working", "a client that is computing the new contents"),
-        ("writing", "a client that is waiting for the storage to confirm its write"),
+        ("writing", "a client that is waiting for the storage service to confirm its write"),
     ],
     costs: &[
         ("messages per update, without contention", "7: ACQUIRE, GRANT, READ, VALUE, WRITE, REPLY, RELEASE"),
@@ -37,7 +37,10 @@ pub const CARD: Card = Card {
     pseudocode: &[
         line("", "Client"),
         line(label::ASK, "upon UPDATE, idle:  send ACQUIRE to the lock service"),
-        line(label::OPEN, "upon GRANT(t), asking, t newer than its last token:  store t; send READ(t) to the storage"),
+        line(
+            label::OPEN,
+            "upon GRANT(t), asking, t newer than its last token:  store t; send READ(t) to the storage service",
+        ),
         line(label::OPEN, "upon GRANT(t), not asking, t newer than its last token:  store t; if idle, send RELEASE(t)"),
         line(label::WAIT, "upon BUSY, asking:  retry after a delay"),
         line(label::WORK, "upon VALUE(t, v), reading with t:  work on v"),

@@ -43,7 +43,7 @@ pub fn all() -> &'static [Property<LeaseLock>] {
         &[
             Property::always(
                 "no update is lost",
-                "Every update that the storage has confirmed is reflected in the file.",
+                "Every update that the storage service has confirmed is reflected in the file.",
                 no_update_is_lost,
             )
             .with_label("updates must not be lost"),
@@ -56,7 +56,7 @@ pub fn all() -> &'static [Property<LeaseLock>] {
             .with_evidence(|view| Evidence::between(view.ghost().overlapping_holders)),
             Property::eventually(
                 "every update is done",
-                "Every update eventually completes, as long as the lock service and the storage are up.",
+                "Every update eventually completes, as long as the lock service and the storage service are up.",
                 every_update_is_done,
             )
             .with_label("every update completes")

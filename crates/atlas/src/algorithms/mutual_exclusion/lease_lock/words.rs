@@ -73,7 +73,7 @@ fn expiry(step: &Step<'_>, lease: Lease) -> Narration {
         ),
     }
     .key("Lease expires")
-    .caption("lease expires")
+    .caption(if matches!(lease, Lease::HeldBy(_)) { "lease expires" } else { "wait ends" })
 }
 
 fn service(step: &Step<'_>, from: ProcessId, before: &Service, token: Token) -> Narration {
@@ -86,7 +86,9 @@ fn service(step: &Step<'_>, from: ProcessId, before: &Service, token: Token) -> 
     }
     if step.ran_line(label::BUSY) {
         let reason = match before.lease {
-            Lease::HeldBy(holder) => format!("{holder} hasn’t released the lock, and its lease hasn’t expired."),
+            Lease::HeldBy(holder) => {
+                format!("{me} has granted the lock to {holder} and hasn’t received a RELEASE yet.")
+            }
             _ => format!(
                 "{me} lost track of who held the lock when it crashed, so it has to assume that the lock is still taken."
             ),
@@ -104,6 +106,7 @@ fn service(step: &Step<'_>, from: ProcessId, before: &Service, token: Token) -> 
     };
     Narration::new(format!("{me} sends {from} a GRANT with fencing token {token}."), reason)
         .key(format!("{from} gets token {token}"))
+        .caption(format!("grants token {token}"))
 }
 
 fn storage(step: &Step<'_>, before: &Storage, after: &Storage) -> Option<Narration> {
@@ -186,7 +189,8 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
                 "{me} checks its clock before it writes. The value that it read may be out of date, so it starts over."
             ),
         )
-        .key(format!("{me} starts over")),
+        .key(format!("{me} starts over"))
+        .caption("starts over"),
         _ if step.ran_line(label::START_OVER) => Narration::new(
             format!("{me} learns that its token was rejected, so it sends a new ACQUIRE request."),
             format!(
@@ -236,6 +240,7 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
                 ),
             )
             .phase(RELEASING)
+            .caption(format!("wrote {value}"))
         }
     })
 }

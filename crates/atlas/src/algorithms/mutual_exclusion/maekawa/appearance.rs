@@ -18,7 +18,7 @@ impl Appearance for Maekawa {
             StateColumn::new("locked").shown_as("votes"),
             StateColumn::new("queue").note("waiting requests").queue(),
             StateColumn::new("quorum").shown_as("voting set"),
-            StateColumn::new("failed").shown_as("FAILED by").optional(),
+            StateColumn::new("failed").shown_as("FAILED from").short("FAILED").note("or yielded to").optional(),
         ])
         .messages(&[
             MessageLabel::new("REQUEST", "{r}").phase(REQUESTING),

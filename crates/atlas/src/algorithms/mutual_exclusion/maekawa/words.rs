@@ -54,6 +54,19 @@ fn other_voters(step: &Step<'_>) -> String {
     names(step.after.quorum.iter().filter(|member| **member != step.me))
 }
 
+/// The votes that a requester still needs: “its own vote and a vote from E”.
+fn missing_votes(step: &Step<'_>) -> String {
+    let (me, after) = (step.me, step.after);
+    let others: Vec<ProcessId> =
+        after.quorum.iter().copied().filter(|member| *member != me && !after.locked.contains(member)).collect();
+    let own = if after.locked.contains(&me) { "" } else { "its own vote and " };
+    match others.len() {
+        0 => "its own vote".to_owned(),
+        1 => format!("{own}a vote from {}", names(others)),
+        _ => format!("{own}votes from {}", names(others)),
+    }
+}
+
 /// How a voter responds to a REQUEST.
 fn request(step: &Step<'_>, before: &Maekawa, theirs: LamportTimestamp) -> Narration {
     let (me, from, timestamp) = (step.me, theirs.process, theirs.to_value());
@@ -84,6 +97,7 @@ fn request(step: &Step<'_>, before: &Maekawa, theirs: LamportTimestamp) -> Narra
             format!("{me} votes for {from} with a LOCKED message, although it has already voted for {holder}.");
         Narration::new(headline, "Each voter should support only one request at a time, but that rule is disabled.")
             .key(format!("{me} votes twice"))
+            .caption("votes twice")
     } else if step.ran_line(label::FAIL) {
         let reason = match head.filter(|_| theirs < voted) {
             Some(head) => {
@@ -99,11 +113,13 @@ fn request(step: &Step<'_>, before: &Maekawa, theirs: LamportTimestamp) -> Narra
         };
         Narration::new(queues("and replies with a FAILED message"), reason)
             .key(format!("{from} must wait"))
+            .caption(format!("queues {from}"))
             .compares(me, "lock", None)
     } else if step.ran_line(label::INQUIRE) && holder != me {
         let reason = format!("{priority}. The INQUIRE message asks for that vote back to prevent a deadlock.");
         Narration::new(queues(&format!("and sends an INQUIRE message to {holder}")), reason)
             .key("INQUIRE sent")
+            .caption("wants its vote back")
             .compares(me, "lock", None)
     } else if step.ran_line(label::INQUIRE) {
         let because = if before.state == State::Held {
@@ -131,6 +147,7 @@ fn request(step: &Step<'_>, before: &Maekawa, theirs: LamportTimestamp) -> Narra
             format!("Request {timestamp} replaces {displaced}’s request at the head of the queue. {reason}"),
         )
         .key(format!("{displaced} displaced"))
+        .caption(if step.ran_line(label::DISPLACE) { "" } else { "no FAILED" })
     } else if before.inquiring {
         Narration::new(
             queues("and waits to get its vote back"),
@@ -173,10 +190,10 @@ fn vote_message(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<N
         }
         Message::Yield(_) | Message::Release(_) => return Some(returned_vote(step, from, &receives)),
         _ if step.ran_line(label::YIELD) => return Some(yielding(step, &receives)),
-        Message::Locked(_) => (format!("{receives} and now has {votes} of the {needed} votes that it needs."), {
-            let missing = after.quorum.iter().filter(|member| !after.locked.contains(*member));
-            format!("It can’t enter the critical section until it also gets a vote from {}.", names(missing))
-        }),
+        Message::Locked(_) => (
+            format!("{receives} and now has {votes} of the {needed} votes that it needs."),
+            format!("It can’t enter the critical section until it also gets {}.", missing_votes(step)),
+        ),
         Message::Failed(_) => (
             format!("{receives} and keeps waiting."),
             format!(

@@ -30,7 +30,8 @@ impl Appearance for Raymond {
             ("holder", "the neighbor in the direction of the token"),
             ("queue", "the neighbors that are waiting, or the node itself"),
             ("asked", "whether it has an outstanding REQUEST"),
-        ]);
+        ])
+        .scenarios(&[ScenarioView::of(&["no-request-back"]).columns(&["holder", "queue", "state"])]);
 
     fn role(&self) -> Role {
         let (name, style) = match self.state {
@@ -77,13 +78,13 @@ impl Appearance for Raymond {
 }
 
 impl Raymond {
-    /// Text beside the process in the tree: “token, queue B C”.
+    /// Text beside the process in the tree: “token, queue: B, C”.
     fn label(&self) -> Option<String> {
         let queue: Vec<String> = self.queue.iter().map(ProcessId::to_string).collect();
         match (self.has_token(), queue.is_empty()) {
             (true, true) => Some("token".to_owned()),
-            (true, false) => Some(format!("token, queue {}", queue.join(" "))),
-            (false, false) => Some(format!("queue {}", queue.join(" "))),
+            (true, false) => Some(format!("token, queue: {}", queue.join(", "))),
+            (false, false) => Some(format!("queue: {}", queue.join(", "))),
             (false, true) => None,
         }
     }

@@ -64,7 +64,9 @@ fn request(step: &Step<'_>, before: &Raymond) -> Narration {
         return if before.asked {
             let reason =
                 "Each node should send just one REQUEST on behalf of its whole queue, but that rule is disabled.";
-            Narration::new(format!("{queues} and sends another REQUEST to {holder}."), reason).key("Second REQUEST")
+            Narration::new(format!("{queues} and sends another REQUEST to {holder}."), reason)
+                .key("Second REQUEST")
+                .caption("asks again")
         } else {
             let reason = format!(
                 "{me} doesn’t know which node has the token. It only knows that its holder variable points to \
@@ -98,7 +100,7 @@ fn handover(step: &Step<'_>, next: ProcessId) -> Narration {
             format!("{me} receives {next}’s REQUEST and sends it the TOKEN")
         }
         StepCause::Message { .. } => format!("{me} forwards the TOKEN to {next}"),
-        _ => format!("{me} exits its critical section and sends {next} the TOKEN"),
+        _ => format!("{me} leaves the critical section and sends {next} the TOKEN"),
     };
     let narration = match step.after.queue.first() {
         _ if step.after.has_token() => Narration::new(

@@ -13,8 +13,8 @@ impl Appearance for RicartAgrawala {
         .playground(PlaygroundSpec::new().in_turn().every(5))
         .columns(&[
             StateColumn::new("state"),
-            StateColumn::new("stamp").shown_as("timestamp").note("of its request"),
-            StateColumn::new("Replies").counts(&["REPLY"]),
+            StateColumn::new("stamp").shown_as("timestamp").note("(clock, ID)"),
+            StateColumn::new("Replies").shown_as("replies").counts(&["REPLY"]),
             StateColumn::new("deferred").note("owed a REPLY"),
             StateColumn::new("clock"),
         ])

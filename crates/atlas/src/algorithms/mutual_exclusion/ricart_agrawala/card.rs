@@ -17,8 +17,8 @@ pub const CARD: Card = Card {
     timing: Synchrony::Asynchronous,
     failures: FailureModel::None,
     links: LinkGuarantee::Perfect,
-    assumes: "No process crashes, because the crash of even an idle process would block every later request. Messages \
-              may be reordered. Every process eventually leaves the critical section.",
+    assumes: "No process may crash, because the crash of even an idle process would block every later request. \
+              Messages may be reordered. Every process eventually leaves the critical section.",
     roles: &[
         ("released", "doesn't need the critical section, so it replies to every request immediately"),
         ("wanted", "has broadcast REQUEST and is waiting for a REPLY from every other process"),

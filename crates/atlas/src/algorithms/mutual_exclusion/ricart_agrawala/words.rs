@@ -87,7 +87,9 @@ fn request(step: &Step<'_>, before: &RicartAgrawala, theirs: LamportTimestamp) -
         ),
     };
     let narration = if replies {
+        let has_priority = before.state == State::Wanted && before.stamp.is_some_and(|mine| mine < theirs);
         Narration::new(format!("{me} receives {from}’s REQUEST and sends a REPLY."), reason)
+            .caption(if has_priority || before.state == State::Held { "should defer" } else { "" })
     } else {
         Narration::new(format!("{me} receives {from}’s REQUEST and defers its REPLY."), reason)
             .key(format!("{from} deferred"))

@@ -16,7 +16,7 @@ pub const CARD: Card = Card {
     timing: Synchrony::Asynchronous,
     failures: FailureModel::None,
     links: LinkGuarantee::Perfect,
-    assumes: "No process crashes, because the token would be lost along with its holder. Messages may be reordered \
+    assumes: "No process may crash, because the token would be lost along with its holder. Messages may be reordered \
               but aren't duplicated, because a second token would let two processes in. Every process eventually \
               leaves the critical section.",
     roles: &[

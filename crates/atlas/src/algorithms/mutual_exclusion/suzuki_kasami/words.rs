@@ -64,15 +64,16 @@ fn leaving(step: &Step<'_>) -> Option<Narration> {
         Message::Request(_) => None,
     });
     let token = handover.map(|(_, token)| token).or(step.after.token.as_ref())?;
-    let recorded = if token.last_served[index] == step.after.request_numbers[index] {
-        format!("{me} marks its request as served in the token’s LN array.")
+    let number = step.after.request_numbers[index];
+    let recorded = if step.before?.token.as_ref().is_some_and(|old| old.last_served[index] == number) {
+        String::new()
+    } else if token.last_served[index] == number {
+        format!("{me} marks its request as served in the token’s LN array. ")
     } else {
-        format!("In this run, the token’s LN array isn’t updated, so {me}’s request still looks pending.")
+        format!("In this run, the token’s LN array isn’t updated, so {me}’s request still looks pending. ")
     };
     let Some((next, _)) = handover else {
-        let reason = format!(
-            "{recorded} It doesn’t know of any other pending request (one with RN = LN + 1), so {me} keeps the token."
-        );
+        let reason = format!("{recorded}As far as {me} knows, no other process is waiting.");
         return Some(exit(me, PASSING_TOKEN, format!("{me} leaves the critical section and keeps the TOKEN."), reason));
     };
     let reason = if step.after.token.is_some() {
@@ -81,7 +82,7 @@ fn leaving(step: &Step<'_>) -> Option<Narration> {
         let rest =
             if token.queue.is_empty() { String::new() } else { format!(", followed by {}", names(&token.queue)) };
         format!(
-            "{recorded} Every process with a pending request (RN = LN + 1) is added to the token’s queue. {next} is first in line{rest}."
+            "{recorded}Every process with a pending request (RN = LN + 1) is added to the token’s queue. {next} is first in line{rest}."
         )
     };
     Some(exit(me, PASSING_TOKEN, format!("{me} leaves the critical section and sends the TOKEN to {next}."), reason))
@@ -107,7 +108,14 @@ fn request(step: &Step<'_>, before: &SuzukiKasami, from: ProcessId, number: u32)
                 format!("{}, so the request hasn’t been served yet. {me} isn’t using the token, so it can hand it over.", numbers(served))
             },
         )
-        .key("Token sent"),
+        .key("Token sent")
+        .caption(if recorded != served + 1 {
+            "outdated"
+        } else if step.after.token.is_some() {
+            "keeps a copy"
+        } else {
+            ""
+        }),
         _ if recorded < known => Narration::new(
             format!("{me} receives an old REQUEST and overwrites RN[{from}] with sequence number {number}."),
             format!("RN should keep the highest sequence number, but that rule is disabled, so {me} forgets {from}’s newer request, number {known}."),
@@ -118,7 +126,8 @@ fn request(step: &Step<'_>, before: &SuzukiKasami, from: ProcessId, number: u32)
             format!("{me} ignores {from}’s REQUEST because sequence number {number} is outdated."),
             format!("RN keeps the highest sequence number from each process, so RN[{from}] stays at {known}."),
         )
-        .key("Outdated request"),
+        .key("Outdated request")
+        .caption("outdated"),
         None => Narration::new(
             records,
             format!("{me} doesn’t have the token, but it will need this number if it gets the token later."),
@@ -128,6 +137,7 @@ fn request(step: &Step<'_>, before: &SuzukiKasami, from: ProcessId, number: u32)
             format!("{}, so this request has already been served.", numbers(served)),
         )
         .key("Outdated request")
+        .caption("outdated")
         .compares(me, "RN", slot)
         .compares(me, "LN", slot),
         Some(served) if recorded == served + 1 => Narration::new(

@@ -14,8 +14,8 @@ impl Appearance for TokenRingMutex {
         .playground(PlaygroundSpec::new().in_turn().every(5))
         .columns(&[
             StateColumn::new("state"),
-            StateColumn::new("token"),
-            StateColumn::new("Timeout").note("for the token").timer(&["token"]),
+            StateColumn::new("token").shown_as("has token").short("token"),
+            StateColumn::new("Timeout").shown_as("timeout").note("for the token").timer(&["token"]),
         ])
         .messages(&[MessageLabel::new("TOKEN", "").phase(PASSING_TOKEN)])
         .phases(&[&[AWAITING_TOKEN, CRITICAL_SECTION, PASSING_TOKEN]])

@@ -17,8 +17,8 @@ pub const CARD: Card = Card {
     timing: Synchrony::Asynchronous,
     failures: FailureModel::None,
     links: LinkGuarantee::Perfect,
-    assumes: "No process crashes and no message is lost, because no process can enter once the only token is lost. \
-              Every process eventually leaves the critical section.",
+    assumes: "No process crashes and no message is lost. Losing the only token would lock every process out. Every \
+              process eventually leaves the critical section.",
     roles: &[
         ("released", "doesn't need the critical section, so it forwards the token immediately"),
         ("wanted", "is waiting for the token"),
@@ -27,8 +27,8 @@ pub const CARD: Card = Card {
     costs: &[
         (
             "messages per entry",
-            "1 if every process keeps requesting, and N if only one does; an idle ring still sends one per message \
-             delay",
+            "1 if every process keeps requesting, and N if only one does; an idle ring still passes the token once \
+             per message delay",
         ),
         ("time from request to entry, without contention", "0 to N message delays (N if the token has just left)"),
         (

@@ -14,7 +14,7 @@ impl Appearance for Chord {
             StateColumn::new("successors").short("succ.").note("nearest first"),
             StateColumn::new("predecessor").short("pred."),
             StateColumn::new("fingers").note("+1, +2, +4, etc.").optional(),
-            StateColumn::new("Lookup").optional(),
+            StateColumn::new("Lookup").shown_as("lookup").optional(),
         ])
         .messages(&[
             MessageLabel::new("FIND", "key {key} · for {for}"),

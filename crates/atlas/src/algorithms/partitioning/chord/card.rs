@@ -21,7 +21,7 @@ pub const CARD: Card = Card {
     timing: Synchrony::Synchronous,
     failures: FailureModel::CrashStop,
     links: LinkGuarantee::Perfect,
-    assumes: "A node fails to reply in time only if it has crashed. Every successor list contains a live node. If \
+    assumes: "Every node replies in time unless it has crashed. Every successor list contains a live node. If \
               successor lists have length r, there are always r + 1 live nodes that aren't skipped by any successor \
               list.",
     roles: &[
@@ -63,7 +63,7 @@ pub const CARD: Card = Card {
     parameters: &[
         Parameter::new(
             "ring",
-            "0: the textbook ring with 64 identifiers; 1: the ring from the first paper, with 8",
+            "0: the textbook ring with 64 identifiers; 1: the ring from the first paper, with 8 identifiers",
             0,
             0..=1,
         ),

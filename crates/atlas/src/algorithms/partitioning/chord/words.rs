@@ -63,7 +63,8 @@ fn look_up(step: &Step<'_>) -> Option<Narration> {
             format!("{me}’s lookup of key {key} times out, so it sends FIND to {next}."),
             "Some node on the path may have crashed, so the retry goes through a different node if possible.",
         )
-        .key("Lookup retried"),
+        .key("Lookup retried")
+        .caption("retries"),
         StepCause::Request(Request::LookUp(asked)) if *asked != key => Narration::new(
             format!(
                 "{} looks up key {asked}, which is ID {key} on the ring, and sends FIND to {next}.",
@@ -139,7 +140,7 @@ fn find(step: &Step<'_>, key: u32, asker: ProcessId, purpose: Purpose) -> Option
     };
     Some(match purpose {
         Purpose::Join => narration.phase(JOINING),
-        _ if step.ran_line(label::FORWARD) => narration.key(format!("Hop via {me}")),
+        _ if step.ran_line(label::FORWARD) => narration.key(format!("Hop via {me}")).caption("forwards"),
         _ => narration,
     })
 }
@@ -183,7 +184,7 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
                 format!("{from}’s predecessor, {closer}, lies between {me} and {from}. {me} will adopt that node \
                          as its successor only if the node replies."),
             )
-            .key(format!("{me} checks {closer}"))
+            .key(format!("{me} checks {closer}")).caption(format!("checks {closer}"))
             .compares(from, "predecessor", None)
         }
         Message::Known { .. } if successor != Some(from) => Narration::new(
@@ -191,7 +192,7 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
             format!("In the original 2001 protocol, {me} overwrites its first successor without copying the new \
                  node’s successor list, so it forgets {from}."),
         )
-        .key(format!("{me} forgets {from}")),
+        .key(format!("{me} forgets {from}")).caption(format!("forgets {from}")),
         Message::Known { .. } if before.successors.first() != Some(&from) => Narration::new(
             format!("{me} adopts {from} as its successor and sends it NOTIFY."),
             format!("{from}’s NEIGHBORS reply shows that it is alive. {me} also copies {from}’s successor list, so it has backups if {from} crashes."),
@@ -216,7 +217,7 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
                 None => format!("{me} had no predecessor, so it accepts the first node that notifies it."),
             },
         )
-        .key(format!("{from} precedes {me}")),
+        .key(format!("{from} precedes {me}")).caption("new predecessor"),
     })
 }
 
@@ -224,11 +225,23 @@ fn timeout(step: &Step<'_>, timer: Timer) -> Option<Narration> {
     let (me, before, after) = (step.me, step.before?, step.after);
     let successor = after.successors.first();
     Some(match timer {
-        Timer::StabiliseDue => Narration::routine(match after.asked_node {
-            Some(asked) if step.ran_line(label::STABILISE) => format!("{me} starts stabilization by sending GET-NEIGHBORS to its successor, {asked}."),
-            Some(asked) => format!("{me} refreshes a finger while it waits for a NEIGHBORS reply from {asked}."),
-            None => format!("{me} can’t run stabilization because it has no successor."),
-        }),
+        Timer::StabiliseDue => match after.asked_node {
+            Some(asked) if step.ran_line(label::STABILISE) => Narration::routine(format!(
+                "{me} starts stabilization by sending GET-NEIGHBORS to its successor, {asked}."
+            )),
+            Some(asked) => Narration::routine(format!(
+                "{me} refreshes a finger while it waits for a NEIGHBORS reply from {asked}."
+            )),
+            None => {
+                let mut narration =
+                    Narration::routine(format!("{me} can’t run stabilization because it has no successor."));
+                narration.reason = format!(
+                    "Stabilization finds other nodes by asking a successor. {me}’s successor list is empty, so it \
+                     can’t repair the ring."
+                );
+                narration
+            }
+        },
         Timer::AnswerDue if step.ran_line(label::DROP) => {
             let silent = before.asked_node?;
             let reason = match successor {
@@ -237,7 +250,7 @@ fn timeout(step: &Step<'_>, timer: Timer) -> Option<Narration> {
             };
             Narration::new(format!("{me} gets no NEIGHBORS reply from {silent} and removes {silent} from its successor list."), reason)
                 .phase(STABILIZING)
-                .key(format!("{me} drops {silent}"))
+                .key(format!("{me} drops {silent}")).caption(format!("drops {silent}"))
         }
         Timer::AnswerDue => Narration::new(
             format!("{me} gets no NEIGHBORS reply from {} and keeps {} as its successor.", before.asked_node?, successor?),

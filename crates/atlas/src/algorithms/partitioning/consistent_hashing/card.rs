@@ -74,7 +74,7 @@ pub const CARD: Card = Card {
         Variant {
             id: "modulo",
             rule: "A key belongs to the next node on the ring.",
-            instead: "The N nodes are numbered, and a key belongs to node number hash mod N.",
+            instead: "The N nodes are numbered, and a key belongs to the node whose number is the key's hash mod N.",
             breaks: "only to the newcomer",
         },
         Variant {

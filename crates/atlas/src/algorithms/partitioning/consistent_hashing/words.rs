@@ -84,12 +84,24 @@ fn ownership_rule(state: &ConsistentHashing, key: u32) -> String {
     if state.options.modulo {
         let count = state.ring.nodes().len().max(1);
         return format!(
-            "In this run, a key’s owner is determined by its hash modulo the number of nodes. Since {key} mod \
-             {count} = {}, the key belongs to {owner}.",
+            "This run takes each key modulo the number of nodes. Here, {key} mod {count} = {0}, and {owner} is node \
+             {0}, counting from 0.",
             key as usize % count
         );
     }
     match state.ring.tokens().find(|token| token.place >= key).or(state.ring.tokens().next()) {
+        Some(_) if state.options.token_positions(owner).count() > 1 => format!(
+            "Each node appears on the ring several times, as virtual nodes. The first one clockwise from key {key} \
+             belongs to {owner}."
+        ),
+        Some(token) if token.place < key => format!(
+            "No node has a position as high as {key}, so the search wraps around past 0. The first node clockwise is \
+             {owner}, at position {}.",
+            token.place
+        ),
+        Some(token) if token.place == key => format!(
+            "{owner} is exactly at position {key} on the hash ring, and a node’s arc includes its own position."
+        ),
         Some(token) => {
             format!("The first node clockwise from key {key} on the hash ring is {owner}, at position {}.", token.place)
         }
@@ -148,6 +160,7 @@ fn rebalance(step: &Step<'_>, newcomer: ProcessId) -> Narration {
     };
     Narration::new(format!("{me} receives JOIN and sends {} to {to} in a TRANSFER message.", keys_text(&keys)), reason)
         .phase(TRANSFERRING)
+        .caption(if keys.len() == 1 { "moves a key" } else { "moves keys" })
 }
 
 fn receive(step: &Step<'_>, source: &str, keys: &[u32]) -> Narration {
@@ -158,7 +171,8 @@ fn receive(step: &Step<'_>, source: &str, keys: &[u32]) -> Narration {
             format!("{me} receives {source} and forwards {} to {to}.", keys_text(&forwarded)),
             reason,
         )
-        .key("Key forwarded");
+        .key("Key forwarded")
+        .caption("forwards");
     }
     let reason = match (keys.iter().find(|key| state.owner(**key, &state.options) != me), keys) {
         (Some(key), _) => format!(

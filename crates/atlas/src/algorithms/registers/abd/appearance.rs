@@ -11,8 +11,8 @@ impl Appearance for Abd {
         .columns(&[
             StateColumn::new("val").shown_as("value"),
             StateColumn::new("ts").shown_as("timestamp").short("time").note("number, writer"),
-            StateColumn::new("replies").shown_as("Replies").note("phase 1").counts(&["VALUE"]),
-            StateColumn::new("acks").shown_as("Acks").note("phase 2").counts(&["ACK"]),
+            StateColumn::new("replies").shown_as("replies").note("phase 1").counts(&["VALUE"]),
+            StateColumn::new("acks").shown_as("ACKs").note("phase 2").counts(&["ACK"]),
             StateColumn::new("rid").shown_as("request ID").short("request").optional(),
         ])
         .messages(&[

@@ -78,7 +78,7 @@ pub fn all() -> &'static [Property<Abd>] {
                  high, and strictly higher for a write. The timestamps therefore give a linearization order.",
                 atomicity,
             )
-            .with_label("operations are linearizable"),
+            .with_label("timestamps never go backward"),
             Property::eventually(
                 "every operation ends",
                 "Every read and write finishes, as long as enough processes are up to form a quorum.",

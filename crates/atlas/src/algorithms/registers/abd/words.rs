@@ -64,11 +64,11 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             let name = if matches!(message, Message::Value { .. }) { "VALUE" } else { "ACK" };
             match step.ignore_reason() {
                 Some(reason::OLD_QUESTION) => Narration::routine(format!(
-                    "{me} ignores {from}’s {name} reply because it belongs to an earlier phase."
+                    "{me} ignores {from}’s {name} reply because that phase is already over."
                 )),
-                Some(_) => {
-                    Narration::routine(format!("{me} ignores {from}’s {name} reply because it is no longer needed."))
-                }
+                Some(_) => Narration::routine(format!(
+                    "{me} ignores {from}’s {name} reply because the operation is already over."
+                )),
                 None => {
                     let operation = step.before?.operation.as_ref()?;
                     in_operation(step, operation.request, count_reply(step, from, name, operation)?)
@@ -94,8 +94,15 @@ fn in_operation(step: &Step<'_>, request: Request, narration: Narration) -> Narr
         (Some(TaggedValue { value, .. }), Request::Read) => {
             narration.key(format!("{me} reads {value}")).caption(format!("reads {value}"))
         }
-        (Some(TaggedValue { value, .. }), _) => narration.key(format!("{value} written")).caption("written"),
-        (None, _) if step.ran_line(label::SPREAD) => narration.phase(WRITING),
+        (Some(TaggedValue { value, .. }), _) => {
+            narration.key(format!("{value} written")).caption(format!("wrote {value}"))
+        }
+        (None, _) if step.ran_line(label::SPREAD) => match spread_pair(step) {
+            Some(pair) if request == Request::Read && narration.caption.is_empty() => {
+                narration.phase(WRITING).caption(format!("writes back {}", pair.value))
+            }
+            _ => narration.phase(WRITING),
+        },
         (None, _) => narration,
     }
 }
@@ -127,7 +134,7 @@ fn begin(step: &Step<'_>, request: Request) -> Option<Narration> {
         ),
         (Request::Read, Some(pair)) => Narration::new(
             format!("{me} finds the value {} in its own replica and writes it back in a WRITE message.", pair.value),
-            "With R = 1, the query doesn’t involve any other replica. The write-back still has to reach a write quorum before the read returns.",
+            "With R = 1, the reader doesn’t wait for replies to its READ. The write-back still has to reach a write quorum before the read returns.",
         ),
         (Request::Write(value), Some(pair)) => Narration::new(
             format!("{me} sends a WRITE message with the value {value} and the timestamp {}.", pair.tag.to_value()),
@@ -205,6 +212,7 @@ fn count_reply(step: &Step<'_>, from: ProcessId, name: &str, operation: &Operati
             format!(
                 "This {name} answers an earlier request, so it may be out of date. In this run, {me} doesn’t check the request ID and counts it anyway."
             ),
-        ),
+        )
+        .caption("counts old reply"),
     })
 }

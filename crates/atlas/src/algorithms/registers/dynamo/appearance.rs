@@ -22,8 +22,8 @@ impl Appearance for Dynamo {
         .columns(&[
             StateColumn::new("store").note("value and version").versions(),
             StateColumn::new("hints").note("for other nodes"),
-            StateColumn::new("answered").shown_as("Replies").note("to the coordinator").counts(&["VERSIONS", "ACK"]),
-            StateColumn::new("context").shown_as("Last read").note("value [context]").optional(),
+            StateColumn::new("answered").shown_as("replies").note("to the coordinator").counts(&["VERSIONS", "ACK"]),
+            StateColumn::new("context").shown_as("last read").note("value [context]").optional(),
         ])
         .messages(&[
             MessageLabel::new("PUT", "{value} · context {context}").phase(words::WRITING),

@@ -90,8 +90,8 @@ pub const CARD: Card = Card {
         "The paper has no delete operation. Here, a delete writes a tombstone (×) that replaces the versions its \
          client has read. A tombstone is repaired like any other version, but a read doesn't return it as a value. In \
          Cassandra, timestamps determine what a tombstone replaces.",
-        "A replica measures the grace period from its latest tombstone or recovery. Cassandra measures the period \
-         (ten days by default) from the delete and drops the tombstone in a later compaction.",
+        "A replica restarts the grace period whenever it stores a new tombstone or recovers. Cassandra measures the \
+         period (ten days by default) from the delete and drops the tombstone in a later compaction.",
     ],
     parameters: &[
         Parameter::new("replicas", "N: number of nodes that store the object", 3, 1..=12),

@@ -74,13 +74,15 @@ fn with_outcome(step: &Step<'_>, narration: Narration) -> Narration {
         Indication::Returns { versions, .. } => {
             let values = versions.without_tombstones();
             let caption = match values.iter().len() {
-                2.. => "reads siblings".to_owned(),
+                3.. => "reads siblings".to_owned(),
                 _ => format!("reads {}", values.values()),
             };
             Some((format!("{} {caption}", step.me), caption))
         }
         Indication::Written { version, .. } if version.is_tombstone() => Some(("Deleted".into(), "deleted".into())),
-        Indication::Written { version, .. } => Some((format!("{} written", version.value), "written".into())),
+        Indication::Written { version, .. } => {
+            Some((format!("{} written", version.value), format!("wrote {}", version.value)))
+        }
         Indication::Fails => Some(("No quorum".into(), "fails".into())),
         _ => None,
     });
@@ -118,14 +120,14 @@ impl Operation {
 fn forward(step: &Step<'_>, request: Request) -> Option<Narration> {
     let (me, to) = (step.me, step.sent().next()?.0);
     let headline = match request {
-        Request::Read => format!("{me} sends {to} a GET request to read the key."),
-        Request::Write(value) => format!("{me} sends {to} a PUT request to write the value {value}."),
+        Request::Read => format!("{me} wants to read the key, so it sends GET to {to}."),
+        Request::Write(value) => format!("{me} wants to write the value {value}, so it sends PUT to {to}."),
         Request::Delete => format!("{me} deletes the key by sending {to} a PUT message with a tombstone."),
     };
     let mut reason =
         format!("{me} isn’t a replica, so it uses the first node in the preference list as its coordinator.");
     if request != Request::Read {
-        reason += " The PUT message carries a context, which is a version vector that covers the client’s last read.";
+        reason += " The message’s context records the client’s last read.";
     }
     Some(Narration::new(headline, reason).scope(scope(me, request)))
 }
@@ -184,7 +186,7 @@ fn put(step: &Step<'_>) -> Option<Narration> {
         )
     } else if new.is_tombstone() {
         format!(
-            "Deleting writes a tombstone, a version without a value. It replaces {old} because {client}’s context covers it."
+            "Deleting writes a tombstone, a version without a value. It replaces the versions that {client} has read."
         )
     } else if !replaced.is_empty() {
         format!(
@@ -230,7 +232,7 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
         )
         .phase(HANDOFF)
         .key("Hint stored")
-        .caption("hint"),
+        .caption(format!("hint for {replica}")),
         Message::Write { operation, versions, .. } => store(step, from, *operation, versions)?,
         Message::Ack { .. } if step.ran_line(label::DELETE_HINT) => Narration::new(
             format!("{me} receives {from}’s ACK and deletes the hint."),
@@ -336,7 +338,12 @@ fn store(step: &Step<'_>, from: ProcessId, operation: u32, versions: &Siblings) 
         };
         Narration::new(format!("{me} stores {stored} from {from}’s WRITE message and replies with an ACK."), reason)
     };
-    Some(if after.iter().len() > 1 { narration.key("Siblings").caption("siblings") } else { narration }.phase(WRITING))
+    let narration = match after.iter().len() {
+        2.. => narration.key("Siblings").caption("siblings"),
+        _ if before.is_empty() => narration,
+        _ => narration.caption(format!("discards {old}")),
+    };
+    Some(narration.phase(WRITING))
 }
 
 /// An ACK or VERSIONS at the coordinator.
@@ -360,6 +367,7 @@ fn count_reply(step: &Step<'_>, from: ProcessId, operation: &Operation) -> Narra
     });
     let outcome = match (result, &operation.task) {
         (Some(versions), _) => format!("{me} reads {}", values_text(versions.without_tombstones().iter())),
+        (None, Task::Put(version)) if client == me && version.is_tombstone() => format!("{me}’s delete succeeds"),
         (None, Task::Put(version)) if client == me => format!("{me}’s write of {} succeeds", value_text(version.value)),
         (None, _) => format!("{me} sends REPLY to {client}"),
     };
@@ -389,13 +397,17 @@ fn repair(step: &Step<'_>, operation: &Operation) -> Option<Narration> {
             None => format!("{me} sees that its own copy is stale and repairs it."),
         },
         format!(
-            "After it answers the client, the coordinator compares all the replies. Read repair sends the merged \
-             versions to {} to replace the stale data there.",
+            "After it answers the client, the coordinator compares all the replies. It then brings {} up to date, \
+             which is called read repair.",
             names(stale)
         ),
     );
     let narration = stale.iter().fold(narration, |narration, replica| narration.compares(*replica, "store", None));
-    let narration = if stale.contains(&me) { narration.key("Read repair").caption("repaired") } else { narration };
+    let narration = if stale.contains(&me) {
+        narration.key("Read repair").caption("repaired")
+    } else {
+        narration.caption("starts repair")
+    };
     Some(operation.place(narration).phase(REPAIRING))
 }
 
@@ -407,7 +419,8 @@ fn timeout(step: &Step<'_>, timer: Timer) -> Option<Narration> {
             format!("{me} sends HANDOFF to {to} and deletes the hint right away."),
             format!("In this run, {me} doesn’t wait for an ACK, so it can’t retry if the HANDOFF is lost."),
         )
-        .key("Hint deleted"),
+        .key("Hint deleted")
+        .caption("deletes hint"),
         Timer::HandoffDue => Narration::new(
             format!("{me} tries to deliver its hint by sending HANDOFF to {to}."),
             "The fallback node keeps the hint and retries periodically until the replica acknowledges it.",
@@ -417,7 +430,8 @@ fn timeout(step: &Step<'_>, timer: Timer) -> Option<Narration> {
             format!("This frees space, but {me} now has no record of the delete. That is safe only if every replica has received the tombstone."),
         )
         .phase(COLLECTING)
-        .key("Tombstone dropped"),
+        .key("Tombstone dropped")
+        .caption("drops tombstone"),
         Timer::GraceOver => Narration::routine(format!("{me}’s grace period expires, but it has no tombstone left to drop.")),
         Timer::ReplyDue => {
             let PendingRequest { request, coordinator, .. } = *before.pending_request.as_ref()?;
@@ -427,7 +441,8 @@ fn timeout(step: &Step<'_>, timer: Timer) -> Option<Narration> {
                     format!("{me} times out waiting for {coordinator} and sends its {name} to {to}."),
                     "Any replica can be the coordinator, so the client tries the next node in the preference list.",
                 )
-                .key(format!("Retry at {to}")),
+                .key(format!("Retry at {to}"))
+                .caption("retries"),
                 false => Narration::new(
                     format!("{me} times out waiting for {coordinator} and gives up on its {name}."),
                     format!("{me} has asked all N replicas to coordinate the request, and none of them replied in time."),

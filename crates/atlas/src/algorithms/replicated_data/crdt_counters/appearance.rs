@@ -46,6 +46,11 @@ impl Appearance for CrdtCounters {
         }
     }
 
+    fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+        let is_unwritten = matches!(message.state.crdt, Crdt::LwwRegister { x: None, .. });
+        message.state.fields().into_iter().filter(|(name, _)| !(is_unwritten && *name == "t")).collect()
+    }
+
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
         words::narrate(step)
     }

@@ -65,8 +65,8 @@ fn update(step: &Step<'_>, request: Request) -> Option<Narration> {
                         .to_owned()
                 }
                 false => format!(
-                    "The vector P has one entry per replica, and the sum of the entries is the total number of \
-                     increments. Only {me} updates {me}’s entry, so no coordination is needed."
+                    "The entries of P add up to the number of increments that {me} knows about. Only {me} increments \
+                     {me}’s entry, so no coordination is needed."
                 ),
             },
         ),
@@ -99,6 +99,7 @@ fn merge_counter(step: &Step<'_>, from: ProcessId, theirs: &Crdt) -> Option<Narr
         let headline =
             format!("{me} merges {from}’s state, which has no higher entries, so its value is still {value}.");
         return Some(match theirs == before || step.after.options.sum_merge {
+            true if step.after.options.one_entry => Narration::routine(headline).caption(format!("still {value}")),
             true => Narration::routine(headline),
             false => Narration::new(
                 headline,
@@ -108,21 +109,28 @@ fn merge_counter(step: &Step<'_>, from: ProcessId, theirs: &Crdt) -> Option<Narr
             .phase(MERGING),
         });
     }
-    let reason = match step.after.options.sum_merge {
-        true => {
-            "In this run, merging adds the vectors. Addition isn’t idempotent, so an increment is counted again \
-             every time it arrives in a STATE message."
-        }
-        false => {
-            "Merging takes the element-wise maximum of the two states, so it keeps the highest count that either replica has seen for each entry."
-        }
+    let mut changes = Vec::new();
+    for ((column, old), (_, new)) in before.vectors().into_iter().zip(after.vectors()) {
+        let entries = ProcessId::all(step.process_count).zip(old.iter().zip(new.iter()));
+        changes
+            .extend(entries.filter(|(_, (old, new))| old != new).map(|(owner, (old, new))| (column, owner, old, new)));
+    }
+    let reason = match &changes[..] {
+        _ if step.after.options.sum_merge => "In this run, merging adds the vectors. Addition isn’t idempotent, so \
+             an increment is counted again every time it arrives in a STATE message."
+            .to_owned(),
+        [(column, owner, old, new)] if !step.after.options.one_entry => format!(
+            "Merging takes the maximum of each entry. The message has a higher count for {owner}, so that entry of \
+             {me}’s vector {column} goes from {old} to {new}."
+        ),
+        _ => "Merging takes the element-wise maximum of the two states, so it keeps the highest count that either \
+             replica has seen for each entry."
+            .to_owned(),
     };
     let mut narration =
         Narration::new(format!("{me} merges {from}’s state, and its counter value is now {value}."), reason);
-    for ((column, old), (_, new)) in before.vectors().into_iter().zip(after.vectors()) {
-        for (index, _) in (1..).zip(old.iter().zip(new.iter())).filter(|(_, (old, new))| old != new) {
-            narration = narration.compares(me, column, index);
-        }
+    for (column, owner, ..) in changes {
+        narration = narration.compares(me, column, u32::from(owner.0) + 1);
     }
     Some(narration.phase(MERGING).key(format!("{me} reads {value}")).caption(format!("reads {value}")))
 }
@@ -131,7 +139,17 @@ fn merge_register(step: &Step<'_>, from: ProcessId, x: Option<u32>, t: LamportTi
     let (me, value) = (step.me, step.after.reads());
     let Crdt::LwwRegister { x: own_x, t: own_t } = step.before?.state.crdt else { return None };
     if x.is_none() || t == own_t {
-        return Some(Narration::routine(format!("{me} receives {from}’s STATE message, but it contains nothing new.")));
+        let mut narration =
+            Narration::routine(format!("{me} receives {from}’s STATE message, but it contains nothing new."));
+        narration.reason = match x {
+            None => format!("{from} didn’t have a value yet when it sent this message, so there is nothing to merge."),
+            Some(x) => format!(
+                "The message carries the value {x} with the timestamp {}, and {me} already has a write with that \
+                 timestamp.",
+                t.to_value()
+            ),
+        };
+        return Some(narration);
     }
     let (theirs, own) = (t.to_value(), own_t.to_value());
     let narration = if step.ran_line(label::LATER) {
@@ -143,6 +161,7 @@ fn merge_register(step: &Step<'_>, from: ProcessId, x: Option<u32>, t: LamportTi
             ),
         };
         Narration::new(format!("{me} merges {from}’s state and adopts the value {value}."), reason)
+            .caption(format!("adopts {value}"))
             .key(format!("{me} reads {value}"))
     } else {
         let reason = match t.clock == own_t.clock && step.after.options.no_tie_break {
@@ -156,6 +175,7 @@ fn merge_register(step: &Step<'_>, from: ProcessId, x: Option<u32>, t: LamportTi
             ),
         };
         Narration::new(format!("{me} merges {from}’s state and keeps the value {value}."), reason)
+            .caption(format!("keeps {value}"))
     };
     Some(narration.phase(MERGING).compares(me, "t", None))
 }

@@ -55,7 +55,7 @@ pub const CARD: Card = Card {
         Variant {
             id: "union-only",
             rule: "A merge drops the tags that either replica has removed.",
-            instead: "A merge keeps every element that either replica has.",
+            instead: "A merge keeps every element that is in either replica's set.",
             breaks: "add wins",
         },
         Variant {

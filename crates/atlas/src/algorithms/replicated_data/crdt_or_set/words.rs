@@ -7,6 +7,9 @@ pub const UPDATING: &str = "Update locally";
 pub const SENDING: &str = "Send state";
 pub const MERGING: &str = "Merge";
 
+/// The longest set that a caption spells out, in characters.
+const MAX_CAPTIONED: usize = 10;
+
 type Step<'a> = StepView<'a, CrdtOrSet>;
 
 pub fn narrate(step: &Step<'_>) -> Option<Narration> {
@@ -71,7 +74,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                         "{me} merges {from}’s state, and its set is {} {set}.",
                         if has_changed { "now" } else { "still" }
                     );
-                    let narration = Narration::new(headline, reason).phase(MERGING);
+                    let caption = if set.len() <= MAX_CAPTIONED { format!("has {set}") } else { "merges".to_owned() };
+                    let narration = Narration::new(headline, reason).phase(MERGING).caption(caption);
                     if has_changed { narration.key(format!("{me}’s set changes")) } else { narration }
                 }
             }
@@ -121,7 +125,8 @@ fn merge_reason(me: ProcessId, before: &OrSet, theirs: &OrSet, after: &OrSet) ->
     }
     match gained.next().map(name) {
         Some((element, tag)) => Some(format!(
-            "Merging combines the tags and the tombstones of both states. The new tag {tag} has no tombstone, so element {element} is in the set."
+            "The incoming state has element {element} with the tag {tag}, which is new to {me}. Neither state has a \
+             tombstone for that tag, so {me} adds it."
         )),
         None if before != after && after.present.iter().any(|pair| after.removed.contains(pair)) => Some(format!(
             "{me} receives a tombstone for one of its tags, but in this run merging doesn’t apply tombstones."

@@ -22,7 +22,7 @@ impl Appearance for CrdtRga {
             StateColumn::new("list").note("characters with IDs"),
             StateColumn::new("text"),
             StateColumn::new("waiting").note("held back"),
-            StateColumn::new("clock").note("Lamport"),
+            StateColumn::new("clock"),
         ])
         .messages(&[
             MessageLabel::new("INSERT", "{letter} · ID {id} · after {anchor}"),

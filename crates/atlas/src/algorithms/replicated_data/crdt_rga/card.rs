@@ -24,7 +24,7 @@ pub const CARD: Card = Card {
     roles: &[("replica", "applies its own edits immediately, and remote edits when they arrive")],
     costs: &[
         ("messages per edit", "N − 1"),
-        ("message delays per edit", "0 at the author's replica, and 1 to reach the others"),
+        ("message delays per edit", "0 at the replica that makes the edit, and 1 to reach the others"),
         ("state size", "one element for every character ever typed"),
     ],
     pseudocode: &[
@@ -73,7 +73,7 @@ pub const CARD: Card = Card {
         Variant {
             id: "own-counter",
             rule: "A new timestamp is higher than every timestamp in the list.",
-            instead: "Each replica's clock counts only its own characters.",
+            instead: "Each replica's clock counts only the characters typed at that replica.",
             breaks: "inserted where typed",
         },
     ],

@@ -8,6 +8,8 @@ pub const INTEGRATING: &str = "Integrate";
 
 /// A headline quotes a text of at most this many characters.
 const MAX_QUOTED: usize = 24;
+/// The longest text that a caption quotes, in characters.
+const MAX_CAPTIONED: usize = 8;
 
 type Step<'a> = StepView<'a, CrdtRga>;
 
@@ -27,13 +29,20 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                 format!("{me} types {letter} {} and broadcasts an INSERT message.", anchor_text(before, anchor)),
                 match step.ran_line(label::SKIP) {
                     true => format!("In this run, {me}’s clock ignores remote edits. The new ID, {}, is lower than the next character’s, so {letter} lands too far to the right.", stamp_text(id)),
-                    false => format!("The character gets the unique ID {}, which combines {me}’s clock value and \
-                                      name. INSERT names the preceding character (or the start of the text) as its \
-                                      anchor.", stamp_text(id)),
+                    false => format!(
+                        "The {letter} gets the ID {}, from {me}’s clock and name. The INSERT tells the other \
+                         replicas to put it {}.",
+                        stamp_text(id),
+                        match anchor {
+                            Some(anchor) => format!("after character {}, its anchor", stamp_text(anchor)),
+                            None => "at the start of the text".to_owned(),
+                        }
+                    ),
                 },
             )
             .caption(format!("types {letter}")),
-            Edit::Delete { id } => Narration::new(format!("{me} deletes {} and broadcasts a DELETE message.", character_name(before, id)), deletion_rule(step)),
+            Edit::Delete { id } => Narration::new(format!("{me} deletes {} and broadcasts a DELETE message.", character_name(before, id)), deletion_rule(step))
+                .caption(format!("deletes {}", character_name(before, id))),
         }
         .phase(EDITING),
     })
@@ -74,7 +83,9 @@ fn integrate(step: &Step<'_>, before: &CrdtRga, from: ProcessId, edit: Edit) -> 
             placement_rule(step, before, (letter, id), anchor),
         ),
     };
-    narration.key(format!("{me} applies edit"))
+    let is_short = step.after.visible_elements().count() <= MAX_CAPTIONED;
+    let caption = if is_short { format!("has {}", step.after.quoted_text()) } else { "applies edit".to_owned() };
+    narration.key(format!("{me} applies edit")).caption(caption)
 }
 
 fn placement_rule(
@@ -85,11 +96,14 @@ fn placement_rule(
 ) -> String {
     let index = anchor.and_then(|id| before.index_of(id)).map_or(0, |index| index + 1);
     let Some(next) = before.list.get(index) else {
-        return format!(
-            "{} finds the insertion point by ID, so it doesn’t matter whether the text has shifted. No character \
-             follows that point, so {letter} goes right there.",
-            step.me
-        );
+        let me = step.me;
+        return match anchor {
+            Some(anchor) => format!(
+                "The INSERT says “after {}.” That was the last character in {me}’s list, so {letter} goes at the end.",
+                stamp_text(anchor)
+            ),
+            None => format!("{me}’s list was empty, so {letter} becomes its first character."),
+        };
     };
     let name = if next.deleted { "the tombstone".to_owned() } else { next.letter.to_string() };
     let (new_id, next_id) = (stamp_text(id), stamp_text(next.id));
@@ -101,8 +115,8 @@ fn placement_rule(
             "In this run, IDs aren’t compared, so {letter} goes before {name} even though {next_id} is higher than {new_id}."
         ),
         (false, _) => format!(
-            "An insert never skips a character with a lower ID. Here, {letter} has the ID {new_id} and {name} has \
-             the lower ID {next_id}, so {letter} goes first."
+            "The new {letter} goes in front of {name} because its ID, {new_id}, is higher than {next_id}. An insert \
+             only skips over characters with higher IDs."
         ),
     }
 }

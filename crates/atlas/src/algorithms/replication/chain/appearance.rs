@@ -16,9 +16,9 @@ impl Appearance for Chain {
         .playground(PlaygroundSpec::new().requests(&["write", "read"]).target(A))
         .columns(&[
             StateColumn::new("Hist").shown_as("history").note("applied updates").log(),
-            StateColumn::new("Sent").note("unacknowledged").queue(),
+            StateColumn::new("Sent").shown_as("sent").note("unacknowledged").queue(),
             StateColumn::new("successor").short("next"),
-            StateColumn::new("Membership").short("Member").optional(),
+            StateColumn::new("Membership").shown_as("membership").short("member").optional(),
         ])
         .scenarios(&[ScenarioView::of(&["slow-tail"]).columns(&["Hist", "Membership", "Sent", "successor"])])
         .messages(&[

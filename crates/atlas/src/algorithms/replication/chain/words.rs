@@ -119,6 +119,7 @@ fn server(step: &Step<'_>, from: ProcessId, before: &Server, after: &Server) -> 
             Narration::new(format!("{me} makes {next} its successor and {action}."), reason)
                 .phase(RECONFIGURING)
                 .key("Chain relinked")
+                .caption(format!("links to {next}"))
         }
         _ => return None,
     })

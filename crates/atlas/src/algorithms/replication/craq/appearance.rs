@@ -14,7 +14,7 @@ impl Appearance for Craq {
         .playground(PlaygroundSpec::new().requests(&["write", "read"]).every(4).target(A))
         .columns(&[
             StateColumn::new("versions").note("newest first").versions(),
-            StateColumn::new("clean").shown_as("latest clean").short("clean"),
+            StateColumn::new("clean").shown_as("latest clean").short("clean").optional(),
         ])
         .messages(&[
             MessageLabel::new("REQUEST", "{command}"),

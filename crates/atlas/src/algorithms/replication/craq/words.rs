@@ -57,7 +57,7 @@ fn server(step: &Step<'_>, from: ProcessId, after: &Server) -> Option<Narration>
             format!("{me}’s newest version is dirty, so it sends a VERSION-QUERY to the tail."),
             format!("{me} can’t tell whether version {newest} has committed, so it asks the tail before it answers {from}’s read."),
         )
-        .key("Version query"),
+        .key("Version query").caption("asks the tail"),
         (Message::Request(_), Some((_, value))) => Narration::new(
             format!("{me} answers {from}’s read locally with a REPLY that contains the value {value}."),
             match newest == after.clean {
@@ -80,7 +80,8 @@ fn server(step: &Step<'_>, from: ProcessId, after: &Server) -> Option<Narration>
             format!("{me} can’t answer {} because it has discarded the committed version.", command.client),
             format!("In this run, {me} keeps only its newest version, which is still dirty."),
         )
-        .key("Version missing"),
+        .key("Version missing")
+        .caption("can’t answer"),
         (Message::Ack { version }, _) => Narration::new(
             format!("{me} receives an ACK and marks version {version} as clean."),
             match newest == after.clean {

@@ -22,7 +22,7 @@ impl Appearance for PrimaryBackup {
             MessageLabel::new("UPDATE", "view {view} · log {log}"),
             MessageLabel::new("ACK", "view {view} · log length {length}").reply(),
             MessageLabel::new("VIEW", "{view} · primary {primary} · backups {backups}").phase(words::CHANGING_VIEW),
-            MessageLabel::new("PING", "view {view}").heartbeat(),
+            MessageLabel::new("PING", "view {view} · {state}").heartbeat(),
             MessageLabel::new("JOIN", "").like("VIEW"),
         ])
         .phases(&[
@@ -66,6 +66,7 @@ impl Appearance for PrimaryBackup {
                 StateRow::new("view service")
                     .pair("view", view.map_or(StateCell::value("none"), |view| StateCell::noted(view.number, note)))
                     .pair("primary", StateCell::or_none(view.map(|view| view.primary)))
+                    .pair("backups", view.map(|view| StateCell::list(&view.backups)))
                     .pair("up", StateCell::list(&service.up))
             }
             Self::Client { client, view } => {
@@ -75,6 +76,9 @@ impl Appearance for PrimaryBackup {
     }
 
     fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+        if matches!(message, Message::Ping(0)) {
+            return vec![("state", Value::text("no state yet"))];
+        }
         let Message::Update { view, log } = message else { return crate::sim::Message::fields(message) };
         let log = StateCell::list(log.0.iter().map(command_item)).to_string();
         vec![("view", view.number.to_value()), ("log", Value::text(log))]

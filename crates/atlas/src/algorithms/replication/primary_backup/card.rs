@@ -17,8 +17,8 @@ pub const CARD: Card = Card {
     failures: FailureModel::CrashRecovery,
     links: LinkGuarantee::PerfectFifo,
     assumes: "The view service always recovers from a crash, and at least one server with the full state is always \
-              up. A server that is silent for `timeout` is suspected of having crashed. A false suspicion doesn't \
-              affect safety, but the system has one fewer copy until that server has caught up.",
+              up. A server that stays silent for the `timeout` period is suspected of having crashed. A false \
+              suspicion doesn't affect safety, but the system has one fewer copy until that server has caught up.",
     roles: &[
         ("primary", "orders commands and replies to clients"),
         ("backup", "keeps a copy of the primary's log and takes over if the primary fails"),
@@ -93,8 +93,8 @@ pub const CARD: Card = Card {
         "In the MIT lab, a view has one backup and the other servers are idle. Here, every live server other than the \
          primary is a backup.",
         "In the MIT lab, the view can't change until the primary has acknowledged the current one. Here, servers \
-         leave and join immediately, and any server that has been in every view since the last acknowledged one can \
-         become the primary.",
+         leave and join immediately, and a server can become the primary if it has belonged to every view since the \
+         last acknowledged view.",
         "In the MIT lab, clients ask the view service which server is the primary. Here, a new primary notifies the \
          clients.",
     ],

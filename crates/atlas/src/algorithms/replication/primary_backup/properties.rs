@@ -28,7 +28,7 @@ pub fn all() -> &'static [Property<PrimaryBackup>] {
                  after any operation that completed before it began.",
                 |view| view.ghost().0.violation(),
             )
-            .with_label("operations are linearizable"),
+            .with_label("replies agree on one order"),
             Property::always(
                 "backups follow",
                 "Within a view, each backup's log is a prefix of the primary's log.",
@@ -80,7 +80,7 @@ fn backups_follow(view: &Global<'_>) -> Option<Violation> {
             && !server.log.is_prefix_of(&primary.log)
     };
     let (id, _) = servers(view).find(has_diverged)?;
-    let sentence = format!("{id}’s log in view {view_number} isn’t a prefix of its primary's log");
+    let sentence = format!("{id}’s log in view {view_number} isn’t a prefix of its primary’s log");
     Some(Violation { process: Some(id), variable: "log", sentence })
 }
 

@@ -91,7 +91,7 @@ fn server(step: &Step<'_>, from: ProcessId, before: &Server, after: &Server) -> 
                                   {} in an UPDATE message.", names(&view.backups)),
             };
             let narration = Narration::new(format!("{me} receives a VIEW message and {verb} the primary in view {}.", view.number), reason).phase(CHANGING_VIEW);
-            if before.is_primary { narration } else { narration.key(format!("{me} is primary")).caption("primary") }
+            if before.is_primary { narration.caption("still primary") } else { narration.key(format!("{me} is primary")).caption("primary") }
         }
         _ => Narration::new(
             format!("{me} receives a VIEW message and is now a backup for {} in view {}.", view.primary, view.number),
@@ -123,6 +123,7 @@ fn request(step: &Step<'_>, command: &Command, before: &Server, after: &Server) 
             ),
         )
         .key("Duplicate found")
+        .caption("duplicate")
     } else if backups.is_empty() {
         Narration::new(
             format!("{me} appends {text} to its log and sends a REPLY."),
@@ -195,7 +196,7 @@ fn view_service(step: &Step<'_>, from: ProcessId, before: &ViewService, after: &
                 format!("In this run, the view service promotes {primary} without knowing that it has {old}’s state.")
             }
             Some(old) if old != primary => format!(
-                "This is a failover. The view service promotes {primary} because it is up and is known to have {old}’s state."
+                "This is a failover. The view service promotes {primary} because it is up and was a member of the last confirmed view."
             ),
             Some(_) => match silent {
                 Some(silent) => {
@@ -214,7 +215,8 @@ fn view_service(step: &Step<'_>, from: ProcessId, before: &ViewService, after: &
             _ => format!("with {primary} as the primary"),
         };
         let headline = format!("{me} {cause} and announces view {number}, {change}.");
-        return Some(Narration::new(headline, reason).key(format!("View {number}")).caption(format!("view {number}")));
+        let caption = silent.map_or(format!("view {number}"), |silent| format!("no PING from {silent}: view {number}"));
+        return Some(Narration::new(headline, reason).key(format!("View {number}")).caption(caption));
     }
     let can_lead = |server| after.up.contains(&server) && after.complete.contains(&server);
     Some(match silent {
@@ -223,12 +225,13 @@ fn view_service(step: &Step<'_>, from: ProcessId, before: &ViewService, after: &
             "No live server is known to have the full state. Promoting a stale server could lose acknowledged writes, so the service stays unavailable.",
         )
         .phase(CHANGING_VIEW)
-        .key("No failover"),
+        .key("No failover").caption("can’t fail over"),
         Some(silent) if view.backups.contains(&silent) => Narration::new(
             format!("{me} {cause}, but it doesn’t change the view."),
             format!("In this run, only the primary’s failure causes a view change, so {primary} still needs ACKs from {silent}."),
         )
-        .key("No view change"),
+        .key("No view change")
+        .caption("no new view"),
         None if step.ran_line(label::ACKNOWLEDGED) => Narration::new(
             format!("{me} {cause}, which confirms view {number}."),
             "The view service now knows that every server in this view has the full state.",

@@ -16,10 +16,10 @@ impl Appearance for SessionGuarantees {
         ])
         .messages(&[
             MessageLabel::new("READ", "needs {needs}").phase(words::REQUESTING),
-            MessageLabel::new("VALUE", "{writes}").phase(words::REPLYING).reply().like("READ"),
+            MessageLabel::new("VALUE", "vector {writes}").phase(words::REPLYING).reply().like("READ"),
             MessageLabel::new("WRITE", "needs {needs}").phase(words::REQUESTING),
-            MessageLabel::new("DONE", "write #{number}").phase(words::REPLYING).reply().like("WRITE"),
-            MessageLabel::new("SYNC", "{writes}"),
+            MessageLabel::new("DONE", "").phase(words::REPLYING).reply().like("WRITE"),
+            MessageLabel::new("SYNC", "vector {writes}"),
         ])
         .phases(&[&[words::REQUESTING, words::WAITING, words::REPLYING], &[words::SYNCING]])
         .meanings(&[
@@ -45,12 +45,14 @@ impl Appearance for SessionGuarantees {
             Self::Server(server) => {
                 let request =
                     |waiting: &WaitingOperation| format!("{}’s {}", waiting.client, waiting.operation.label());
-                StateRow::new("server").cell("waiting", StateCell::list(server.waiting.iter().map(request)))
+                StateRow::new("server")
+                    .cell("writes", StateCell::slots(server.has.0.iter().copied()))
+                    .cell("waiting", StateCell::list(server.waiting.iter().map(request)))
             }
             Self::Client(client) => StateRow::new("client")
                 .note(format!("using {}", client.server))
-                .pair("read set", StateCell::value(client.read.to_value()))
-                .pair("write set", StateCell::value(client.written.to_value())),
+                .pair("read set", by_server(&client.read))
+                .pair("write set", by_server(&client.written)),
         }
     }
 
@@ -76,6 +78,11 @@ impl Appearance for SessionGuarantees {
         }
         summary
     }
+}
+
+/// A client's vector isn't under the servers' headings, so it names them, as in “A: 0, B: 1.”
+fn by_server(writes: &Writes) -> StateCell {
+    StateCell::list(writes.0.iter().zip(0..).map(|(count, server)| format!("{}: {count}", ProcessId(server))))
 }
 
 impl Variables for SessionGuarantees {

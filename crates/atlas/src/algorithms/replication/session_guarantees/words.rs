@@ -68,11 +68,13 @@ fn server(step: &Step<'_>, before: &Server, after: &Server) -> Option<Narration>
             format!("{me} replies to {from}’s READ with a VALUE message that has the version vector {has}."),
             format!("{me}’s version vector covers the request’s vector, {}, so it answers without contacting another server.", needs.to_value()),
         )
+        .caption(format!("returns {has}"))
         .phase(REPLYING),
-        Message::Write { needs } => Narration::new(
+        Message::Write { .. } => Narration::new(
             format!("{me} applies {from}’s WRITE and replies with a DONE message."),
-            format!("{me}’s version vector covers the request’s vector, {}, so it increments its own entry. Other servers will get the write later.", needs.to_value()),
+            format!("{me} has every write that the request requires, so it counts the new write in its own entry of the vector. Other servers will get the write later."),
         )
+        .caption("applied")
         .phase(REPLYING),
         Message::Value { .. } | Message::Done { .. } => return None,
     };
@@ -85,7 +87,8 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
         StepCause::Request(Request::Move) => Narration::new(
             format!("{me} switches from server {} to server {server}.", before.server),
             "The session keeps its read set and its write set, but the new server may not have all of those writes yet.",
-        ),
+        )
+        .caption(format!("switches to {server}")),
         StepCause::Request(_) => {
             let (name, needs, own, seen) = match step.sent().next()?.1 {
                 Message::Read { needs } => ("READ", needs, "read your writes", "monotonic reads"),
@@ -127,6 +130,7 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
                 format!("{me} sees {}. {reason}", spelled_out(has)),
             )
             .key(format!("{me} has read"))
+            .caption(format!("sees {}", has.to_value()))
         }
         StepCause::Message { from, .. } => Narration::new(
             format!("{me} receives {from}’s DONE reply and adds the write to its write set."),

@@ -112,13 +112,18 @@ fn later_marker(step: &Step<'_>, from: ProcessId, snapshot: u32) -> Option<Narra
         );
     }
     let narration = if recorded == earlier {
+        let in_flight = match total(part.channels.values().flatten()) {
+            0 => "no payments".to_owned(),
+            amount => format!("a total of {amount}"),
+        };
         Narration::new(
             format!("{me} receives {from}’s MARKER and completes its part of the snapshot."),
             format!(
-                "Every incoming channel has now delivered a marker. {me} has recorded a balance of {recorded} and a total of {} in flight on its incoming channels.",
-                total(part.channels.values().flatten())
+                "Every incoming channel has now delivered a marker. {me} has recorded a balance of {recorded} and \
+                 {in_flight} in flight."
             ),
         )
+        .caption("finished")
     } else {
         Narration::new(
             format!("{me} receives its last MARKER and records a balance of {recorded} instead of {earlier}."),
@@ -127,8 +132,9 @@ fn later_marker(step: &Step<'_>, from: ProcessId, snapshot: u32) -> Option<Narra
                  is inconsistent with the markers that it has already sent."
             ),
         )
+        .caption(format!("records {recorded}"))
     };
-    Some(narration.phase(COMPLETE).key(format!("{me} finishes")).caption("finished"))
+    Some(narration.phase(COMPLETE).key(format!("{me} finishes")))
 }
 
 fn receive_payment(step: &Step<'_>, from: ProcessId, amount: u32) -> Narration {
@@ -162,12 +168,14 @@ fn receive_payment(step: &Step<'_>, from: ProcessId, amount: u32) -> Narration {
                 "{from}’s marker has already arrived on this channel, so {me} doesn’t record the payment in the \
                  snapshot."
             ),
-        ),
+        )
+        .caption(format!("gets {amount}")),
         None => Narration::new(
             format!("{receives} and adds it to its balance."),
             format!(
                 "{me} hasn’t recorded its state yet, so any balance that it records later will reflect this payment."
             ),
-        ),
+        )
+        .caption(format!("gets {amount}")),
     }
 }

@@ -65,7 +65,7 @@ impl Appearance for ChandyMisraHaas {
 
     fn role(&self) -> Role {
         let (name, style) = match (self.deadlocked, self.waits_for.is_empty()) {
-            (true, _) => ("deadlocked", RoleStyle::Retired),
+            (true, _) => ("deadlocked", RoleStyle::Candidate),
             (false, false) => ("waiting", RoleStyle::Candidate),
             (false, true) => ("running", RoleStyle::Plain),
         };

@@ -55,7 +55,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                  waiting for it anymore."
             ),
         )
-        .key(format!("{me} grants")),
+        .key(format!("{me} grants"))
+        .caption("grants"),
         (StepCause::Message { from, message: Message::Request }, _) => {
             let reason = if is_blocked {
                 format!("{me} is itself waiting for {awaited}, so it can’t grant the request yet.")

@@ -62,11 +62,14 @@ impl Appearance for DijkstraScholten {
         let link = |(child, state): (ProcessId, &Self)| {
             Some(TreeLink { ends: (child, state.parent?), kind: TreeLinkKind::Parent })
         };
-        let with_deficit = engaged().filter(|(_, state)| state.deficit > 0);
+        let label = |(process, state): (ProcessId, &Self)| match state.engaged {
+            true => (state.deficit > 0).then(|| (process, format!("deficit: {}", state.deficit))),
+            false => state.announced.then(|| (process, "has announced".to_owned())),
+        };
         Some(Shape::Tree(TreeShape {
             roots: engaged().filter(|(_, state)| state.parent.is_none()).map(|(root, _)| root).collect(),
             links: engaged().filter_map(link).collect(),
-            labels: with_deficit.map(|(process, state)| (process, format!("deficit {}", state.deficit))).collect(),
+            labels: view.live().filter_map(label).collect(),
             unlinked_label: "not in the tree",
         }))
     }

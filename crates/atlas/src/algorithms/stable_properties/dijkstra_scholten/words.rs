@@ -127,6 +127,7 @@ fn task(step: &Step<'_>, from: ProcessId) -> Option<Narration> {
     };
     Some(
         Narration::new(format!("{me} receives {from}’s TASK and immediately replies with a SIGNAL."), reason)
-            .key("Immediate signal"),
+            .key("Immediate signal")
+            .caption("signals at once"),
     )
 }

@@ -20,7 +20,7 @@ impl Appearance for Berkeley {
         ]))
         .plain_role("member")
         .columns(&[
-            StateColumn::new("Clock"),
+            StateColumn::new("Clock").shown_as("clock"),
             StateColumn::new("ahead").shown_as("offset").note("measured by A"),
             StateColumn::new("adjusted").shown_as("adjustment").short("adjusted"),
         ])

@@ -16,8 +16,8 @@ pub const CARD: Card = Card {
     failures: FailureModel::CrashStop,
     links: LinkGuarantee::Perfect,
     assumes: "Every message takes at least d_min, and every round trip finishes before the master times out. Most \
-              clocks agree within γ, but the others may be far off. The master doesn't crash, because the clocks \
-              would drift apart without it.",
+              clocks are within γ of one another, but the others may be far off. The master must not crash, because \
+              the clocks would drift apart without it.",
     roles: &[
         ("master", "is the coordinator, which polls the clocks and sends each client an adjustment"),
         ("client", "replies to POLL with its clock reading"),

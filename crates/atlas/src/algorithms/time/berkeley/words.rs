@@ -67,15 +67,17 @@ pub fn narrate(step: &StepView<'_, Berkeley>) -> Option<Narration> {
                  amount equal to the message delay."
             ),
         )
-        .key("Members adjust"),
+        .key("Members adjust")
+        .caption("adjusts"),
         StepCause::Message { message: Message::Adjust { by, .. }, .. } => Narration::new(
             format!("{me} receives an ADJUST message and {}.", change_text(*by)),
             format!(
-                "The correction is the average offset minus {me}’s own offset. It is relative, so the message’s \
+                "The adjustment is the average offset minus {me}’s own offset. It is relative, so the message’s \
                  delay doesn’t matter."
             ),
         )
-        .key("Members adjust"),
+        .key("Members adjust")
+        .caption("adjusts"),
     };
     Some(narration.scope(format!("Round {}", after.round)))
 }

@@ -18,7 +18,7 @@ impl Appearance for Cristian {
             (15_000, 20),
         ]))
         .columns(&[
-            StateColumn::new("Clock"),
+            StateColumn::new("Clock").shown_as("clock"),
             StateColumn::new("T0").note("request sent"),
             StateColumn::new("T1").note("reply received"),
             StateColumn::new("RTT").shown_as("round trip").short("RTT").note("T1 − T0"),
@@ -41,7 +41,7 @@ impl Appearance for Cristian {
             ("err", "the error bound of the estimate"),
             ("slewing", "whether it is slowing its clock"),
         ])
-        .scenarios(&[ScenarioView::of(&["drift", "wrong-server", "step-back", "bad-wifi"])
+        .scenarios(&[ScenarioView::of(&["drift", "wrong-server", "step-back", "bad-wifi", "accept-old-reply"])
             .columns(&["Clock", "RTT", "gap", "err"])]);
 
     /// The cells describe one exchange, so a new request clears the results of the last one.

@@ -45,7 +45,7 @@ pub const CARD: Card = Card {
     simplified: &[
         "A clock that is behind jumps forward in one step, whereas the paper also spreads that correction over time. \
          A clock that is ahead is always slowed down, no matter how far ahead it is.",
-        "The paper adds a drift correction to T + RTT/2, which halves the drift term in the error bound.",
+        "The paper adds a drift correction to the estimate T + RTT/2, which halves the drift term in the error bound.",
         "The paper limits the number of attempts. In Orrery, a client retries until it succeeds.",
         "The paper calculates how often to read the clock for a given precision. In Orrery, you set the “period” and \
          “max-rtt” parameters yourself.",

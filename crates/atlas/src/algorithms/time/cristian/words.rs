@@ -97,5 +97,7 @@ fn adjust(step: &StepView<'_, Cristian>, rid: u32, time: Time) -> Option<Narrati
             Time(reading.err)
         )
     };
-    Some(Narration::new(format!("{me} receives the TIME-RESP reply and {action}."), reason).key(format!("{me} {key}")))
+    let caption = if reading.gap() < 0 && !is_slowed { "sets clock back" } else { key };
+    let headline = format!("{me} receives the TIME-RESP reply and {action}.");
+    Some(Narration::new(headline, reason).key(format!("{me} {key}")).caption(caption))
 }

@@ -20,7 +20,7 @@ impl Appearance for HybridClock {
             StateColumn::new("pt").shown_as("physical clock").short("clock").note("at last event"),
             StateColumn::new("l").shown_as("time part").short("time").note("highest time seen"),
             StateColumn::new("c").shown_as("counter"),
-            StateColumn::new("Lead").note("over its clock"),
+            StateColumn::new("Lead").shown_as("gap").note("time − clock"),
         ])
         .messages(&[MessageLabel::new("MESSAGE", "({l}, {c})").phase(SEND)])
         .phases(EVENT_PHASES)

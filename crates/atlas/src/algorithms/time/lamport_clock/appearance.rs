@@ -25,7 +25,11 @@ impl Appearance for LamportClock {
         ]);
 
     fn state_row(&self, _: &LocalEnv, options: &Options) -> StateRow {
-        let source = self.overruled.map_or("", |_| if options.no_plus_one { "= ts" } else { "= ts + 1" });
+        let source = match self.overruled {
+            None => String::new(),
+            Some(_) if options.no_plus_one => "copied".to_owned(),
+            Some(_) => format!("= {} + 1", self.clock.saturating_sub(1)),
+        };
         StateRow::new("process").cell("L", StateCell::noted(self.clock, source))
     }
 

@@ -48,7 +48,7 @@ fn receive(step: &StepView<'_, LamportClock>, from: ProcessId, stamp: u64) -> Na
             format!("{receives} and advances its clock to {stamp} + 1 = {clock}."),
             format!(
                 "Without the message, {me}’s clock would only reach {own}. The clock condition requires the receive event \
-                 to have a higher timestamp than the send event, which has timestamp {stamp}."
+                 to have a higher timestamp than the send event."
             ),
         )
         .key(format!("{me} jumps to {clock}")),

@@ -16,10 +16,10 @@ impl Appearance for NtpOffset {
         .tiers(&[&["client without the time"], &["server"]])
         .playground(PlaygroundSpec::new().manual().clocks(&[(40_000, 50)]).parameters(&[("period", 200)]))
         .columns(&[
-            StateColumn::new("Sample").shown_as("Latest measured offset").short("Sample").note("kept by A"),
-            StateColumn::new("Filtered").shown_as("Offset in use").short("In use").note("kept by A").optional(),
+            StateColumn::new("Sample").shown_as("latest offset measurement").short("sample").note("kept by A"),
+            StateColumn::new("Filtered").shown_as("filtered offset").short("in use").note("kept by A").optional(),
             StateColumn::new("θ").shown_as("offset").note("selected"),
-            StateColumn::new("Clock"),
+            StateColumn::new("Clock").shown_as("clock"),
         ])
         .messages(&[
             MessageLabel::new("NTP", "T1 = {T1}").phase(words::EXCHANGE),

@@ -24,7 +24,7 @@ pub fn narrate(step: &StepView<'_, NtpOffset>) -> Option<Narration> {
             "Each exchange collects four timestamps. The client’s clock gives T1 and T4, and the server’s clock gives \
              T2 and T3.",
         )
-        .caption("T1"),
+        .caption(format!("T1 = {t1}")),
         (_, Some((to, Message::NtpReply { t2, t3, .. }))) => Narration::new(
             format!("{me} sends its reply (NTP-R) to {to} at time T3 = {t3}."),
             format!(
@@ -63,18 +63,18 @@ fn sample(step: &StepView<'_, NtpOffset>, from: ProcessId) -> Option<Narration> 
     let (me, after) = (step.me, step.after);
     let server = after.servers.get(&from)?;
     let Sample { offset, delay, t4, .. } = *server.samples.last()?;
-    let headline = format!(
-        "{me} receives {from}’s reply and computes offset θ = {} and delay δ = {}.",
-        short_offset(offset),
-        Time(delay)
-    );
-    let told = |reason: String| Narration::new(headline, reason).phase(SELECT).caption("T4");
+    let measured = short_offset(offset);
+    let told =
+        |headline: String, reason: String| Narration::new(headline, reason).phase(SELECT).caption(format!("T4 = {t4}"));
     let Some(selected) = after.offset else {
         return Some(
-            told(format!(
-                "{me} can’t tell which servers to trust, because it needs a majority of the replies to have \
+            told(
+                format!("{from}’s reply gives an offset of {measured}, which leaves {me} without a majority."),
+                format!(
+                    "{me} can’t tell which servers to trust, because it needs a majority of the replies to have \
                  overlapping error intervals."
-            ))
+                ),
+            )
             .key("No majority"),
         );
     };
@@ -83,36 +83,58 @@ fn sample(step: &StepView<'_, NtpOffset>, from: ProcessId) -> Option<Narration> 
     let lowest_delay = server.samples.iter().map(|sample| sample.delay).min()?;
     // Drift only widens the intervals, so the selection can miss the majority only if a rule is disabled.
     Some(if majority_interval(&best).is_some_and(|majority| !selected.contains(majority.middle())) {
-        told(format!(
-            "{me} averages the samples instead of using the best ones from a majority of the servers, so bad samples pull its estimated offset to {result}."
-        ))
+        told(
+            format!("{from}’s reply gives an offset of {measured}, and averaging puts {me}’s estimate at {result}."),
+            format!(
+                "{me} averages the samples instead of using the best ones from a majority of the \
+                 servers, so bad samples pull its estimated offset to {result}."
+            ),
+        )
         .key("Average is off")
     } else if lowest_delay < delay {
-        told(format!(
-            "This sample can be off by δ/2 = {}, so it is less reliable than an earlier sample from {from}, which had a delay of {}. {me} estimates its offset as {result}.",
-            Time(delay / 2),
-            Time(lowest_delay)
-        ))
+        told(
+            format!("{from}’s reply gives an offset of {measured}, but an earlier, faster one is more reliable."),
+            format!(
+                "This sample can be off by δ/2 = {}, so it is less reliable than an earlier sample from \
+                 {from}, which had a delay of {}. {me} estimates its offset as {result}.",
+                Time(delay / 2),
+                Time(lowest_delay)
+            ),
+        )
         .phase(FILTER)
         .key("Slow sample")
+        .caption("T4, slower")
     } else if best.len() == 1 {
-        let StepCause::Message { message: Message::NtpReply { t1, .. }, .. } = &step.cause else { return None };
-        told(format!(
-            "The request left at T1 = {t1}, and the reply arrives at T4 = {t4}. The delay is \
-             δ = (T4 − T1) − (T3 − T2), and the offset is θ = ((T2 − T1) + (T3 − T4)) / 2, accurate to within δ/2."
-        ))
+        let StepCause::Message { message: Message::NtpReply { t1, t2, t3 }, .. } = &step.cause else { return None };
+        told(
+            format!("{me} estimates from {from}’s reply that the offset between their clocks is {measured}."),
+            format!(
+                "The offset θ is the average of T2 − T1 = {} and T3 − T4 = {}. It is accurate to within half of the \
+                 delay, δ = (T4 − T1) − (T3 − T2) = {}.",
+                short_offset(lead_micros(*t2, *t1)),
+                short_offset(lead_micros(*t3, t4)),
+                Time(delay)
+            ),
+        )
         .key("Offset measured")
     } else if overlap(selected, best_interval(server)?) {
-        told(format!(
-            "This server’s error interval, θ ± δ/2, overlaps the interval that {me} computed from the replies of {} \
-             servers. The estimated offset is now {result}.",
-            best.len()
-        ))
+        told(
+            format!("{from}’s reply gives an offset of {measured}, which is consistent with {me}’s estimate."),
+            format!(
+                "Allowing for an error of half the delay, {from} agrees with the range of offsets that \
+                 {me} selects. The estimated offset is now {result}."
+            ),
+        )
         .key("Servers agree")
     } else {
-        told(format!(
-            "This server’s error interval, θ ± δ/2, doesn’t overlap the one that {me} selects, so {from} appears to be a falseticker (a server with the wrong time). The estimated offset is {result}."
-        ))
+        told(
+            format!("{from}’s reply gives an offset of {measured}, so {from} appears to have the wrong time."),
+            format!(
+                "This server’s error interval, θ ± δ/2, doesn’t overlap the one that {me} selects, so \
+                 {from} appears to be a falseticker (a server with the wrong time). The estimated offset \
+                 is {result}."
+            ),
+        )
         .key(format!("{from} disagrees"))
     })
 }

@@ -60,8 +60,8 @@ pub const CARD: Card = Card {
         },
         Variant {
             id: "overwrite",
-            rule: "The receiver takes the element-wise maximum of its own vector and the message's.",
-            instead: "The receiver replaces its vector with the message's, so it forgets its own history.",
+            rule: "The receiver takes the element-wise maximum of its own vector and the one in the message.",
+            instead: "The receiver replaces its vector with the one in the message, so it forgets its own history.",
             breaks: "nobody knows more of me than I do",
         },
         Variant {

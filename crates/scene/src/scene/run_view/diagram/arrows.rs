@@ -54,6 +54,10 @@ pub enum Relevance {
     Idle,
     Old,
     Recent,
+    /// It helps to explain how the run got here, however old it is.
+    Story,
+    /// A landmark received it, or is a fault that hit it.
+    Landmark,
     /// It led to the current message, or a question depends on it.
     Related,
     /// The current step sent it.
@@ -137,6 +141,7 @@ pub fn lay_out(
     geometry: &Geometry,
     palette: &Palette<'_>,
     worlds: &[(u32, Rc<World>)],
+    story: &[u32],
     step_progress: f32,
 ) -> Vec<Arrow> {
     if geometry.axis.is_dense {
@@ -148,17 +153,18 @@ pub fn lay_out(
         let is_in_figure =
             !options.hidden_messages.contains(&serial) && options.first_event.is_none_or(|first| row.sent >= first);
         let fate = known_fate(input, row);
-        let relevance = relevance(input, options, geometry, palette, (serial, row), fate);
+        let relevance = relevance(input, options, geometry, palette, story, (serial, row), fate);
         let is_omitted = match fate {
             Fate::Arrived(event) if geometry.lane(row.id.to).is_some() => geometry.axis.is_omitted(event),
+            Fate::InFlight if relevance == Relevance::Story => false,
             Fate::InFlight => {
                 palette.is_idle_reply(row) || relevance == Relevance::Idle && geometry.axis.is_omitted(row.sent)
             }
             _ => geometry.axis.is_omitted(row.sent),
         };
-        let is_shown = is_in_figure && (relevance >= Relevance::Related || !is_omitted);
+        let is_shown = is_in_figure && (relevance >= Relevance::Landmark || !is_omitted);
         let (from, tip, ending) =
-            route(input, geometry, (serial, row), fate, worlds, step_progress).filter(|_| is_shown)?;
+            route(input, options, geometry, (serial, row), fate, worlds, step_progress).filter(|_| is_shown)?;
         let is_in_cut_only = |last: &Vec<u32>| {
             let last_of = |process: ProcessId| last.get(process.index()).copied().unwrap_or(0);
             matches!(fate, Fate::Arrived(event) if event <= last_of(row.id.to)) && row.sent > last_of(row.id.from)
@@ -187,6 +193,7 @@ fn relevance(
     options: &RunOptions,
     geometry: &Geometry,
     palette: &Palette<'_>,
+    story: &[u32],
     (serial, row): (u32, &MessageRow),
     fate: Fate,
 ) -> Relevance {
@@ -201,6 +208,12 @@ fn relevance(
         is_cause && (!palette.is_reply(row) || row.id.from == current.id.to)
     });
     let is_asked_about = options.open_question().is_some() && fate == Fate::InFlight && !palette.is_heartbeat(row);
+    // A landmark at which a timer has a result is about that result, and not about the next round of heartbeats.
+    let is_incidental = || {
+        options.landmarks.has_event(row.sent)
+            && palette.is_heartbeat(row)
+            && recording.row(row.sent).is_some_and(|sent| sent.kind == EventKind::Fire && sent.mark.is_some())
+    };
     let age = match fate {
         Fate::InFlight => 0.0,
         _ => geometry.axis.distance(row.ended.max(row.sent)),
@@ -216,13 +229,15 @@ fn relevance(
             Relevance::Current
         }
         _ if input.is_idle(row.ended) => Relevance::Idle,
-        _ if Some(row.sent) == focus => Relevance::New,
+        _ if Some(row.sent) == focus && !is_incidental() => Relevance::New,
         _ if options.figure_steps.contains(&row.sent) && !palette.is_idle_reply(row) => Relevance::Related,
         Fate::Arrived(event) if options.figure_steps.contains(&event) => Relevance::Related,
         _ if is_asked_about || options.choices().iter().any(|(choice, _)| *choice == target) => Relevance::Related,
         Fate::Arrived(event) if options.highlighted.contains(&event) => Relevance::Related,
         Fate::Arrived(_) if led_to_current => Relevance::Related,
+        _ if options.landmarks.has_message(input, serial) => Relevance::Landmark,
         _ if input.incident().is_some() => Relevance::Recent,
+        _ if story.contains(&serial) => Relevance::Story,
         _ if palette.is_heartbeat(row) => Relevance::Idle,
         Fate::Arrived(_) if row.fate != DeliveryStatus::Delivered => Relevance::Idle,
         _ if options.first_event.is_some() || age < 1.7 * geometry.axis.hop => Relevance::Recent,
@@ -233,6 +248,7 @@ fn relevance(
 /// Where an arrow starts, where its tip is, and how it ends. There is none if no part of it would be in view.
 fn route(
     input: &SceneInput<'_>,
+    options: &RunOptions,
     geometry: &Geometry,
     (serial, row): (u32, &MessageRow),
     fate: Fate,
@@ -256,7 +272,7 @@ fn route(
             let hidden = ((geometry.start() - start) / (geometry.along(end) - start).max(1.0)).clamp(0.0, 1.0);
             let tip = from.lerp(end, hidden).lerp(end, drawn_progress(input, geometry, (serial, row)));
             let tip = clear_of_lanes(geometry, row, tip, end);
-            let tip = clear_of_current_event(input, geometry, row, [from, tip, end]);
+            let tip = clear_of_events(input, options, geometry, row, [from, tip, end]);
             let is_arriving = geometry.time.is_none() && row.ended == input.event + 1;
             (if is_arriving { tip.lerp(end, step_progress) } else { tip }, Ending::InFlight(end))
         }
@@ -269,7 +285,10 @@ fn route(
         Fate::Arrived(event) => (geometry.point(geometry.position(event).max(usual_end), to_across), Ending::Head),
         Fate::Lost(event) => {
             let along = geometry.position(event).max(start + 0.2 * hop).min(geometry.now - geometry.disc_radius());
-            (geometry.point(along, from_across + (to_across - from_across) * PROGRESS_AT_LOSS), Ending::Lost)
+            // It ends beyond the lanes of third processes, except in a playground, where its tip would jump there.
+            let way =
+                if geometry.is_live { to_across - from_across } else { last_gap(geometry, from_across, to_across) };
+            (geometry.point(along, to_across - way * (1.0 - PROGRESS_AT_LOSS)), Ending::Lost)
         }
         Fate::Blocked => {
             let across = seam_between(geometry, conditions_at(worlds, row.ended), (from_across, to_across));
@@ -299,17 +318,22 @@ fn clear_of_lanes(geometry: &Geometry, row: &MessageRow, tip: Point, end: Point)
     }
 }
 
-/// Bends a message in flight away from the current event of a third process, which would seem to pass it on.
-fn clear_of_current_event(
+/// Bends a message in flight away from a third process's current event or landmark, which would seem to pass it on.
+fn clear_of_events(
     input: &SceneInput<'_>,
+    options: &RunOptions,
     geometry: &Geometry,
     row: &MessageRow,
     [from, tip, end]: [Point; 3],
 ) -> Point {
-    let third = input.acting_process().filter(|process| ![row.id.from, row.id.to].contains(process));
-    let event = third.and_then(|process| Some(geometry.point(geometry.position(input.event), geometry.lane(process)?)));
-    let is_near = |event: Point| segment_distance(event, from, end) < 14.0 * geometry.sizes.scale;
-    if geometry.time.is_some() || !event.is_some_and(is_near) {
+    let is_near = |event: u32, process: Option<ProcessId>| {
+        let lane = process.filter(|it| ![row.id.from, row.id.to].contains(it)).and_then(|third| geometry.lane(third));
+        let at = lane.map(|lane| geometry.point(geometry.position(event), lane));
+        at.is_some_and(|at| segment_distance(at, from, end) < 14.0 * geometry.sizes.scale)
+    };
+    let is_in_the_way = is_near(input.event, input.acting_process())
+        || options.landmarks.kept_at(input.event).any(|it| is_near(it, input.recording.row(it).map(|row| row.process)));
+    if geometry.time.is_some() || !is_in_the_way {
         return tip;
     }
     tip - geometry.point(0.4 * (geometry.along(tip) - geometry.along(from).max(geometry.start())), 0.0)
@@ -319,7 +343,14 @@ fn clear_of_current_event(
 fn seam_between(geometry: &Geometry, world: Option<&World>, (from, to): (f32, f32)) -> f32 {
     let seams = seams(geometry, world).into_iter().filter(|seam| (seam - from) * (to - seam) > 0.0);
     let nearest = seams.min_by(|one, other| (one - from).abs().total_cmp(&(other - from).abs()));
-    nearest.unwrap_or(f32::midpoint(from, to)) - 6.0 * geometry.sizes.scale * (to - from).signum()
+    // Halfway, there may be the lane of a third process, which would seem to be the receiver.
+    let before_receiver = to - 0.5 * last_gap(geometry, from, to);
+    nearest.unwrap_or(before_receiver) - 6.0 * geometry.sizes.scale * (to - from).signum()
+}
+
+/// The signed distance across time from the last lane that a message passes to that of its receiver.
+fn last_gap(geometry: &Geometry, from: f32, to: f32) -> f32 {
+    (to - from).max(-geometry.pitch).min(geometry.pitch)
 }
 
 impl Arrow {
@@ -371,7 +402,8 @@ impl Arrow {
             Relevance::Idle => (0.38, 1.1),
             Relevance::Old => (0.55, 1.25),
             Relevance::Recent => (0.85, 1.4),
-            Relevance::Related | Relevance::New => (1.0, 1.75),
+            Relevance::Story => (1.0, 1.4),
+            Relevance::Landmark | Relevance::Related | Relevance::New => (1.0, 1.75),
             Relevance::Current => (1.0, 2.25),
         };
         let (tone, direction) =
@@ -379,7 +411,7 @@ impl Arrow {
         let (stroke, back, side) =
             (Stroke::new(tone, width), self.tip - direction * (11.0 * scale), direction.perp() * (4.6 * scale));
         list.faded(opacity, |list| {
-            if self.relevance == Relevance::Background {
+            if self.relevance == Relevance::Background && self.ending != Ending::Lost {
                 return match self.ending {
                     Ending::InFlight(_) => list.polyline(self.course(), stroke.dash(Dash::Of(3.0, 2.0))),
                     _ => list.polyline(self.points_to(self.tip), stroke),

@@ -8,7 +8,7 @@ use crate::scene::draw::theme::Hue;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::run_view::geometry::Geometry;
 use crate::scene::run_view::options::{RunOptions, Screen};
-use crate::sim::EventKind;
+use crate::sim::{DeliveryStatus, EventKind};
 
 /// If earlier steps have left more messages than this in flight, their arrows fade.
 const MAX_BOLD_IN_FLIGHT: usize = 6;
@@ -16,6 +16,8 @@ const MAX_BOLD_IN_FLIGHT: usize = 6;
 const MIN_LINKS_IN_EXCHANGE: usize = 12;
 /// This many arrows are a tangle unless they use few links, as those of a single leader do.
 const MIN_ARROWS_IN_TANGLE: usize = 18;
+/// Up to this many arrows all get a name. Among more, old ones recede.
+pub const MAX_SPARSE_ARROWS: usize = 8;
 /// Only this many of the most relevant arrows avoid other events.
 const MAX_DETOURS: usize = 12;
 /// A detour that is longer than this would be a sharp corner.
@@ -42,6 +44,65 @@ pub fn fade(arrows: &mut [Arrow], input: &SceneInput<'_>, options: &RunOptions, 
     if is_about_step && input.recording.algorithm().recorded().is_none() {
         focus_on_actor(arrows, input, geometry);
     }
+    if yields_to_landmarks(arrows, input, options) {
+        for arrow in arrows.iter_mut().filter(|arrow| arrow.ending == Ending::Head && arrow.hue != Hue::Red) {
+            if arrow.relevance == Relevance::Old {
+                arrow.relevance = Relevance::Idle;
+            }
+        }
+    }
+    if is_busy(arrows, input, options, geometry) {
+        fade_bystanders(arrows, input);
+    }
+}
+
+/// Whether the diagram is only about the current step. Otherwise a text may refer to the fields of any message.
+pub fn is_watched(input: &SceneInput<'_>, options: &RunOptions, geometry: &Geometry) -> bool {
+    options.figure_steps.is_empty()
+        && options.question.is_none()
+        && options.first_event.is_none()
+        && input.incident().is_none()
+        && !geometry.axis.is_magnified
+}
+
+/// Whether the diagram holds so much that it leaves out the details of the past.
+pub fn is_busy(arrows: &[Arrow], input: &SceneInput<'_>, options: &RunOptions, geometry: &Geometry) -> bool {
+    arrows.len() > MAX_SPARSE_ARROWS
+        && is_watched(input, options, geometry)
+        && !(geometry.is_live || options.hides_table)
+        && options.cuts.is_empty()
+        && input.recording.algorithm().recorded().is_none()
+}
+
+/// Fades the recent messages between other processes, and keeps the replies that the acting process is counting.
+fn fade_bystanders(arrows: &mut [Arrow], input: &SceneInput<'_>) -> Option<()> {
+    let (recording, actor) = (input.recording, input.acting_process()?);
+    // The replies of one round answer requests that left together.
+    let round = |serial: u32| {
+        let reply = recording.message(serial).filter(|it| it.id.to == actor && it.fate == DeliveryStatus::Delivered)?;
+        Some((reply.kind, recording.message(recording.row(reply.sent)?.message)?.sent))
+    };
+    let current = recording.row(input.event).filter(|row| !row.kind.is_fault())?.message;
+    let (counted, sender) = (round(current), recording.message(current).map(|row| row.id.from));
+    for arrow in arrows.iter_mut().filter(|arrow| arrow.relevance <= Relevance::Recent && arrow.hue != Hue::Red) {
+        let id = recording.message(arrow.serial)?.id;
+        let is_ordinary = match arrow.ending {
+            // A message that hasn't reached the sender yet may explain a stale answer.
+            Ending::InFlight(_) => Some(id.to) != sender,
+            ending => ending == Ending::Head,
+        };
+        if arrow.ending == Ending::Head && counted.is_some() && round(arrow.serial) == counted {
+            arrow.relevance = Relevance::Recent;
+        } else if is_ordinary && !arrow.is_rejection && id.to != actor && id.from != actor {
+            arrow.relevance = arrow.relevance.min(Relevance::Old);
+        }
+    }
+    Some(())
+}
+
+/// Whether routine messages and labels would distract from a landmark that is in view.
+pub fn yields_to_landmarks(arrows: &[Arrow], input: &SceneInput<'_>, options: &RunOptions) -> bool {
+    arrows.len() > MAX_SPARSE_ARROWS && options.landmarks.kept_at(input.event).next().is_some()
 }
 
 /// In a tangle, brings out the recent messages of the acting process. In an all-to-all exchange, those are the ones
@@ -60,15 +121,17 @@ fn focus_on_actor(arrows: &mut [Arrow], input: &SceneInput<'_>, geometry: &Geome
     // An axis that is to scale shows many arrows on purpose.
     let has_too_many = geometry.axis.shift.is_none() && arrows.len() >= MIN_ARROWS_IN_TANGLE;
     if collected.is_some() || has_too_many && link_count(None) > links_in_star.min(MIN_LINKS_IN_EXCHANGE) {
-        // A message that was forged, rejected, or lost stays as it is.
+        // A message that was forged, rejected, or lost on its way stays as it is.
         let is_ordinary = |arrow: &Arrow| {
-            arrow.hue != Hue::Red && !arrow.is_rejection && matches!(arrow.ending, Ending::Head | Ending::InFlight(_))
+            let is_carried = matches!(arrow.ending, Ending::Head | Ending::InFlight(_))
+                || recording.message(arrow.serial).is_some_and(|row| row.fate == DeliveryStatus::ReceiverDown);
+            arrow.hue != Hue::Red && !arrow.is_rejection && is_carried
         };
         let is_thick = arrows.len() >= 2 * MIN_ARROWS_IN_TANGLE;
         for arrow in arrows.iter_mut().filter(|arrow| arrow.relevance <= Relevance::Recent && is_ordinary(arrow)) {
             let row = recording.message(arrow.serial)?;
             let is_own = actor.is_none_or(|actor| row.id.to == actor || row.id.from == actor && collected.is_none());
-            let is_past = arrow.relevance < Relevance::Recent && arrow.ending == Ending::Head;
+            let is_past = arrow.relevance < Relevance::Recent && !matches!(arrow.ending, Ending::InFlight(_));
             if !is_own || is_thick && is_past {
                 arrow.relevance = Relevance::Background;
             }

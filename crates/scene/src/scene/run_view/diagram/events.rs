@@ -2,8 +2,10 @@
 
 use std::rc::Rc;
 
-use super::arrows::{Arrow, Ending};
+use super::arrows::{Arrow, Ending, Relevance};
+use super::crowding::is_busy;
 use super::lanes::seams;
+use super::story;
 use crate::model::IndicationKind;
 use crate::scene::draw::display_list::{DisplayList, Fill, Glyph, HitTarget, Stroke};
 use crate::scene::draw::glyph::GlyphKind;
@@ -15,12 +17,15 @@ use crate::scene::input::scene_input::SceneInput;
 use crate::scene::run_view::geometry::Geometry;
 use crate::scene::run_view::legend::Symbol;
 use crate::scene::run_view::options::{RunOptions, Screen};
+use crate::scene::run_view::outline::Outline;
 use crate::scene::symbols::mark::fault_icon;
 use crate::sim::{EventKind, EventRow, NO_PROCESS, World, flags};
 
 const DOT_RADIUS: f32 = 3.75;
 const GLYPH_RADIUS: f32 = 8.0;
+const RING_RADIUS: f32 = 8.5;
 const HALO_RADIUS: f32 = 11.5;
+const FAINT_OPACITY: f32 = 0.38;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Shape {
@@ -33,6 +38,20 @@ enum Shape {
     Glyph(GlyphKind, &'static str),
 }
 
+/// How likely the text of the current step is to refer to an event.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Interest {
+    /// A fault, or the step that sent the current message.
+    Essential,
+    /// A request or a result.
+    Outcome,
+    /// It led to the current step or to a landmark.
+    Cause,
+    /// It has a dark arrow, or it happened at the acting process.
+    Context,
+    Other,
+}
+
 #[derive(Clone, Copy, Debug)]
 pub struct Mark {
     pub event: u32,
@@ -41,8 +60,12 @@ pub struct Mark {
     tone: Tone,
     /// Whether it lies on an arrow or a zigzag, which must not show through it.
     is_on_line: bool,
+    /// Whether it is a minor step whose arrows have all faded.
+    is_faint: bool,
+    pub interest: Interest,
     /// Whether the event has the yellow halo of the current step.
     pub is_highlighted: bool,
+    pub is_landmark: bool,
 }
 
 fn shape_of(input: &SceneInput<'_>, event: u32, row: &EventRow) -> (Shape, Option<Tone>) {
@@ -86,6 +109,7 @@ pub fn clearance(input: &SceneInput<'_>, event: u32, scale: f32) -> f32 {
 /// The events that are in view, in order.
 pub fn lay_out(
     input: &SceneInput<'_>,
+    outline: &Outline,
     options: &RunOptions,
     geometry: &Geometry,
     palette: &Palette<'_>,
@@ -93,6 +117,10 @@ pub fn lay_out(
     arrows: &[Arrow],
 ) -> Vec<Mark> {
     let (recording, scale) = (input.recording, geometry.sizes.scale);
+    let may_fade = options.landmarks.kept_at(input.event).next().is_some() && !geometry.axis.is_dense;
+    let (is_busy, actor) = (is_busy(arrows, input, options, geometry), input.acting_process());
+    let sending = recording.row(input.event).and_then(|row| recording.message(row.message)).map(|row| row.sent);
+    let causes = if is_busy { story::causes(input, options, palette) } else { Vec::new() };
     let mark = |&(event, distance): &(u32, f32)| {
         let row = recording.row(event).filter(|_| event > 0 && geometry.now - distance >= geometry.start() + 4.0)?;
         let lane = row.at_process().and_then(|process| geometry.lane(process)).or(Some(geometry.lanes.first()?.1))?;
@@ -121,11 +149,39 @@ pub fn lay_out(
             _ => arrows.iter().find(|arrow| arrow.serial == row.message).and_then(|it| on_arrow(it, row, geometry)),
         };
         let at = on_subject.unwrap_or(at);
+        let is_landmark = options.landmarks.has_event(event);
+        let is_own = |arrow: &Arrow| {
+            arrow.serial == row.message || arrow.serial.wrapping_sub(row.first_sent) < u32::from(row.sent)
+        };
+        let has_arrow = |least| arrows.iter().rev().take_while(|arrow| arrow.relevance >= least).any(is_own);
+        let step = outline.step(event);
+        let has_caption = step.is_some_and(|step| !step.caption.is_empty());
+        let interest = match row.mark {
+            _ if row.kind.is_fault() || row.has(flags::CRASHED) || Some(event) == sending => Interest::Essential,
+            Some(mark) if mark != IndicationKind::Note => Interest::Outcome,
+            _ if row.kind == EventKind::Request => Interest::Outcome,
+            _ if has_caption && causes.contains(&event) => Interest::Cause,
+            _ if is_busy && has_caption && (Some(row.process) == actor || has_arrow(Relevance::Story)) => {
+                Interest::Context
+            }
+            _ => Interest::Other,
+        };
+        let is_minor = step.is_some_and(|step| {
+            may_fade && step.is_routine && !has_caption
+                || is_busy && interest == Interest::Other && message.is_some() && !step.is_timestamp
+        });
+        let is_faint = is_minor
+            && !(is_highlighted || is_landmark)
+            && matches!(shape, Shape::Dot | Shape::Glyph(GlyphKind::TimerFires, _))
+            && !has_arrow(Relevance::Old);
         Some(Mark {
             event,
             at,
             shape,
             tone,
+            is_landmark,
+            is_faint,
+            interest,
             is_on_line: on_subject.is_some(),
             is_highlighted: is_highlighted && options.screen != Screen::Card,
         })
@@ -151,10 +207,20 @@ impl Mark {
         matches!(self.shape, Shape::Dot | Shape::HollowDot)
     }
 
+    pub fn is_ignored(&self) -> bool {
+        self.shape == Shape::HollowDot
+    }
+
+    pub fn is_violation(&self) -> bool {
+        matches!(self.shape, Shape::Glyph(GlyphKind::Violation, _))
+    }
+
     pub fn radius(&self, scale: f32) -> f32 {
         scale
             * match self.shape {
                 _ if self.is_highlighted => HALO_RADIUS,
+                Shape::Glyph(..) if self.is_landmark => HALO_RADIUS,
+                _ if self.is_landmark => RING_RADIUS,
                 Shape::Glyph(..) => GLYPH_RADIUS,
                 _ => DOT_RADIUS,
             }
@@ -187,7 +253,7 @@ impl Mark {
         } else if self.is_on_line {
             list.circle(self.at, GLYPH_RADIUS * scale, Some(Fill::Solid(Tone::Canvas)), None);
         }
-        match self.shape {
+        list.faded(if self.is_faint { FAINT_OPACITY } else { 1.0 }, |list| match self.shape {
             Shape::Dot => list.circle(self.at, DOT_RADIUS * scale, Some(Fill::Solid(self.tone)), None),
             Shape::HollowDot => {
                 list.circle(
@@ -206,6 +272,6 @@ impl Mark {
                     Tone::Canvas
                 }));
             }
-        }
+        });
     }
 }

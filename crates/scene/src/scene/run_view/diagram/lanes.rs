@@ -5,14 +5,18 @@ use std::rc::Rc;
 use super::placer::Placer;
 use crate::model::{ProcessId, RoleStyle};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Hatch, Stroke};
-use crate::scene::draw::path::{Rect, pt, zigzag};
+use crate::scene::draw::path::{Point, Rect, pt, zigzag};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::conditions::link_state_changes;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::run_view::geometry::Geometry;
 use crate::scene::run_view::options::{RunOptions, Screen};
 use crate::scene::run_view::rich_text::{Span, TextBlock};
+use crate::scene::words::generic::cut_caption;
 use crate::sim::{ProcessStatus, World};
+
+/// This near to a landmark, a fold's text gives way to the callout.
+const CALLOUT_REACH: Point = pt(110.0, 60.0);
 
 pub fn draw(
     list: &mut DisplayList,
@@ -22,7 +26,7 @@ pub fn draw(
     worlds: &[(u32, Rc<World>)],
     placer: &mut Placer,
 ) {
-    draw_folds(list, geometry, placer);
+    draw_folds(list, input, options, geometry, placer);
     for (process, start, end) in input.call_spans() {
         let Some(across) = geometry.lane(process) else { continue };
         let ends = (geometry.position(start), end.map_or(geometry.now, |end| geometry.position(end)));
@@ -67,6 +71,20 @@ pub fn draw(
     for pair in geometry.lanes.windows(2).filter(is_linked).filter(|_| input.viewpoint().is_none()) {
         draw_partition(list, input, geometry, [pair[0], pair[1]], worlds, placer);
     }
+    // A cut between lanes that aren't neighbors has no zigzag, so it is named once its symbol has scrolled away.
+    let oldest = world_at_start(geometry, worlds).filter(|_| input.viewpoint().is_none());
+    if let Some(world) = oldest.filter(|_| seams(geometry, oldest).is_empty())
+        && let Some((from, to, _)) = world.cuts().next()
+        && world.cuts().skip(1).all(|(one, other, _)| (one, other) == (to, from))
+    {
+        write_at_edge(
+            list,
+            geometry,
+            &cut_caption(from, to, world.is_cut(to, from)),
+            (geometry.start(), false),
+            placer,
+        );
+    }
     if let Some(question) =
         options.question.as_ref().filter(|question| question.is_answered && question.stop < input.event)
     {
@@ -74,8 +92,13 @@ pub fn draw(
         let ends = if geometry.is_vertical() { [plot.x, plot.right()] } else { [plot.y, plot.bottom()] };
         let [from, to] = ends.map(|across| geometry.point(along, across));
         list.line(from, to, Stroke::new(Tone::Ink2, 1.0).dash(Dash::Of(3.0, 4.0)));
-        write_at_edge(list, geometry, "you answered here", along, placer);
+        write_at_edge(list, geometry, "you answered here", (along, false), placer);
     }
+}
+
+/// The conditions where the lanes start. The first of the worlds may lie further back.
+fn world_at_start<'a>(geometry: &Geometry, worlds: &'a [(u32, Rc<World>)]) -> Option<&'a World> {
+    Some(&worlds.iter().rfind(|(event, _)| geometry.position(*event) <= geometry.start()).or(worlds.first())?.1)
 }
 
 /// The positions across time of the partitions between neighboring lanes.
@@ -111,7 +134,13 @@ pub fn draw_stretch(
 }
 
 /// Draws a gray band where events are left out, and says how many.
-fn draw_folds(list: &mut DisplayList, geometry: &Geometry, placer: &mut Placer) {
+fn draw_folds(
+    list: &mut DisplayList,
+    input: &SceneInput<'_>,
+    options: &RunOptions,
+    geometry: &Geometry,
+    placer: &mut Placer,
+) {
     let (plot, half_width) = (geometry.plot, 6.0 * geometry.sizes.scale);
     let (middle, thickness) =
         if geometry.is_vertical() { (plot.centre().x, plot.w) } else { (plot.centre().y, plot.h) };
@@ -121,16 +150,32 @@ fn draw_folds(list: &mut DisplayList, geometry: &Geometry, placer: &mut Placer) 
             geometry.band((along - half_width, along + half_width), middle, thickness),
             Fill::Solid(Tone::Raised),
         );
-        write_at_edge(list, geometry, &format!("{count} steps"), along, placer);
+        let needs_the_place = |(event, _): (u32, &str)| {
+            let lane = input.recording.row(event).and_then(|row| geometry.lane(row.at_process()?));
+            let (across, reach) = (lane.map_or(f32::MAX, |lane| lane - plot.y), CALLOUT_REACH * geometry.sizes.scale);
+            across < reach.y && (geometry.position(event) - along).abs() < reach.x
+        };
+        let is_below = !geometry.is_vertical() && options.landmarks.up_to(input.event).any(needs_the_place);
+        write_at_edge(list, geometry, &format!("{count} steps"), (along, is_below), placer);
     }
 }
 
-/// Writes a text at the top of the diagram, or on a phone at its left edge, if that place is free.
-fn write_at_edge(list: &mut DisplayList, geometry: &Geometry, text: &str, along: f32, placer: &mut Placer) {
+/// Writes a text at the top or bottom of the diagram, or on a phone at its left edge, if that place is free.
+fn write_at_edge(
+    list: &mut DisplayList,
+    geometry: &Geometry,
+    text: &str,
+    (along, is_below): (f32, bool),
+    placer: &mut Placer,
+) {
     let text = TextBlock::line([Span::new(text, geometry.sizes.small(), Tone::Ink1)]);
-    let area = placer.inside(Rect::centred(geometry.point(along, 0.0), text.width(), text.height()));
+    let across = if is_below { geometry.plot.bottom() } else { 0.0 };
+    let area = placer.inside(Rect::centred(geometry.point(along, across), text.width(), text.height()));
     let first_lane = geometry.lanes.first().map_or(0.0, |(_, across)| *across);
-    let is_clear_of_lanes = if geometry.is_vertical() { area.right() } else { area.bottom() } + 4.0 < first_lane;
+    let is_clear_of_lanes = match is_below {
+        true => geometry.lanes.last().is_some_and(|(_, last)| geometry.others.unwrap_or(*last) + 4.0 < area.y),
+        false => 4.0 + if geometry.is_vertical() { area.right() } else { area.bottom() } < first_lane,
+    };
     if along >= geometry.start()
         && is_clear_of_lanes
         && geometry.screen != Screen::Card
@@ -151,7 +196,7 @@ fn draw_partition(
     placer: &mut Placer,
 ) {
     let (changes, scale) = (link_state_changes(input, (one, other), worlds, input.event), geometry.sizes.scale);
-    let middle = f32::midpoint(one_across, other_across);
+    let (middle, oldest) = (f32::midpoint(one_across, other_across), world_at_start(geometry, worlds));
     for (index, (event, (is_cut_forward, is_cut_back))) in changes.iter().enumerate() {
         let start = if index == 0 { geometry.start() } else { geometry.position(*event).max(geometry.start()) };
         let end = changes.get(index + 1).map_or(geometry.now, |(next, _)| geometry.position(*next));
@@ -163,12 +208,15 @@ fn draw_partition(
         placer.avoid_at_cost(from, to, 1.5);
         // A partition that began before the diagram has no event with a caption.
         let is_linked = |third: ProcessId, end: ProcessId| {
-            worlds
-                .first()
-                .is_some_and(|(_, world)| third != end && !world.is_cut(third, end) && !world.is_cut(end, third))
+            oldest.is_some_and(|world| third != end && !world.is_cut(third, end) && !world.is_cut(end, third))
         };
         let has_detour = geometry.lanes.iter().any(|(third, _)| is_linked(*third, one) && is_linked(*third, other));
-        let name = if has_detour { format!("{one}–{other} cut") } else { "partition".to_owned() };
+        let name = match (*is_cut_forward, *is_cut_back) {
+            (true, true) if !has_detour => "partition".to_owned(),
+            _ if !has_detour && input.process_count() > 2 => "one-way partition".to_owned(),
+            (true, is_two_way) => cut_caption(one, other, is_two_way),
+            (false, _) => cut_caption(other, one, false),
+        };
         let text = TextBlock::line([Span::new(&name, geometry.sizes.small(), Tone::Ink1)]);
         let area = Rect::centred(from + pt(0.5 * text.width() + 12.0, 0.0), text.width() + 8.0, text.height());
         let has_room = !geometry.is_vertical()

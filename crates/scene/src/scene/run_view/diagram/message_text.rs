@@ -17,6 +17,8 @@ const MAX_VALUE_CHARS: usize = 28;
 const DEFAULT_FIELD_COUNT: usize = 2;
 /// The longest key field that stays on the label of an older message.
 const MAX_TAG_CHARS: usize = 10;
+/// The same for the key fields of a landmark's message together.
+const MAX_LANDMARK_TAG_CHARS: usize = 22;
 /// The outline remembers the fields of about this many messages.
 const MAX_REMEMBERED: usize = 4_096;
 
@@ -60,6 +62,19 @@ pub fn short_tag(recording: &Recording, outline: &Outline, serial: u32, event: u
     declared_label(recording, recording.message(serial)?.kind).filter(|label| !label.has_default_fields)?;
     let first = key_fields(recording, outline, serial, event).into_iter().next()?;
     Some(first.into_iter().map(|(text, _)| text).collect::<String>()).filter(|tag| tag.chars().count() <= MAX_TAG_CHARS)
+}
+
+/// What may follow the name of a landmark's message, the longest first, as in "(1, C) · value 2" and "(1, C)".
+pub fn landmark_tags(fields: &[LabelPart]) -> Vec<String> {
+    let (mut tags, mut tag) = (Vec::new(), String::new());
+    for part in fields {
+        part.iter().for_each(|(text, _)| tag.push_str(text));
+        if tag.chars().count() <= MAX_LANDMARK_TAG_CHARS {
+            tags.insert(0, tag.clone());
+        }
+        tag.push_str(" · ");
+    }
+    tags
 }
 
 /// Like [`message_fields`], but the outline remembers them.

@@ -8,11 +8,15 @@ pub(super) mod placer;
 
 pub(super) mod lanes;
 
+mod story;
+
 pub mod arrows;
 
 mod crowding;
 
 pub(super) mod events;
+
+pub(super) mod callouts;
 
 mod labels;
 
@@ -87,9 +91,10 @@ pub(super) fn draw_layered(
     let geometry = at_rest.scrolled(input, outline, options);
     let first = geometry.axis.events().first().map_or(input.event, |(event, _)| event.saturating_sub(1));
     let worlds = if geometry.axis.is_dense { Vec::new() } else { worlds_at_changes(input, first, input.event) };
+    let story = story::messages(input, outline, options, palette);
     let lay_out = |geometry: &Geometry, step_progress: f32| {
-        let mut arrows = arrows::lay_out(input, options, geometry, palette, &worlds, step_progress);
-        let marks = events::lay_out(input, options, geometry, palette, &worlds, &arrows);
+        let mut arrows = arrows::lay_out(input, options, geometry, palette, &worlds, &story, step_progress);
+        let marks = events::lay_out(input, outline, options, geometry, palette, &worlds, &arrows);
         crowding::bend_around_events(&mut arrows, &marks, input, geometry);
         (arrows, marks)
     };
@@ -135,12 +140,17 @@ pub(super) fn draw_layered(
     let is_moving = options.scroll_lag > 0.0 || input.moment.fract() > 0.0 || geometry.time.is_some();
     let resting = is_moving.then(|| lay_out(at_rest, 0.0));
     let (resting_arrows, resting_marks) = resting.as_ref().map_or((&arrows, &marks), |(arrows, marks)| (arrows, marks));
-    let placed =
-        labels::Labeler { input, outline, options, geometry: at_rest, placer }.place(resting_arrows, resting_marks);
+    let (placed, callouts) =
+        labels::Labeler { input, outline, options, geometry: at_rest, arrows: resting_arrows, placer }
+            .place(resting_marks);
     let area_of = |label: &labels::Label| label.moved_area((&arrows, &marks), &geometry);
     let is_timestamp = |label: &&labels::Label| matches!(label.target, HitTarget::Event(event) if outline.step(event).is_some_and(|step| step.is_timestamp));
     timestamps.extend(placed.iter().filter(is_timestamp).filter_map(area_of));
     let mut starts = Vec::new();
+    for callout in callouts.iter().rev() {
+        starts.push((HitTarget::Event(callout.event), list.items.len()));
+        callout.draw(list, &marks, &geometry);
+    }
     for label in &placed {
         starts.push((label.target, list.items.len()));
         let Some(area) = area_of(label) else { continue };
@@ -150,7 +160,7 @@ pub(super) fn draw_layered(
         }
     }
     let uncaptioned =
-        marks.iter().filter(|mark| !placed.iter().any(|label| label.target == HitTarget::Event(mark.event)));
+        marks.iter().filter(|mark| !starts.iter().any(|(target, _)| *target == HitTarget::Event(mark.event)));
     let holder = holder_symbol(input, &geometry, &marks);
     let mut usual =
         symbols(input, &arrows, holder.into_iter().chain(uncaptioned.filter_map(|mark| mark.symbol(input))));
@@ -175,7 +185,8 @@ fn holder_symbol(input: &SceneInput<'_>, geometry: &Geometry, marks: &[events::M
             input.recording.world_at(marks.first().filter(|_| !geometry.axis.is_dense)?.event.saturating_sub(1));
         geometry.lanes.iter().find_map(|(process, _)| world.role(*process).filter(is_holder))
     };
-    now.or_else(earlier).or_else(at_start).map(|role| Symbol::Holder(role.name))
+    let label = orrery_core::internal::holder_label(input.recording.algorithm().view_spec());
+    now.or_else(earlier).or_else(at_start).map(|role| Symbol::Holder(label.unwrap_or(role.name)))
 }
 
 fn describe(input: &SceneInput<'_>, arrow: &Arrow) -> String {

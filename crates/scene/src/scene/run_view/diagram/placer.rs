@@ -8,7 +8,9 @@ const CLEARANCE: f32 = 2.0;
 
 pub struct Placer {
     bounds: Rect,
+    /// The processes' discs come first. They are drawn over the labels.
     taken: Vec<Rect>,
+    disc_count: usize,
     /// The areas of the labels themselves, which not even a label that has to stay may cover.
     labels: Vec<Rect>,
     /// Lines that labels avoid, each with the cost of covering it.
@@ -22,7 +24,8 @@ impl Placer {
         let side = 2.0 * geometry.disc_radius() + 4.0;
         let lanes = geometry.lanes.iter().map(|(_, across)| *across).chain(geometry.others);
         let discs = lanes.map(|across| Rect::centred(geometry.point(geometry.now, across), side, side));
-        Placer { bounds, taken: discs.collect(), labels: Vec::new(), lines: Vec::new() }
+        let taken: Vec<Rect> = discs.collect();
+        Placer { bounds, disc_count: taken.len(), taken, labels: Vec::new(), lines: Vec::new() }
     }
 
     pub fn bounds(&self) -> Rect {
@@ -84,13 +87,21 @@ impl Placer {
         best.0
     }
 
+    /// Like [`Placer::anywhere`], but there is no place if it would cover a text.
+    pub fn over_symbols(&self, near: Point, size: (f32, f32)) -> Option<Rect> {
+        Some(self.anywhere(near, size)).filter(|area| !self.labels.iter().any(|text| text.intersects(area)))
+    }
+
     /// The place nearest to `near` for a label that has to stay. It covers symbols only if there is no other way.
     pub fn anywhere(&self, near: Point, (width, height): (f32, f32)) -> Rect {
         let offsets = (-12i8..=12).flat_map(|x| (-12i8..=12).map(move |y| pt(f32::from(x) * 14.0, f32::from(y) * 9.0)));
         let cost = |area: &Rect| {
             let covered =
                 |areas: &[Rect]| areas.iter().filter(|other| other.intersects(&area.inflate(1.0))).count() as f32;
-            area.distance(near) + 200.0 * covered(&self.taken) + 5_000.0 * covered(&self.labels)
+            area.distance(near)
+                + 200.0 * covered(&self.taken)
+                + 1_000.0 * covered(&self.taken[..self.disc_count])
+                + 5_000.0 * covered(&self.labels)
         };
         let areas = offsets
             .map(|offset| self.inside(Rect::centred(near + offset, width, height)))

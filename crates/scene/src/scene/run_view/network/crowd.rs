@@ -1,5 +1,7 @@
 //! A run with too many processes for discs: each is a dot whose shape tells its role.
 
+use super::flights::Flight;
+use super::labels::Beside;
 use super::layout::MAX_DISCS;
 use super::links::draw_arrowhead;
 use super::{Network, sides};
@@ -12,6 +14,7 @@ use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::scene::run_view::discs::{CRASHED, UNKNOWN_OPACITY, draw_process, group_role};
 use crate::scene::run_view::legend::Symbol;
+use crate::scene::run_view::rich_text::{Span, TextBlock};
 use crate::scene::words::sentence;
 use crate::sim::EventKind;
 
@@ -91,6 +94,26 @@ impl Network<'_> {
             let at = self.layout.place(*process);
             draw_process(list, input, self.options, *process, (at, large), Some(Hue::Amber));
             self.labels.block_disc(at, large);
+        }
+    }
+
+    /// Names the dots that the current step is about. Hubs and the processes on `path` already have their names.
+    pub(super) fn name_ends(&mut self, list: &mut DisplayList, flights: &[Flight], path: &[ProcessId]) {
+        if self.options.clock.is_some() || self.input.event == 0 {
+            return;
+        }
+        let labeled = flights.iter().filter(|flight| self.needs_label(flight)).map(|flight| flight.row.id);
+        let mut ends: Vec<_> = labeled.flat_map(|id| [(id.from, id.to), (id.to, id.from)]).collect();
+        ends.extend(self.input.acting_process().map(|actor| (actor, actor)));
+        let (mut named, clearance) = ([path, &self.layout.hubs].concat(), pt(1.0, 1.0) * (self.layout.radius + 8.0));
+        for (process, other) in ends {
+            if !named.contains(&process) {
+                named.push(process);
+                let center = self.layout.place(process);
+                let toward = if other == process { pt(0.0, -1.0) } else { center - self.layout.place(other) };
+                let name = TextBlock::line([Span::new(process.to_string(), self.sizes.heading(), Tone::Ink0)]);
+                self.labels.draw(list, &name, Beside { center, clearance, toward, may_cross: true });
+            }
         }
     }
 }

@@ -68,7 +68,7 @@ impl Network<'_> {
             let Some((mut progress, stage)) = place else { return };
             let is_current = self.options.clock.is_none() && input.newest_message().is_some_and(|it| it.id == row.id);
             let is_hidden = input.viewpoint().is_some_and(|viewpoint| !viewpoint.knows(row))
-                || self.layout.is_crowd && self.palette.is_reply(row) && !is_current;
+                || self.layout.is_crowd && self.palette.is_reply(row) && !is_current && !self.is_just_sent(row);
             let message = pending.map(|(message, _)| message).filter(|_| input.viewpoint().is_none());
             if message.is_some_and(|message| message.waits || message.held) {
                 progress = progress.min(self.wall(row) - 0.15);
@@ -81,9 +81,11 @@ impl Network<'_> {
         };
         // A sample goes by serial, so that the same messages stay in it from frame to frame.
         let stride = self.sample_stride();
+        let first_sent =
+            input.recording.row(input.event).filter(|_| self.options.clock.is_none()).map(|it| it.first_sent);
         for pending in input.world.pending() {
             if let PendingEvent::Message(message) = &pending.what
-                && message.serial % stride == 0
+                && (message.serial % stride == 0 || Some(message.serial) == first_sent)
             {
                 add(message.serial, Some((message, pending.due)));
             }

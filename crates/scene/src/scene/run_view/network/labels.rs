@@ -68,6 +68,12 @@ impl Labels {
         self.has_room(area, overlap) && !self.taken.iter().any(|taken| taken.intersects(area))
     }
 
+    /// How much a callout is in the way: of the lines under it, and of the labels that its pointer would cross.
+    pub fn crossings(&self, area: Rect, (start, end): (Point, Point)) -> usize {
+        let lines = self.lines.iter().filter(|(from, to)| area.inflate(5.0).is_crossed(*from, *to)).count();
+        CROSSING_COST * (lines + 2 * self.taken.iter().filter(|taken| taken.is_crossed(start, end)).count())
+    }
+
     /// Whether the caption of the disc at `own` would seem to belong to another disc.
     fn is_misleading(&self, area: &Rect, own: Point) -> bool {
         let centers = || self.discs.iter().map(|(center, _)| *center);

@@ -51,7 +51,7 @@ impl Network<'_> {
                     Stroke::new(Tone::Hue(Hue::Amber), 1.5).dash(Dash::Flight)
                 }
                 TreeLinkKind::Branch if matches!(self.shape, Some(Shape::Tree(_))) => {
-                    self.explained(Stroke::new(Tone::Ink2, 2.0), "tree link")
+                    self.explained(Stroke::new(Tone::Ink2, 2.0), self.branch_name())
                 }
                 TreeLinkKind::Parent | TreeLinkKind::Branch => Stroke::new(Tone::Ink2, 2.0),
                 TreeLinkKind::Lazy => {
@@ -96,6 +96,12 @@ impl Network<'_> {
     fn explained(&mut self, stroke: Stroke, meaning: &'static str) -> Stroke {
         self.explain(Symbol::Line(stroke, meaning));
         stroke
+    }
+
+    /// Eager links aren't called a tree, because they have cycles until they are pruned.
+    fn branch_name(&self) -> &'static str {
+        let columns = self.input.world.algorithm().view_spec().columns;
+        if columns.iter().any(|column| column.name == "eager") { "eager link" } else { "tree link" }
     }
 
     /// What the arrowheads on links mean. In a tree, that is the first column in which the one end names the other.

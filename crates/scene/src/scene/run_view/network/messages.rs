@@ -5,7 +5,7 @@ use super::flights::{Flight, Stage};
 use super::labels::Beside;
 use super::links::draw_arrowhead;
 use crate::faults::Fault;
-use crate::scene::draw::display_list::{DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke, Text};
+use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke, Text};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Path, Point, Rect, pt};
 use crate::scene::draw::theme::{Hue, Tone};
@@ -36,6 +36,13 @@ const MIN_FLIGHT_SECONDS: f32 = 0.1;
 const SHIFTS: [(f32, f32); 8] =
     [(0.0, 0.0), (1.0, 0.0), (0.0, 1.0), (1.0, 1.0), (-1.0, 0.0), (1.5, 1.5), (0.0, 2.0), (0.0, 3.0)];
 
+/// If none of those is free, an arriving capsule backs up along its link.
+const ARRIVAL_SHIFTS: [(f32, f32); 2] = [(-2.0, 0.0), (-3.5, 0.0)];
+/// An older capsule stays on its link, and makes way by moving ahead.
+const OLDER_SHIFTS: [(f32, f32); 4] = [(0.0, 0.0), (1.0, 0.0), (2.5, 0.0), (4.0, 0.0)];
+/// If a step sends more messages than this, they are labeled no more than the older ones.
+const MAX_LABELED_PER_STEP: usize = 6;
+
 /// A message that has been given its place.
 struct Placed {
     flight: Flight,
@@ -62,6 +69,17 @@ impl Network<'_> {
         flight.is_current || self.is_pointed_at(HitTarget::Message(flight.serial))
     }
 
+    /// Whether the current step has sent a message. A live run has no current step, and the start is everybody's.
+    pub(super) fn is_just_sent(&self, row: &MessageRow) -> bool {
+        self.options.clock.is_none() && self.input.event > 0 && row.sent == self.input.event
+    }
+
+    /// Whether a message is labeled even if others of its kind are only dots.
+    pub(super) fn needs_label(&self, flight: &Flight) -> bool {
+        let sent = self.input.recording.row(flight.row.sent).map_or(0, |row| usize::from(row.sent));
+        self.is_singled_out(flight) || self.is_just_sent(&flight.row) && sent <= MAX_LABELED_PER_STEP
+    }
+
     /// When everybody answers a broadcast with a broadcast, only the copy for each sender's next neighbor is labeled.
     fn is_echo(&self, row: &MessageRow) -> bool {
         let (recording, count) = (self.input.recording, self.input.process_count());
@@ -83,7 +101,7 @@ impl Network<'_> {
         let (recording, row) = (self.input.recording, &flight.row);
         let is_routine =
             self.palette.is_heartbeat(row) && (self.palette.is_idle_reply(row) || !self.palette.is_reply(row));
-        if !self.is_singled_out(flight)
+        if !self.needs_label(flight)
             && (is_routine || self.layout.is_crowd || count > MAX_CAPSULES || self.is_echo(row))
         {
             return None;
@@ -171,17 +189,45 @@ impl Network<'_> {
         self.options.clock.is_none() && !self.layout.is_crowd
     }
 
+    /// The places that a capsule tries in the picture at rest, best first.
+    fn shifts(&self, flight: &Flight) -> Vec<(f32, f32)> {
+        if flight.is_current {
+            return [&SHIFTS[..], &ARRIVAL_SHIFTS].concat();
+        }
+        if flight.row.sent == self.input.event {
+            return SHIFTS.to_vec();
+        }
+        // A message must not seem to have crossed a partition or passed its receiver. A process's own view can't tell
+        // which links are cut.
+        let is_cut = self.input.world.is_cut(flight.row.id.from, flight.row.id.to);
+        if flight.is_held || self.input.viewpoint().is_some() || is_cut {
+            return vec![SHIFTS[0]];
+        }
+        let way = self.way(&flight.row, pt(1.0, 1.0) * self.capsule_height());
+        let left = (1.0 - flight.progress) * way.from.distance(way.to) / self.capsule_height();
+        OLDER_SHIFTS.into_iter().filter(|(ahead, _)| *ahead <= left.max(0.0)).collect()
+    }
+
+    fn place_at_rest(&self, flights: &[Flight]) -> Vec<Placed> {
+        self.place_with_shifts(flights, |flight: &Flight| {
+            let shifts = if self.is_stepped() { self.shifts(flight) } else { vec![SHIFTS[0]] };
+            shifts.into_iter()
+        })
+    }
+
+    /// The room that the messages take in the picture at rest. The dots among a crowd don't count.
+    pub(super) fn resting_capsules(&self) -> Vec<Rect> {
+        let placed = self.place_at_rest(&self.flights_at(0.0, 0.0));
+        placed.iter().filter(|it| it.text.is_some() || !self.layout.is_crowd).map(|it| it.area.inflate(10.0)).collect()
+    }
+
     /// Capsules look for room in the picture at rest. During a step they glide there and back, so that they don't jump.
     fn place_messages(&self, flights: &[Flight]) -> Vec<Placed> {
-        let choices = |flight: &Flight| {
-            let is_of_step = self.is_stepped() && (flight.is_current || flight.row.sent == self.input.event);
-            SHIFTS.into_iter().take(if is_of_step { SHIFTS.len() } else { 1 })
-        };
         let share = (1.0 - self.input.moment.fract()) * (1.0 - self.options.scroll_lag);
         if share >= 1.0 || !self.is_stepped() {
-            return self.place_with_shifts(flights, choices);
+            return self.place_at_rest(flights);
         }
-        let resting = self.place_with_shifts(&self.flights_at(0.0, 0.0), choices);
+        let resting = self.place_at_rest(&self.flights_at(0.0, 0.0));
         self.place_with_shifts(flights, |flight: &Flight| {
             let at_rest = resting.iter().find(|placed| placed.flight.serial == flight.serial);
             let (ahead, aside) = at_rest.map_or(SHIFTS[0], |placed| placed.shift);
@@ -198,9 +244,12 @@ impl Network<'_> {
         let mut placed = Vec::<Placed>::new();
         let is_drawn = |flight: &&Flight| flight.stage == Stage::Moving && !is_too_fast || flight.is_current;
         let count = flights.iter().filter(is_drawn).count();
-        let singled_out = flights.iter().filter(is_drawn).filter(|flight| self.is_singled_out(flight));
-        let others = flights.iter().filter(is_drawn).filter(|flight| !self.is_singled_out(flight));
-        for flight in singled_out.chain(others) {
+        let rank = |flight: &Flight| match () {
+            () if self.is_singled_out(flight) => 0,
+            () if self.is_just_sent(&flight.row) => 1,
+            () => 2,
+        };
+        for flight in (0..3).flat_map(|turn| flights.iter().filter(is_drawn).filter(move |it| rank(it) == turn)) {
             let text = self.capsule_text(flight, count);
             let dot = pt(10.0, 10.0) * scale;
             let size =
@@ -215,7 +264,7 @@ impl Network<'_> {
                 );
                 Rect { x: area.x.min(self.layout.area.right() - area.w).max(self.layout.area.x), ..area }
             };
-            // If two capsules would overlap, the newer one becomes a dot. Only a moving one may pass over a caption.
+            // If two capsules would overlap, the second one becomes a dot. Only a moving one may pass over a caption.
             let is_free = |area: &Rect| {
                 let (inner, overlap) = (area.inflate(-2.0), 0.3 * self.layout.radius);
                 let has_room = match self.options.clock {
@@ -239,10 +288,15 @@ impl Network<'_> {
             if text.is_some() {
                 self.labels.block(area);
             }
+            let size = if text.is_some() { pt(area.w, area.h) } else { pt(10.0, 10.0) * scale };
+            if self.is_just_sent(&flight.row) {
+                let halo = Rect::centred(area.centre(), size.x, size.y).inflate(5.0 * scale);
+                list.rect(halo, 0.5 * halo.h, Some(Fill::Solid(Tone::Selection)), None);
+                self.explain(Symbol::ThisStep);
+            }
             let along = way.direction(flight.progress).unit();
             let width = if text.is_some() { 6.0 } else { 3.5 } * scale;
             if self.is_stepped() && way.from != way.to {
-                let size = if text.is_some() { pt(area.w, area.h) } else { pt(10.0, 10.0) * scale };
                 let length = if matches!(flight.stage, Stage::Arrived(_)) { 12.0 } else { 20.0 };
                 // At rest, a tapering trail would seem to point backward.
                 let edge = 0.5 * (size.x / along.x.abs()).min(size.y / along.y.abs());
@@ -251,6 +305,14 @@ impl Network<'_> {
                 let tone = Tone::Hue(self.hue(&flight.row));
                 list.line(arrow.from, arrow.at(0.85), Stroke::new(tone, 2.0));
                 draw_arrowhead(list, (&arrow, 1.0), tone, 10.0 * scale);
+            } else if self.is_just_sent(&flight.row) && self.needs_label(&flight) && way.from != way.to {
+                // A crowd has no links, so only this line shows who sent the message to whom.
+                let (way, tone) = (self.way(&flight.row, Point::default()), Tone::Hue(self.hue(&flight.row)));
+                list.polyline(way.line(0.0, flight.progress), Stroke::new(tone, 2.0));
+                if flight.stage == Stage::Moving {
+                    list.polyline(way.line(flight.progress, 1.0), Stroke::new(tone, 1.0).dash(Dash::Gaps));
+                    draw_arrowhead(list, (&way, 1.0), tone, 10.0 * self.sizes.scale);
+                }
             } else if !matches!(flight.stage, Stage::Arrived(_)) {
                 let length = 0.5 * area.w + trail_length * width;
                 draw_trail(list, (&way, flight.progress), (width, length), self.hue(&flight.row));
@@ -266,18 +328,17 @@ impl Network<'_> {
         for (flight, area, ..) in marks.iter().filter(|mark| mark.2.is_none()) {
             self.draw_mark(list, flight, Rect::centred(area.centre(), 10.0 * scale, 10.0 * scale), None);
         }
-        for (flight, area, text, right) in marks.iter().filter(|mark| mark.2.is_some() || self.is_singled_out(&mark.0))
-        {
-            if text.is_some() {
-                self.draw_mark(list, flight, *area, text.as_deref());
-            }
+        for (flight, area, text, _) in marks.iter().rev().filter(|mark| mark.2.is_some()) {
+            self.draw_mark(list, flight, *area, text.as_deref());
+        }
+        for (flight, area, text, right) in marks.iter().filter(|mark| mark.2.is_some() || self.needs_label(&mark.0)) {
             let name = message_name(&**self.input.recording.algorithm(), flight.row.kind);
             let lacks_name = !text.as_ref().is_some_and(|text| text.starts_with(name));
             let is_first = !named.contains(&name);
             named.push(name);
             let label = self.message_label(
                 flight,
-                (lacks_name && is_first).then_some(name),
+                (lacks_name && (is_first || text.is_none())).then_some(name),
                 text.as_deref().unwrap_or_default(),
             );
             labels.extend(self.is_whole.then_some((label, *area, *right)));
@@ -402,7 +463,7 @@ impl Network<'_> {
             self.explain(Symbol::ThisStep);
         }
         if self.layout.is_crowd && kinds.iter().any(|row| self.palette.is_reply(row)) {
-            self.explain(Symbol::Note("Replies are hidden at this size.".to_owned()));
+            self.explain(Symbol::Note("Most replies are hidden at this size.".to_owned()));
         }
         if let stride @ 2.. = self.sample_stride() {
             self.explain(Symbol::Note(format!("Only 1 in {stride} messages is shown.")));

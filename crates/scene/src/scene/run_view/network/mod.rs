@@ -33,6 +33,8 @@ mod flights;
 
 mod messages;
 
+mod callouts;
+
 pub(super) mod table;
 
 pub use layout::MAX_CAPTIONED;
@@ -84,7 +86,13 @@ fn draw(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, (width,
     }
     network.draw(&mut list, captions.as_ref().unwrap_or(&table), &path);
     if options.clock.is_none() && !options.hides_table {
-        phases::draw(&mut list, &outline.phases(input.event), &geometry, phases::switch_width(input, options), false);
+        phases::draw(
+            &mut list,
+            &outline.drawn_phases(input.event),
+            &geometry,
+            phases::switch_width(input, options),
+            false,
+        );
     }
     let legend = legend::draw(&mut list, network.symbols, (&table, &plan), &geometry);
     list.line(pt(0.0, 0.5), pt(width, 0.5), Stroke::new(Tone::Hairline, 1.0));
@@ -162,15 +170,17 @@ impl<'a> Network<'a> {
             self.labels.block_disc(at, self.layout.outer_radius().max(self.layout.named_radius()));
         }
         self.draw_islands(list);
-        self.draw_ring(list);
+        self.draw_ring(list, &flights);
         self.draw_links(list, &flights);
         self.draw_trails(list, &flights);
         if self.layout.is_crowd {
             self.draw_crowd(list, path);
+            self.name_ends(list, &flights, path);
         }
         self.draw_processes(list, table);
         self.draw_queues(list, table);
         self.draw_keys(list);
+        self.draw_callouts(list);
         self.draw_messages(list, &flights);
     }
 

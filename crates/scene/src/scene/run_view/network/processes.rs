@@ -13,6 +13,7 @@ use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::run_view::discs::{abbreviation, conflict, draw_process, is_stale};
 use crate::scene::run_view::legend::Symbol;
 use crate::scene::run_view::rich_text::{Span, TextBlock};
+use crate::scene::run_view::rows::timer_label;
 use crate::scene::run_view::table::model::{StateTable, TableRow};
 use crate::scene::words::{knowledge, sentence};
 use crate::sim::{ArmedTimer, ColumnStyle, EventKind, Shape, StateCell, ViewSpec};
@@ -37,7 +38,10 @@ impl Network<'_> {
         let discs = self.layout.named_discs();
         for &(process, at) in &discs {
             let target = HitTarget::Process(process.0);
-            if self.options.clock.is_none() && input.acting_process() == Some(process) {
+            if self.options.clock.is_none()
+                && input.acting_process() == Some(process)
+                && at == self.layout.place(process)
+            {
                 list.circle(at, outer + 2.0, Some(Fill::Solid(Tone::Selection)), None);
                 self.explain(Symbol::ThisStep);
             }
@@ -130,8 +134,7 @@ impl Network<'_> {
         if left > 0.0 {
             list.arc(at, radius, 0.0, left.min(0.999), Stroke::new(Tone::Hue(hue), width).round());
         }
-        // Chord's timer has a released name with British spelling.
-        let symbol = Symbol::Timer(hue, name.replace('_', " ").replace("stabilisation", "stabilization"));
+        let symbol = Symbol::Timer(hue, timer_label(name));
         // Minor timers look the same, so they share one entry.
         match self.symbols.iter().position(|known| matches!(known, Symbol::Timer(other, _) if *other == hue)) {
             Some(index) if is_minor && self.symbols[index] != symbol => {
@@ -179,17 +182,30 @@ impl Network<'_> {
         };
         let host = input.world.host(process);
         let is_faulty = row.is_down || host.is_some_and(|host| host.paused || host.is_byzantine());
+        if let Some(note) = self.off_ring_note(process).filter(|_| !is_faulty) {
+            add(&note, FontWeight::Label, Tone::Ink0);
+            add(&row.role, FontWeight::Text, Tone::Ink1);
+            return lines;
+        }
         let is_stale = is_stale(input, self.options, process);
         // “Node 2” needs no second line that says “node.”
         let is_in_name = name.split(' ').next().is_some_and(|word| word.eq_ignore_ascii_case(&row.role));
-        let role = if row.role == ViewSpec::new().plain_role || is_in_name { "" } else { &row.role };
+        // In a ring or a tree, the role that everybody has would only take room.
+        let plain_role = if self.shape.is_some() {
+            input.world.algorithm().view_spec().plain_role
+        } else {
+            ViewSpec::new().plain_role
+        };
+        let role = if row.role == plain_role || is_in_name { "" } else { &row.role };
         let (weight, plain) = (if hue.is_some() { FontWeight::Strong } else { FontWeight::Label }, Tone::Ink0);
         let tone = hue.map_or(if has_long_name { Tone::Ink1 } else { plain }, Tone::TextHue);
         add(&format!("{}{role}", if is_stale { "stale " } else { "" }), weight, tone);
-        let fact = match of_shape.filter(|label| !role.ends_with(label)) {
+        // A ring or a tree needs its room for the messages, so a still picture of one doesn't repeat the table.
+        let is_left_to_table = self.shape.is_some() && self.options.clock.is_none() && !self.options.hides_table;
+        let fact = match of_shape.filter(|label| !role.ends_with(label) && !role.starts_with(label)) {
             _ if is_faulty => row.role_note.clone(),
             Some(label) => label.to_owned(),
-            None if self.has_only_squares(row, table) => row.role_note.clone(),
+            None if is_left_to_table || self.has_only_squares(row, table) => row.role_note.clone(),
             None => first_value(row, table).unwrap_or_else(|| row.role_note.clone()),
         };
         let is_alone = role.is_empty() && !has_long_name;
@@ -207,6 +223,7 @@ pub fn tint_of(style: RoleStyle) -> Option<Hue> {
     match style {
         RoleStyle::Candidate => Some(Hue::Blue),
         RoleStyle::Informed => Some(Hue::Green),
+        RoleStyle::Retired => Some(Hue::Slate),
         _ => None,
     }
 }

@@ -2,6 +2,7 @@
 
 use std::f32::consts::PI;
 
+use super::flights::Flight;
 use super::labels::Beside;
 use super::links::draw_arrowhead;
 use super::{Network, dot};
@@ -78,10 +79,14 @@ impl Ring {
         self.nodes.iter().find(|(_, turn)| self.has_labels && self.at(*turn) == at).map(|(node, _)| node.label.as_str())
     }
 
-    /// The place of each process's first node. The processes that have none are inside the ring.
+    /// The place of each process's only node. A process with none or several is inside the ring, because a message
+    /// goes to the process and not to one of its virtual nodes.
     pub fn places(&self, process_count: u16) -> Vec<Point> {
-        let first_node = |process| self.discs().find(|(other, _)| *other == process).map(|(_, at)| at);
-        let places: Vec<Option<Point>> = ProcessId::all(process_count).map(first_node).collect();
+        let only_node = |process| {
+            let mut own = self.discs().filter(|(other, _)| *other == process);
+            own.next().filter(|_| own.next().is_none()).map(|(_, at)| at)
+        };
+        let places: Vec<Option<Point>> = ProcessId::all(process_count).map(only_node).collect();
         let (inside_count, mut placed) = (places.iter().filter(|place| place.is_none()).count(), 0.0);
         let mut inside = || {
             placed += 1.0;
@@ -128,7 +133,7 @@ impl Ring {
 
 impl Network<'_> {
     /// Draws the ring of a hash space, the arc of a sought key's owner, and the way of the current lookup.
-    pub(super) fn draw_ring(&mut self, list: &mut DisplayList) {
+    pub(super) fn draw_ring(&mut self, list: &mut DisplayList, flights: &[Flight]) {
         let (Some(ring), Some(Shape::Ring(shape))) = (&self.layout.ring, &self.shape) else { return };
         if shape.one_way && !self.layout.is_crowd {
             return;
@@ -146,26 +151,41 @@ impl Network<'_> {
             list.polyline(arc.clone(), Stroke::new(Tone::Tint(Hue::Green), 11.0));
             list.polyline(arc, Stroke::new(Tone::Hue(Hue::Green), 2.5));
         }
-        let recording = self.input.recording;
+        let (recording, mut symbols) = (self.input.recording, Vec::new());
         let way = |from, to| self.layout.link(from, to).inset(self.layout.outer_radius());
         for (actor, finger) in shape.fingers.iter().filter_map(|finger| Some((self.input.acting_process()?, *finger))) {
             // The ring itself already leads to a near neighbor.
             if self.layout.place(actor).distance(self.layout.place(finger)) > 5.0 * self.layout.radius {
-                list.polyline(way(actor, finger).line(0.0, 1.0), Stroke::new(Tone::Ink2, 1.25).dash(Dash::Flight));
+                let stroke = Stroke::new(Tone::Ink2, 1.25).dash(Dash::Flight);
+                list.polyline(way(actor, finger).line(0.0, 1.0), stroke);
+                // A message's own line covers a finger between the same nodes.
+                let is_along =
+                    |it: &Flight| [(actor, finger), (finger, actor)].contains(&(it.row.id.from, it.row.id.to));
+                symbols.extend((!flights.iter().any(is_along)).then_some(Symbol::Line(stroke, "finger")));
             }
         }
-        let mut event = self.input.event;
+        let (mut event, mut route_tone) = (self.input.event, None);
         for _ in 0..MAX_ROUTE_LENGTH {
             let handled = recording.row(event).and_then(|row| recording.message(row.message));
             let Some(message) = handled.filter(|message| message.sent < event) else { break };
-            let (way, tone) = (way(message.id.from, message.id.to), self.palette.tone(message));
+            // The whole route has the color of its last hop, so that one entry in the legend explains it.
+            let tone = *route_tone.get_or_insert(self.palette.tone(message));
+            let way = way(message.id.from, message.id.to);
             list.polyline(way.line(0.0, 0.97), Stroke::new(tone, 1.75));
             draw_arrowhead(list, (&way, 1.0), tone, 10.0 * self.sizes.scale);
+            symbols.extend((event < self.input.event).then_some(Symbol::Line(Stroke::new(tone, 1.75), "earlier hops")));
             event = message.sent;
         }
-        if !shape.fingers.is_empty() {
-            self.explain(Symbol::Line(Stroke::new(Tone::Ink2, 1.25).dash(Dash::Flight), "finger"));
-        }
+        symbols.into_iter().for_each(|symbol| self.explain(symbol));
+    }
+
+    /// Explains that a process has no node on the ring. It may have joined without the acting process knowing yet.
+    pub(super) fn off_ring_note(&self, process: ProcessId) -> Option<String> {
+        let is_off = |shape: &Option<Shape>| matches!(shape, Some(Shape::Ring(ring)) if ring.nodes.iter().all(|node| node.process != process));
+        (self.layout.ring.is_some() && is_off(&self.shape)).then(|| match self.input.acting_process() {
+            Some(actor) if !is_off(&self.input.world.shape(Some(process))) => format!("not on {actor}’s ring"),
+            _ => "not on the ring".to_owned(),
+        })
     }
 
     /// Draws each key as a diamond. A sought key is labeled with its position, and any other one also with its owners.

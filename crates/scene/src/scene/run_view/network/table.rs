@@ -11,7 +11,7 @@ use crate::scene::draw::display_list::{DisplayList, HitShape, HitTarget, Stroke}
 use crate::scene::draw::path::{Rect, pt};
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::scene_input::SceneInput;
-use crate::scene::run_view::discs::{draw_process, role_counts};
+use crate::scene::run_view::discs::{counted_name, draw_process, role_counts};
 use crate::scene::run_view::geometry::Geometry;
 use crate::scene::run_view::options::{RunOptions, Screen};
 use crate::scene::run_view::outline::Outline;
@@ -187,7 +187,7 @@ fn draw_counts(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &Geomet
         draw_dot(list, (at, 0.55 * size), role);
         let spans = [
             Span::new(format!("{count} "), sizes.heading(), Tone::Ink0),
-            Span::new(role.name, sizes.label(), Tone::Ink0),
+            Span::new(counted_name(input, role, count), sizes.label(), Tone::Ink0),
         ];
         let room = width - 1.6 * size;
         TextBlock::wrapped(&spans, room).cut_to((room, 0.0)).draw_after(list, at + pt(1.2 * size, 0.0));

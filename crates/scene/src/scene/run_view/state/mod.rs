@@ -87,7 +87,7 @@ pub fn state_view(input: &SceneInput<'_>, outline: &Outline, options: &RunOption
         }
         if options.clock.is_none() {
             let switch = phases::switch_width(input, options);
-            phases::draw(&mut list, &outline.phases(input.event), &geometry, switch, false);
+            phases::draw(&mut list, &outline.drawn_phases(input.event), &geometry, switch, false);
         }
         let legend =
             if has_table { legend::draw(&mut list, Vec::new(), (&table, &plan), &geometry) } else { Vec::new() };

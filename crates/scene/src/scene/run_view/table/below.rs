@@ -74,7 +74,7 @@ fn draw_cells(
             .draw_centered(list, pt(9.0, slot_top(position) + 0.5 * ENTRY_HEIGHT));
     }
     for (row, (_, middle)) in table.rows.iter().zip(&geometry.lanes) {
-        let cell = &row.cells[index];
+        let cell = &*table.drawn_cell(row, index);
         if !matches!(cell.content, StateCell::Log { .. }) || planned.strip.is_none() {
             let picture = cell_picture(cell, "", (geometry.pitch - 2.0, planned.extent - 1.0), sizes, Anchor::Middle);
             let at = pt(middle - 0.5 * picture.list.width, top + 0.5 * (planned.extent - 1.0 - picture.list.height));

@@ -5,6 +5,7 @@ use super::model::{StateTable, TableCell, TableColumn};
 use super::plan::{ColumnPlan, TablePlan, column_gap};
 use super::strips::{
     ItemForm, Slot, draw_committed_bar, draw_slot, is_committed, is_strip, last_index, slot_heading, visible_slots,
+    with_departed,
 };
 use crate::scene::draw::display_list::{Anchor, DisplayList, Fill, HitShape, HitTarget, Stroke};
 use crate::scene::draw::path::{Path, Point, Rect, pt};
@@ -62,7 +63,7 @@ pub fn draw(list: &mut DisplayList, table: &StateTable, plan: &TablePlan, frame:
         let has_numbers = draw_slot_headings(list, (table, index), (planned, &slots), pt(x, y), sizes);
         draw_heading(list, column, planned, (pt(x, y), has_numbers), sizes);
         for (row, middle) in table.rows.iter().zip(frame.rows).filter(|(row, _)| row.pairs.is_empty()) {
-            let (cell, left) = (&row.cells[index], pt(x, *middle));
+            let (cell, left) = (&*table.drawn_cell(row, index), pt(x, *middle));
             let is_empty_queue = matches!(&cell.content, StateCell::Queue(items) if items.is_empty());
             if let Some((form, width, _)) = planned.strip.filter(|_| is_strip(&cell.content) && !is_empty_queue) {
                 draw_strip(list, cell, &slots, (form, width, planned.extent), left, frame);
@@ -139,7 +140,10 @@ fn draw_strip(
     let sizes = frame.sizes;
     let text_height = 1.2 * (sizes.label().size + if form == ItemForm::TwoLines { sizes.small().size } else { 0.0 });
     let height = (text_height + 8.0).max(28.0 * sizes.scale).min(frame.pitch - 12.0);
-    let was = was_text(cell).filter(|_| !matches!(cell.content, StateCell::Log { .. }));
+    let shown = with_departed(cell);
+    // Boxes that are struck out already show what was there.
+    let shows_departed = shown.content.items().len() > cell.content.items().len() && !cell.content.items().is_empty();
+    let was = was_text(cell).filter(|_| !shows_departed && !matches!(cell.content, StateCell::Log { .. }));
     let was = TextBlock::line(was.map(|was| Span::new(was, sizes.small(), Tone::Ink0)));
     let was = Some(was)
         .filter(|was| height + was.height() + 10.0 <= frame.pitch && was.width() <= extent)
@@ -150,7 +154,7 @@ fn draw_strip(
         (*slot, Rect::new(left.x + PADDING.x + f32::from(position) * width + 1.0, top, width - 2.0, height))
     });
     for (slot, area) in boxes.clone() {
-        draw_slot(list, cell, slot, (area, form), sizes);
+        draw_slot(list, &shown, slot, (area, form), sizes);
     }
     if let Some((_, last)) = boxes.take_while(|(slot, _)| is_committed(&cell.content, last_index(*slot))).last() {
         let (y, x) = (top + height + 4.0, left.x + PADDING.x + 1.0);

@@ -69,6 +69,8 @@ pub fn was_text(cell: &TableCell) -> Option<String> {
         StateCell::Blank | StateCell::Quorum { .. } => return None,
         StateCell::Slots(items) if items.iter().any(|item| item.value.is_empty()) => return None,
         StateCell::Value(item) | StateCell::Gauge(item, _) => item.value.clone(),
+        // A note such as “needs A1” would run into the word “was”.
+        StateCell::Queue(items) if items.len() == 1 && cell.content.items().len() != 1 => items[0].value.clone(),
         other => other.to_string(),
     };
     let is_same_value =
@@ -109,6 +111,17 @@ fn content_spans(content: &StateCell, font: Font, sizes: &Sizes) -> Vec<Span> {
     }
 }
 
+/// Wraps text so that a key stays with its value, as in “C: 20,” unless the two are wider than a line.
+fn wrapped_by_entry(spans: &[Span], width: f32) -> TextBlock {
+    let plain = TextBlock::wrapped(spans, width);
+    if plain.line_count() <= 1 {
+        return plain;
+    }
+    let tie = |span: &Span| Span { text: span.text.replace(": ", ":\u{a0}").replace(" = ", "\u{a0}=\u{a0}"), ..*span };
+    let tied = TextBlock::wrapped(&spans.iter().map(tie).collect::<Vec<_>>(), width);
+    if tied.is_cut { plain } else { tied }
+}
+
 /// Writes the cell in the largest type that fits, with its old value under it or after it if there is room.
 fn text(cell: &TableCell, name: &str, room: Room, sizes: &Sizes, anchor: Anchor) -> CellPicture {
     let inner = (room.0 - 2.0 * PADDING.x, room.1 - 2.0 * PADDING.y);
@@ -121,15 +134,15 @@ fn text(cell: &TableCell, name: &str, room: Room, sizes: &Sizes, anchor: Anchor)
     };
     let was: Vec<Span> = was_text(cell).map(|was| Span::new(was, sizes.small(), Tone::Ink0)).into_iter().collect();
     let content = |font: Font| {
-        let (spans, wrapped) = (spans(font), |spans: &[Span]| TextBlock::wrapped(spans, inner.0));
+        let (spans, wrapped) = (spans(font), |spans: &[Span]| wrapped_by_entry(spans, inner.0));
         let (block, (count, subject)) = (wrapped(&spans), spans.split_at(spans.len().saturating_sub(1)));
         // A tally breaks before its subject, so that “term 2” stays in one piece.
         let is_broken_tally = matches!(cell.content, StateCell::Quorum { .. }) && block.line_count() > 1;
         if is_broken_tally { wrapped(count).above(wrapped(subject)) } else { block }
     };
     let with_was = fonts.into_iter().flatten().flat_map(|font| {
-        let under = content(font).above(TextBlock::wrapped(&was, inner.0));
-        [under, TextBlock::wrapped(&[spans(font), was.clone()].concat(), inner.0)]
+        let under = content(font).above(wrapped_by_entry(&was, inner.0));
+        [under, wrapped_by_entry(&[spans(font), was.clone()].concat(), inner.0)]
     });
     let without_was = fonts.into_iter().flatten().map(content);
     let fits = |block: &TextBlock| !block.is_cut && (block.height() <= inner.1 || block.line_count() == 1);
@@ -144,7 +157,7 @@ fn abridged(cell: &TableCell, name: &str, inner: Room, sizes: &Sizes) -> TextBlo
             Span::new(if name.is_empty() { String::new() } else { format!("{name}  ") }, sizes.small(), Tone::Ink1);
         let more =
             Span::new(if more == 0 { String::new() } else { format!("+{more} more") }, sizes.small(), Tone::Ink1);
-        TextBlock::wrapped(&[vec![name], content_spans(content, sizes.small(), sizes), vec![more]].concat(), inner.0)
+        wrapped_by_entry(&[vec![name], content_spans(content, sizes.small(), sizes), vec![more]].concat(), inner.0)
     };
     let items = cell.content.items();
     let shorter: Vec<TextBlock> = match &cell.content {
@@ -172,7 +185,7 @@ fn versions(cell: &TableCell, room: Room, sizes: &Sizes) -> CellPicture {
             if index + 1 == count && count < items.len() {
                 spans.push(Span::new(format!("+{} more", items.len() - count), sizes.small(), Tone::Ink1));
             }
-            TextBlock::wrapped(&spans, inner.0)
+            wrapped_by_entry(&spans, inner.0)
         };
         items[..count].iter().enumerate().map(line).fold(TextBlock::default(), TextBlock::above)
     };
@@ -207,11 +220,12 @@ fn quorum(cell: &TableCell, room: Room, sizes: &Sizes) -> Option<CellPicture> {
         return None;
     }
     let caption = TextBlock::line([Span::new(cell.content.to_string(), sizes.small(), Tone::Ink1)]);
+    // A completed tally can be slightly wider than those that the column was sized for.
     let has_room =
-        2.0 * (radius + PADDING.y) + caption.height() + 2.0 <= room.1 && caption.width() + 2.0 * PADDING.x <= room.0;
+        2.0 * (radius + PADDING.y) + caption.height() + 2.0 <= room.1 && caption.width() + PADDING.x <= room.0;
     let caption = if has_room { caption } else { TextBlock::default() };
     let height = 2.0 * (radius + PADDING.y) + caption.height() + 2.0;
-    let mut list = DisplayList::new(discs_width.max(caption.width()) + 2.0 * PADDING.x, height);
+    let mut list = DisplayList::new((discs_width.max(caption.width()) + 2.0 * PADDING.x).min(room.0), height);
     let fill = if *needed > 0 && members.len() >= usize::from(*needed) { Hue::Green } else { Hue::Slate };
     let font = Font::new(11.0).weight(FontWeight::Id);
     let mut names = members.iter().chain(&cell.awaited);

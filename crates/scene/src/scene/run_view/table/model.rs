@@ -1,5 +1,7 @@
 //! The content of the state table at one step. The picture draws it, and screen readers get it as a real table.
 
+use std::borrow::Cow;
+
 use orrery_core::internal::with_process_names;
 
 use super::samples::{ColumnSamples, heading_of};
@@ -10,7 +12,9 @@ use crate::scene::run_view::rows::Reading;
 use crate::scene::words::knowledge;
 use crate::scene::words::narration::is_program;
 use crate::scene::words::recorded;
-use crate::sim::{ColumnStyle, InFlight, PendingEvent, ProcessStatus, StateCell, StateColumn, StateRow, World};
+use crate::sim::{
+    CellItem, ColumnStyle, InFlight, PendingEvent, ProcessStatus, StateCell, StateColumn, StateRow, World,
+};
 use crate::trace::Recording;
 
 /// The columns for a log that records no state.
@@ -69,6 +73,17 @@ impl TableCell {
 }
 
 impl StateTable {
+    /// The cell to draw. A column that has no values at the moment gets faint dashes, so that it doesn't look broken.
+    pub(super) fn drawn_cell<'a>(&self, row: &'a TableRow, column: usize) -> Cow<'a, TableCell> {
+        let is_blank = self.rows.iter().all(|row| row.cells[column].content == StateCell::Blank);
+        if !is_blank || row.is_outside_columns || !row.pairs.is_empty() {
+            return Cow::Borrowed(&row.cells[column]);
+        }
+        let mut dash = CellItem::new("–");
+        dash.is_pending = true;
+        Cow::Owned(TableCell::new(StateCell::Value(dash), None))
+    }
+
     /// Each change of the current step in words, such as "commitIndex of B: 2, was 0".
     pub fn changes(&self) -> Vec<String> {
         let of_row = |row: &TableRow| {
@@ -186,7 +201,9 @@ fn add_kept_cells(table: &mut StateTable, keeper: ProcessId, reading: &Reading, 
 /// Writes under the heading of a quorum how many replies are needed, unless the column has a note of its own.
 fn add_thresholds(table: &mut StateTable) {
     for (index, column) in table.columns.iter_mut().enumerate().filter(|(_, column)| column.note.is_empty()) {
-        let threshold = table.rows.iter().find_map(|row| match row.cells[index].content {
+        // Processes can disagree about it while the membership changes.
+        let mut rows = table.rows.iter().filter(|row| row.is_acting).chain(&table.rows);
+        let threshold = rows.find_map(|row| match row.cells[index].content {
             StateCell::Quorum { needed: needed @ 1.., total, .. } => Some(format!("needs {needed} of {total}")),
             _ => None,
         });
@@ -229,6 +246,8 @@ impl TableReader<'_> {
         let (world, event) = (&self.input.world, self.input.event);
         let content = |reading: &Reading, column: &StateColumn, event: u32| match reading.cell(column) {
             StateCell::Blank if reading.row.pairs.is_empty() => self.derived_cell(process, column, event),
+            // Going on to the next tally or round isn't something that the following step does.
+            cell if event < self.input.event => cell,
             cell => {
                 let finished = self.outline.finished_quorum(event, process, column.name);
                 finished.filter(|(at, _)| *at == event).map_or(cell, |(_, finished)| finished.clone())
@@ -245,7 +264,14 @@ impl TableReader<'_> {
             let earlier = |before: &Reading| {
                 before.row.pairs.iter().find(|(other, _)| other == name).map(|(_, cell)| cell.clone())
             };
-            (*name, TableCell::new(content.clone(), before.map(|before| earlier(before).unwrap_or_default())))
+            let mut cell = TableCell::new(content.clone(), before.map(|before| earlier(before).unwrap_or_default()));
+            // A client forgets its result in the step that returns it.
+            if matches!(content, StateCell::Value(item) if item.value.is_empty())
+                && let Some((_, result)) = self.outline.finished_quorum(event, process, name)
+            {
+                cell.content = result.clone();
+            }
+            (*name, cell)
         };
         let host = world.host(process);
         let note = match reading.row.role_note.clone() {
@@ -286,8 +312,11 @@ impl TableReader<'_> {
     /// Adds the replies in flight that would count toward a quorum.
     fn with_awaited(&self, mut cell: TableCell, process: ProcessId, column: &StateColumn) -> TableCell {
         let (world, kinds) = (&self.input.world, self.input.recording.algorithm().kinds());
-        let StateCell::Quorum { members, .. } = &cell.content else { return cell };
-        if self.input.viewpoint().is_some() || world.pending().len() > MAX_PENDING_SEARCHED {
+        let StateCell::Quorum { members, subject, .. } = &cell.content else { return cell };
+        let subject = (!members.is_empty()).then_some(subject.as_str());
+        let finished = self.outline.finished_quorum(self.input.event, process, column.name);
+        let is_finished = finished.is_some_and(|(at, _)| *at == self.input.event);
+        if is_finished || self.input.viewpoint().is_some() || world.pending().len() > MAX_PENDING_SEARCHED {
             return cell;
         }
         for pending in world.pending() {
@@ -296,19 +325,26 @@ impl TableReader<'_> {
             let is_counted =
                 kinds.get(usize::from(message.kind)).is_some_and(|kind| column.counted_kinds.contains(&kind.name));
             let is_new = message.id.to == process && !members.contains(&from) && !cell.awaited.contains(&from);
-            if is_counted && is_new && message.sign != Some(ReplyVerdict::No) && self.would_count(message, column) {
+            if is_counted
+                && is_new
+                && message.sign != Some(ReplyVerdict::No)
+                && self.would_count(message, column, subject)
+            {
                 cell.awaited.push(from);
             }
         }
         cell
     }
 
-    /// Whether the sender would join the quorum, or finish it, if this message arrived now.
-    fn would_count(&self, message: &InFlight, column: &StateColumn) -> bool {
+    /// Whether the sender would join the quorum, or finish it, if this message arrived now. A vote for another
+    /// subject, such as a later ballot, starts a different tally.
+    fn would_count(&self, message: &InFlight, column: &StateColumn, subject: Option<&str>) -> bool {
         let (world, receiver) = (&self.input.world, message.id.to);
         let is_collecting = |now: Reading| matches!(now.cell(column), StateCell::Quorum { .. });
         match Reading::after_message(world, message).map(|later| later.cell(column)) {
-            Some(StateCell::Quorum { members, .. }) => members.contains(&message.id.from),
+            Some(StateCell::Quorum { members, subject: later, .. }) => {
+                members.contains(&message.id.from) && subject.is_none_or(|it| it == later)
+            }
             Some(_) => Reading::of(world, receiver, world.true_time()).is_some_and(is_collecting),
             None => false,
         }

@@ -1,9 +1,11 @@
 //! Draws logs, slots, and queues as strips of boxes that line up from row to row.
 
+use std::borrow::Cow;
+
 use super::model::{StateTable, TableCell};
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Stroke};
-use crate::scene::draw::path::Rect;
+use crate::scene::draw::path::{Rect, pt};
 use crate::scene::draw::text::FontWeight;
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::run_view::discs::abbreviation;
@@ -82,7 +84,8 @@ pub fn draw_committed_bar(list: &mut DisplayList, cell: &TableCell, bar: Rect) {
 
 /// The positions that a column shows in every row. If there are too many, they follow the entry that matters now.
 pub fn visible_slots(table: &StateTable, column: usize, capacity: u32) -> Vec<Slot> {
-    let strips = || table.rows.iter().map(|row| &row.cells[column]).filter(|cell| is_strip(&cell.content));
+    let cells: Vec<Cow<'_, TableCell>> = table.rows.iter().map(|row| with_departed(&row.cells[column])).collect();
+    let strips = || cells.iter().map(Cow::as_ref).filter(|cell| is_strip(&cell.content));
     let ends =
         |cell: &TableCell| index_range(&cell.content).1.max(cell.was.as_ref().map_or(0, |was| index_range(was).1));
     let (last, capacity) = (strips().map(ends).max().unwrap_or(0).max(1), capacity.max(3));
@@ -102,10 +105,16 @@ pub fn visible_slots(table: &StateTable, column: usize, capacity: u32) -> Vec<Sl
     earlier.into_iter().chain((from..=to).map(Slot::Entry)).chain((to < last).then_some(Slot::Later(to + 1))).collect()
 }
 
+/// Whether the whole box is struck out. A line through a single character would turn “c” into “e.”
+fn is_slashed(item: &CellItem) -> bool {
+    item.is_struck && item.value.chars().count() == 1
+}
+
 /// The text in an entry's box.
 pub fn item_text(item: &CellItem, form: ItemForm, sizes: &Sizes) -> TextBlock {
     let strong = sizes.label().weight(FontWeight::Strong);
-    let value = |text: String| Span { is_struck: item.is_struck, ..Span::new(text, strong, Tone::Ink0) };
+    let value =
+        |text: String| Span { is_struck: item.is_struck && !is_slashed(item), ..Span::new(text, strong, Tone::Ink0) };
     let note = |text: String| Span::new(text, sizes.small(), Tone::Ink1);
     let initial = item.note.chars().next().filter(|initial| item.tint > 0 && initial.is_alphabetic());
     match (form, initial) {
@@ -135,8 +144,6 @@ pub fn draw_slot(list: &mut DisplayList, cell: &TableCell, slot: Slot, (area, fo
     let is_changed = indexes.clone().any(|index| is_changed(cell, index));
     let is_compared = cell.compared.iter().any(|index| index.is_none_or(|index| indexes.contains(&index)));
     let item = if let Slot::Entry(index) = slot { entry(&cell.content, index) } else { None };
-    let departed = departed_item(cell, slot);
-    let item = item.or(departed.as_ref());
     let is_queue = matches!(cell.content, StateCell::Queue(_));
     let is_changed = is_changed && (!is_queue || item.is_some() || placeholder.is_some());
     let tint = item.and_then(|item| tint_of(item.tint));
@@ -146,6 +153,7 @@ pub fn draw_slot(list: &mut DisplayList, cell: &TableCell, slot: Slot, (area, fo
     let fill = match (tint, item) {
         (Some(hue), _) => Some(Tone::Tint(hue)),
         _ if is_changed => Some(Tone::Selection),
+        (None, Some(item)) if item.is_struck => Some(Tone::Raised),
         (None, Some(_)) => Some(Tone::Canvas),
         (None, None) => placeholder.as_ref().map(|_| Tone::Raised),
     };
@@ -160,6 +168,13 @@ pub fn draw_slot(list: &mut DisplayList, cell: &TableCell, slot: Slot, (area, fo
     if fill.is_some() || is_compared || !is_queue {
         list.rect(area, 3.0, fill.map(Fill::Solid), Some(edge));
     }
+    if item.is_some_and(is_slashed) {
+        list.line(
+            pt(area.x + 1.0, area.bottom() - 1.0),
+            pt(area.right() - 1.0, area.y + 1.0),
+            Stroke::new(Tone::Ink2, 1.25),
+        );
+    }
     let text = match (item, placeholder) {
         (Some(item), _) => {
             let mut texts = [form, ItemForm::Compact].into_iter().map(|form| item_text(item, form, sizes));
@@ -173,20 +188,25 @@ pub fn draw_slot(list: &mut DisplayList, cell: &TableCell, slot: Slot, (area, fo
     text.draw_centered(list, area.centre());
 }
 
-/// The entries that the current step took from a queue are drawn struck through after those that remain.
-fn departed_item(cell: &TableCell, slot: Slot) -> Option<CellItem> {
-    let (StateCell::Queue(remaining), Slot::Entry(index)) = (&cell.content, slot) else { return None };
-    let position = (index as usize).checked_sub(remaining.len() + 1)?;
-    let mut departed: Vec<&CellItem> = cell.was.as_ref()?.items().iter().collect();
+/// If the current step has shortened a queue, the entries that left are drawn struck through in their old places.
+pub fn with_departed(cell: &TableCell) -> Cow<'_, TableCell> {
+    let (StateCell::Queue(items), Some(StateCell::Queue(was))) = (&cell.content, &cell.was) else {
+        return Cow::Borrowed(cell);
+    };
+    let (mut items, mut shown) = (items.clone(), cell.clone());
+    let mut departed: Vec<usize> = (0..was.len()).collect();
     // Of several entries with the same value, the first one leaves first.
-    for kept in remaining.iter().rev() {
-        if let Some(same) = departed.iter().rposition(|item| item.value == kept.value) {
+    for kept in items.iter().rev() {
+        if let Some(same) = departed.iter().rposition(|index| was[*index].value == kept.value) {
             departed.remove(same);
         }
     }
-    let mut item = departed.get(position).copied()?.clone();
-    item.is_struck = true;
-    Some(item)
+    for index in departed.into_iter().take(was.len().saturating_sub(items.len())) {
+        items.insert(index, was[index].clone());
+        items[index].is_struck = true;
+        shown.compared.iter_mut().flatten().for_each(|compared| *compared += u32::from(*compared as usize > index));
+    }
+    Cow::Owned(TableCell { content: StateCell::Queue(items), ..shown })
 }
 
 /// The index that a position stands for when the committed prefix is underlined.

@@ -72,7 +72,8 @@ pub(super) fn narrate(step: &Step<'_>) -> Option<Narration> {
             ),
         )
         .phase(READ)
-        .key(format!("{me} reads x={}", x_of(step.after))),
+        .key(format!("{me} reads x={}", x_of(step.after)))
+        .caption(format!("returns x={}", x_of(step.after))),
         Message::Appended { success: true, .. } => matched(step, from),
         Message::Appended { .. } if step.ran_line(label::SEND_SNAPSHOT) => sends_snapshot(step),
         Message::Appended { index, .. } => Narration::new(
@@ -104,7 +105,7 @@ fn appended(step: &Step<'_>, from: ProcessId, (prev_index, prev_term): (u32, u32
     let skips_check = prev_index >= *before.snapshot_index && before.log.term_at(prev_index) != prev_term;
     let has_applied = after.last_applied > before.last_applied;
     let applied = match has_applied {
-        true => format!(" It also applies the log up to index {}. {}", after.last_applied, after_applying(step)),
+        true => format!(" {me} also applies its log up to index {}. {}", after.last_applied, after_applying(step)),
         false => String::new(),
     };
     let stored = match end.saturating_sub(old_end) {
@@ -119,6 +120,7 @@ fn appended(step: &Step<'_>, from: ProcessId, (prev_index, prev_term): (u32, u32
                  {me} accepts the entries anyway."
             ),
         )
+        .caption("skips check")
         .compares(from, "log", index)
         .compares(me, "log", index),
         Some(index) if index > end => Narration::new(
@@ -213,7 +215,7 @@ fn commits(step: &Step<'_>, from: ProcessId) -> Narration {
     let index = after.commit_index;
     let (command, entry_term) = (entry_text(after, index), after.log.term_at(index));
     let (count, total) = count_members(step, |server| match_index(after, server) >= index);
-    let copies = format!("Entry {index} is on {count} of the {total} servers");
+    let copies = format!("{me} knows that entry {index} is on {count} of the {total} servers");
     let extra = after_applying(step);
     let reason = match () {
         () if step.ran_line(label::LEAVE) => {
@@ -224,8 +226,8 @@ fn commits(step: &Step<'_>, from: ProcessId) -> Narration {
              an entry that contains only the new configuration."
         ),
         () if entry_term < after.current_term => format!(
-            "{copies}, but it is from term {entry_term}. Raft forbids committing an entry from an earlier term by \
-             counting replicas, but that rule is disabled in this run."
+            "{copies}, but the entry is from term {entry_term}. Raft doesn’t commit entries from earlier terms by \
+             counting replicas. That rule is disabled in this run."
         ),
         () if 2 * count <= total => format!(
             "{me} treats entry {index} as committed, although only {count} of {total} servers are known to have it, \
