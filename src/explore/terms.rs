@@ -9,7 +9,22 @@ pub type Piece<'a> = (&'a str, Option<Concept>);
 
 thread_local! {
     /// The glossary that was searched last, with its concepts.
-    static PARSED: RefCell<(Glossary, Vec<Concept>)> = RefCell::default();
+    static PARSED: RefCell<(Glossary, Vec<Entry>)> = RefCell::default();
+}
+
+/// A concept and how its name must begin, if that is known.
+type Entry = (Concept, Option<Beginning>);
+
+/// The first three bytes of a word, in lowercase.
+type Beginning = [u8; 3];
+
+fn beginning(word: &str) -> Option<Beginning> {
+    word.as_bytes().first_chunk().map(|bytes: &Beginning| bytes.map(|byte| byte | 0x20))
+}
+
+fn with_beginning(concept: Concept) -> Entry {
+    let has_one_name = !concept.name.contains(" and ");
+    (concept, beginning(concept.name).filter(|bytes| has_one_name && bytes.iter().all(u8::is_ascii_lowercase)))
 }
 
 impl Glossary {
@@ -20,18 +35,13 @@ impl Glossary {
         let lowercase = text.to_ascii_lowercase();
         let mut matches: Vec<(usize, usize, Concept)> = Vec::new();
         // This runs at every step, and few concepts even begin like a word of the text.
-        let beginning = |word: &str| word.as_bytes().first_chunk::<3>().map(|bytes| bytes.map(|byte| byte | 0x20));
         let beginnings: Vec<_> = text.split(|letter: char| !letter.is_alphanumeric()).filter_map(beginning).collect();
-        let may_occur = |name: &str| match beginning(name).filter(|bytes| bytes.iter().all(u8::is_ascii_lowercase)) {
-            Some(bytes) => beginnings.contains(&bytes),
-            None => true,
-        };
-        let may_be_named = |concept: &Concept| may_occur(concept.name) || concept.name.contains(" and ");
         let mut concepts: Vec<Concept> = PARSED.with_borrow_mut(|(glossary, all)| {
             if glossary != self {
-                (*glossary, *all) = (*self, self.concepts().collect());
+                (*glossary, *all) = (*self, self.concepts().map(with_beginning).collect());
             }
-            all.iter().copied().filter(may_be_named).collect()
+            let possible = all.iter().filter(|(_, start)| start.is_none_or(|start| beginnings.contains(&start)));
+            possible.map(|(concept, _)| *concept).collect()
         });
         // Longest first, so that “perfect failure detector” wins over “failure detector”.
         concepts.sort_by_key(|concept| std::cmp::Reverse(concept.name.len()));

@@ -280,9 +280,14 @@ function stopwatch() {
 
 /** The processor's time for a step, with each tool of the drawer open in turn, and no motion. */
 async function steps(site) {
-  const rows = [];
-  for (const tool of ["Steps", "Causality", "Forks", "Code", "Charts", "Check", "Settings"]) rows.push(...(await stepsBeside(site, tool)));
-  return rows;
+  const runs = [];
+  // The tools take turns, so that a slow minute of the machine doesn't count against one of them.
+  for (let run = 0; run < RUNS; run++) {
+    const rows = [];
+    for (const tool of ["Steps", "Causality", "Forks", "Code", "Charts", "Check", "Settings"]) rows.push(...(await stepsBeside(site, tool)));
+    runs.push(rows);
+  }
+  return runs[0].map((row, index) => ({ ...row, values: runs.flatMap((rows) => rows[index].values) }));
 }
 
 async function stepsBeside(site, tool) {
@@ -291,12 +296,15 @@ async function stepsBeside(site, tool) {
   await orrery(page, "record", 600);
   await openTool(page, tool);
   const rows = [];
-  for (const key of ["ArrowRight", "ArrowLeft"]) {
-    const press = ({ key }) =>
-      document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true, cancelable: true }));
-    const before = await orrery(page, "event");
-    rows.push(...(await processorTime(page, key, press, { key }, "≤ 12")));
-    if (Math.abs((await orrery(page, "event")) - before) < TURNS) throw new Error(`${key} doesn't always step beside ${tool}`);
+  // The first pass also pays for compiling the program and filling the browser's caches.
+  for (const pass of ["first pass", "second pass"]) {
+    for (const key of ["ArrowRight", "ArrowLeft"]) {
+      const press = ({ key }) =>
+        document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true, cancelable: true }));
+      const before = await orrery(page, "event");
+      rows.push(...(await processorTime(page, `${key}, ${pass}`, press, { key }, "≤ 12")));
+      if (Math.abs((await orrery(page, "event")) - before) < TURNS) throw new Error(`${key} doesn't always step beside ${tool}`);
+    }
   }
   await context.close();
   return rows.map((row) => ({ ...row, what: `Raft, 5 servers, ${tool} open: ${row.what}` }));

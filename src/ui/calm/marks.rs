@@ -3,7 +3,7 @@
 //! Which marks there are is only known after the canvas has been laid out, so the buttons aren't in the virtual DOM.
 
 use wasm_bindgen::JsCast;
-use web_sys::Element;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::model::{Map, ProcessId};
@@ -24,6 +24,8 @@ const CONTAINER_ID: &str = "marks";
 const OPENER: &str = "data-opener";
 /// A grid can have hundreds of processes. The arrow keys reach those beyond this number.
 const MAX_PROCESS_BUTTONS: usize = 16;
+/// The controls above the plot reach this far into it, px.
+const CONTROLS_OVERHANG: f32 = 2.0;
 
 /// The element that holds the buttons. `on_focus` is called when the focus enters or leaves one of them.
 pub fn container(on_focus: Callback<FocusEvent>, dispatch: &Callback<Input>) -> Html {
@@ -68,10 +70,16 @@ fn target_of(id: &str) -> Option<HitTarget> {
 }
 
 /// A button's id, area, and label.
-pub type MarkButton = (String, Rect, String);
+type Mark = (String, Rect, String);
+
+/// A button in the page, and what it was last given.
+pub struct MarkButton {
+    element: HtmlElement,
+    mark: Mark,
+}
 
 /// The buttons that these hits need, in the order of the Tab key.
-fn wanted_buttons(hits: &[Hit]) -> Vec<MarkButton> {
+fn wanted_buttons(hits: &[Hit], plot: Rect) -> Vec<Mark> {
     let (mut processes, mut messages) = (Map::new(), Map::new());
     for hit in hits {
         match (hit.id, hit.shape) {
@@ -82,7 +90,9 @@ fn wanted_buttons(hits: &[Hit]) -> Vec<MarkButton> {
             // An arrow consists of segments, so a rectangle is a label.
             (HitTarget::Message(serial), HitShape::Rect(label)) => {
                 let area = Rect::centred(label.centre(), label.w.max(MIN_HIT_SIZE), label.h.max(MIN_HIT_SIZE));
-                messages.insert(serial, (area, hit.label.as_str()));
+                // A button is taller than its label, but it must not grow under the controls above the plot.
+                let y = area.y.max(label.y.min(plot.y + CONTROLS_OVERHANG));
+                messages.insert(serial, (Rect { y, ..area }, hit.label.as_str()));
             }
             _ => {}
         }
@@ -94,40 +104,56 @@ fn wanted_buttons(hits: &[Hit]) -> Vec<MarkButton> {
 
 /// Adds, moves, and removes buttons to match the picture. A button that stays keeps the focus.
 /// `placed` remembers the buttons between calls, because a step leaves most of them as they are.
-pub fn update(hits: &[Hit], placed: &mut Vec<MarkButton>) -> Option<()> {
-    let (container, wanted) = (browser::element(CONTAINER_ID)?, wanted_buttons(hits));
-    let children = container.children();
-    let existing: Vec<Element> = (0..children.length()).filter_map(|index| children.item(index)).collect();
-    let is_wanted = |id: String| wanted.iter().any(|(wanted, ..)| *wanted == id);
-    existing.iter().filter(|button| !is_wanted(button.id())).for_each(Element::remove);
-    let mut next: Option<Element> = None;
-    for mark @ (id, area, label) in wanted.iter().rev() {
-        let button = match browser::element(id) {
-            Some(button) if placed.contains(mark) => {
-                next = Some(button);
-                continue;
-            }
-            Some(button) => button,
-            None => {
-                let button = browser::document()?.create_element("button").ok()?;
-                button.set_id(id);
-                button.set_attribute("type", "button").ok()?;
-                container.insert_before(&button, next.as_deref()).ok()?;
-                button
-            }
-        };
-        button.set_attribute("aria-label", label).ok()?;
-        place(id, *area);
-        next = Some(button);
+pub fn update(hits: &[Hit], plot: Rect, placed: &mut Vec<MarkButton>) -> Option<()> {
+    let (container, wanted) = (browser::element(CONTAINER_ID)?, wanted_buttons(hits, plot));
+    if placed.len() != container.child_element_count() as usize {
+        // The page has replaced the container, or the picture that knew its buttons.
+        container.set_text_content(None);
+        placed.clear();
     }
-    *placed = wanted;
+    let mut old = std::mem::take(placed);
+    for mark in wanted.into_iter().rev() {
+        let (id, area, label) = &mark;
+        let known = old.iter().position(|button| button.mark.0 == *id).map(|index| old.swap_remove(index));
+        let MarkButton { element, mark: (_, old_area, old_label) } = match known {
+            Some(button) => button,
+            None => new_button(id, &container, placed.last())?,
+        };
+        if old_label != *label {
+            element.set_attribute("aria-label", label).ok()?;
+        }
+        for ((name, length), (_, old_length)) in sides(*area).into_iter().zip(sides(old_area)) {
+            if length != old_length {
+                element.style().set_property(name, &format!("{length}px")).ok()?;
+            }
+        }
+        // A label that gets the focus grows to show its fields, and may have to move to find room for them.
+        let has_grown = (area.w - old_area.w).max(area.h - old_area.h) > 1.0;
+        if has_grown && browser::focused_element().as_ref() == Some(&*element) {
+            browser::scroll_into_sight(&element);
+        }
+        placed.push(MarkButton { element, mark });
+    }
+    old.iter().for_each(|button| button.element.remove());
     let opener = container.get_attribute(OPENER).filter(|_| browser::element(POPOVER_ID).is_none())?;
     container.remove_attribute(OPENER).ok()?;
     (browser::has_lost_focus() && browser::focus(&opener)).then_some(())
 }
 
+/// Adds a button before `next`, without a label or a position.
+fn new_button(id: &str, container: &Element, next: Option<&MarkButton>) -> Option<MarkButton> {
+    let element: HtmlElement = browser::document()?.create_element("button").ok()?.unchecked_into();
+    element.set_id(id);
+    element.set_attribute("type", "button").ok()?;
+    container.insert_before(&element, next.map(|next| &**next.element)).ok()?;
+    Some(MarkButton { element, mark: (String::new(), Rect::new(f32::MIN, f32::MIN, 0.0, 0.0), String::new()) })
+}
+
+fn sides(area: Rect) -> [(&'static str, f32); 4] {
+    [("left", area.x), ("top", area.y), ("width", area.w), ("height", area.h)]
+}
+
 /// Moves the element with this id over an area of the canvas.
 pub fn place(id: &str, area: Rect) {
-    let sides = [("left", area.x), ("top", area.y), ("width", area.w), ("height", area.h)];
-    browser::set_style(id, &sides.map(|(name, length)| (name, format!("{length}px"))));
+    browser::set_style(id, &sides(area).map(|(name, length)| (name, format!("{length}px"))));
 }

@@ -180,7 +180,7 @@ impl CalmPicture {
     fn draw_with_buttons(&mut self, full_session: &Session, size: (f32, f32)) -> RunPicture {
         let picture = self.draw(full_session, size);
         if !self.motion.is_animating() {
-            marks::update(&picture.list.hits, &mut self.mark_buttons);
+            marks::update(&picture.list.hits, picture.geometry.plot, &mut self.mark_buttons);
         }
         picture
     }

@@ -20,6 +20,7 @@ use crate::ui::browser::browser;
 use crate::ui::charts::has_measures;
 use crate::ui::own_page::Canvases;
 use crate::ui::widgets::buttons::on_click_send;
+use crate::ui::widgets::disclosure::Disclosure;
 
 const BOX_ID: &str = "play-charts";
 const RUN_BOX_ID: &str = "run-charts";
@@ -34,8 +35,7 @@ pub fn charts(shown: &Shown, dispatch: &Callback<Input>) -> Html {
         <>
             if has_measures(shown) && shown.lens.process.is_none() { { measures(shown, dispatch) } }
             <RunCharts charts={charts.clone()} {now} theme={shown.view.looks.theme} />
-            <details class="chart-values">
-                <summary>{ "Show as a table" }</summary>
+            <Disclosure class="chart-values" summary={html! { "Show as a table" }}>
                 <table class="state">
                     <caption>{ format!("At step {}", shown.playback.event) }</caption>
                     <tbody>
@@ -44,7 +44,7 @@ pub fn charts(shown: &Shown, dispatch: &Callback<Input>) -> Html {
                         }
                     </tbody>
                 </table>
-            </details>
+            </Disclosure>
         </>
     }
 }
@@ -67,6 +67,7 @@ impl PartialEq for RunProps {
 struct RunCharts(Canvases);
 
 impl Component for RunCharts {
+    /// The whole page has been rendered.
     type Message = ();
     type Properties = RunProps;
 
@@ -80,8 +81,14 @@ impl Component for RunCharts {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        // Measuring the canvas before the rest of the page has changed would cost a second layout.
+        ctx.link().send_future(async {});
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, (): ()) -> bool {
         let RunProps { charts, now, theme } = ctx.props();
         paint(&mut self.0, RUN_BOX_ID, charts, *now, *theme);
+        false
     }
 }
 

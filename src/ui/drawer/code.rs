@@ -3,10 +3,17 @@
 use yew::prelude::*;
 
 use super::source::SourceFile;
-use crate::session::view::code::{event_for_code, pseudocode, source};
+use crate::session::view::code::{CodeLineView, event_for_code, pseudocode, source};
 use crate::session::write::change::has_program;
 use crate::session::{Input, Shown, ViewMessage, WriteMessage};
 use crate::ui::widgets::buttons::{on_click_send, segments, text_button};
+use crate::ui::widgets::cached::cached;
+
+/// A step highlights only a few lines, so only their groups are drawn again.
+const LINES_PER_GROUP: usize = 8;
+
+/// A line's label and text, and whether it is highlighted.
+type Line = (String, String, bool);
 
 pub fn code(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let (plan, looks) = (shown.recording().plan(), &shown.view.looks);
@@ -43,17 +50,26 @@ pub fn code(shown: &Shown, dispatch: &Callback<Input>) -> Html {
 /// The pseudocode of every layer that is shown, with the executed lines highlighted.
 pub fn listing(shown: &Shown) -> Html {
     let layers = pseudocode(shown);
-    let shows_layer_names = layers.len() > 1;
+    let (shows_layer_names, dispatch) = (layers.len() > 1, Callback::noop());
+    let owned = |line: &CodeLineView<'_>| (line.label.to_owned(), line.text.to_owned(), line.lit);
     html! {
         for (name, lines) in layers {
             if shows_layer_names { <p class="layer">{ name.to_owned() }</p> }
             <ol class="code" aria-label="Pseudocode, with this step's lines highlighted">
-                for line in lines {
-                    <li class={line.lit.then_some("is-lit")} aria-current={line.lit.then_some("step")}>
-                        <span class="line-label">{ line.label.to_owned() }</span><code>{ line.text.to_owned() }</code>
-                    </li>
+                for group in lines.chunks(LINES_PER_GROUP) {
+                    { cached(group.iter().map(owned).collect::<Vec<Line>>(), &dispatch, |lines, _| items(lines)) }
                 }
             </ol>
+        }
+    }
+}
+
+fn items(lines: &[Line]) -> Html {
+    html! {
+        for (label, text, is_lit) in lines {
+            <li class={is_lit.then_some("is-lit")} aria-current={is_lit.then_some("step")}>
+                <span class="line-label">{ label.clone() }</span><code>{ text.clone() }</code>
+            </li>
         }
     }
 }

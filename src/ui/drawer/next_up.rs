@@ -139,7 +139,7 @@ fn blocked_row(key: Key, row: &Row, dispatch: &Callback<Input>) -> Html {
     let choice = &row.choice;
     html! {
         <li {key} class={classes!("no", row.is_selected.then_some("is-selected"))}>
-            <span></span>{ icon(GlyphKind::IconLock) }
+            { icon(GlyphKind::IconLock) }
             if let Some(serial) = choice.message {
                 <button type="button" class="what" onclick={on_click_send(dispatch, select(serial))}>{ choice.text.clone() }</button>
             } else {
