@@ -19,7 +19,7 @@ pub fn all() -> &'static [Property<Uniform>] {
             .with_label("only sent messages are delivered"),
             Property::always(
                 "held by a correct process",
-                "If any process has delivered a message, some correct process has it and can relay it.",
+                "If any process has delivered a message, some correct process has a copy that it can relay.",
                 held_by_correct,
             )
             .with_label("delivered messages must survive"),

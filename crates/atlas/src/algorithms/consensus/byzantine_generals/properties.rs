@@ -61,7 +61,7 @@ fn every_loyal_general_decides(view: &Global<'_>) -> LivenessProgress {
     match undecided {
         None => LivenessProgress::Reached,
         Some((id, general)) if general.round > view.options().rounds => {
-            LivenessProgress::Blocked(format!("{id} was down and missed the rounds"))
+            LivenessProgress::Blocked(format!("{id} missed the message exchange while it was down"))
         }
         Some((id, general)) => LivenessProgress::NotYet(format!("{id} is in round {}", general.round)),
     }

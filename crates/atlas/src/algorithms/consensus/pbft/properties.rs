@@ -94,7 +94,7 @@ fn true_answers(view: &Global<'_>) -> Option<Violation> {
         correct_replicas(view).filter_map(|(other, replica)| Some((other, replica.log.answer(believed.place)?)));
     let (other, (_, correct_answer)) = answers.into_iter().find(|(_, answer)| *answer != (id, *believed))?;
     let sentence = format!(
-        "{id} accepted the result {}, but the correct replica {other} has {}",
+        "{id} accepted the result {}, but the correct replica {other} computed {}",
         believed.value, correct_answer.value
     );
     Some(Violation { process: Some(id), variable: "operation", sentence })

@@ -158,7 +158,7 @@ pub(super) fn all() -> &'static [Property<Raft>] {
             .with_label("leaders only append"),
             safety_property(
                 "log matching",
-                "If two logs have entries with the same index and term, they are identical up to that index.",
+                "If two logs have entries with the same index and term, the logs are identical up to that index.",
                 log_matching,
             )
             .with_label("log matching")

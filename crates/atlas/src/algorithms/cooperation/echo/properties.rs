@@ -26,7 +26,7 @@ pub fn all() -> &'static [Property<Echo>] {
         &[
             Property::always(
                 "all have heard",
-                "When an initiator decides, its wave has reached every reachable node.",
+                "When an initiator decides, its wave has visited every reachable node.",
                 all_have_heard,
             )
             .with_label("the wave reaches every node first"),

@@ -68,7 +68,7 @@ pub fn all() -> &'static [Property<WorkQueue>] {
                 "The irreversible side effect of a task happens at most once.",
                 one_payment,
             )
-            .with_label("each task is paid only once"),
+            .with_label("no payment is made twice"),
             Property::eventually(
                 "every task is done",
                 "Every task is eventually done, as long as the supervisor, the storage service, and at least one \

@@ -18,8 +18,8 @@ pub fn all() -> &'static [Property<Plumtree>] {
             .with_label("no message is made up"),
             Property::eventually(
                 "everybody delivers",
-                "If a correct process has a message, the message eventually reaches every process that is connected to \
-                 that process by a path of correct processes.",
+                "If a correct process has a message, every process that it can reach through correct processes \
+                 eventually gets that message.",
                 everybody_delivers,
             )
             .with_label("every node gets every message")

@@ -141,7 +141,7 @@ fn everyone_knows(view: &Global<'_>) -> LivenessProgress {
     {
         return LivenessProgress::NotYet(format!("{state} ({percent} %) because the others lost interest too early"));
     }
-    let activity = if view.options().pushes { "spreads it" } else { "asks" };
+    let activity = if view.options().pushes { "spreads it" } else { "asks for it" };
     LivenessProgress::Blocked(format!(
         "{state}, and no process {activity} anymore, which leaves a residue of {percent} %"
     ))

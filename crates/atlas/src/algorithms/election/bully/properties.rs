@@ -27,7 +27,7 @@ pub fn all() -> &'static [Property<Bully>] {
                  with the highest ID.",
                 everybody_follows_the_highest,
             )
-            .with_label("the highest process is elected")
+            .with_label("the highest live ID wins")
             .within(election_bound),
         ]
     }

@@ -9,8 +9,8 @@ pub fn all() -> &'static [Property<Heartbeat>] {
         &[
             Property::always(
                 "strong accuracy",
-                "With P, a process is only suspected after it has crashed. With ◇P, false suspicions are allowed as \
-                 long as they eventually stop.",
+                "The perfect detector P suspects a process only after it has crashed. The eventually perfect \
+                 detector ◇P may make mistakes, as long as they eventually stop.",
                 strong_accuracy,
             )
             .with_label("no live process is suspected")

@@ -60,7 +60,7 @@ fn accuracy_exemption(view: &Global<'_>) -> Option<String> {
         return None;
     }
     let status = view.live().find_map(|(id, process)| false_removal(view, id, process));
-    let status = status.unwrap_or_else(|| "no live member is currently removed".to_owned());
+    let status = status.unwrap_or_else(|| "no live member is currently marked as removed".to_owned());
     Some(format!("when replies can be lost or late, false removals are rare but possible; {status}"))
 }
 

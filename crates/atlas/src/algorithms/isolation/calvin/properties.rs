@@ -75,9 +75,9 @@ fn serializable(view: &Global<'_>) -> Option<Violation> {
     let (index, (ran, balance)) =
         node.finished.iter().enumerate().find(|&(index, entry)| serial.get(index) != Some(entry))?;
     let sentence = match serial.get(index) {
-        None => format!("{id} has run {ran} beyond the end of the log"),
+        None => format!("{id} has run {ran} after reaching the end of the log"),
         Some((due, expected)) if due == ran => format!(
-            "{id} has {balance} after running {ran}, but following the \
+            "{id} has a balance of {balance} after running {ran}, but following the \
             log would give {expected}"
         ),
         Some((due, _)) => format!("{id} has run {ran}, but {due} comes first in the log"),

@@ -7,8 +7,8 @@ pub fn all() -> &'static [Property<RampFast>] {
         &[
             Property::always(
                 "read atomicity",
-                "A client that reads one of a transaction’s writes also reads its other writes, or newer versions. \
-                 No client reads a write that is still being prepared.",
+                "A client that reads one of a transaction’s writes also sees that transaction’s other writes, \
+                 or newer versions. No client reads a write that is still being prepared.",
                 read_atomicity,
             )
             .with_label("readers see all of a write or none of it"),

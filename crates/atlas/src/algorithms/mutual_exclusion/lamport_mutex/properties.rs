@@ -55,6 +55,9 @@ fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
     }
     LivenessProgress::NotYet(match process.awaiting.is_empty() {
         true => format!("{id} isn’t first in its queue yet"),
-        false => format!("{id} is still waiting for a later message from {}", names(process.awaiting.iter())),
+        false => format!(
+            "{id} is still waiting for a message with a later timestamp from {}",
+            names(process.awaiting.iter())
+        ),
     })
 }

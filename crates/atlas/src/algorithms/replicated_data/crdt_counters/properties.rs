@@ -50,8 +50,8 @@ pub fn all() -> &'static [Property<CrdtCounters>] {
             .with_label("each update is counted once"),
             Property::always(
                 "what was replaced stays replaced",
-                "Once a register has seen a write, it never returns a value that the writer had already seen and \
-                 overwritten.",
+                "Once a replica has applied a write to the register, it never returns an older value that the \
+                 writer had already seen.",
                 replaced_for_good,
             )
             .with_label("overwritten values don't return"),

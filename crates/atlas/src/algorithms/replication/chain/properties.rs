@@ -24,8 +24,8 @@ pub fn all() -> &'static [Property<Chain>] {
         &[
             Property::<Chain>::always(
                 "atomicity",
-                "Clients see a single variable. All operations appear to run in a single order, and each one comes \
-                 after any operation that completed before it began.",
+                "The replicas behave like a single copy. The operations appear to run one at a time, in an order \
+                 that is consistent with real time.",
                 |view| view.ghost().0.violation(),
             )
             .with_label("operations are linearizable"),
@@ -37,7 +37,7 @@ pub fn all() -> &'static [Property<Chain>] {
             .with_label("each history is a prefix of the one before"),
             Property::eventually(
                 "every operation ends",
-                "Each client gets a reply, as long as one server is up.",
+                "Each client gets a reply, as long as at least one server is up.",
                 every_operation_ends,
             )
             .with_label("every operation finishes")

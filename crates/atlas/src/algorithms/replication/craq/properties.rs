@@ -23,8 +23,8 @@ pub fn all() -> &'static [Property<Craq>] {
         &[
             Property::<Craq>::always(
                 "atomicity",
-                "Clients see a single variable. All operations appear to run in a single order, and each one comes \
-                 after any operation that completed before it began.",
+                "The replicas behave like a single copy. The operations appear to run one at a time, in an order \
+                 that is consistent with real time.",
                 |view| view.ghost().0.violation(),
             )
             .with_label("operations are linearizable"),

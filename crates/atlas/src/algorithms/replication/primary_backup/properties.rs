@@ -24,11 +24,11 @@ pub fn all() -> &'static [Property<PrimaryBackup>] {
         &[
             Property::<PrimaryBackup>::always(
                 "atomicity",
-                "Clients see a single variable. All operations appear to run in a single order, and each one comes \
-                 after any operation that completed before it began.",
+                "The replicas behave like a single copy. The operations appear to run one at a time, in an order \
+                 that is consistent with real time.",
                 |view| view.ghost().0.violation(),
             )
-            .with_label("replies agree on one order"),
+            .with_label("operations are linearizable"),
             Property::always(
                 "backups follow",
                 "Within a view, each backup's log is a prefix of the primary's log.",

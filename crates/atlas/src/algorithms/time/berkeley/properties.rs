@@ -11,8 +11,8 @@ pub fn all() -> &'static [Property<Berkeley>] {
         &[
             Property::always(
                 "precision",
-                "Any two clocks that took part in a round differ afterward by at most their reading errors (RTT/2 − \
-                 d_min each) plus their drift since that round.",
+                "After a round, any two participating clocks differ by at most the sum of their reading errors \
+                 (RTT/2 − d_min each) plus their drift since that round.",
                 precision,
             )
             .with_label("clocks agree after a round"),

@@ -18,14 +18,14 @@ pub fn all() -> &'static [Property<HybridClock>] {
                 "At every event, the timestamp's time part l is at least the reading of the process's physical clock.",
                 not_behind,
             )
-            .with_label("never behind the physical clock"),
+            .with_label("timestamps never lag the clock"),
             Property::always(
                 "close to the clock",
                 "At every event, the timestamp's time part l is at most ε ahead of the process's physical clock, \
                  provided that no two clocks differ by more than ε.",
                 close_to_clock,
             )
-            .with_label("close to the physical clock"),
+            .with_label("timestamps stay near the clock"),
             Property::always(
                 "bounded counter",
                 "An event’s counter c is at most the number of events that happened before it and have the same time \

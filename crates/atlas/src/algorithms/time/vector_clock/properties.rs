@@ -24,7 +24,7 @@ pub fn all() -> &'static [Property<VectorClocks>] {
                 "Entry i of any process’s vector is never higher than entry i of process i’s own vector.",
                 nobody_knows_more,
             )
-            .with_label("no entry exceeds its owner’s"),
+            .with_label("no vector overcounts events"),
         ]
     }
 }
