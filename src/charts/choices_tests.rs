@@ -130,7 +130,9 @@ fn a_latency_has_a_bar_for_each_call_of_the_latest_request() {
     assert!(rects.len() == 4 && rects[3].w > 50.0 * rects[2].w, "{rects:?}");
     assert!(description(&viewer, 0).contains(", longest 1 s."));
     let viewer = after(viewer, [ChartMessage::Seek(Time(SECOND / 2))]);
-    assert!(description(&viewer, 0).contains("One bar for each call of the latest request: none has ended yet."));
+    assert!(
+        description(&viewer, 0).contains("One bar for each call of the latest request: no batch has finished yet.")
+    );
 }
 
 #[test]

@@ -10,7 +10,7 @@ use crate::sim::PlanError;
 pub enum ChartError {
     #[error("This run has no measures to chart. A program reports them with “gauge”, “counter”, and “latency”.")]
     NoMeasures,
-    #[error("The “{0}” part of the link is damaged. Ask the sender for a new link.")]
+    #[error("The “{0}” part of the link is corrupted. Ask the sender for a new link.")]
     DamagedLink(String),
     #[error("The link has {0} characters, but the limit is {MAX_LINK}. Share the program as a file instead.")]
     LongLink(usize),

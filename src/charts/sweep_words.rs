@@ -36,7 +36,7 @@ fn selected_heading(viewer: &Viewer) -> Option<Heading> {
         peak.and_then(|peak| Some(format!("The value peaks at {} with {}. ", value(peak)?, point_name(viewer, peak))));
     let contrast = value(first)
         .filter(|_| first != selected)
-        .map_or(String::new(), |other| format!("With {}, it is {other}. ", point_name(viewer, first)));
+        .map_or(String::new(), |other| format!("With {}, the value is {other}. ", point_name(viewer, first)));
     Some(Heading {
         headline: format!("With {}, {} is {}.", point_name(viewer, selected), plotted.subject(), value(selected)?),
         detail: other_curves(viewer, selected, &value).or(peak).unwrap_or(contrast) + &method(viewer),
@@ -51,9 +51,9 @@ fn other_curves(viewer: &Viewer, selected: usize, value: &dyn Fn(usize) -> Optio
     let others: Vec<String> = (0..sweep.point_count()).filter(is_beside).filter_map(phrase).collect();
     match &others[..] {
         [] => None,
-        [only] => Some(format!("It is {only}. ")),
-        [first, second] => Some(format!("It is {first} and {second}. ")),
-        [earlier @ .., last] => Some(format!("It is {}, and {last}. ", earlier.join(", "))),
+        [only] => Some(format!("By comparison, the value is {only}. ")),
+        [first, second] => Some(format!("By comparison, the value is {first} and {second}. ")),
+        [earlier @ .., last] => Some(format!("By comparison, the value is {}, and {last}. ", earlier.join(", "))),
     }
 }
 
@@ -63,7 +63,7 @@ fn method(viewer: &Viewer) -> String {
     let period = match viewer.state.from {
         Time::ZERO if has_outage => "The numbers include the time before the outage. ".to_owned(),
         Time::ZERO => String::new(),
-        from => format!("The numbers leave out the first {}. ", duration_text(from.0)),
+        from => format!("The numbers exclude the first {}. ", duration_text(from.0)),
     };
     match viewer.sweep().map(|sweep| sweep.setup().seeds) {
         Some((first, last)) if first == last => {

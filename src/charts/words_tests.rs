@@ -88,7 +88,7 @@ fn the_sweep_of_the_storm_leaves_out_the_time_before_it() {
     state.limit.until = Some(Time(32 * SECOND));
     let heading = words::heading(&opened(state, sweep.clone()));
     assert_eq!(heading.headline, "With load = 30 per second, goodput is 0 per second.");
-    assert!(heading.detail.contains("with load = 10 per second. The numbers leave out the first 30 s."), "{heading:?}");
+    assert!(heading.detail.contains("with load = 10 per second. The numbers exclude the first 30 s."), "{heading:?}");
 
     let too_short = storm(sweep);
     assert!(words::heading(&too_short).detail.contains("The numbers include the time before the outage."));

@@ -91,7 +91,7 @@ pub enum Command {
     Sweep(SweepArguments),
     #[command(after_help = help_footer("With --save, Orrery writes a file that contains the counterexample as a fork (a run that diverges from the original).", SUBJECT_HELP))]
     Check(CheckArguments),
-    /// Run every scenario of a program, and check its expected outcome and its questions.
+    /// Run a program's scenarios, and check each one's expected outcome and questions.
     Test {
         /// The program to test, the ID of a built-in algorithm, or - for standard input.
         #[arg(value_name = "program.orr", value_hint = ValueHint::FilePath)]
@@ -430,7 +430,8 @@ pub struct CheckArguments {
     /// Stop at a depth of D steps (default: 1000).
     #[arg(long = "max-depth", value_name = "D", value_parser = number_parser::<u32>("a number of steps"))]
     pub depth: Option<u32>,
-    /// Stop after exploring M states, per property in a narrower search (default: 20 million, or 1 GB of memory).
+    /// Stop after exploring M states (default: 20 million, or 1 GB of memory). If other options narrow the search,
+    /// the limit applies to each property separately.
     #[arg(long = "max-states", value_name = "M", value_parser = number_parser::<u32>("a whole number no greater \
         than 4294967295"))]
     pub states: Option<u32>,
@@ -438,7 +439,7 @@ pub struct CheckArguments {
     /// to standard error.
     #[arg(long, value_name = "T", value_parser = values::parse_seconds)]
     pub seconds: Option<u64>,
-    /// Search with N threads (default: one for each core). The number of threads doesn't change the result, unless
+    /// Search with N threads (default: one per core). The number of threads doesn't change the result, unless
     /// the search runs out of time or memory.
     #[arg(long, value_name = "N", value_parser = super::threads::parse_thread_count)]
     pub threads: Option<usize>,
@@ -508,7 +509,7 @@ pub struct HistoryArguments {
     #[arg(long, value_name = "VALUE", value_parser = values::parse_datum)]
     pub initial: Option<Datum>,
     /// Check the history against this consistency model. Use “session” to check all four session guarantees, or
-    /// name one to check it alone.
+    /// name just one of them.
     #[arg(long, value_parser = one_of(ConsistencyModel::ALL.map(|known| (known.0, known))), default_value = "linearizable")]
     pub consistency: (&'static str, ConsistencyModel),
     /// Write a diagram of the history to this file. The diagram shows the operations as bars and marks either a valid

@@ -22,7 +22,7 @@ const CONVENTIONS: &str = "Conventions for timestamps";
 /// Generate a printable sheet of exam problems and its answer key.
 #[derive(Debug, Args)]
 pub struct PracticeArguments {
-    /// List the types of problems to generate (up to 20 problems). Repeat a type to get several problems of that type.
+    /// Choose the types of problems to generate (up to 20 problems). Repeat a type to get several of that type.
     #[arg(value_name = "type", required = true)]
     #[arg(value_parser = PossibleValuesParser::new(KINDS.iter().map(|kind| kind.id)))]
     kinds: Vec<String>,
@@ -99,7 +99,7 @@ fn check_paths(options: &PracticeArguments) -> Result<(), CommandError> {
         let invalid =
             |reason: &str| CommandError::InvalidValue { option: option.to_owned(), reason: reason.to_owned() };
         if ![".html", ".htm"].iter().any(|ending| path.to_lowercase().ends_with(ending)) {
-            return Err(invalid("the file's name must end in .html; for a PDF, print that file from your browser"));
+            return Err(invalid("the file name must end in .html; for a PDF, print that file from your browser"));
         }
         let path = absolute(path).ok();
         if taken.contains(&path) {

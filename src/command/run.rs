@@ -30,7 +30,7 @@ pub struct RunOutput {
     /// Print each process's variables at the end of the run.
     #[arg(long, overrides_with = "states")]
     states: bool,
-    /// Explain each step as the app does, including its rule, its phase, and the variables it changes.
+    /// Print the app's explanation of each step, including the rule, the phase, and the variables that change.
     #[arg(long, overrides_with = "narrate")]
     narrate: bool,
     /// Print only the summary, without the events.

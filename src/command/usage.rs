@@ -112,7 +112,7 @@ pub fn explain(error: &clap::Error, args: &[String]) -> CommandError {
             reason: format!("“{given}” is not {}", join_with_or(valid_values)),
         },
         ErrorKind::MissingRequiredArgument if option == "--open" => {
-            CommandError::Usage("--port only applies together with --open".to_owned())
+            CommandError::Usage("--port can only be used with --open".to_owned())
         }
         ErrorKind::MissingRequiredArgument => CommandError::NoSubject { wanted: expected_subject(&command), command },
         _ => match error.source() {

@@ -196,7 +196,7 @@ pub fn parse_setting(given: &str) -> Result<Setting, ValueError> {
         false => vec![text.parse().map_err(|_| invalid())?],
     };
     if SweptSetting::named(name) == SweptSetting::OutageLength && values.iter().any(|value| *value < 0) {
-        return Err(malformed(given, "a length of at least 0 ms"));
+        return Err(malformed(given, "a duration of 0 ms or more"));
     }
     Ok(Setting { name: name.to_owned(), values, is_swept })
 }

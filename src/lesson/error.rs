@@ -11,9 +11,9 @@ pub enum LessonError {
     LongFile { limit: usize },
     #[error("the lesson is invalid: {problem}")]
     Json { problem: String },
-    #[error("the file for the lesson “{wanted}” contains “{found}” instead")]
+    #[error("the file for the lesson “{wanted}” has the ID “{found}” instead")]
     OtherId { wanted: String, found: String },
-    #[error("the lesson has {given} beats, but it must have 1 to {limit}")]
+    #[error("the lesson has {given} beats, but it must have between 1 and {limit}")]
     Beats { given: usize, limit: usize },
     #[error("{0}")]
     Head(InvalidLesson),

@@ -113,7 +113,7 @@ pub enum LectureError {
     LongFile,
     #[error("the lecture is invalid: {problem}")]
     Json { problem: String },
-    #[error("a lecture must have 1 to {MAX_STEPS} steps, but this one has {given}")]
+    #[error("a lecture must have between 1 and {MAX_STEPS} steps, but this one has {given}")]
     Steps { given: usize },
     #[error("step {step} has a field longer than {MAX_TEXT_CHARS} characters")]
     LongText { step: usize },
@@ -236,7 +236,7 @@ mod tests {
     #[test]
     fn invalid_lectures_give_readable_errors() {
         let no_steps_error = LecturePlan::read(r#"{"title": "x", "steps": []}"#).unwrap_err();
-        assert_eq!(no_steps_error.to_string(), "a lecture must have 1 to 60 steps, but this one has 0");
+        assert_eq!(no_steps_error.to_string(), "a lecture must have between 1 and 60 steps, but this one has 0");
         let long = format!(
             r#"{{"title": "x", "steps": [{{"show": {{"lesson": "raft/1"}}, "note": "{}"}}]}}"#,
             "n".repeat(1_001)

@@ -76,7 +76,11 @@ impl ProgramWork {
         match self.read_assignment() {
             Ok(assignment) => {
                 let errors = assignment.admit(&self.source).err()?;
-                let answer = format!("Refused on line {}. {}", errors[0].location.line, errors[0].sentence());
+                let answer = format!(
+                    "Rejected because of an error on line {}. {}",
+                    errors[0].location.line,
+                    errors[0].sentence()
+                );
                 Some(self.graded_row(name, &assignment, &[(Grade::Wrong, answer)]))
             }
             Err(problem) => Some(RowState::Problem(problem)),

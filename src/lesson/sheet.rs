@@ -46,7 +46,7 @@ pub enum SheetError {
     ListedId(usize),
     #[error("line {0}: the ID “{1}” is listed twice, so two students would get the same version; remove one")]
     RepeatedId(usize, String),
-    #[error("expected 1 to {MAX_STUDENTS} student IDs, one on each line")]
+    #[error("expected 1 to {MAX_STUDENTS} student IDs, one per line")]
     Students,
 }
 

@@ -26,7 +26,7 @@ pub enum InvalidQuestion {
     Control { place: &'static str },
     #[error("{place}: too many (found {given}, but the limit is {limit})")]
     Many { place: &'static str, given: usize, limit: usize },
-    #[error("its size is {given} bytes, but the limit is {limit}; remove some conditions or events")]
+    #[error("the question is {given} bytes long, but the limit is {limit}; remove some conditions or events")]
     Long { given: usize, limit: usize },
     #[error("answers: expected at least two answers")]
     FewAnswers,

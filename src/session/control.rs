@@ -85,7 +85,7 @@ impl Quantity {
         };
         message.unwrap_or_else(|| {
             let problem = match self.target {
-                Target::Seed => "The seed must be an integer, 0 or greater.".to_owned(),
+                Target::Seed => "The seed must be a non-negative integer.".to_owned(),
                 Target::ScriptTime(_) => "Enter a time of 0 ms or later, with at most 3 decimal places.".to_owned(),
                 Target::Percentage(_) => format!("{name} must be from 0% to 100%, with at most one decimal place."),
                 _ => format!("{name} must be an integer from {min} to {max}."),

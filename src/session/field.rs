@@ -123,7 +123,7 @@ pub struct QuickActionView {
     pub refused: Option<String>,
 }
 
-pub(in crate::session) const CUT_POLICY_LABELS: [&str; 3] = ["is lost", "still arrives", "waits until it heals"];
+pub(in crate::session) const CUT_POLICY_LABELS: [&str; 3] = ["is lost", "still arrives", "waits until the link heals"];
 
 pub(in crate::session) fn cut_policy_at(index: i64) -> Option<CutPolicy> {
     [CutPolicy::Lose, CutPolicy::Arrive, CutPolicy::Wait].get(usize::try_from(index).ok()?).copied()

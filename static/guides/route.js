@@ -49,7 +49,7 @@ globalThis.orreryRoute = (() => {
     const warning = unsaved.size > 0 ? ". This browser won't save your progress." : "";
     route.querySelector(".progress p")?.replaceChildren(`${countIn(route)} sections done${warning}`);
     route.querySelector("progress")?.setAttribute("value", String(rows.filter(isDone).length));
-    route.querySelector(".progress small")?.replaceChildren(next ? "Up next" : "You have finished the route.");
+    route.querySelector(".progress small")?.replaceChildren(next ? "Up next" : "You have finished every section.");
     const button = route.querySelector(".progress a");
     button?.toggleAttribute("hidden", !next);
     button?.setAttribute("href", next?.querySelector("a")?.getAttribute("href") ?? "");

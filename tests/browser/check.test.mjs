@@ -164,7 +164,7 @@ test("states that differ only by renaming count once where that is chosen, and i
     await result.getByRole("button", { name: "Search" }).click();
     await done(result);
     const verdict = await result.locator(".search-answer").textContent();
-    const [, count] = verdict.match(/no violation in any order with at most timers=1, where nothing is requested: this bounded search explored all ([\d,]+) states/) ?? [0, verdict];
+    const [, count] = verdict.match(/no violation in any order with at most timers=1, where no request is made: this bounded search explored all ([\d,]+) states/) ?? [0, verdict];
     return Number(count.replace(",", ""));
   };
   const each = await states();

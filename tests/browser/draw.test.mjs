@@ -63,7 +63,7 @@ test("by the keyboard alone a run is drawn and stepped through", async () => {
   assert.equal(await text(), "A: a\nB: b\na -> b\n");
   // An arrow back in time is refused with the reason.
   await press(page, "ArrowLeft", "m", "ArrowUp", "Enter");
-  assert.match(await notice(page), /b can't send to a because a happened before it \(a → b\)\./);
+  assert.match(await notice(page), /b can't send to a because a happened before b \(a → b\)\./);
   await button(page, "Step through it");
   await painted(page);
   assert.equal(await orrery(page, "event"), 2);
@@ -78,7 +78,7 @@ test("while one writes the picture follows, and a mistake is a sentence", async 
   const { page, faults } = await drawing();
   await type(page, "P: p1 p2\nQ: q1 q2\np2 -> q1\nq2 -> p1");
   const said = await page.locator(".draw-text li").allTextContents();
-  assert.deepEqual(said, ["Line 4: q2 can't send to p1 because p1 happened before it (p1 → p2 → q1 → q2)."]);
+  assert.deepEqual(said, ["Line 4: q2 can't send to p1 because p1 happened before q2 (p1 → p2 → q1 → q2)."]);
   await type(page, "Client -> Server: deposit 10");
   assert.deepEqual(await page.locator(".draw-text li").allTextContents(), []);
   assert.deepEqual(await faults(), []);
@@ -123,7 +123,7 @@ test("logs are opened with a preview, and their fields can be named", async () =
   await main.getByText("Import preview").waitFor();
   await main.getByRole("combobox", { name: "process", exact: true }).selectOption("who");
   await main.getByRole("combobox", { name: "event", exact: true }).selectOption("did");
-  assert.match(await main.locator(".open-preview").textContent(), /2 processes: A, B\.It has 2 events and 1 message\. Messages received: 1\./);
+  assert.match(await main.locator(".open-preview").textContent(), /2 processes: A, B\.The run has 2 events and 1 message \(1 received\)\./);
   await main.getByRole("button", { name: "Open this run" }).click();
   await painted(page);
   assert.equal((await orrery(page, "events", 2, 2))[0].sentence, "B receives a message from A: answers.");

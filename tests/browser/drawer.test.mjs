@@ -139,7 +139,7 @@ test("Steps folds away the requests that a process would refuse, and gives the r
   assert.equal(await page.locator(".tray details kbd").first().textContent(), "6");
   await page.locator(".tray").getByRole("button", { name: "write x=8 at B" }).waitFor();
   assert.equal(await refusal.count(), 0);
-  await page.getByText("Not possible now, and why").click();
+  await page.getByText("Events that can't happen now").click();
   await refusal.waitFor();
   assert.deepEqual(await axe(page), []);
   assert.deepEqual(await faults(), []);

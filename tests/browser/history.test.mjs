@@ -113,7 +113,7 @@ test("files are opened in a picture that scrolls, and bad ones are refused with 
   await result.getByText("nothing to check").waitFor();
   await paste(page, result, "INFO  jepsen.util - 1\t:invoke\t:read\tnil\nINFO  jepsen.util - 1\t:invoke\t:read\tnil\n");
   // It is said once, in the panel.
-  await result.getByText("Couldn't open it: line 2: process 1 starts an operation while its operation on line 1 is still pending.").waitFor();
+  await result.getByText("Couldn't open the history: line 2: process 1 starts an operation while its operation on line 1 is still pending.").waitFor();
   assert.equal(await page.getByText("its operation on line 1 is still pending").count(), 1);
   await paste(page, result, await recorded("register-2.log"));
   assert.match(await verdict(result), /not linearizable: process/);
@@ -154,7 +154,7 @@ test("a file is opened however it was saved, and what its object holds at first 
   assert.match(await verdict(result), /linearizable: there is a valid order that explains every result/);
   assert.deepEqual(await axe(page), []);
   await file("old.log", Buffer.from(`${log}\xe9`, "latin1"));
-  await result.getByText("Couldn't open it: line 5 isn't valid UTF-8 or UTF-16; save the file as UTF-8.").waitFor();
+  await result.getByText("Couldn't open the history: line 5 isn't valid UTF-8 or UTF-16; save the file as UTF-8.").waitFor();
   await file("long.log", Buffer.alloc((1 << 20) + 1, " "));
   await result.getByText("Use the CLI for larger files: orrery history FILE --model MODEL.").waitFor();
   assert.deepEqual(await faults(), []);

@@ -112,7 +112,7 @@ test("a message, by pointer: from its row and from its menu", async () => {
   assert.match(await happens(page, () => verb("Delay")), /is delayed/);
   assert.match(await fromMenu(/^Delay/), /is delayed/);
   assert.match(await fromMenu(/^Hold/), /is held back/);
-  await page.locator("summary", { hasText: "Not possible now" }).click();
+  await page.locator("summary", { hasText: "Events that can't happen now" }).click();
   await page.locator(".tray li.no", { hasText: /held/ }).getByRole("button").first().click();
   assert.match(await chosen(page, /^Release/), /is released/);
   assert.match(await fromMenu(/^Deliver now/), /receives/);
@@ -250,7 +250,7 @@ test("a link: cut and healed, both ways and one way", async () => {
   assert.match(await click("Cut only D→A"), /^Cut the link from D to A/);
   assert.match(await click(/^Cut the link/), /^Cut the link between A and D/);
   assert.match(await chip(/^A–D cut/), /^Heal the link between A and D/);
-  assert.match(await refusal(page, "act", { fault: { heal: { from: 0, to: 3, both: true } } }), /no link is cut/);
+  assert.match(await refusal(page, "act", { fault: { heal: { from: 0, to: 3, both: true } } }), /no cut link to heal/);
   assert.match(await click(/^Cut the link/), /^Cut the link between A and D/);
   await clickMark(page, "A: ");
   const form = await moreFaults(page);

@@ -58,7 +58,7 @@ test("a partition is understood on a dark phone, and Back returns from a way on"
   await page.getByRole("button", { name: "Skip to the end" }).click();
   await page.locator("#late-step:focus").waitFor();
   for (const key of ["ArrowLeft", "Enter"]) await press(page, key);
-  await page.locator(".late").getByText("You said step 21.").waitFor();
+  await page.locator(".late").getByText("You chose step 21.").waitFor();
   assert.deepEqual(await axe(page), []);
   await page.getByRole("button", { name: "Enable the rule" }).click();
   await page.waitForFunction(() => localStorage.getItem("orrery.labs") === String((1 << 8) | (1 << 10)));

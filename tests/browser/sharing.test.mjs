@@ -140,7 +140,7 @@ test("another fragment in the address opens", async () => {
   assert.equal((await where(page)).digest, (await where(other.page)).digest);
   await page.evaluate(() => (location.hash = "#s=AQCbbroken"));
   await page.getByRole("alert").waitFor();
-  assert.match(await notice(page), /^Couldn't open it: .*\.$/);
+  assert.match(await notice(page), /^Couldn't open the run: .*\.$/);
   assert.equal((await where(page)).digest, (await where(other.page)).digest);
   assert.deepEqual(await faults(), []);
   await context.close();
@@ -204,7 +204,7 @@ test("what is broken, cut short, too large, too new or hostile is refused in one
   };
   for (const [name, text] of Object.entries(texts)) {
     const said = await refusal(page, "load", text);
-    assert.match(said, /^Couldn't open it: [^\n]*\.$/, name);
+    assert.match(said, /^Couldn't open the run: [^\n]*\.$/, name);
     assert.ok(said.length < 400, `${name}: ${said.length} letters`);
     await painted(page);
     assert.equal((await page.getByRole("alert").locator("span").first().textContent()).trim(), said, name);
@@ -218,9 +218,9 @@ test("a link that unpacks into a bomb, or into a bottomless pit, is refused alth
   const { page, context, faults } = await open(site);
   const before = await where(page);
   const bomb = await refusalOfSummed(page, packed("[".repeat(20_000_000), { deflate: true }));
-  assert.match(bomb, /^Couldn't open it: .* unpacks to more than \d+ bytes/);
+  assert.match(bomb, /^Couldn't open the run: .* unpacks to more than \d+ bytes/);
   const pit = await refusalOfSummed(page, packed("[".repeat(900_000), { deflate: true }));
-  assert.match(pit, /^Couldn't open it: the link is invalid: .*\.$/);
+  assert.match(pit, /^Couldn't open the run: the link is invalid: .*\.$/);
   assert.deepEqual(await where(page), before);
   assert.deepEqual(await faults(), []);
   await context.close();
@@ -262,7 +262,7 @@ test("a title with markup in it is text", async () => {
 test("a broken link in a fresh page opens the usual run and says why", async () => {
   const { page, context, faults } = await open(site, { path: "/#s=AQCbeyJhIj" });
   await page.getByRole("alert").waitFor();
-  assert.match(await notice(page), /^Couldn't open it: .*\.$/);
+  assert.match(await notice(page), /^Couldn't open the run: .*\.$/);
   assert.ok((await where(page)).events > 10);
   assert.deepEqual(await faults(), []);
   await context.close();

@@ -32,6 +32,6 @@ test("Enter confirms the step that the arrow key has just chosen", async () => {
   await page.locator("#late-step:focus").waitFor();
   await overload(page);
   for (const key of ["ArrowLeft", "ArrowLeft", "Enter"]) await page.keyboard.press(key);
-  assert.match(await page.evaluate(() => document.querySelector(".late").textContent), /You said step 20\./);
+  assert.match(await page.evaluate(() => document.querySelector(".late").textContent), /You chose step 20\./);
   await context.close();
 });

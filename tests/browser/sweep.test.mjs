@@ -106,7 +106,7 @@ test("a sweep that is stopped keeps what has come", async () => {
       field.dispatchEvent(new Event("change", { bubbles: true }));
     }, bad);
     await painted(page);
-    assert.match(await notice(page), /^In the app, a sweep can have 1 to 10000 seeds/, bad);
+    assert.match(await notice(page), /^In the app, a sweep can have between 1 and 10000 seeds/, bad);
   }
   assert.deepEqual(await faults(), []);
   await context.close();

@@ -63,8 +63,8 @@ pub fn register() {
 fn only_a_minority_crashes_and_the_verdict_says_so() {
     register();
     for (processes, status, phrases) in [
-        ("3", ExitCode::SUCCESS, ["more than 1 crash", "turn false again"]),
-        ("5", ExitCode::SUCCESS, ["more than 2 crashes", "turn false again"]),
+        ("3", ExitCode::SUCCESS, ["more than 1 crash", "then false again"]),
+        ("5", ExitCode::SUCCESS, ["more than 2 crashes", "then false again"]),
         ("2", ExitCode::FAILURE, ["violated", "with one fault"]),
     ] {
         let (words, mut out) = (["check", "roll-call", "--processes", processes, "--max-states", "40000"], Vec::new());

@@ -188,7 +188,7 @@ fn the_verdict_has_three_parts_and_offers_to_keep_going() {
         "1 duplicate",
         "\nPartly explored  ",
         "\nNOT explored     more processes",
-        "crashes (it assumes no failures)",
+        "crashes (the algorithm assumes no failures)",
         "to keep going, raise --max-states",
     ] {
         assert!(said.contains(part), "{part}: {said}");
@@ -283,14 +283,14 @@ fn an_entry_gets_the_exemptions_that_it_declares_and_the_verdict_names_them() {
         ("every process crashes", "three-phase-commit", "floodset"),
         ("every process crashes", "ring-collect", "two-phase-commit"),
         ("liveness without a majority", "chandra-toueg", "reliable-broadcast"),
-        ("it assumes a minimum delay", "cristian", "lease-lock"),
+        ("a minimum delay is assumed", "cristian", "lease-lock"),
         ("“accuracy” with lost or duplicated messages", "swim", "fuse"),
         ("restarts while other events are pending", "bully", "paxos"),
-        ("turn false again", "token-ring-mutex", "chang-roberts"),
+        ("then false again", "token-ring-mutex", "chang-roberts"),
     ] {
         assert!(not_explored(declaring).contains(phrase), "{declaring}: {phrase}");
         assert!(!not_explored(other).contains(phrase), "{other}: {phrase}");
     }
     let blocked = passes("write-skew", "20000")["explored"]["not"].to_string();
-    assert!(blocked.contains("in runs in which it isn't guaranteed"), "{blocked}");
+    assert!(blocked.contains("in runs where it isn't guaranteed"), "{blocked}");
 }

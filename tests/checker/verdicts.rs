@@ -97,7 +97,8 @@ fn each_property_has_the_verdict_of_its_own_search() {
     let [safety, leader] = lines.as_slice() else { panic!("{lines:?}") };
     assert!(
         safety.contains(
-            "election safety: no violation in any order with at most crashes=1, where no timer fires and nothing is requested: this bounded search explored all 5 states"
+            "election safety: no violation in any order with at most crashes=1, where no timer fires and no \
+             request is made: this bounded search explored all 5 states"
         ),
         "{safety}"
     );

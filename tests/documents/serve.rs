@@ -195,7 +195,7 @@ fn mistakes_in_the_options_are_explained() {
         (&["open", "#lesson=snapshots", "--seed", "1"], "isn't a run"),
         (&["export", "#lesson=snapshot", "-o", "lesson.html"], "unknown lesson; expected one of: clocks,"),
         (&["open", "#own-lecture=damaged"], "the link: "),
-        (&["open", &file("no-steps.json", r#"{"title": "Empty", "steps": []}"#)], "a lecture must have 1 to"),
+        (&["open", &file("no-steps.json", r#"{"title": "Empty", "steps": []}"#)], "a lecture must have between 1 and"),
         (&["export", "raft"], "specify an output file ending in .html"),
         (&["export", "raft", "-o", "raft.svg"], "specify an output file ending in .html"),
     ] {

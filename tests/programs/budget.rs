@@ -95,7 +95,7 @@ fn a_property_that_takes_too_much_work_is_undecided() {
     assert_eq!(summary["cut_short"]["why"], "checking the property on line 4 after every event took too much work");
     let at_once = file("slower-property.orr", &each_time.replace("range(15)", "range(20)"));
     let summary = &json(&["run", &at_once, "--events", "3", "--summary", "--json"], 3)[0]["summary"];
-    assert_eq!(summary["undecided"][0]["why"], "it wasn't judged because line 4 takes too much work to evaluate");
+    assert_eq!(summary["undecided"][0]["why"], "it wasn't checked because line 4 takes too much work to evaluate");
 }
 
 #[test]

@@ -50,7 +50,7 @@ fn any_other_use_of_a_lost_variable_leaves_the_property_undecided() {
     ];
     for form in forms {
         let summary = summary(&LATE_COPY.replace(POOLED, form), "50ms crash Primary", 3);
-        assert_eq!(summary["undecided"][0]["why"], "it wasn't judged because Primary is down", "{form}");
+        assert_eq!(summary["undecided"][0]["why"], "it wasn't checked because Primary is down", "{form}");
     }
     let liveness = LATE_COPY.replace(POOLED, "Primary.data == Backup.data").replace("always", "eventually");
     assert_eq!(summary(&liveness, "50ms crash Primary", 3)["undecided"][0]["property"], "no confirmed write is lost");
@@ -60,7 +60,7 @@ fn any_other_use_of_a_lost_variable_leaves_the_property_undecided() {
 fn a_property_is_skipped_while_its_observer_is() {
     let observer = "observer: most = 0\nafter every event: most = max(most, len(Primary.data))\n";
     let summary = summary(&(LATE_COPY.replace(POOLED, "most < 9") + observer), "50ms crash Primary", 3);
-    assert_eq!(summary["undecided"][0]["why"], "it wasn't judged because Primary is down");
+    assert_eq!(summary["undecided"][0]["why"], "it wasn't checked because Primary is down");
 }
 
 #[test]
@@ -68,7 +68,7 @@ fn a_gap_in_the_middle_of_a_run_is_reported() {
     let path =
         file("gap.orr", &LATE_COPY.replace(POOLED, "len(Primary.data) < 9").replace("crash-stop", "crash-recovery"));
     let out = answer(&["run", &path, "--script", "50ms crash Primary; 60ms recover Primary", "--summary"]);
-    assert!(out.contains("lost: holds, but it wasn't judged at 1 event because Primary was down"), "{out}");
+    assert!(out.contains("lost: holds, but it wasn't checked at 1 event because Primary was down"), "{out}");
 }
 
 #[test]

@@ -97,7 +97,7 @@ fn every_program_in_a_folder_gets_a_row_whatever_the_others_do() {
     let scores: Value = rows.iter().map(|row| json!([row["name"], row["right"]])).collect();
     let nested = format!("di{}mine", std::path::MAIN_SEPARATOR);
     assert_eq!(scores, json!([["ada", 0], ["bo", 0], ["cy", 2], [nested, 1], ["", 0]]));
-    assert_says(rows[1]["beats"][0]["answer"].as_str().unwrap(), "Refused on line 1.");
+    assert_says(rows[1]["beats"][0]["answer"].as_str().unwrap(), "Rejected because of an error on line 1.");
     assert_says(rows[4]["problem"].as_str().unwrap(), "ed.orr: the file exceeds");
     let table = file("class.csv", "");
     assert_eq!(shell::answer(&["grade", &teacher, &format!("{folder}/cy.orr"), "-o", &table]), "");

@@ -129,7 +129,10 @@ fn options_that_make_no_sense_are_refused() {
         &["run", &path, "--set", "gap=10..90"],
         "--set: run takes a single value; use “orrery sweep” to try several",
     );
-    refused(&["run", &path, "--set", "outage-length=-5"], "--set: “outage-length=-5” is not a length of at least 0 ms");
+    refused(
+        &["run", &path, "--set", "outage-length=-5"],
+        "--set: “outage-length=-5” is not a duration of 0 ms or more",
+    );
     refused(&["sweep", &path, "--set", "gap=500,2000"], "parameters: gap must be between 10 and 1000, not 2000");
     refused(
         &["sweep", &path, "--set", "gap=90..10"],
@@ -145,6 +148,7 @@ fn options_that_make_no_sense_are_refused() {
     );
     refused(
         &["render", "raft", "--view", "charts"],
-        "charts show measures, but this algorithm has none; a program declares them with “gauge”, “counter”, and “latency”",
+        "charts need measures to plot, but this algorithm has none; a program declares them with “gauge”, \
+         “counter”, and “latency”",
     );
 }

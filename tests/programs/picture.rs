@@ -99,7 +99,7 @@ fn mistakes_say_what_to_do() {
         ("picture grid \"T\": draw cell(1, 2) as blue", "expected one of: plain, active"),
         ("picture grid \"T\": draw caption(timer_span(Lamp[1], \"trun\"))", "turn"),
         ("picture grid \"T\": draw caption(random(1, 2))", "a random draw isn't allowed"),
-        ("on request go: draw cell(1, 2)", "move “draw” into the section “picture”"),
+        ("on request go: draw cell(1, 2)", "move “draw” into the “picture” section"),
         ("", "this run has none"),
     ] {
         assert_says(&output_of("render", &format!("{LAMPS}{added}\n"), &["--view", "state"], 2), advice);

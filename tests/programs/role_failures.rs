@@ -36,9 +36,9 @@ fn the_report_says_which_assumption_was_inferred() {
 #[test]
 fn the_report_names_the_roles_that_are_spared() {
     for (role, failures, exemption) in [
-        ("Ledger", "crash-recovery", "crashes of Broker (it assumes no failures in that role)"),
-        ("Broker", "no failures", "crashes of Broker (it assumes no failures in that role)"),
-        ("Broker", "crash-stop", "restarts of Broker (it assumes crash-stop in that role)"),
+        ("Ledger", "crash-recovery", "crashes of Broker (that role is assumed not to fail)"),
+        ("Broker", "no failures", "crashes of Broker (that role is assumed not to fail)"),
+        ("Broker", "crash-stop", "restarts of Broker (that role is assumed to be crash-stop)"),
     ] {
         let report = output_of("check", &assuming(NUMBERS, role, failures), &[], 0);
         assert_says(&report, exemption);

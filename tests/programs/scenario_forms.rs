@@ -139,7 +139,7 @@ scenario c "C": delay 20 ms from A to B; loss 10%; clock B drift 5 ppm"#;
 fn an_ending_after_the_end_of_the_run_is_an_error() {
     let scenario = &read("chang-roberts", "scenario a \"A\": ending \"Over.\" at 99").all[0].declared;
     let report = scenario.verify(catalog::find("chang-roberts").unwrap().algorithm(&scenario.plan));
-    assert!(report.errors[0].to_string().ends_with("but it is at 99"), "{:?}", report.errors);
+    assert!(report.errors[0].to_string().ends_with("but it is at event 99"), "{:?}", report.errors);
 }
 
 #[test]

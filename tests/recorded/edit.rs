@@ -38,7 +38,7 @@ fn a_drawing_is_made_without_typing() {
 #[test]
 fn an_arrow_back_in_time_is_refused_with_the_reason() {
     let refused = after("P: p1 p2\nQ: q1 q2\np2 -> q1", &[Edit::Connect { from: 3, to: 0 }]).unwrap_err();
-    assert_eq!(refused, "q2 can't send to p1 because p1 happened before it (p1 → p2 → q1 → q2).");
+    assert_eq!(refused, "q2 can't send to p1 because p1 happened before q2 (p1 → p2 → q1 → q2).");
     assert_eq!(
         after("A: a\nB: b", &[Edit::Connect { from: 0, to: 0 }]).unwrap_err(),
         "A message must go to a different process."

@@ -191,7 +191,7 @@ fn an_object_is_never_the_name_of_a_process() {
     }
     let path = file("object-as-process.jsonl", r#"{"event":"start","who":{"pid":7}}"#);
     let error = String::from_utf8(orrery(&["run", &path, "--field", "process=who"]).stderr).expect("text");
-    assert!(error.ends_with("choose a field with a name, such as “who.pid”\n"), "{error}");
+    assert!(error.ends_with("choose a field that holds a name, such as “who.pid”\n"), "{error}");
 }
 
 #[test]

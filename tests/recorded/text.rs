@@ -79,7 +79,7 @@ fn each_mistake_is_a_sentence_and_the_rest_is_read() {
         (
             "P: p1 p2\nQ: q1 q2\np2 -> q1\nq2 -> p1",
             4,
-            "q2 can't send to p1 because p1 happened before it (p1 → p2 → q1 → q2).",
+            "q2 can't send to p1 because p1 happened before q2 (p1 → p2 → q1 → q2).",
         ),
         ("Q: q1 q2 q3\nA -> q8", 2, "There is no q8. Q has q1 to q3."),
         ("A: a\nB: b a", 2, "a is already an event at A. To reuse a label, put it in parentheses: (a)."),

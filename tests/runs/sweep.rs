@@ -239,7 +239,7 @@ fn a_person_sweeps_sorts_and_opens_a_run() {
         session.update(SweepMessage::Seeds(refused));
         let notice = session.feedback.notice.clone().expect("a refusal");
         assert!(
-            notice.bad && notice.text.starts_with("In the app, a sweep can have 1 to 10000 seeds"),
+            notice.bad && notice.text.starts_with("In the app, a sweep can have between 1 and 10000 seeds"),
             "{}",
             notice.text
         );

@@ -77,7 +77,10 @@ fn a_large_class_is_graded_whole_and_a_larger_one_is_refused() {
     shell::refused(&["mark", &file], &format!("{file}: {reason}"));
     let mut session = Session::landing();
     session.update(LessonMessage::Receive(links.join("\n")));
-    assert_eq!(session.feedback.notice.as_ref().expect("a notice").text, format!("Couldn't open it: {reason}."));
+    assert_eq!(
+        session.feedback.notice.as_ref().expect("a notice").text,
+        format!("Couldn't open the submissions: {reason}.")
+    );
 }
 
 #[test]

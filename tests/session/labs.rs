@@ -293,14 +293,14 @@ fn too_late_is_asked_first_and_understood_by_a_flat_curve_but_not_by_a_lucky_see
     let asked = choose(&mut session, "Skip to the end");
     assert!(asked.sentence.starts_with("This run violates") && asked.violation_percents.is_empty(), "{asked:?}");
     let told = choose(&mut session, "From this step on");
-    assert!(told.sentence.starts_with("You said step 22. After step 13: D "), "{told:?}");
+    assert!(told.sentence.starts_with("You chose step 22. After step 13: D "), "{told:?}");
     session.update(LabMessage::Search(told.choices));
     let thing = session.chosen_result("go there").unwrap();
     session.messages_to_open(thing).into_iter().for_each(|message| session.update(message));
     assert_eq!((session.view.panel, session.playback.event), (Panel::None, 13));
     session.update(RunMessage::Configure(SetupMessage::Seed(1)));
     let lucky = session.too_late_view().unwrap();
-    assert!(lucky.sentence.starts_with("This run ends well, but"), "{lucky:?}");
+    assert!(lucky.sentence.starts_with("This run has no violation, but"), "{lucky:?}");
     assert_eq!(session.workspace.labs.badges, 0);
     assert!(choose(&mut session, "Enable the rule").is_solved);
     assert_eq!(session.workspace.labs.badges, TOO_LATE_BADGE);

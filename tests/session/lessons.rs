@@ -465,7 +465,7 @@ fn what_comes_from_outside_is_refused_in_a_sentence() {
     let mut lessons = Lessons::default();
     for (text, place) in [
         ("{}", "is invalid"),
-        (r#"{"id": "x", "title": "t", "chapter": "c", "minutes": 1, "learns": [], "beats": []}"#, "contains “x”"),
+        (r#"{"id": "x", "title": "t", "chapter": "c", "minutes": 1, "learns": [], "beats": []}"#, "has the ID “x”"),
         (r#"{"id": "raft", "title": "t", "chapter": "c", "minutes": 1, "learns": [], "beats": []}"#, "0 beats"),
         (
             r#"{"id": "raft", "title": "t", "chapter": "c", "minutes": 1, "learns": [], "beats": [{}]}"#,

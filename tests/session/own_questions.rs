@@ -58,7 +58,7 @@ fn what_is_refused_is_named_with_its_place() {
         ),
         (
             refusal(|it| it["answers"][0]["if"] = json!({"any": vec![json!({"never": {"says": "commit"}}); 400]})),
-            "question 1: its size is 11433 bytes, but the limit is 8000; remove some conditions or events",
+            "question 1: the question is 11433 bytes long, but the limit is 8000; remove some conditions or events",
         ),
     ];
     for (told, expected) in told {

@@ -325,19 +325,23 @@ fn files_are_opened_judged_and_refused() {
     for (text, why) in [
         (
             overlap,
-            "Couldn't open it: line 2: process 1 starts an operation while its operation on line 1 is still pending.",
+            "Couldn't open the history: line 2: process 1 starts an operation while its operation on line 1 is \
+             still pending.",
         ),
-        ("hello", "Couldn't open it: unknown format; expected a Jepsen log, EDN, Porcupine's format, or JSON."),
-        ("", "Couldn't open it: the history has no operations."),
+        (
+            "hello",
+            "Couldn't open the history: unknown format; expected a Jepsen log, EDN, Porcupine's format, or JSON.",
+        ),
+        ("", "Couldn't open the history: the history has no operations."),
         (
             "{:process 0 :type :invoke :f :enqueue :value 1}\n{:process 0 :type :ok :f :enqueue :value 2}",
-            "Couldn't open it: line 2: “enqueue” must return nothing, or the value it was called with.",
+            "Couldn't open the history: line 2: “enqueue” must return nothing, or the value it was called with.",
         ),
         (
             "{:process 1, :type :ok, :f :read}",
-            "Couldn't open it: line 1: process 1 receives a response but has no pending operation.",
+            "Couldn't open the history: line 1: process 1 receives a response but has no pending operation.",
         ),
-        ("{", "Couldn't open it: line 1: unexpected end of input in the middle of a value."),
+        ("{", "Couldn't open the history: line 1: unexpected end of input in the middle of a value."),
     ] {
         assert_eq!(paste(&mut session, text).as_deref(), Some(why));
     }

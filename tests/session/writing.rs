@@ -290,7 +290,7 @@ fn what_a_program_does_not_have_is_said_when_a_run_goes_on_with_it() {
     let rule = "When two requests have equal clock values, the one from the process with the lower ID comes first.";
     assert_eq!(
         notice(&session),
-        format!("The program differs from this run: it doesn't support disabling this rule: {rule}")
+        format!("The program can't reproduce this run exactly: it doesn't support disabling this rule: {rule}")
     );
     load(&mut session, "ricart-agrawala", "two-at-once");
     session.update(RunMessage::Configure(SetupMessage::Processes(12)));

@@ -132,7 +132,7 @@ fn a_long_run_opens_in_slices_and_can_be_stopped() {
     session.update(RunMessage::Opening(OpenMessage::Go(60_001)));
     let notice = session.feedback.notice.as_ref().expect("refused");
     assert!(
-        notice.bad && notice.text.starts_with("Couldn't open it: replaying the run took more than 60 seconds"),
+        notice.bad && notice.text.starts_with("Couldn't open the run: replaying the run took more than 60 seconds"),
         "{}",
         notice.text
     );

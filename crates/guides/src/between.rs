@@ -69,7 +69,7 @@ impl Between {
         match quantity {
             "messages" => Ok(self.by_kind.values().sum::<usize>().to_string()),
             "delays" => self.delays.map(|delays| delays.to_string()).ok_or_else(|| {
-                "no chain of messages leads from the first anchor of this measurement to its second".to_owned()
+                "no chain of messages leads from the first anchor of this measurement to the second".to_owned()
             }),
             "ms" => Ok(match (self.micros + 50) / 100 {
                 tenths if tenths % 10 == 0 => (tenths / 10).to_string(),

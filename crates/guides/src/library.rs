@@ -96,7 +96,7 @@ impl Library {
             pages.push(Page { is_overview: true, ..read_page(top, &overview, (&slug, &title), None, index)? });
             for (id, file) in chapter.concepts(top)? {
                 if catalog::find(&id).is_some() {
-                    return Err(format!("{} has the id of an algorithm; rename the file", file.display()).into());
+                    return Err(format!("{} has the same ID as an algorithm; rename the file", file.display()).into());
                 }
                 pages.push(read_page(top, &file, (&id, &id), None, index)?);
             }

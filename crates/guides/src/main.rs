@@ -113,7 +113,10 @@ fn run(arguments: &Arguments) -> Done<usize> {
         }
         count += report(&page.file, &article.mistakes);
         if !arguments.ids.is_empty() {
-            println!("{}: {} words, and {} folded", page.id, article.word_count.visible, article.word_count.folded);
+            println!(
+                "{}: {} words, plus {} in collapsed sections",
+                page.id, article.word_count.visible, article.word_count.folded
+            );
             article.measurements.iter().for_each(|measurement| println!("  {measurement}"));
         }
         if let Some(folder) = &arguments.pictures {

@@ -283,7 +283,7 @@ fn links_into_the_app_are_opened_as_a_browser_reads_them() {
     addresses.iter().for_each(|address| assert_eq!(app_links::open(&LIBRARY, address), Ok(())));
     assert!(
         app_links::open(&LIBRARY, &charts.replace('&', "&amp;"))
-            .is_err_and(|error| error.contains("“amp;until” part of the link is damaged"))
+            .is_err_and(|error| error.contains("“amp;until” part of the link is corrupted"))
     );
     let dead = ["#s=BAAA", "#question=raft/nowhere/1", "#lesson=nothing", "#lab=nothing", "#challenge=nothing"];
     for address in dead.into_iter().chain(["?compare=nothing", "?open=nothing", "?colour=red"]) {

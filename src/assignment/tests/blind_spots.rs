@@ -63,7 +63,7 @@ fn a_search_of_a_script_finds_a_livelock_in_any_order() {
                     on request ask:\n    if heard: indicate tell(1)\n    else: timer t in 1 ms";
     for handlers in [always, if_early] {
         let outcome = grade(&own(ANSWERED, "1 s ask at A; search 1000 states"), &format!("{spin}{handlers}"), "only");
-        assert_eq!(outcome.summary, "“it” isn't reached in a run that never settles");
+        assert_eq!(outcome.summary, "“it” stays unsatisfied in a run that never settles");
     }
 }
 
@@ -71,7 +71,7 @@ fn a_search_of_a_script_finds_a_livelock_in_any_order() {
 fn a_search_of_a_script_refuses_what_it_would_ignore() {
     for line in ["assumes synchronous", "assumes fair-loss links", "assumes crash-recovery", "loss 10%"] {
         let errors = Assignment::read(&own("True", &format!("{line}\n    1 ms ask at A; search 1000 states"))).err();
-        assert_says(&errors.expect(line)[0].sentence(), "a script that is searched");
+        assert_says(&errors.expect(line)[0].sentence(), "a scripted “search” stage");
     }
 }
 

@@ -63,7 +63,7 @@ pub fn render(options: &RenderArguments, out: &mut impl Write) -> Result<(), Com
     let base = sweep::sweep_plan(&document, &run.plan, run.end, default_events)?;
     let algorithm = base.entry.algorithm(&base.plan);
     if algorithm.declared_measures().is_empty() {
-        return Err(CommandError::Picture(format!("charts show measures, but {NO_MEASURES}")));
+        return Err(CommandError::Picture(format!("charts need measures to plot, but {NO_MEASURES}")));
     }
     let (width, height) = (options.width.unwrap_or(DEFAULT_SIZE.0), options.height.unwrap_or(DEFAULT_SIZE.1));
     let top = if options.bare { 0.0 } else { TITLE_HEIGHT };

@@ -47,7 +47,9 @@ fn the_abandoned_future_shows_only_lost_events_and_leads_to_its_branch() {
     assert!(!abandoned.events.is_empty() && abandoned.events.iter().all(|event| *event > 20));
     let abandoned_events = abandoned.events.to_vec();
     assert!(
-        session.sentence_of(HitTarget::Other(abandoned_events[0])).starts_with("In the replaced run “main”, step ")
+        session
+            .sentence_of(HitTarget::Other(abandoned_events[0]))
+            .starts_with(&format!("Step {} of the replaced run “main”. ", abandoned_events[0]))
     );
     send(&mut session, CompareMessage::Other(abandoned_events[0]));
     assert_eq!(

@@ -30,7 +30,7 @@ pub fn explain_divergence(comparison: &RunComparison, recordings: [&Recording; 2
         }
     }
     let Some((side, target)) = decision else {
-        sentences.push("The runs have made the same decisions so far.".to_owned());
+        sentences.push("So far, the decisions are the same in both runs.".to_owned());
         return sentences;
     };
     let (run_name, other_name) = (RUN_NAMES[side], RUN_NAMES[1 - side]);

@@ -431,7 +431,7 @@ impl HistoryPanel {
             }
             HistoryMessage::Read { name, text } => match self.parse_and_judge(name, &text) {
                 Ok(judged) => self.trial = Some(judged),
-                Err(error) => return Response::refuse(format!("Couldn't open it: {error}.")),
+                Err(error) => return Response::refuse(format!("Couldn't open the history: {error}.")),
             },
             HistoryMessage::Consistency(index) => {
                 self.consistency = index.min(ConsistencyModel::ALL.len() - 1);

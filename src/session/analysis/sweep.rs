@@ -109,8 +109,8 @@ impl SweepPanel {
             SweepMessage::Seeds(seeds) if (1..=MOST_SEEDS).contains(&seeds) => self.seeds = seeds,
             SweepMessage::Seeds(seeds) => {
                 let why = format!(
-                    "In the app, a sweep can have 1 to {MOST_SEEDS} seeds, but you entered {seeds}. Use the CLI \
-                     for a larger sweep."
+                    "In the app, a sweep can have between 1 and {MOST_SEEDS} seeds, but you entered {seeds}. Use the \
+                     CLI for a larger sweep."
                 );
                 return Response::refuse(why);
             }

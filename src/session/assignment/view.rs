@@ -47,7 +47,7 @@ fn neutral(headline: impl Into<String>, detail: &str) -> Verdict {
 fn failure_headline(failure: &StageFailure) -> Option<String> {
     match (failure.line, &failure.property, &failure.dead_end) {
         (Some(line), ..) => Some(format!("Line {line} fails.")),
-        (None, Some(property), Some(_)) => Some(format!("“{property}” is violated: it never comes true.")),
+        (None, Some(property), Some(_)) => Some(format!("“{property}” is violated because it never comes true.")),
         _ => None,
     }
 }
@@ -124,7 +124,7 @@ impl Desk {
             },
             None if check.is_canceled => neutral("You canceled the check.", "A stage only passes if it finishes."),
             None if check.is_interrupted() => neutral(
-                format!("The browser stopped stage {number}."),
+                format!("The browser stopped checking stage {number}."),
                 "It may have run out of memory. Close other tabs, and check again.",
             ),
             None if check.is_running() => {
@@ -209,7 +209,7 @@ fn stage_result(check: &Check, index: usize) -> (StageStatus, String) {
         _ if index > check.passed() => (StageStatus::Unchecked, String::new()),
         Some(StageNews::Done(outcome)) if outcome.is_passed() => (StageStatus::Passed, outcome.sentence()),
         Some(StageNews::Done(outcome)) => (StageStatus::Failed, outcome_headline(outcome)),
-        _ if !check.is_running() => (StageStatus::Unchecked, "It didn't finish.".to_owned()),
+        _ if !check.is_running() => (StageStatus::Unchecked, "This stage didn't finish.".to_owned()),
         Some(StageNews::Searching(progress)) => {
             (StageStatus::Running(progress.percent), format!("{} states so far", with_commas(progress.states)))
         }

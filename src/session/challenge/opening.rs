@@ -114,7 +114,7 @@ impl Challenges {
         }
         let attempt = match Attempt::from_link(&link) {
             Ok(attempt) => attempt,
-            Err(error) => return Response::refuse(format!("Couldn't open it: {error}.")),
+            Err(error) => return Response::refuse(format!("Couldn't open the challenge: {error}.")),
         };
         match self.list().iter().position(|challenge| challenge.id == attempt.challenge) {
             Some(index) => {

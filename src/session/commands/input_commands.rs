@@ -172,9 +172,9 @@ fn assignment_commands() -> [InputCommand; 4] {
     let command = |name, message| InputCommand { name, synonyms: &[], input: Input::Assignment(message) };
     [
         command("Check all stages", AssignmentMessage::Check),
-        command("Cancel the check of the stages", AssignmentMessage::Cancel),
+        command("Stop checking the stages", AssignmentMessage::Cancel),
         command("Replay with my changes", AssignmentMessage::Replay),
-        command("Copy the submission link of my solution", AssignmentMessage::CopyLink(LinkFor::Teacher)),
+        command("Copy the submission link for my solution", AssignmentMessage::CopyLink(LinkFor::Teacher)),
     ]
 }
 

@@ -129,7 +129,7 @@ impl Explore {
             algorithm: entry.card.id,
             scenario: None,
             title: "Playground",
-            asks: "Watch it run without a script, and send requests and inject faults yourself.".to_owned(),
+            asks: "Run the algorithm without a script. You send the requests and inject the faults.".to_owned(),
             foot: entry.card.name.to_owned(),
             has_question: false,
             current: shown.run.entry.card.id == entry.card.id && shown.live.is_some(),

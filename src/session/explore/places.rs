@@ -124,7 +124,11 @@ fn rows_where(algorithm: Option<&str>, fits: impl Fn(&str) -> bool) -> Vec<Resul
         let is_named =
             ASSIGNMENT_WORDS.into_iter().any(&fits) || fits(&title.to_lowercase()) && !fits(&it.title.to_lowercase());
         is_named.then(|| {
-            row(title, "Write the algorithm, and have it graded.", format!("{ASSIGNMENT_LINK_PREFIX}{}", it.id))
+            row(
+                title,
+                "Implement the algorithm and get your code graded.",
+                format!("{ASSIGNMENT_LINK_PREFIX}{}", it.id),
+            )
         })
     });
     let sights = Sight::ALL.into_iter().filter_map(|sight| {

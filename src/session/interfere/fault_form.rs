@@ -364,7 +364,7 @@ fn partition_group(shown: &Shown, world: &World) -> GroupView {
     let directions = to_strings(&["both ways", "only from earlier groups to later ones"]);
     fields.push(choice_field(
         "One-way cut",
-        "Only messages from earlier groups to later ones are cut",
+        "Only messages from earlier groups to later ones are blocked",
         FieldId::OneWay,
         directions,
         draft.one_way.into(),

@@ -88,14 +88,17 @@ impl TooLateQuestion {
     fn verdict(&self, curve: &TooLateCurve, recording: &Recording) -> (Option<u32>, String) {
         let peak = curve.percent(curve.max_violations());
         let sentence = match curve.lateness() {
-            _ if self.is_solved() => format!("With your change, at most {peak} of 100 runs go wrong."),
+            _ if self.is_solved() => format!("With your change, at most {peak} out of 100 runs go wrong."),
             _ if self.violation_event.is_none() => {
-                format!("This run ends well, but up to {peak} of 100 runs still go wrong.")
+                format!("This run has no violation, but up to {peak} out of 100 runs still go wrong.")
             }
             Lateness::Always => "Every run ends this way, so the violation was unavoidable from the start.".to_owned(),
             Lateness::FromStart => "The violation was likely from the start, so check the rules.".to_owned(),
             Lateness::Never { max_violations: peak } => {
-                format!("The violation was never likely. At most {} of 100 runs end like this.", curve.percent(peak))
+                format!(
+                    "The violation was never likely. At most {} out of 100 runs end like this.",
+                    curve.percent(peak)
+                )
             }
             Lateness::From(event) => {
                 return (Some(event), format!("After step {event}: {}", telling::narrate(recording, event)));
@@ -232,14 +235,14 @@ impl Labs {
         let (event, verdict) = question.verdict(curve, recording);
         let sentence = match question.guessed_event {
             Some(guess) if event == Some(guess) => format!("Correct. {verdict}"),
-            Some(guess) => format!("You said step {guess}. {verdict}"),
+            Some(guess) => format!("You chose step {guess}. {verdict}"),
             None => verdict,
         };
         let violation_percents: Vec<_> =
             curve.points.iter().map(|point| (point.event, curve.percent(point.violations))).collect();
         let (step, percent) =
             violation_percents.iter().rfind(|(event, _)| *event <= playhead).or(violation_percents.first())?;
-        let playhead_caption = format!("From step {step} on, {percent} of 100 runs go wrong.");
+        let playhead_caption = format!("From step {step} on, {percent} out of 100 runs go wrong.");
         Some(TooLateView {
             sentence,
             too_late_event: event,

@@ -146,7 +146,7 @@ impl LectureLibrary {
             Ok(lecture) => {
                 self.add_own_lecture(lecture).and(Response::notify("The lecture was added to your list.".to_owned()))
             }
-            Err(error) => Response::refuse(format!("Couldn't open it: {error}.")),
+            Err(error) => Response::refuse(format!("Couldn't open the lecture: {error}.")),
         }
     }
 

@@ -163,7 +163,7 @@ impl LectureLibrary {
             SpeakerMessage::Restore(text) => match Bookmark::read(&text) {
                 Some(bookmark) => self.restore_bookmark(bookmark, shown),
                 None => Response::refuse(
-                    "Orrery couldn't restore your place in the lecture. Open it from Teach.".to_owned(),
+                    "Orrery couldn't restore your place in the lecture. Reopen the lecture from Teach.".to_owned(),
                 ),
             },
             SpeakerMessage::NotesClosed { was_blocked } => {

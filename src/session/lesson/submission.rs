@@ -79,7 +79,7 @@ impl Learning {
     pub(in crate::session) fn open_submissions(&mut self, text: &str) -> Response {
         let gradebook = match Gradebook::read(text) {
             Ok(gradebook) => gradebook,
-            Err(error) => return Response::refuse(format!("Couldn't open it: {error}.")),
+            Err(error) => return Response::refuse(format!("Couldn't open the submissions: {error}.")),
         };
         match gradebook.rows.as_slice() {
             [] => {
@@ -88,7 +88,10 @@ impl Learning {
                 );
             }
             [row] if row.problem().is_some() => {
-                return Response::refuse(format!("Couldn't open it: {}.", row.problem().unwrap_or_default()));
+                return Response::refuse(format!(
+                    "Couldn't open the submission: {}.",
+                    row.problem().unwrap_or_default()
+                ));
             }
             _ => {}
         }

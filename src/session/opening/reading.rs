@@ -180,7 +180,7 @@ fn preview_lines(form: RecordedForm, opened: &OpenedDocument) -> Vec<String> {
         format!("Detected format: {}.", form.name()),
         format!("{processes}: {}{ellipsis}.", names.join(", ")),
         format!(
-            "It has {} and {}. Messages received: {received_count}.",
+            "The run has {} and {} ({received_count} received).",
             counted(run.events.len(), "event", "events"),
             counted(run.messages.len(), "message", "messages")
         ),

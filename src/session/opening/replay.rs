@@ -55,7 +55,7 @@ pub(in crate::session) fn replay_slice(stage: &mut Stage<'_>, spent_ms: u32) {
 /// Refuses a document with a sentence. The run stays as it was.
 fn refuse_document(stage: &mut Stage<'_>, error: &DocumentError) {
     stage.run.opening = None;
-    stage.refuse(format!("Couldn't open it: {error}."));
+    stage.refuse(format!("Couldn't open the run: {error}."));
 }
 
 fn finish_opening(stage: &mut Stage<'_>, Opening { replay, warnings, exercise, pinned_columns }: Opening) {

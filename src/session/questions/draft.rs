@@ -151,7 +151,7 @@ impl QuestionDraft {
         if step <= self.stop {
             Err(format!("The question comes after step {}, so the run must play until a later step.", self.stop))
         } else if step > last_possible {
-            Err(format!("The run can only play until step {last_possible}."))
+            Err(format!("The run can't play past step {last_possible}."))
         } else if is_decided_by_event && step < deciding_event {
             Err(format!("The answer isn't decided until step {deciding_event}, so play at least that far."))
         } else {

@@ -146,8 +146,8 @@ impl Shown {
         let Some(branch) = other.and_then(|other| self.run.branches.list().get(other)) else { return String::new() };
         let text = sentence::event(&branch.recording, event);
         match self.comparison.compare {
-            Some(_) => format!("In run 2, step {event}. {text}"),
-            None => format!("In the replaced run “{}”, step {event}. {text}", branch.name),
+            Some(_) => format!("Step {event} of run 2. {text}"),
+            None => format!("Step {event} of the replaced run “{}”. {text}", branch.name),
         }
     }
 
@@ -156,7 +156,7 @@ impl Shown {
         let compare = self.comparison.compare?;
         let other_playhead = self.other_playhead();
         let other = &self.run.branches.get(compare.other).recording;
-        Some(format!(" In run 2, step {other_playhead}. {}", sentence::event(other, other_playhead)))
+        Some(format!(" Step {other_playhead} of run 2. {}", sentence::event(other, other_playhead)))
     }
 }
 

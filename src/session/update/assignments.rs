@@ -48,9 +48,9 @@ impl Session {
         };
         match link {
             Ok(fragment) => self.workspace.work.file_request = Some(FileRequest::CopyLink(fragment)),
-            Err(_) => {
-                self.stage().refuse("This is too long for a link. Download it, and send the file instead.".to_owned())
-            }
+            Err(_) => self
+                .stage()
+                .refuse("This code is too long to fit in a link. Download it and send the file instead.".to_owned()),
         }
     }
 

@@ -126,7 +126,7 @@ fn set_programs(session: &mut Session, value: &Value) {
     let changed = session.workspace.writing.load_programs(from_json(value));
     if let Some(name) = changed.filter(|_| is_writing(session)) {
         session.stage().refuse(format!(
-            "“{name}” was changed or deleted in another tab. If you keep editing here, your text is saved as a \
+            "“{name}” was changed or deleted in another tab. If you keep editing here, your version will be saved as a \
              separate program."
         ));
     }

@@ -121,10 +121,10 @@ impl WritingPanel {
         let diverges_at = first_difference(shown.recording(), next.recording());
         (self.saved.open_name, self.is_choosing_program) = (None, false);
         let notice = if missing.is_empty() {
-            diverges_at.map(|event| format!("The program behaves differently from this run, starting at step {event}."))
+            diverges_at.map(|event| format!("The program's run differs from the original, starting at step {event}."))
         } else {
             let missing: Vec<String> = missing.iter().map(ToString::to_string).collect();
-            Some(format!("The program differs from this run: {}.", missing.join("; ").trim_end_matches('.')))
+            Some(format!("The program can't reproduce this run exactly: {}.", missing.join("; ").trim_end_matches('.')))
         };
         leave_lesson(learning)
             .and(SessionChange::ReplaceRun { run: Box::new(next), extends_last_edit: false })

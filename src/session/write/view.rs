@@ -195,7 +195,7 @@ fn violation_sentence(shown: &Shown, program: &Definition) -> Option<String> {
     let reason =
         shared_value_text(shown, program, violated.property).unwrap_or_else(|| violated.violation.sentence.clone());
     if violated.property == 0 {
-        return Some(sentence::with_full_stop(format!("A line failed to run: {reason}")));
+        return Some(sentence::with_full_stop(format!("The program hit a runtime error: {reason}")));
     }
     let (headline, values) = violation_heading(name, &reason);
     Some(format!("{headline} {values}").trim_end().to_owned())

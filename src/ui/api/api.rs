@@ -195,7 +195,10 @@ impl Orrery {
             let session = session.borrow();
             let last = session.recording().last();
             if event.is_some_and(|event| event > last) {
-                arguments::warn("state", &format!("the latest event is {last}, so this is the state after that event"));
+                arguments::warn(
+                    "state",
+                    &format!("the latest event is {last}, so the state after that event is returned instead"),
+                );
             }
             to_js_value(&outside::state(&session, event.unwrap_or(session.playback.event)))
         })

@@ -100,13 +100,13 @@ async fn grade_class(assignment: AssignmentSource, files: Vec<File>, dispatch: C
     let skipped: Vec<_> = files.extract_if(.., |(path, _)| !path.to_lowercase().ends_with(".orr")).collect();
     if !(1..=MAX_FILES).contains(&files.len()) {
         let count = files.len();
-        return say(format!("Orrery found {count} .orr files. Choose at least 1 and at most {MAX_FILES}."));
+        return say(format!("Orrery found {count} .orr files. Choose between 1 and {MAX_FILES} files."));
     }
     files.sort_by(|one, other| one.0.cmp(&other.0));
     let mut programs = Vec::new();
     for (path, file) in files {
         let text = match file.size() > MAX_FILE_BYTES {
-            true => Err("it is too large to be a program".to_owned()),
+            true => Err("the file is too large to be a program".to_owned()),
             false => browser::read_file_text(&file).await.map_err(|error| error.to_string()),
         };
         if text.as_ref().is_ok_and(|text| AssignmentSource::of_text(text) == assignment) {

@@ -43,7 +43,7 @@ pub fn requirements(desk: &Desk) -> Html {
                 for request in &assignment.requests { { signature("on request", request) } }
                 for indication in &assignment.indications { { signature("indicate", indication) } }
                 if assignment.requests.iter().any(|request| !request.condition.is_empty()) {
-                    <small><code>{ "times(name)" }</code>{ " counts how often that request or indication has happened at the process." }</small>
+                    <small><code>{ "times(name)" }</code>{ " counts how many times that request or indication has happened at the process." }</small>
                 }
             }
         </div>

@@ -94,8 +94,8 @@ fn explained(shown: &Shown, index: u8, view: &ExplanationView, dispatch: &Callba
             <p class={classes!("verdict-box", is_violated.then_some("is-violated"))}>{ with_names(shown, &property.sentence) }</p>
             if !view.events.is_empty() {
                 <p class="hint">{ match view.events.len() {
-                    1 => format!("Only one of the {step_count} steps is needed to explain this."),
-                    count => format!("{count} of the {step_count} steps are needed to explain this."),
+                    1 => format!("Only one of the {step_count} steps is needed to explain this result."),
+                    count => format!("{count} of the {step_count} steps are needed to explain this result."),
                 } }</p>
                 <ol class="explained-steps">
                     for (number, (event, sentence)) in (1..).zip(&view.events) {
@@ -110,7 +110,7 @@ fn explained(shown: &Shown, index: u8, view: &ExplanationView, dispatch: &Callba
                 <div class="verbs is-wide">{ text_button(dispatch, rule.restore.clone(), "boxed", html! { "Replay with the rule on" }) }</div>
             }
             if is_violated {
-                <Disclosure class="tool-fold" summary={html! { "All the events that cause it" }}>{ causes(shown, &property.name, dispatch) }</Disclosure>
+                <Disclosure class="tool-fold" summary={html! { "All events that led to the violation" }}>{ causes(shown, &property.name, dispatch) }</Disclosure>
                 if shown.live.is_none() && shown.recording().plan().recorded.is_none() {
                     { result_row("When was it too late?", false, TooLateMessage::Ask, dispatch) }
                 }

@@ -52,7 +52,7 @@ pub fn next_up(shown: &Shown, dispatch: &Callback<Input>) -> Html {
                 </Disclosure>
             }
             if !blocked.is_empty() {
-                <Disclosure class="tool-fold" summary={html! { "Not possible now, and why" }}>
+                <Disclosure class="tool-fold" summary={html! { "Events that can't happen now" }}>
                     <Rows rows={blocked} skipped={NUMBERED_ROWS} dispatch={dispatch.clone()} />
                 </Disclosure>
             }

@@ -59,7 +59,7 @@ fn matches(shown: &Shown, filter: &EventFilter, dispatch: &Callback<Input>) -> H
     let count = found.found.unwrap_or_default();
     let status = match found.searched {
         None => format!("{count} of the {} steps so far match.", shown.recording().last() + 1),
-        Some((from, to)) => format!("{count} found between step {from} and step {to}."),
+        Some((from, to)) => format!("Matches between steps {from} and {to}: {count}."),
     };
     let button = |name: &'static str, message: EventFilterMessage| {
         text_button(dispatch, message.into(), "boxed", html! { name })

@@ -181,7 +181,7 @@ impl App {
             dispatch.emit(match text {
                 Ok(text) if name.ends_with(".orr") => ReadMessage::Files(vec![(name, text)]).into(),
                 Ok(text) => RunMessage::Open(text).into(),
-                Err(error) => PanelMessage::Say(format!("Couldn't open it: {error}.")).into(),
+                Err(error) => PanelMessage::Say(format!("Couldn't open the file: {error}.")).into(),
             });
         });
     }

@@ -25,8 +25,8 @@ use crate::ui::widgets::text_field::{TextField, TextKind};
 pub fn list(session: &Session, dispatch: &Callback<Input>) -> Html {
     let (own, shipped) = session.workspace.lectures.lecture_list();
     let first_step = match session.has_opened_run() {
-        true => format!("Its first slide is the run “{}”", session.run.title),
-        false => "Its first slide is an example, which you can remove later".to_owned(),
+        true => format!("The first slide will be the run “{}”", session.run.title),
+        false => "The first slide will be an example, which you can remove later".to_owned(),
     };
     html! {
         <>

@@ -87,7 +87,7 @@ pub fn panel(session: &Session, dispatch: &Callback<Input>) -> Html {
                     _ => None,
                 })), scheduling_options) }
                 <FieldLabel>{ "Budget for faults and other events" }
-                    <input class="field" value={checks.budget.clone()} placeholder="default: everything that its assumptions allow"
+                    <input class="field" value={checks.budget.clone()} placeholder="default: everything that the assumptions allow"
                         title={format!("For example, crashes=1,timers=2. The available names are {}. Give each one a number or the word “any”. Any kind of event that you don't list won't happen.", budget_words())}
                         aria-invalid={aria_invalid(&budget_error)} aria-describedby={aria_invalid(&budget_error).map(|_| "wrong-budget")}
                         onchange={on_change(dispatch, CheckMessage::Budget)} />

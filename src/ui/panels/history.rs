@@ -104,7 +104,9 @@ fn on_file_chosen(dispatch: Callback<Input>) -> Callback<Event> {
         browser::read_file(&file, move |text| {
             dispatch.emit(match text {
                 Ok(text) => HistoryMessage::Read { name, text }.into(),
-                Err(error) => SessionMessage::Panel(PanelMessage::Say(format!("Couldn't open it: {error}."))).into(),
+                Err(error) => {
+                    SessionMessage::Panel(PanelMessage::Say(format!("Couldn't open the history: {error}."))).into()
+                }
             });
         });
     })

@@ -53,7 +53,7 @@ pub fn page(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) ->
                     <TextField label="Title" value={form.title.clone()} placeholder={DEFAULT_TITLE} limit={MAX_TITLE_CHARS} on_text={send.reform(SheetMessage::Title)} />
                     <TextField label="Seed (change it to get different problems)" value={form.seed.clone()} kind={TextKind::Number} on_text={send.reform(SheetMessage::Seed)} />
                     { switch("A different version for each student", "", form.is_personal, send.reform(|_| SheetMessage::TogglePersonal)) }
-                    <label hidden={!form.is_personal}><span class="label">{ "Student IDs for printing, one on each line" }</span>
+                    <label hidden={!form.is_personal}><span class="label">{ "Student IDs for printing, one per line" }</span>
                         <textarea class="field mono" rows="3" spellcheck="false" value={form.students.clone()} oninput={on_students} /></label>
                     { conventions(form.conventions, &send.reform(SheetMessage::Conventions)) }
                     <h2>{ format!("Problems: {} of up to {MAX_PROBLEMS}", form.kinds.len()) }</h2>
@@ -125,7 +125,7 @@ fn output(form: &SheetForm, link: &Scope<App>, dispatch: &Callback<Input>) -> Ht
         (form.to_sheet().map_err(Into::into).and_then(Homework::of_sheet), printed_versions(form));
     let status = match &homework {
         Err(_) if form.kinds.is_empty() => "Choose how many problems you want of each type.".to_owned(),
-        Err(error) => format!("The sheet can't be made: {error}."),
+        Err(error) => format!("Couldn't create the sheet: {error}."),
         Ok(homework) => {
             let printing = match versions.as_ref().map(Vec::len) {
                 Ok(1) => "The answer key prints on separate pages.".to_owned(),

@@ -38,7 +38,7 @@ fn events() -> Vec<Entry> {
         (
             Symbol::ThisStep,
             "Yellow",
-            "This highlights the current step's message and event, along with the cells that changed.",
+            "Yellow highlights the current step's message and event, along with the cells that changed.",
         ),
         (
             glyph(GlyphKind::Star, Tone::Hue(Hue::Green)),

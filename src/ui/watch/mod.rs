@@ -114,7 +114,7 @@ fn summary(shown: &Shown, summary: &SummaryView, dispatch: &Callback<Input>) -> 
             <h2>{ summary.takeaway.clone() }</h2>
             <ul>
                 for (sentence, was_wrong) in summary.outcomes.iter() {
-                    <li>{ sentence.clone() }if *was_wrong { <small>{ "you expected something else" }</small> }</li>
+                    <li>{ sentence.clone() }if *was_wrong { <small>{ "you predicted a different outcome" }</small> }</li>
                 }
             </ul>
             <p class="summary-next">

@@ -34,7 +34,7 @@ pub fn progress_notice(session: &Session, dispatch: &Callback<Input>) -> Html {
     let (replayed_events, total_events) = opening.progress();
     html! {
         <div class="notice opening">
-            <span role="status">{ "Orrery is replaying the run from the start to open it." }</span>
+            <span role="status">{ "To open this run, Orrery is replaying it from the start." }</span>
             <progress aria-label="Events replayed" value={replayed_events.to_string()} max={total_events.to_string()} />
             <span aria-hidden="true">{ format!("{replayed_events} of {total_events}") }</span>
             { text_button(dispatch, SessionMessage::Run(RunMessage::Opening(OpenMessage::Stop)), "boxed", html! { "Stop" }) }

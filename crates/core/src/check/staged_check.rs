@@ -138,7 +138,7 @@ pub struct SearchCoverage {
 impl SearchCoverage {
     /// Descriptions of the behaviour that the budget excluded.
     pub fn coverage_gaps(&self) -> Vec<&'static str> {
-        let gaps = [(self.has_unfired_timer, "no timer fires"), (self.has_unmade_request, "nothing is requested")];
+        let gaps = [(self.has_unfired_timer, "no timer fires"), (self.has_unmade_request, "no request is made")];
         gaps.into_iter().filter_map(|(applies, gaps)| applies.then_some(gaps)).collect()
     }
 }

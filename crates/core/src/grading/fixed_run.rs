@@ -111,8 +111,8 @@ impl FixedRun {
         match self.stage.max_messages {
             Some(most) if self.messages > most.into() => {
                 let sent = if world.is_over() { sent } else { format!("at least {sent}") };
-                let explanation =
-                    "Every property held, but each message from one process to another counts toward the limit";
+                let explanation = "Every property held, but the run sent too many messages. Each message from one \
+                                   process to another counts toward the limit";
                 StageOutcome::failed(format!("the run sends {sent}, but the limit is {most}"), explanation, Some(run))
             }
             Some(_) => StageOutcome::passed(format!("every property held, with {sent}")),

@@ -101,7 +101,7 @@ impl StageOutcome {
         let summary = match steps {
             Some(0) => format!("“{}” is violated from the start", info.name),
             Some(steps) => format!("“{}” is violated in {}", info.name, counted(steps.into(), "step")),
-            None => format!("“{}” isn't reached in a run that never settles", info.name),
+            None => format!("“{}” stays unsatisfied in a run that never settles", info.name),
         };
         let explanation = match world.property_status(property) {
             PropertyStatus::Broken { violation, .. } => as_sentence(&violation.sentence),

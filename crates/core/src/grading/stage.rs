@@ -80,13 +80,14 @@ fn read_stage(teacher: &Definition, declaration: &StageDeclaration) -> Result<St
             format!("Searches up to {states}. {assumptions}")
         }
         Some(_) if !plan.script.iter().all(|entry| Act::of(&entry.act).is_request()) => {
-            return Err(expected(line, "only requests in a script that is searched; move faults to another stage"));
+            return Err(expected(line, "only requests in a scripted “search” stage; move faults to another stage"));
         }
         Some(_) if declaration.has_own_faults || script.iter().any(is_fault) => {
-            return Err(expected(line, "no faults with a script that is searched; move them to another stage"));
+            return Err(expected(line, "no faults in a scripted “search” stage; move them to another stage"));
         }
         Some(_) if declaration.assumptions.timing == Some(Synchrony::Synchronous) => {
-            let wanted = "either “synchronous” or a script that is searched; remove the script or the “search” line";
+            let wanted =
+                "no “synchronous” assumption in a scripted “search” stage; remove the script or the “search” line";
             return Err(expected(line, wanted));
         }
         Some(_) => {

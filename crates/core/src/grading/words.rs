@@ -44,7 +44,7 @@ pub fn describe_assumptions(assumptions: Assumptions, max_crashes: Option<u8>) -
     };
     let timing = match assumptions.timing {
         Some(Synchrony::Synchronous) => "Delays are bounded.",
-        Some(Synchrony::PartiallySynchronous) => "Delays are bounded, but only eventually.",
+        Some(Synchrony::PartiallySynchronous) => "Delays are eventually bounded.",
         _ => "A message can take any amount of time.",
     };
     format!("{failures} {links} {timing}")

@@ -124,7 +124,7 @@ impl Definition {
         if indications.iter().any(|name| name == needed) {
             return Ok(());
         }
-        let wanted = format!("a store that a client uses; report each {needed} with “indicate {needed}”");
+        let wanted = format!("a client that uses the store; report each {needed} with “indicate {needed}”");
         fail(location, ErrorKind::Missing { wanted })
     }
 }

@@ -138,7 +138,7 @@ pub enum ErrorKind {
     NoUnit { number: i64 },
     #[error("a range must start with the smaller number")]
     DescendingRange,
-    #[error("a request's argument must be from 0 to 4294967295")]
+    #[error("a request's argument must be between 0 and 4294967295")]
     InvalidRequestRange,
     #[error("a parameter's default, minimum, and maximum must either all have units or all be plain numbers")]
     MixedUnits,

@@ -169,7 +169,7 @@ impl Scope<'_> {
     pub(super) fn resolve_draw_statement(&mut self, draw: &mut DrawStatement) -> ParseResult<()> {
         let Some(picture) = self.declared.program.picture.as_ref().filter(|_| self.region == CodeRegion::Picture)
         else {
-            return fail_missing(self.location, "another statement; move “draw” into the section “picture”");
+            return fail_missing(self.location, "another statement; move “draw” into the “picture” section");
         };
         draw.form = meaning_of(&draw.name, "part for this kind of picture", Form::all_in(picture.kind))?;
         let (fewest, most) = draw.form.arity();

@@ -266,7 +266,7 @@ impl Scope<'_> {
             if let Some(group) = program.role(Some(*role)).filter(|role| role.count.is_some()) {
                 let Name { name: group, .. } = &group.name;
                 let wanted = format!(
-                    "one process; {group} is a set, so write something such as {group}[1] or “p for p in {group}”"
+                    "one process; {group} is a set, so write something like {group}[1] or “p for p in {group}”"
                 );
                 return fail(object.location, ErrorKind::Missing { wanted });
             }
@@ -293,7 +293,7 @@ impl Scope<'_> {
         let sees_processes = self.region.sees_all_processes() || self.region == CodeRegion::Function;
         let known = variables.iter().filter(|_| sees_processes).chain(fields).map(String::as_str);
         if fields.is_empty() && !sees_processes {
-            let wanted = format!("the field of a record; declare one with a line such as “record Item({name})”");
+            let wanted = format!("a record field; declare a record with a line such as “record Item({name})”");
             return fail(*location, ErrorKind::Missing { wanted });
         }
         let of = match (sees_processes, fields.is_empty()) {

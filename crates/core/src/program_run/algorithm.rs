@@ -239,7 +239,7 @@ impl DynAlgorithm for ProgramAlgorithm {
         let mut handlers = program.handlers_for(role, input.event()).peekable();
         let has_handler = handlers.peek().is_some();
         if has_handler && self.declared_arguments(offer)?.iter().any(|it| it.value_in(argument) > it.max) {
-            return Some("its argument is a process that this run doesn't have");
+            return Some("its argument names a process that isn't in this run");
         }
         if handlers.any(|handler| handler.code.condition.is_none()) {
             return None;

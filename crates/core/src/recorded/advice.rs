@@ -26,7 +26,8 @@ pub(super) fn check_process_field(lines: &[EventLine<'_>], choices: &FieldChoice
         member.map_or(String::new(), |key| format!(", such as “{}”", sanitise_line(&format!("{name}.{key}"))));
     let name = sanitise_line(name);
     Err(RecordedError::Form(format!(
-        "the field “{name}” holds an object or a list, so it can't name a process; choose a field with a name{example}"
+        "the field “{name}” holds an object or a list, so it can't name a process; choose a field that holds a \
+         name{example}"
     )))
 }
 

@@ -254,7 +254,7 @@ impl RunBuilder {
         let text = if strict {
             let names: Vec<String> = path.iter().map(|event| self.event_label(lanes, *event)).collect();
             let (from, to) = (self.event_label(lanes, sent), self.event_label(lanes, event));
-            format!("{from} can't send to {to} because {to} happened before it ({}).", names.join(" → "))
+            format!("{from} can't send to {to} because {to} happened before {from} ({}).", names.join(" → "))
         } else {
             let known = &self.run.events[event as usize];
             let name = &self.run.processes[known.process.index()].name;

@@ -33,7 +33,8 @@ pub fn infer_messages(builder: &mut RunBuilder) {
         let lane = &mut lanes[event.process.index()];
         if let Some((last_event_up_to, _)) = lane.last().filter(|(last_event_up_to, _)| *last_event_up_to >= value) {
             let name = &builder.run.processes[event.process.index()].name;
-            let text = format!("{name}'s clock doesn't advance: its own entry is {value} after {last_event_up_to}.");
+            let text =
+                format!("{name}'s clock doesn't advance: its own entry was {last_event_up_to} and is now {value}.");
             remarks.push((event.line, event_index, text));
             continue;
         }
@@ -83,9 +84,8 @@ pub fn infer_messages(builder: &mut RunBuilder) {
     }
     for (process, (line, event, value, entry)) in log_gaps {
         let name = &builder.run.processes[usize::from(process)].name;
-        let text = format!(
-            "this clock counts {value} events at {name}, but the log is missing the events after event {entry}."
-        );
+        let text =
+            format!("this clock counts {value} events at {name}, but the log is missing those after event {entry}.");
         remarks.push((line, event, text));
     }
     for (line, event, text) in remarks {

@@ -178,7 +178,7 @@ fn inferred_lanes_remark(builder: &RunBuilder, traced_count: usize) -> String {
     };
     let their = if inferred.len() == 1 { "its" } else { "their" };
     format!(
-        "The trace has no spans from {}{more}, so {their} events and their order are inferred from the callers' spans.",
+        "The trace has no spans from {}{more}, so the sequence of {their} events is inferred from the callers' spans.",
         names.join(", ")
     )
 }

@@ -35,8 +35,11 @@ pub fn write_tikz(run: &RecordedRun, stamps: &[String]) -> String {
     let may_be_too_wide = rows.0.len() > 1 || rows.0.iter().any(|row| row.width > 0.75 * TEXT_WIDTH);
     let pictures: Vec<String> = rows.0.iter().map(|row| picture(&row.commands, may_be_too_wide)).collect();
     let pictures = pictures.join("\\par\\bigskip\n");
-    let engine_hint =
-        if pictures.chars().all(is_portable_char) { "" } else { ", and LuaLaTeX with a font that has all letters" };
+    let engine_hint = if pictures.chars().all(is_portable_char) {
+        ""
+    } else {
+        ", and LuaLaTeX with a font that covers every character used"
+    };
     let text = format!("% Needs \\usepackage{{tikz}}{engine_hint}\n{pictures}");
     embedded_source::embed_source(text, "%", &write_text(run))
 }

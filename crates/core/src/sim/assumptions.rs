@@ -82,7 +82,7 @@ pub enum UnmetAssumption {
     Unfair { which: AffectedLinks },
     #[error("assumes that no message is lost, but {which} corrupts {share} in every 1,000, and those are discarded")]
     Corruption { which: AffectedLinks, share: u16 },
-    #[error("assumes that no message is lost, but {which} is down for {share} thousandths of the time")]
+    #[error("assumes that no message is lost, but {which} is down for {share}/1,000 of the time")]
     Flapping { which: AffectedLinks, share: u16 },
     #[error("assumes that no message is lost, but entry {entry} of the script {deed}")]
     LossByHand {

@@ -148,7 +148,7 @@ impl Monitor {
 
     fn answer(&mut self, caller: Caller, result: Item) -> Result<(), ClientVerdict> {
         if self.is_guessing {
-            let wrong_guess = ClientVerdict::Unknown("the likeliest order doesn't explain the answers");
+            let wrong_guess = ClientVerdict::Unknown("the likeliest order doesn't explain the results");
             return if self.orders.guess_answer(caller, result) { Ok(()) } else { Err(wrong_guess) };
         }
         self.orders.answer(caller, result).map_err(|rejection| match rejection {

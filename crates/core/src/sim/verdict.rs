@@ -29,7 +29,7 @@ pub enum Skip {
 pub enum Undecided {
     #[error("the run was cut short because {0}")]
     CutShort(Limit),
-    #[error("it wasn't judged because {0}")]
+    #[error("it wasn't checked because {0}")]
     Skipped(Skip),
 }
 
@@ -48,8 +48,8 @@ impl SkippedEvents {
     pub fn caveat(&self) -> String {
         let events = if self.count == 1 { "1 event".to_owned() } else { format!("{} events", self.count) };
         match &self.reason {
-            Skip::Down(process) => format!("but it wasn't judged at {events} because {process} was down"),
-            reason => format!("but it wasn't judged at {events} because {reason}"),
+            Skip::Down(process) => format!("but it wasn't checked at {events} because {process} was down"),
+            reason => format!("but it wasn't checked at {events} because {reason}"),
         }
     }
 }

@@ -79,7 +79,7 @@ fn draw(block: &FigureBlock<'_>, picture: Picture, event: u32) -> Result<(Displa
     match figure.data.failure {
         Some(failure) => Err(failure),
         None if figure.is_cut => {
-            Err(format!("at event {event}, the picture doesn't fit on a phone; shorten its texts"))
+            Err(format!("at event {event}, the picture doesn't fit on a phone; shorten its labels"))
         }
         None => Ok((figure.list, describe_picture(&figure.data))),
     }

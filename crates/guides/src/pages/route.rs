@@ -62,8 +62,8 @@ pub fn route(library: &Library, assets: &Assets) -> Route {
     let coverage = match (rows.len(), partly) {
         (all, 0) if covered == all => format!("Orrery covers {covered} of the {all} sections."),
         (all, _) => format!(
-            "Orrery has a guide or a run for {covered} of the {all} sections listed, and it covers {partly} of those only \
-             in part. The gaps are marked, so that you know what to study from the book alone."
+            "Orrery has a guide or a run for {covered} of the {all} sections listed, including {partly} that \
+             are only partly covered. The gaps are marked so that you know where to rely on the book."
         ),
     };
     let html = Frame { assets, root: ROOT, title: TITLE, description: DESCRIPTION }.page(&format!(

@@ -74,9 +74,13 @@ pub fn check(page: &Page, section: &SourceSection<'_>, mistakes: &mut Mistakes) 
 
 fn check_start(page: &Page, section: &str, kind: &str, title: &str) -> Result<(), String> {
     match kind {
-        PROOF if title.is_empty() => Err("missing title; expected \":::proof\" and what it proves".to_owned()),
+        PROOF if title.is_empty() => {
+            Err("missing title; expected \":::proof\" followed by the claim to prove".to_owned())
+        }
         PROOF if page.algorithm.is_some() && section != ARGUMENT => Err(format!("move this proof to \"{ARGUMENT}\"")),
-        SOLUTION if !title.is_empty() => Err("a solution has no title; start its text on the next line".to_owned()),
+        SOLUTION if !title.is_empty() => {
+            Err("a solution can't have a title; start its text on the next line".to_owned())
+        }
         SOLUTION if section != EXERCISES => Err(format!("move this solution to \"{EXERCISES}\"")),
         PROOF | SOLUTION => Ok(()),
         _ => Err(unknown("kind of part", kind, [PROOF, SOLUTION])),

@@ -96,7 +96,7 @@ pub fn count_links(events: &[Located<'_>], kinds: &[&str]) -> usize {
 
 pub fn check_outline(page: &Page, form: &Form, sections: &[SourceSection<'_>], mistakes: &mut Mistakes) {
     let (is_guide, expected) = (page.algorithm.is_some(), &form.sections);
-    let order = format!("the sections are, in order: {}", expected.join(", "));
+    let order = format!("expected these sections, in order: {}", expected.join(", "));
     let mut next = 0;
     for section @ SourceSection { title, line, events } in sections {
         match expected.iter().position(|known| known == title) {

@@ -88,7 +88,7 @@ fn build(count: u16, down: &[ProcessId], starter: ProcessId) -> Option<Problem> 
     let field = |((name, rule), total)| Field::new(name, Entry::Number(""), total, rule);
     let steps = [
         format!(
-            "Processes {} each send ELECTION to every higher process. That makes {} = {elections} messages.",
+            "Processes {} each send ELECTION to every process with a higher ID. That makes {} = {elections} messages.",
             with_and(&texts(&candidates)),
             texts(terms).join(" + ")
         ),
@@ -96,14 +96,17 @@ fn build(count: u16, down: &[ProcessId], starter: ProcessId) -> Option<Problem> 
             "Of those messages, {} go to a crashed process. The other {answers} are answered with ALIVE.",
             elections - answers
         ),
-        format!("Process {winner} gets no answer, so it wins and sends COORDINATOR to the {announcements} below it."),
+        format!(
+            "Process {winner} gets no answer, so it wins and sends COORDINATOR to every process with a lower ID \
+             ({announcements} in total)."
+        ),
     ];
     Some(Problem {
         ask: "How many messages of each type are sent?".to_owned(),
         situation: format!("{starter} starts a bully election while {crashed}. No other process crashes or recovers."),
-        conventions: "ELECTION goes to every higher process, and COORDINATOR goes to every lower one. Messages to \
-                      crashed processes count. No process starts more than one election, and every ALIVE arrives \
-                      before the timeout."
+        conventions: "ELECTION goes to every process with a higher ID, and COORDINATOR goes to every process with a \
+                      lower ID. Include messages sent to crashed processes. No process starts more than one election, \
+                      and every ALIVE arrives before the timeout."
             .to_owned(),
         figures: vec![figure],
         fields: TYPES.into_iter().zip(texts(totals)).map(field).collect(),

@@ -112,7 +112,7 @@ fn story(simulation: &Simulation, transaction: &Transaction) -> Option<(Figure, 
     };
     let votes = match transaction.refuser {
         Some(refuser) => format!("{refuser} votes no, and the others vote yes"),
-        None => "Every participant that receives it votes yes".to_owned(),
+        None => "Every participant that receives PREPARE votes yes".to_owned(),
     };
     let moment = match transaction.crash {
         Crash::AfterSends(..=3) => "before it sends anything else".to_owned(),
@@ -165,7 +165,7 @@ fn build(transaction: &Transaction) -> Option<Problem> {
     let aborts = Diagnosis::new(
         "cohort-timeout-abort",
         "aborting while in doubt",
-        "After voting yes, a participant can't abort alone.",
+        "After voting yes, a participant can't abort on its own.",
         "For all the participant knows, the coordinator may have decided to commit, so a timeout only makes it ask \
          the others.",
     );

@@ -53,7 +53,7 @@ fn build(period: u32, timeout: u32, crash: u32) -> Option<Problem> {
         "from-send",
         "when a timeout starts",
         "The timeout starts when the heartbeat arrives.",
-        "You counted from the moment when B sent its last heartbeat.",
+        "You counted from the moment B sent its last heartbeat.",
     );
     Some(Problem {
         ask: "When does A suspect B?".to_owned(),

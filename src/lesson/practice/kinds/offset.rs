@@ -86,7 +86,7 @@ fn build(exchange: &Exchange) -> Option<Problem> {
              therefore {t3} + {error} − {t4} = {offset} ms."
         ),
         format!(
-            "The reply could have taken anything from 0 to {delay} ms, so the estimate is off by at most {delay} / 2 \
+            "The reply could have taken anywhere from 0 to {delay} ms, so the estimate is off by at most {delay} / 2 \
              = {error} ms."
         ),
     ];

@@ -189,7 +189,8 @@ fn build(proposals: &Proposals) -> Option<Problem> {
                 "Already chosen",
                 Entry::Word([values, texts(["none"])].concat()),
                 chosen_text,
-                "Count the acceptors of each ballot separately, including those that the proposer didn't hear from.",
+                "For each ballot, count the acceptors that accepted it, including those that the proposer \
+                 didn't hear from.",
             ),
         ],
         misconceptions: misconceptions(proposals, &votes, &reported)?,

@@ -139,8 +139,8 @@ fn build(terms: &Terms) -> Option<Problem> {
             "Servers that can win",
             Entry::Set(texts(SERVERS)),
             list(&elected),
-            "A server votes for a candidate whose log is at least as up to date as its own, so an equal log counts \
-             too.",
+            "A server votes for a candidate whose log is at least as up to date as its own, so an identical \
+             log is good enough.",
         )],
         misconceptions: misconceptions(ends),
         hint: "Rank the logs by the term of their last entry, and then by their length.".to_owned(),

@@ -113,7 +113,10 @@ fn build(schedule: &[Access]) -> Problem {
         steps.push(Step { focus: texts([first + 1, second + 1]), ..Step::new(text, &[]) });
     }
     let verdict = match is_serializable {
-        true => format!("The graph has no cycle, and every edge points forward in {}.", accepted.join(" and in ")),
+        true => format!(
+            "The graph has no cycle, and every edge points forward in the order {}.",
+            accepted.join(" and in the order ")
+        ),
         false => {
             format!(
                 "The graph has the cycle {}, so no serial order is equivalent. Any cycle is a valid answer.",

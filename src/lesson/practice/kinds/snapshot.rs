@@ -173,7 +173,7 @@ fn misconceptions(plan: Plan, instant: [u32; 9]) -> Option<Vec<Misconception>> {
         "at-start",
         "when each process records",
         "Each bank records its balance when its first marker arrives.",
-        "You gave the balances at the moment when the snapshot starts, but only the initiator knows about the snapshot \
+        "You gave the balances at the moment the snapshot starts, but only the initiator knows about the snapshot \
          at that point.",
     );
     let mistaken = Simulation::new(ALGORITHM, plan.variant(no_channels.id), END)?;
@@ -199,7 +199,10 @@ fn steps(simulation: &Simulation, payments: &[Payment], state: [u32; 9]) -> Vec<
             sum += &format!(" = {}", state[bank.index()]);
         }
         let cause = if steps.is_empty() { "starts the snapshot" } else { "receives its first marker" };
-        steps.push(Step::new(format!("{bank} {cause} at {now} ms and records {MONEY}{sum}."), &[bank.index()]));
+        steps.push(Step::new(
+            format!("{bank} {cause} at {now} ms and records a balance of {MONEY}{sum}."),
+            &[bank.index()],
+        ));
     }
     for (blank, (from, to)) in (BANKS.len()..).zip(CHANNELS).filter(|(blank, _)| state[*blank] > 0) {
         let (channel, amount) = (format!("{from}→{to}"), state[blank]);

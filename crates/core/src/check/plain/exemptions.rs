@@ -34,7 +34,7 @@ pub(super) fn not_explored(
     }
     for property in remarks.excused.iter().chain(remarks.waits.keys()) {
         let is_new = remarks.skipped.iter().all(|(skipped, _)| skipped != property);
-        list.add(is_new, format!("{} in runs in which it isn't guaranteed", quoted_name(world, *property)));
+        list.add(is_new, format!("{} in runs where it isn't guaranteed", quoted_name(world, *property)));
     }
     for property in &remarks.slow {
         let name = quoted_name(world, *property);
@@ -82,19 +82,19 @@ impl List<'_> {
             rules.actors.len() < self.world.hosts().len(),
             format!("requests and crashes at more than {} of the processes, except in random runs", rules.actors.len()),
         );
-        self.add(plan.network.fifo && !rules.reorders, "messages that overtake each other (it assumes FIFO links)");
+        self.add(plan.network.fifo && !rules.reorders, "messages that overtake each other (FIFO links are assumed)");
         let network_faults = if rules.loses { "duplicated" } else { "lost or duplicated" };
-        self.add(!rules.duplicates, format!("{network_faults} messages (it assumes reliable links)"));
+        self.add(!rules.duplicates, format!("{network_faults} messages (reliable links are assumed)"));
         let longest = plan.network.delay.bounds().1;
         let longest = longest.map_or_else(|| "the network's delays".to_owned(), |micros| Time(micros).to_string());
-        self.add(is_timed, format!("messages that take longer than {longest} (it assumes a synchronous system)"));
+        self.add(is_timed, format!("messages that take longer than {longest} (a synchronous system is assumed)"));
         self.add(
             rules.hints.has_minimum_delay && rules.shortest_delay > 0 && (is_timed || rules.reads_clock),
-            format!("messages that take less than {} (it assumes a minimum delay)", Time(rules.shortest_delay)),
+            format!("messages that take less than {} (a minimum delay is assumed)", Time(rules.shortest_delay)),
         );
         let crashes = counted(rules.max_crashes, "crash", "crashes");
         match rules.failures {
-            FailureModel::None => self.add(true, "crashes (it assumes no failures)"),
+            FailureModel::None => self.add(true, "crashes (the algorithm assumes no failures)"),
             _ if rules.max_crashes == 0 => self.add(true, "crashes"),
             _ if rules.hints.max_crashes.is_some() => self.add(true, format!("more than {crashes}")),
             _ => self.add(
@@ -105,8 +105,8 @@ impl List<'_> {
         let can_crash = rules.max_crashes > 0;
         for role in rules.hints.roles.iter().filter(|role| can_crash && role.failures < rules.failures) {
             let phrase = match role.failures {
-                FailureModel::None => format!("crashes of {} (it assumes no failures in that role)", role.name),
-                _ => format!("restarts of {} (it assumes crash-stop in that role)", role.name),
+                FailureModel::None => format!("crashes of {} (that role is assumed not to fail)", role.name),
+                _ => format!("restarts of {} (that role is assumed to be crash-stop)", role.name),
             };
             self.add(true, phrase);
         }
@@ -128,7 +128,7 @@ impl List<'_> {
             let name = quoted_name(self.world, goal.property);
             self.add(
                 goal.failures < rules.failures,
-                format!("{name} with the failures that this property doesn't tolerate"),
+                format!("{name} under failures that this property doesn't tolerate"),
             );
             self.add(is_fair_loss && !rules.duplicates, format!("{name} with lost or duplicated messages"));
         }
@@ -146,10 +146,10 @@ impl List<'_> {
         let awaited: Vec<String> = awaited.collect();
         self.add(
             !awaited.is_empty(),
-            format!("liveness in runs without the requests that it waits for ({})", awaited.join(", ")),
+            format!("liveness in runs without the required requests ({})", awaited.join(", ")),
         );
         self.add(rules.max_crashes > 0 && rules.recovers(), "liveness while a crashed process stays down");
-        self.add(rules.hints.is_open_ended, "liveness properties that come true and then turn false again");
+        self.add(rules.hints.is_open_ended, "liveness properties that become true and then false again");
         let can_lose_majority = |group: &Vec<ProcessId>| {
             let stopping = group.iter().filter(|it| rules.can_crash(**it) && !rules.can_restart(**it)).count();
             2 * stopping.min(usize::from(rules.max_crashes)) >= group.len()
@@ -158,13 +158,16 @@ impl List<'_> {
         if rules.pace == SchedulingMode::Clock {
             return;
         }
-        self.add(rules.reads_clock, "endless loops in which events don't happen on schedule (it reads its clock)");
+        self.add(
+            rules.reads_clock,
+            "endless loops in which events don't happen on schedule (the algorithm reads the clock)",
+        );
         if !rules.reads_clock && explored.iter().any(|search| search.wants_timers) {
             match liveness.iter().find(|goal| goal.timing != Synchrony::Asynchronous) {
-                Some(_) => self.add(true, "timers that fire too early forever (it assumes partial synchrony)"),
+                Some(_) => self.add(true, "timers that keep firing too early (partial synchrony is assumed)"),
                 None => self.add(
                     !rules.hints.is_open_ended,
-                    "timers that fire too early forever, if the liveness properties come true in between",
+                    "timers that keep firing too early, if the liveness properties become true in between",
                 ),
             }
         }
@@ -181,7 +184,7 @@ impl List<'_> {
             let is_reached = own().any(|search| search.stage == stage || search.settles(rules, &bounds));
             self.add(
                 !is_needless && !is_reached,
-                format!("{freedom}, except in single runs (the search didn't get that far)"),
+                format!("{freedom}, except in individual runs (the search didn't get that far)"),
             );
         }
     }

@@ -11,7 +11,7 @@ use crate::model::Synchrony;
 const LAST_LINEAR_LEVEL: u8 = 30;
 /// The level after which a stage stops growing.
 pub(super) const MAX_LEVEL: u8 = LAST_LINEAR_LEVEL + 4;
-/// The greatest number of requests in a search that tries every value of a large range.
+/// The greatest number of requests in a search that tries every value in a large range.
 const MAX_REQUESTS_WITH_LARGE_RANGES: u8 = 2;
 
 /// The bounds of one search.
@@ -117,8 +117,8 @@ impl Stage {
         Some(match self {
             Stage::InOrder | Stage::ManyRequests | Stage::ManyTimeouts | Stage::EdgeValues => return None,
             Stage::AnyOrder => "other orders of events",
-            Stage::AllValues => "other values of requests and draws",
-            Stage::LargeRanges => "every value of a large range",
+            Stage::AllValues => "other request values and random draws",
+            Stage::LargeRanges => "every value in a large range",
             Stage::Time => "jumps in time",
             Stage::Loss => "lost messages",
             Stage::Duplication => "duplicated messages",

@@ -29,7 +29,7 @@ pub enum AssignmentProblem {
     SetByAssignment { what: &'static str },
     #[error("a submission can't contain “{word}”, so remove this line")]
     NotInSubmission { word: String },
-    #[error("the assignment decides when a request can be made and with which values, so remove this {what}")]
+    #[error("the assignment decides when a request can be made and which values it takes, so remove this {what}")]
     RestrictedRequest { what: &'static str },
     #[error("the assignment sets the number of processes, so write only “role {role}:”")]
     RoleCount { role: String },

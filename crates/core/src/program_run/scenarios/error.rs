@@ -19,7 +19,7 @@ pub struct ScenarioError {
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum ScenarioProblem {
     #[error(
-        "a line of a scenario can't start with “{word}”; start with a time, as in “300 ms crash A”, or with one of: \
+        "a line in a scenario can't start with “{word}”; start with a time, as in “300 ms crash A”, or with one of: \
          {known}"
     )]
     UnknownKeyword { word: String, known: String },
@@ -27,7 +27,7 @@ pub enum ScenarioProblem {
     Malformed { given: String, wanted: &'static str },
     #[error("unknown {of} “{name}”; {}", alternatives(known))]
     UnknownName { of: &'static str, name: String, known: Vec<String> },
-    #[error("“{keyword}” belongs to {parent}, but there is none above it; add one")]
+    #[error("“{keyword}” must follow {parent}; add one above this line")]
     Orphan { keyword: &'static str, parent: &'static str },
     #[error("“{keyword}” appears twice; remove one")]
     Repeated { keyword: &'static str },

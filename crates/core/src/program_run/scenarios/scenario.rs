@@ -242,7 +242,7 @@ impl ProgramScenario {
         let texts = annotated.chain(landmarks).chain(self.ends_at.map(|place| ("ending", place)));
         for (text, (line, event)) in texts.filter(|&(_, (_, event))| event == 0 || is_over && event > last) {
             let expected = format!("the {text} to be at an event from 1 to {last}");
-            let problem = ScenarioProblem::Unmet { expected, found: format!("it is at {event}") };
+            let problem = ScenarioProblem::Unmet { expected, found: format!("it is at event {event}") };
             errors.push(ScenarioError { line, problem });
         }
         let mut statistics = Vec::new();

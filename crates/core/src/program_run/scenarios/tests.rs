@@ -75,7 +75,7 @@ fn every_mistake_is_reported_on_its_line() {
         ("run forever", "“run 2 s” or “run 40 events”"),
         ("expect violates \"limit\"", "unknown property “limit”"),
         ("expect total(wait) between 1 and 2", "unknown statistic “total”"),
-        ("why \"Because.\"", "belongs to a question"),
+        ("why \"Because.\"", "must follow a question"),
         ("question \"What now?\" after Server receives JOBS", "unknown message “JOBS”"),
         ("answer \"Two\" if Server.serve == 2", "unknown variable “serve”"),
         ("answer \"Two\" if mean(wait) == Server.served", "can only be compared with a number"),

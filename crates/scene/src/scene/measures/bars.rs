@@ -109,7 +109,7 @@ impl Bars {
             }
             Source::Batches(batches) => {
                 let Some(batch) = batches[..batches.partition_point(|batch| batch.ended <= at)].last() else {
-                    return (Vec::new(), "none has ended yet".to_owned());
+                    return (Vec::new(), "no batch has finished yet".to_owned());
                 };
                 let bars = (1..).zip(&batch.samples).map(|(rank, value)| (format!("{rank}"), Amount::whole(*value)));
                 let [median, longest] = [(batch.samples.len() - 1) / 2, batch.samples.len() - 1]

@@ -30,7 +30,7 @@ pub fn incident_heading(recording: &Recording, incident: &Incident) -> (String, 
         Failure::KeepsTurningFalse(event) => ("keeps turning false".to_owned(), step(event) + " "),
     };
     let ending = match incident.loop_start {
-        Some(start) => format!("The steps after step {start} repeat forever. "),
+        Some(start) => format!("Everything after step {start} repeats forever. "),
         None => String::new(),
     };
     let what = with_full_stop(incident.sentence.clone());

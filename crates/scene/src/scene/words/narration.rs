@@ -124,7 +124,7 @@ fn with_violation(
         _ if is_stuck && is_move => {
             let is_sentence = fits(&what) && !is_program(&replayed.after);
             let what = if is_sentence { what + " " } else { String::new() };
-            (step, format!("{what}Nothing else will happen by itself, so the property “{property}” stays false."))
+            (step, format!("{what}Nothing else will happen on its own, so the property “{property}” stays false."))
         }
         // Only a program's author can make sense of a list of its variables.
         _ if is_stuck && narration.reason.is_empty() && lists_values && recording.plan().program.is_none() => {

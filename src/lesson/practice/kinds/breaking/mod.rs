@@ -93,7 +93,7 @@ fn build(line: &str) -> Option<Problem> {
     let goal = PropertyCondition { property: property.name.to_owned(), is: ExpectedStatus::Violated, at: None };
     let task = Task {
         situation: format!(
-            "{}: normally, {} Here, {} The property says: “{}”",
+            "{}: normally, {} In this version, {} The property to violate is: “{}”",
             card.name,
             continued(change.rule),
             continued(change.instead),
@@ -106,7 +106,7 @@ fn build(line: &str) -> Option<Problem> {
         allow: family.moves.to_vec(),
         faults: None,
         acts: Some(limit),
-        hint: format!("One solution begins like this. {}", describe_move(&run, solution.first()?)?),
+        hint: format!("Here is the first move of one solution. {}", describe_move(&run, solution.first()?)?),
         told: format!("Your run shows why {}", continued(change.rule)),
     };
     let mut steps = solution.iter().map(|decision| describe_move(&run, decision)).collect::<Option<Vec<_>>>()?;
@@ -196,7 +196,7 @@ fn diagnose(goal: &ProblemTask, moves: &[Decision]) -> Option<Diagnosis> {
         Some(step) => Diagnosis::new(
             "still-holds",
             "making the change violate a property",
-            &format!("The change mattered at step {step}, but “{label}” still holds."),
+            &format!("The changed rule made a difference at step {step}, but “{label}” still holds."),
             "Look for a way to make another process behave differently because of the change.",
         ),
     })

@@ -158,7 +158,8 @@ fn working(sketch: &Sketch, clock: Clock, event: &SketchEvent, tick: &Tick) -> T
     };
     let mut rows = vec![row(clock_before(sketch, event), &tick.before)];
     if let Some((send, message)) = event.sender.zip(tick.message.as_ref()) {
-        let merge = if clock.is_fidge() { "Raise the sender's entry and take the maximum" } else { "Take the maximum" };
+        let merge =
+            if clock.is_fidge() { "Increment the sender's entry and take the maximum" } else { "Take the maximum" };
         rows.push(row(format!("The message from {}", sketch.name(send)), message));
         rows.push(row(merge.to_owned(), &tick.merged));
     }
@@ -177,7 +178,7 @@ fn steps(sketch: &Sketch, clock: Clock, stamps: &[StampEntries], slip: Option<Sl
             let merge = match slip {
                 Some(Slip::IgnoresMessage) => "ignoring it leaves",
                 Some(Slip::Overwrites | Slip::OverwritesAll) => "copying from it gives",
-                _ if clock.is_fidge() => "with the sender's entry raised, the maximum is",
+                _ if clock.is_fidge() => "after the sender's entry is incremented, the maximum is",
                 _ => "the maximum is",
             };
             text +=
@@ -222,7 +223,8 @@ fn misconception(sketch: &Sketch, clock: Clock, correct: &[StampEntries], slip: 
             "message-plus-one",
             "the receiver's own clock",
             "the receiver's own clock was higher",
-            "A clock never goes back, so the receiver takes the maximum of its own clock and the message's timestamp.",
+            "A clock never goes backward, so the receiver takes the maximum of its own clock and the message's \
+             timestamp.",
         ),
         Slip::WrongEntry => (
             "wrong-index",
