@@ -12,7 +12,7 @@ pub const CARD: Card = Card {
     timing: Synchrony::PartiallySynchronous,
     failures: FailureModel::None,
     links: LinkGuarantee::Perfect,
-    assumes: "No clock is ever off by more than ε. Shards don't fail, because each one is replicated.",
+    assumes: "No clock is ever off by more than ε. Each shard is replicated, so it never fails.",
     roles: &[
         ("shard", "stores one variable, which is currently unlocked"),
         ("locked", "a shard whose variable is locked by a transaction"),

@@ -65,15 +65,16 @@ type Global<'a> = GlobalState<'a, Spanner>;
 fn external_consistency(view: &Global<'_>) -> Option<Violation> {
     let (client, timestamp, earlier_timestamp) = view.ghost().inversion?;
     let (timestamp, earlier_timestamp) = (Time(timestamp), Time(earlier_timestamp));
-    let sentence =
-        format!("{client} got timestamp {timestamp}, but an earlier transaction had finished with {earlier_timestamp}");
+    let sentence = format!(
+        "{client} got timestamp {timestamp}, but an earlier transaction had finished with timestamp {earlier_timestamp}"
+    );
     Some(Violation { process: Some(client), variable: "operation", sentence })
 }
 
 fn past_is_immutable(view: &Global<'_>) -> Option<Violation> {
     let (id, Spanner::Shard(shard)) = view.touched()? else { return None };
     let sentence = format!(
-        "{id} commits a write at {}, which changes a snapshot that was already read",
+        "{id} commits a write at timestamp {}, which changes a snapshot that was already read",
         Time(shard.missed_write.0?)
     );
     Some(Violation { process: Some(id), variable: "versions", sentence })

@@ -18,8 +18,9 @@ pub const CARD: Card = Card {
     timing: Synchrony::Synchronous,
     failures: FailureModel::CrashStop,
     links: LinkGuarantee::Perfect,
-    assumes: "A timeout expires only if the expected sender has crashed. A network partition violates this \
-              assumption, and the two sides might then reach different decisions. Any number of processes can crash.",
+    assumes: "A process times out only if the one that it is waiting for has crashed. A network partition violates \
+              this assumption, and the two sides might then reach different decisions. Any number of processes can \
+              crash.",
     roles: &[
         ("coordinator", "initially A; after a crash, the next live process"),
         ("participant", "hasn't voted yet (state q in the paper)"),
@@ -99,7 +100,7 @@ pub const CARD: Card = Card {
         },
         Variant {
             id: "skip-first-phase",
-            rule: "A new coordinator brings every live process into the same state as itself before it decides.",
+            rule: "A new coordinator makes every live process's state match its own before it decides.",
             instead: "A new coordinator decides immediately.",
             breaks: "agreement",
         },

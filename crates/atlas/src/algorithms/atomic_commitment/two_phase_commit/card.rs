@@ -31,7 +31,7 @@ pub const CARD: Card = Card {
         ("messages with N participants", "3N, plus N acknowledgments"),
         ("time until the participants know the decision", "3 message delays"),
         ("time until the coordinator can forget the transaction", "4 message delays"),
-        ("forced writes per commit", "2 at each participant, and 1 at the coordinator"),
+        ("forced writes per commit", "2 at each participant and 1 at the coordinator"),
     ],
     pseudocode: &[
         line("", "Coordinator"),

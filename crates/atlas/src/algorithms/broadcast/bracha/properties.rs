@@ -13,7 +13,7 @@ pub fn all() -> &'static [Property<Bracha>] {
                 }),
             Property::always(
                 "integrity",
-                "If the sender is correct, no correct process delivers anything other than its message.",
+                "If the sender is correct, no correct process delivers anything other than the sender’s message.",
                 integrity,
             )
             .with_label("only the sender’s message is delivered"),

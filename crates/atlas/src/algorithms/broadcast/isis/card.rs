@@ -16,8 +16,8 @@ pub const CARD: Card = Card {
     timing: Synchrony::Asynchronous,
     failures: FailureModel::None,
     links: LinkGuarantee::Perfect,
-    assumes: "No process may crash, because every process must propose a sequence number for every message. Messages \
-              may be reordered.",
+    assumes: "Every process must stay up, because each one proposes a sequence number for every message. Messages may \
+              be reordered.",
     roles: &[("member", "broadcasts messages, proposes sequence numbers, and delivers in the agreed order")],
     costs: &[
         ("messages", "3(N−1): a DATA, a PROPOSE, and a FINAL for each of the other processes"),

@@ -17,15 +17,15 @@ pub const CARD: Card = Card {
     timing: Synchrony::Asynchronous,
     failures: FailureModel::None,
     links: LinkGuarantee::Perfect,
-    assumes: "No process may crash, because messages can't be ordered without the sequencer. Messages may be \
-              reordered. If channels are FIFO, each sender's messages are also delivered in the order they were sent.",
+    assumes: "No process crashes. If the sequencer did, no more messages could be ordered. Messages may arrive out \
+              of order. If channels are FIFO, each sender's messages are also delivered in the order they were sent.",
     roles: &[
-        ("sequencer", "is process A, which assigns a sequence number to every message"),
+        ("sequencer", "process A, which assigns a sequence number to every message"),
         ("member", "broadcasts messages and delivers them in sequence number order"),
     ],
     costs: &[
-        ("messages, if the sequencer broadcasts", "N"),
-        ("messages, if the sender broadcasts", "2(N−1), of which only N−1 carry the payload"),
+        ("messages, if the sequencer broadcasts the payload", "N"),
+        ("messages, if the sender broadcasts the payload", "2(N−1), of which only N−1 carry the payload"),
         ("messages, if the sequencer is the sender", "N−1"),
         ("time until the last process delivers", "2 message delays, or 1 if the sequencer is the sender"),
     ],

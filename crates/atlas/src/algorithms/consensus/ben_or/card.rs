@@ -63,7 +63,7 @@ pub const CARD: Card = Card {
         ),
         Parameter::new(
             "coin",
-            "what a process does when no value is proposed: 1 flips a coin, and 0 keeps its estimate",
+            "what a process does when no value is proposed (0: keep its estimate; 1: flip a coin)",
             1,
             0..=1,
         ),

@@ -41,7 +41,7 @@ pub fn all() -> &'static [Property<BenOr>] {
                 "If every process starts with the same value, the processes decide that value.",
                 validity,
             )
-            .with_label("a unanimous input is decided"),
+            .with_label("a unanimous input always wins"),
             Property::always("one proposal a round", "All proposals in a round are for the same value.", one_proposal)
                 .with_label("at most one value is proposed per round"),
             Property::eventually(

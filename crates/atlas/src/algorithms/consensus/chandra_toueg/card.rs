@@ -49,7 +49,7 @@ pub const CARD: Card = Card {
         line(label::GO_ON, "upon timeout while waiting for DECIDE:  go to round r + 1"),
     ],
     simplified: &[
-        "The failure detector is a timeout on the coordinator that grows with each round. The paper \
+        "The failure detector suspects the coordinator after a timeout, which grows with each round. The paper \
          allows any detector of class ◇S.",
         "In the paper, a process moves to the next round as soon as it has replied. In Orrery, a process first waits \
          for the decision, which saves messages.",

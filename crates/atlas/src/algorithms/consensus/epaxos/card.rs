@@ -80,13 +80,12 @@ pub const CARD: Card = Card {
          validation-based recovery that Ryabinin, Gotsman, and Sutra designed for that quorum.",
         "A replica keeps two ballots per instance, one for its promise and one for its vote. Sutra showed that both \
          ballots are necessary.",
-        "PRE-ACCEPT goes to every replica. The fast path therefore needs replies that match the \
-         proposal, not just each other, and recovery counts only those replies (section 4.4). With \
-         three replicas, sending PRE-ACCEPT to just one other replica would avoid the second round \
-         trip even when commands conflict.",
+        "PRE-ACCEPT goes to every replica, so the fast path needs replies that match the proposal, not just each \
+         other. Recovery counts only those replies (section 4.4). With three replicas, sending PRE-ACCEPT to just one \
+         other replica would avoid the second round trip even when commands conflict.",
         "The paper’s Figure 3 considers only the replies with the highest ballot. Orrery follows the authors’ TLA+ \
-         specification, in which recovery considers every reply, and the fast path is ruled out if the command leader \
-         replies that it hasn’t committed.",
+         specification, in which recovery considers every reply. Recovery rules out a fast-path commit if the command \
+         leader replies that it hasn’t committed.",
         "Commands are writes to x or y, and they conflict if they have the same key. A no-op counts \
          as a conflict until it is committed. A write that was replaced by a no-op isn’t proposed \
          again.",
@@ -98,7 +97,7 @@ pub const CARD: Card = Card {
     ],
     parameters: &[Parameter::new(
         "patience",
-        "how long A first waits for a commit before it starts recovery, in ms (later replicas wait longer); \
+        "how long A initially waits for a commit before it starts recovery, in ms (later replicas wait longer); \
          the fast path times out after a quarter of this time",
         100,
         1..=10_000,

@@ -123,7 +123,7 @@ pub fn all() -> &'static [Property<EPaxos>] {
         &[
             Property::<EPaxos>::always(
                 "agreement",
-                "All replicas that commit an instance agree on the same command, dependencies, and sequence number.",
+                "All replicas that commit an instance agree on its command, dependencies, and sequence number.",
                 agreement,
             )
             .with_label("replicas agree on each instance")

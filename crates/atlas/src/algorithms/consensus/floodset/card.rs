@@ -39,7 +39,12 @@ pub const CARD: Card = Card {
     parameters: &[
         Parameter::new("failures", "f, the number of crashes to tolerate", 1, 0..=4),
         Parameter::new("round", "the length of a round, in ms", 20, 1..=10_000),
-        Parameter::new("inputs", "0: every process has a different input; 1: A has 1, and the others have 2", 0, 0..=1),
+        Parameter::new(
+            "inputs",
+            "0: every process has a different input; 1: A’s input is 1, and every other input is 2",
+            0,
+            0..=1,
+        ),
     ],
     variants: &[
         Variant {

@@ -28,7 +28,7 @@ pub const CARD: Card = Card {
         ("messages per view", "2(N−1): PROPOSE and VOTE"),
         (
             "time from a proposal to its commit",
-            "6 message delays at the leader three views later, and 7 at the other replicas",
+            "6 message delays at the replica that leads three views later, and 7 at the others",
         ),
         ("time for each additional command in the pipeline", "one view, or 2 message delays"),
         ("replacing a leader", "a timeout and at most N−1 NEW-VIEW messages"),
@@ -66,11 +66,11 @@ pub const CARD: Card = Card {
          ancestors, so replicas never have to fetch one.",
         "A Byzantine replica can stay silent, propose an empty block, or present older certificates from its chain, \
          and it can treat each replica differently. A Byzantine replica can’t invent commands or certificates, and it \
-         proposes only in views that a quorum has reached. Orrery relies on this restriction for progress, because a \
-         replica that votes for a block skips past that block’s view, no matter how far ahead it is.",
+         proposes only in views that a quorum has reached. Progress depends on this restriction, because voting for a \
+         block moves a replica past that block’s view, however far ahead it is.",
         "The locking and commit rules come from the paper’s event-driven version. The paper fills uncertified views \
-         with dummy blocks and requires direct parents. Orrery creates no dummy blocks. Where the paper requires a \
-         direct parent, Orrery requires the two blocks to come from consecutive views.",
+         with dummy blocks and requires direct parents. Orrery doesn’t create dummy blocks, so it requires a block and \
+         its parent to come from consecutive views.",
         "The paper leaves the choice of leaders to the pacemaker. In Orrery, each leader gets two \
          views. If each leader had only one view, a single crash among four replicas would prevent all commits, \
          because there would never be four correct leaders in a row.",

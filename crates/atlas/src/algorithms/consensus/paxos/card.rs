@@ -39,7 +39,7 @@ pub const CARD: Card = Card {
         ),
         ("time until the proposer learns the value", "4 message delays"),
         ("disk writes per ballot", "2 at each acceptor: the promise and the vote"),
-        ("messages in Fast Paxos", "N−1 ANY in advance, then N−1 PROPOSAL and N(N−1) ACCEPTED"),
+        ("messages in Fast Paxos", "N−1 ANY messages in advance, then N−1 PROPOSAL and N(N−1) ACCEPTED messages"),
         ("time until the proposer learns the value in Fast Paxos", "2 message delays; up to 4 with a collision"),
     ],
     pseudocode: &[
@@ -109,7 +109,7 @@ pub const CARD: Card = Card {
         ),
         Parameter::new(
             "backoff",
-            "a preempted proposer’s maximum wait, in ms, which is multiplied by its round number",
+            "a preempted proposer waits at most this many ms times its round number",
             40,
             0..=10_000,
         ),

@@ -31,7 +31,8 @@ pub const CARD: Card = Card {
         ("time until the client has its result", "5 message delays"),
         (
             "a view change",
-            "VIEW-CHANGE and MISSING from every replica to every other, any missing requests, and N−1 NEW-VIEW",
+            "VIEW-CHANGE and MISSING from every replica to every other, any missing requests, and N−1 NEW-VIEW \
+             messages",
         ),
     ],
     pseudocode: &[

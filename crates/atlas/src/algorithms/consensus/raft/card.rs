@@ -22,7 +22,7 @@ pub(super) const CARD: Card = Card {
         ("follower", "responds to requests from the leader and from candidates"),
         ("candidate", "is requesting votes for a new term"),
         ("leader", "accepts writes and replicates its log to the followers"),
-        ("pre-candidate", "with pre-vote, is checking whether it could win before it starts a new term"),
+        ("pre-candidate", "is checking whether it could win before it starts a new term (pre-vote only)"),
     ],
     costs: &[
         (
@@ -47,16 +47,16 @@ pub(super) const CARD: Card = Card {
         "A server that doesn’t know it was removed can depose the leader, unless pre-vote is enabled. In the paper, \
          servers ignore RequestVote for the minimum election timeout after hearing from a leader.",
         "A snapshot is sent in a single message, and the follower replies as it would to AppendEntries.",
-        "Clients aren’t modeled as processes. A request goes directly to a leader, which responds \
-         once the write is applied. Other servers reject requests without redirecting them. If the \
-         leader is deposed first, the client never gets a response.",
+        "Clients aren’t modeled as processes. A request goes directly to a leader, which responds once the write is \
+         applied. Other servers reject requests without redirecting them. If the leader is deposed before it applies \
+         the write, the client never gets a response.",
         "A retried write is recognized by its value, so each client must write a different value.",
         "A new leader doesn’t append a no-op entry (section 8). Entries from earlier terms are \
          committed along with the next write, and reads wait until then.",
         "An isolated leader doesn’t step down unless the “check-quorum,” “pre-vote,” or “lease” parameter is set to 1. \
-         Pre-vote and leases need this check, because a leader that has lost its majority can otherwise keep its \
-         remaining followers from helping to elect a new one (Howard, Abraham: Raft does not Guarantee Liveness in the \
-         face of Network Faults, 2020).",
+         Pre-vote and leases need this check. Without it, a leader that has lost its majority can keep its remaining \
+         followers from helping to elect a new leader (Howard, Abraham: Raft does not Guarantee Liveness in the face \
+         of Network Faults, 2020).",
         "A lost RequestVote or AppendEntries is retransmitted at the next heartbeat interval.",
         "Unlike in the paper, a reply to AppendEntries carries the last matching index on success, or the mismatched \
          index on failure. This makes late and duplicate replies harmless.",
@@ -95,8 +95,8 @@ pub(super) const CARD: Card = Card {
         ),
         Parameter::new(
             "lease",
-            "1: a leader serves reads locally while its lease lasts, which assumes that clocks run at the \
-             same rate, and leaders check their quorum; 0: each read needs a round of heartbeats",
+            "1: a leader checks its quorum and serves reads locally while its lease lasts (clocks must run at the same \
+             rate); 0: each read needs a round of heartbeats",
             0,
             0..=1,
         ),
@@ -140,13 +140,13 @@ pub(super) const CARD: Card = Card {
         },
         Variant {
             id: "fig8",
-            rule: "A leader commits an entry by counting replicas only if the entry is from its own term.",
+            rule: "Replication to a majority commits an entry only if the entry is from the leader’s own term.",
             instead: "An entry from an earlier term is committed as soon as a majority has stored it.",
             breaks: "state machine safety",
         },
         Variant {
             id: "no-prev-check",
-            rule: "A follower accepts entries only if its preceding entry matches the leader’s.",
+            rule: "A follower accepts entries only if the preceding entry in its log matches the leader’s.",
             instead: "A follower accepts entries without checking the preceding entry.",
             breaks: "log matching",
         },

@@ -184,7 +184,7 @@ pub(super) fn all() -> &'static [Property<Raft>] {
             .with_evidence(double_vote_evidence),
             Property::eventually(
                 "a leader exists",
-                "Eventually, some server is the leader, and a majority of the servers follow it in the same term.",
+                "Eventually, some server is the leader, and a majority of the servers follow it in its term.",
                 leader_exists,
             )
             .with_label("a leader is eventually elected")

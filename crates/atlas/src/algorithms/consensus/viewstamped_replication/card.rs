@@ -25,7 +25,7 @@ pub const CARD: Card = Card {
         ("view change", "has left its view and is waiting for the next one to start"),
         ("recovering", "has lost its state and doesn’t participate yet"),
         ("client", "may read or write"),
-        ("asking", "is a client that is waiting for a reply"),
+        ("asking", "a client that is waiting for a reply"),
     ],
     costs: &[
         ("an operation, with N replicas", "2(N−1) messages besides REQUEST and REPLY; 4 message delays for the client"),
@@ -98,9 +98,9 @@ pub const CARD: Card = Card {
          truncates the log first, which can lose a committed operation (Vanlightly). State is always \
          requested from the primary.",
         "View change and recovery messages carry crash vectors, which in Orrery are growing sets of random nonces. \
-         The paper’s protocol doesn’t use them, so it can lose a committed operation (Michael et al.). Michael et al. \
-         fix the problem with virtual stable storage built on crash vectors. Putting the vectors in STARTVIEWCHANGE \
-         is our adaptation, and their proof doesn’t cover it.",
+         Michael et al. show that without them, the paper’s protocol can lose a committed operation. They fix the \
+         problem with virtual stable storage built on crash vectors. Putting the vectors in STARTVIEWCHANGE is our \
+         adaptation, and their proof doesn’t cover it.",
         "The client table holds only executed requests, and pending ones are looked up in the log. A \
          client keeps its request number on disk, whereas in the paper it gets the number from the \
          replicas.",
@@ -113,7 +113,7 @@ pub const CARD: Card = Card {
     parameters: &[
         Parameter::new(
             "clients",
-            "the number of processes that are clients; at least three must remain as replicas",
+            "the number of processes that are clients; at least three processes must be replicas",
             1,
             1..=4,
         ),

@@ -47,7 +47,7 @@ pub fn all() -> &'static [Property<Zab>] {
                 "All processes deliver the same transactions in the same order.",
                 total_order,
             )
-            .with_label("the delivery order is the same"),
+            .with_label("same delivery order everywhere"),
             safety_property(
                 "primary order",
                 "Each leader’s transactions are delivered in order and without gaps, before those of any later leader.",

@@ -29,7 +29,7 @@ pub fn all() -> &'static [Property<Echo>] {
                 "When an initiator decides, its wave has visited every reachable node.",
                 all_have_heard,
             )
-            .with_label("the wave reaches every node first"),
+            .with_label("no initiator decides too early"),
             Property::always(
                 "the parents form a tree",
                 "Following parent pointers from any node leads to the initiator.",

@@ -18,9 +18,9 @@ pub const CARD: Card = Card {
     failures: FailureModel::CrashRecovery,
     links: LinkGuarantee::FairLoss,
     assumes: "The queue and the outputs are on stable storage. Tasks make progress while the supervisor, the storage \
-              service, and at least one worker are up. Running a task twice is harmless, except that the storage \
-              service makes a payment for each task. If outputs are stored on the workers' disks, messages must take \
-              less than a third of the lease period.",
+              service, and at least one worker are up. Running a task twice is harmless, but the storage service's \
+              payment for that task must not be repeated. If outputs are stored on the workers' disks, messages must \
+              take less than a third of the lease period.",
     roles: &[
         ("supervisor", "keeps the queue and leases tasks to workers"),
         ("storage", "stores the output of each task"),

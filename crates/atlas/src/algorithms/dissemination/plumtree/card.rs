@@ -14,9 +14,12 @@ pub const CARD: Card = Card {
     assumes: "The correct processes remain connected to one another. Each process knows only its neighbors.",
     roles: &[("member", "broadcasts, delivers, and forwards messages")],
     costs: &[
-        ("GOSSIP for the first message, with N processes and E links", "2E − (N−1), plus 2E − 2(N−1) PRUNE messages"),
-        ("GOSSIP for each later message", "N−1"),
-        ("IHAVE for each later message", "2(E − (N−1))"),
+        (
+            "GOSSIP messages for the first broadcast, with N processes and E links",
+            "2E − (N−1), plus 2E − 2(N−1) PRUNE messages",
+        ),
+        ("GOSSIP messages for each later broadcast", "N−1"),
+        ("IHAVE messages for each later broadcast", "2(E − (N−1))"),
     ],
     pseudocode: &[
         line(label::START, "upon start:  eager := neighbors; lazy := ∅"),

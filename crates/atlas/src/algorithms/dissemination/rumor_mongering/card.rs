@@ -86,11 +86,11 @@ pub const CARD: Card = Card {
          feedback.",
         "In each round, the push and the pull go to the same F peers, and one message carries all infective rumors. \
          The paper picks a separate peer for each rumor.",
-        "To let runs terminate, a process stops pulling after several rounds without a new rumor. The “rounds” \
-         parameter sets the number of rounds. The process resumes pulling when it receives a request that lists an \
-         unknown rumor. Real anti-entropy never stops.",
-        "A rumor is just a number, so there are never two versions of an item. A death certificate overrides its rumor \
-         forever. The paper compares timestamps, discards old death certificates, and keeps dormant ones at a few \
+        "To let runs terminate, a process stops pulling after several rounds without a new rumor (the “rounds” \
+         parameter sets how many). The process resumes pulling when it receives a request that lists an unknown rumor. \
+         Real anti-entropy never stops.",
+        "A rumor is just a number, so there are never two versions of an item. A death certificate cancels its rumor \
+         permanently. The paper compares timestamps, discards old death certificates, and keeps dormant ones at a few \
          sites.",
         "Rumors are written to stable storage. After a crash, a process still has its rumors but no longer spreads \
          them.",

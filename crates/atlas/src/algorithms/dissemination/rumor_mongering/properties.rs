@@ -73,7 +73,7 @@ pub(super) fn properties() -> &'static [Property<RumorMongering>] {
             .with_label("deleted rumors stay deleted"),
             Property::eventually(
                 "everyone knows",
-                "Every live process eventually gets every rumor, except for a few that the gossip happens to miss.",
+                "Every rumor eventually reaches all live processes, except for a few that the gossip happens to miss.",
                 everyone_knows,
             )
             .with_label("every process gets the rumor"),
@@ -131,7 +131,7 @@ fn everyone_knows(view: &Global<'_>) -> LivenessProgress {
     let percent = 100 * susceptible / live_count;
     if view.live().any(|(_, process)| !process.fixed_partners.is_empty()) {
         return LivenessProgress::NotYet(format!(
-            "{state} ({percent} %) and never will, because the peers never change"
+            "{state} ({percent}%) and never will, because the peers never change"
         ));
     }
     if view
@@ -139,11 +139,11 @@ fn everyone_knows(view: &Global<'_>) -> LivenessProgress {
         .fewest_unnecessary_contacts
         .is_some_and(|contacts| contacts < fewest_unnecessary_contacts(view.options()))
     {
-        return LivenessProgress::NotYet(format!("{state} ({percent} %) because the others lost interest too early"));
+        return LivenessProgress::NotYet(format!("{state} ({percent}%) because the others lost interest too early"));
     }
     let activity = if view.options().pushes { "spreads it" } else { "asks for it" };
     LivenessProgress::Blocked(format!(
-        "{state}, and no process {activity} anymore, which leaves a residue of {percent} %"
+        "{state}, and no process {activity} anymore, which leaves a residue of {percent}%"
     ))
 }
 

@@ -17,7 +17,7 @@ pub const CARD: Card = Card {
     failures: FailureModel::CrashRecovery,
     links: LinkGuarantee::Perfect,
     assumes: "Every process knows all the IDs. Replies arrive within the timeout T, so silence means a crash. No \
-              process recovers during an election. Otherwise, two announcements could cross in transit.",
+              process recovers during an election. If one did, two announcements could cross in transit.",
     roles: &[
         ("follower", "follows the coordinator that it last heard from"),
         ("candidate", "has sent ELECTION to every higher process and is waiting for a reply"),

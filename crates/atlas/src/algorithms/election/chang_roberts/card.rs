@@ -18,8 +18,8 @@ pub const CARD: Card = Card {
     timing: Synchrony::Asynchronous,
     failures: FailureModel::None,
     links: LinkGuarantee::PerfectFifo,
-    assumes: "Every process has a unique ID and knows its successor, but it doesn’t need to know the size of the \
-              ring. No process may crash, because a single crash breaks the ring. Without FIFO channels, the right \
+    assumes: "Every process has a unique ID and knows its successor, but it doesn’t need to know the size of the ring. \
+              Every process must stay up, because a single crash breaks the ring. Without FIFO channels, the right \
               leader is still elected, but leftover messages may start another election.",
     roles: &[
         ("idle", "isn’t participating, but may start an election"),
@@ -42,7 +42,7 @@ pub const CARD: Card = Card {
             "N(N+1)/2, when IDs decrease in the direction of travel",
         ),
         ("ELECTED messages", "N"),
-        ("time until the leader knows, if all processes start together", "N message delays"),
+        ("time until the leader knows that it has won, if all processes start together", "N message delays"),
         ("worst-case time until the last message arrives, with one initiator", "3N−1 message delays"),
     ],
     pseudocode: &[
@@ -71,8 +71,8 @@ pub const CARD: Card = Card {
     ],
     parameters: &[Parameter::new(
         "placement",
-        "the order of IDs around the ring: 0 increasing, 1 decreasing, 2 shuffled by the seed, 3 as \
-         in the textbook’s figure",
+        "the order of IDs around the ring (0: increasing; 1: decreasing; 2: shuffled by the seed; 3: as in the \
+         textbook’s figure)",
         2,
         0..=3,
     )],

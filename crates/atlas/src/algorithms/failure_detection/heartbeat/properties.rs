@@ -52,7 +52,7 @@ fn accuracy_exemption(view: &Global<'_>) -> Option<String> {
         return None;
     }
     match (view.live().find_map(false_suspicion(view)), view.ghost().0) {
-        (Some(suspicion), _) => Some(format!("◇P only guarantees this eventually, and {suspicion}")),
+        (Some(suspicion), _) => Some(format!("◇P only guarantees this eventually; for now, {suspicion}")),
         (None, Some(last_restored_at)) => {
             Some(format!("◇P only guarantees this eventually; so far it has held since {last_restored_at}"))
         }

@@ -54,7 +54,7 @@ pub const CARD: Card = Card {
     ],
     simplified: &[
         "All members know each other from the start. Joining and leaving are omitted.",
-        "The paper calls the FAILED update CONFIRM. Implementations such as HashiCorp’s memberlist \
+        "The FAILED update is called CONFIRM in the paper. Implementations such as HashiCorp’s memberlist \
          let a removed member return with a higher incarnation number. In Orrery, as in the paper, \
          removal is final.",
         "A message to a suspected or removed member always tells that member its status, in addition to the usual \
@@ -76,7 +76,7 @@ pub const CARD: Card = Card {
         Parameter::new("lambda", "λ: an update is sent λ⌈log₂(N + 1)⌉ times by each member", 2, 1..=100),
         Parameter::new(
             "targets",
-            "how a member picks its target: 0 round-robin in a shuffled order; 1 at random each time",
+            "how a member picks its target (0: round-robin in a shuffled order; 1: at random each time)",
             0,
             0..=1,
         ),

@@ -22,7 +22,7 @@ pub const CARD: Card = Card {
         ("spare", "isn't part of a complete replica, so it does nothing"),
     ],
     costs: &[
-        ("messages per epoch, with P partitions and R replicas", "P(R − 1) REPLICATE and RP(P − 1) BATCH"),
+        ("messages per epoch, with P partitions and R replicas", "P(R − 1) REPLICATE and RP(P − 1) BATCH messages"),
         (
             "messages per transaction, in each replica",
             "one READS message from each participant to every other participant that writes",
@@ -64,8 +64,8 @@ pub const CARD: Card = Card {
          again. Orrery adds the RECOVER message so that the node can ask the other nodes to resend their batches \
          and reads. A crash loses \
          any transactions that haven't been logged yet.",
-        "This version omits disk prefetching and reconnaissance queries, which are for transactions that must read \
-         data to find their keys.",
+        "This version omits disk prefetching. It also omits reconnaissance queries, which find a transaction's keys \
+         when they depend on the data.",
     ],
     parameters: &[
         Parameter::new("partitions", "number of nodes in each replica, each with one account", 2, 2..=4),

@@ -18,8 +18,8 @@ pub const CARD: Card = Card {
     timing: Synchrony::Asynchronous,
     failures: FailureModel::CrashStop,
     links: LinkGuarantee::Perfect,
-    assumes: "The database handles one request at a time. Doctors hold no locks, so they can crash at any moment. The \
-              on-call schedule can't change while the database is down.",
+    assumes: "The database handles one request at a time. Doctors hold no locks, so they can safely crash at any \
+              moment. The on-call schedule can't change while the database is down.",
     roles: &[
         ("database", "stores the on-call schedule and decides which transactions commit"),
         ("on call", "a doctor who believes that they are on call"),
@@ -49,8 +49,8 @@ pub const CARD: Card = Card {
         "Every transaction reads the whole schedule and writes only its own row. As a result, the \
          first-committer-wins rule of snapshot isolation never aborts a transaction here.",
         "There are several ways to provide serializability. This database validates the read set at commit time, as in \
-         optimistic concurrency control. Other databases lock the rows that they read or look for two consecutive \
-         read-write conflicts, as PostgreSQL does.",
+         optimistic concurrency control. Some databases lock the rows that they read instead. Others, such as \
+         PostgreSQL, look for two consecutive read-write conflicts.",
         "The database aborts more transactions than necessary. For example, it aborts one doctor's sign-off if \
          another doctor signs on at the same time.",
         "There is only one database. See two-phase commit to learn how several databases commit together.",

@@ -15,9 +15,8 @@ pub const CARD: Card = Card {
     timing: Synchrony::Asynchronous,
     failures: FailureModel::None,
     links: LinkGuarantee::Perfect,
-    assumes: "No process crashes. If the server crashed, no client could enter, and a client that crashed in the \
-              critical section would never release the lock. Messages may be reordered. Every process \
-              eventually leaves the \
+    assumes: "No process crashes. If the server crashed, no client could enter. If a client crashed in the critical \
+              section, it would never release the lock. Messages may be reordered. Every process eventually leaves the \
               critical section.",
     roles: &[
         ("server", "grants access to the critical section but never enters it"),

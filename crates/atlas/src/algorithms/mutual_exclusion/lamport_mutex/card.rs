@@ -17,7 +17,7 @@ pub const CARD: Card = Card {
     timing: Synchrony::Asynchronous,
     failures: FailureModel::None,
     links: LinkGuarantee::PerfectFifo,
-    assumes: "No process may crash, because the crash of even an idle process would block every later request. \
+    assumes: "Every process must stay up, even an idle one, because any crash would block all later requests. \
               Channels are FIFO. Every process eventually leaves the critical section.",
     roles: &[
         ("released", "doesn't need the critical section, but acknowledges every request"),

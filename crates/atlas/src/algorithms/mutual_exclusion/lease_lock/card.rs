@@ -70,8 +70,8 @@ pub const CARD: Card = Card {
          those leases to end. Orrery has a single, exclusive lease.",
         "Leases can't be renewed. The work queue algorithm shows how renewal works.",
         "In Kleppmann's version, the storage service checks only the tokens of writes. Orrery's storage service also \
-         records the tokens of reads. Otherwise, if an older client wrote between an update's read and its write, the \
-         older client's write would be lost.",
+         records the tokens of reads. Otherwise, an earlier lock holder could write between the current holder's read \
+         and write, and the earlier holder's update would be lost.",
         "A client that checks its clock measures the lease from its last ACQUIRE and leaves no margin for drift. The \
          paper shortens the lease by the maximum clock skew, but in Orrery only the tokens protect the file.",
         "A client that finds the lock taken retries after a delay. Some lock services queue the waiting clients \
@@ -112,7 +112,7 @@ pub const CARD: Card = Card {
         },
         Variant {
             id: "forget-tokens",
-            rule: "The lock service saves each token to disk before granting it.",
+            rule: "The lock service saves each token to disk before issuing it.",
             instead: "After a crash, the lock service restarts its token counter at 1.",
             breaks: "no update is lost",
         },

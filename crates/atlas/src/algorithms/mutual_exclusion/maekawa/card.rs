@@ -6,7 +6,7 @@ use crate::sim::prelude::*;
 pub const CARD: Card = Card {
     id: "maekawa",
     name: "Maekawa's mutual exclusion",
-    purpose: "Provides mutual exclusion with permission from a quorum of only about √N of the N processes.",
+    purpose: "Provides mutual exclusion. A process needs permission from only a quorum of about √N of the N processes.",
     sources: &[
         "M. Maekawa: A √N Algorithm for Mutual Exclusion in Decentralized Systems, ACM Transactions on Computer Systems 3(2), \
          1985",
@@ -63,7 +63,7 @@ pub const CARD: Card = Card {
          processes form a grid, and a quorum is one row plus one column. The grid works for any N, but the quorums are \
          about twice as large.",
         "The paper calls the YIELD message RELINQUISH. The paper's algorithm also doesn't send FAILED to a request \
-         that loses its position at the head of the queue. The variant no-second-failed shows the resulting \
+         that loses its position at the head of the queue. The “no-second-failed” variant shows the resulting \
          deadlock.",
         "The paper's crash handling isn't included. A process that recovers starts from scratch and forgets its vote.",
     ],

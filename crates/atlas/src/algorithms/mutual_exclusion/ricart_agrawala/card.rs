@@ -17,7 +17,7 @@ pub const CARD: Card = Card {
     timing: Synchrony::Asynchronous,
     failures: FailureModel::None,
     links: LinkGuarantee::Perfect,
-    assumes: "No process may crash, because the crash of even an idle process would block every later request. \
+    assumes: "Every process must stay up, even an idle one, because any crash would block all later requests. \
               Messages may be reordered. Every process eventually leaves the critical section.",
     roles: &[
         ("released", "doesn't need the critical section, so it replies to every request immediately"),
@@ -60,7 +60,7 @@ pub const CARD: Card = Card {
         Parameter::new("first-clock", "initial value of A's clock", 0, 0..=1_000),
         Parameter::new(
             "clock-step",
-            "how much higher each process's clock starts than the previous process's",
+            "how far each process's clock starts ahead of the previous process's clock",
             0,
             0..=1_000,
         ),

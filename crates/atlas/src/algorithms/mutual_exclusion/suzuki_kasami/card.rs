@@ -16,8 +16,8 @@ pub const CARD: Card = Card {
     timing: Synchrony::Asynchronous,
     failures: FailureModel::None,
     links: LinkGuarantee::Perfect,
-    assumes: "No process may crash, because the token would be lost along with its holder. Messages may be reordered \
-              but aren't duplicated, because a second token would let two processes in. Every process eventually \
+    assumes: "No process crashes. If the token's holder did, the token would be lost. Messages may be reordered but \
+              must not be duplicated, because a second token would let two processes in. Every process eventually \
               leaves the critical section.",
     roles: &[
         ("released", "doesn't need the critical section and doesn't have the token"),
@@ -57,7 +57,8 @@ pub const CARD: Card = Card {
         "A process stays in the critical section for the time set by the “section” parameter, unless you make it \
          leave earlier.",
         "In the paper, a process blocks inside a procedure until the token arrives. In Orrery, the token's arrival is \
-         an event, and the receiver always enters, because the token is sent only to a process that requested it.",
+         an event. The receiver always enters the critical section, because the token is sent only to a process that \
+         requested it.",
         "Crashes aren't handled. A process that recovers starts from scratch without the token.",
         "Request numbers grow without limit. The paper also shows how to keep the request numbers bounded.",
     ],

@@ -50,7 +50,7 @@ pub const CARD: Card = Card {
         "A process stays in the critical section for the time set by the “section” parameter, unless you make it \
          leave earlier.",
         "Le Lann also shows how to detect a lost token and elect a process to regenerate it. Orrery omits token \
-         recovery, but the variant second-token shows what goes wrong when one process regenerates the token on its \
+         recovery, but the “second-token” variant shows what goes wrong when one process regenerates the token on its \
          own.",
         "Crashes aren't handled. A process that recovers starts from scratch without the token.",
     ],
@@ -58,7 +58,7 @@ pub const CARD: Card = Card {
         Parameter::new("section", "how long the critical section lasts, in ms", 30, 1..=10_000),
         Parameter::new(
             "patience",
-            "how long A waits for the token before creating a new one, in ms (only with the variant second-token)",
+            "how long A waits for the token before creating a new one, in ms (only with the “second-token” variant)",
             100,
             1..=60_000,
         ),

@@ -23,7 +23,7 @@ pub const CARD: Card = Card {
         ("idle", "a replica whose client has no operation in progress"),
         ("asking", "is querying a read quorum for the highest tag, either for a read or before a write"),
         ("writing", "is storing its client's value on a write quorum"),
-        ("writing back", "is storing the value that it is about to return on a write quorum"),
+        ("writing back", "is writing a value back to a write quorum before returning it"),
     ],
     costs: &[
         ("messages per read, or per write with multiple writers", "4(N−1): two rounds of requests and replies"),

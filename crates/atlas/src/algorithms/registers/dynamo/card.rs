@@ -80,8 +80,8 @@ pub const CARD: Card = Card {
         "The paper compares vector clocks but doesn't say how a coordinator handles two writes with the same context. \
          Here, each version also has a unique identifier called a dot, as in Almeida et al., and every write carries \
          all of its siblings.",
-        "A coordinator rediscovers unresponsive replicas during each operation. In the paper, the coordinator \
-         remembers those replicas for a while and goes straight to the fallback nodes.",
+        "In each operation, Orrery's coordinator has to find out again which replicas are unresponsive. In the paper, \
+         the coordinator remembers those replicas for a while and goes straight to the fallback nodes.",
         "Only replicas act as coordinators. A PUT creates two versions if it is duplicated or retried at a second \
          replica.",
         "There is no anti-entropy, so a replica that misses a write catches up only through hinted handoff or read \

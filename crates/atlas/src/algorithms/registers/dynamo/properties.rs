@@ -196,7 +196,7 @@ fn fresh_reads(view: &Global<'_>) -> Option<Violation> {
 
 fn deleted_stays_deleted(view: &Global<'_>) -> Option<Violation> {
     let (client, value) = (*view.ghost().resurrected)?;
-    let sentence = format!("{client} has read {value}, even though it had been deleted");
+    let sentence = format!("{client} read {value}, even though it had been deleted");
     Some(Violation { process: Some(client), variable: "context", sentence })
 }
 

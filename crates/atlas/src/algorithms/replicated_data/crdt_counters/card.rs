@@ -49,7 +49,7 @@ pub const CARD: Card = Card {
     ],
     simplified: &[
         "The paper doesn't specify when a state is sent, or to which replica. Here, each replica sends its state once \
-         per period, choosing each of the other replicas in turn as the receiver.",
+         per period, cycling through the other replicas.",
         "The paper assumes timestamps that are unique and consistent with causality. Here, a timestamp is built from \
          the replica's clock in ms, the latest timestamp that the replica has seen, and the replica's name.",
         "There is no read request, because each replica's value is always displayed.",

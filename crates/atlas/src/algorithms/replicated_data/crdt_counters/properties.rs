@@ -50,11 +50,11 @@ pub fn all() -> &'static [Property<CrdtCounters>] {
             .with_label("each update is counted once"),
             Property::always(
                 "what was replaced stays replaced",
-                "Once a replica has applied a write to the register, it never returns an older value that the \
-                 writer had already seen.",
+                "Once a replica has applied a write to the register, it never returns a value that the writer saw and \
+                 overwrote.",
                 replaced_for_good,
             )
-            .with_label("overwritten values don't return"),
+            .with_label("old values never reappear"),
             replicas_agree(),
         ]
     }
@@ -70,8 +70,8 @@ fn every_update_counts_once(view: &Global<'_>) -> Option<Violation> {
     }
     if let Some((process, number)) = *view.ghost().reused {
         let sentence = format!(
-            "{process} has forgotten its update number {number} and reused that number, so only one of the two updates \
-             can count"
+            "{process} forgot that it had used update number {number} and reused it, so only one of the two updates is \
+             counted"
         );
         return Some(Violation { process: Some(process), variable: "value", sentence });
     }

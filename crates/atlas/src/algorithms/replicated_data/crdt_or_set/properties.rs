@@ -30,7 +30,7 @@ pub fn all() -> &'static [Property<CrdtOrSet>] {
             same_updates_same_state(),
             Property::always(
                 "add wins",
-                "An element is in the set if and only if it has an add operation that no remove has observed.",
+                "An element is in the set if and only if it was added by an operation that no remove has observed.",
                 add_wins,
             )
             .with_label("a concurrent add wins"),

@@ -60,7 +60,8 @@ pub const CARD: Card = Card {
     variants: &[
         Variant {
             id: "no-skip",
-            rule: "A new character skips over any characters with higher timestamps that follow its anchor.",
+            rule: "A new character goes after its anchor, skipping past any characters there that have higher \
+                   timestamps.",
             instead: "A new character goes directly after its anchor, so the result depends on the order of arrival.",
             breaks: "same edits, same text",
         },

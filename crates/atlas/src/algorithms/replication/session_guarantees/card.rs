@@ -44,9 +44,8 @@ pub const CARD: Card = Card {
     ],
     simplified: &[
         "Writes carry no data. A read returns a set of writes, and the guarantees are defined in terms of that set.",
-        "A read is treated as depending on every write that the server has. The paper defines the guarantees in terms \
-         of the writes that are relevant to a read, but it allows the server's vector to be used as an estimate of \
-         that set.",
+        "A read is treated as depending on every write that the server has. The paper considers only the writes that \
+         are relevant to a read, but it allows the server's vector to approximate that set.",
         "All four guarantees are enabled. In the paper, an application chooses the guarantees that it needs.",
         "A server that is behind makes the client wait. In the paper, the client compares the vectors itself and \
          then either tries another server or reports that the guarantee can't be provided.",

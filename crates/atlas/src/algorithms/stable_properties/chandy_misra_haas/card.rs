@@ -48,8 +48,8 @@ pub const CARD: Card = Card {
          are numbered, and each one is forwarded once.",
         "The algorithm detects deadlocks but doesn't resolve them. A database would abort one of the transactions on \
          the cycle.",
-        "Only processes on the cycle detect the deadlock. A process outside the cycle doesn't detect the deadlock, \
-         even if it is waiting for a process on the cycle.",
+        "Only processes on the cycle detect the deadlock. Other processes don't, even if they are waiting for a \
+         process on the cycle.",
         "The OR model, in which any one of several grants is enough, needs a different algorithm.",
     ],
     parameters: &[
@@ -65,7 +65,7 @@ pub const CARD: Card = Card {
         Variant {
             id: "no-owes-check",
             rule: "A process accepts a probe only if the sender is still waiting for it.",
-            instead: "A process forwards a probe even if it has already sent the sender a GRANT.",
+            instead: "A process forwards a probe even if it has already granted the sender's request.",
             breaks: "no false alarm",
         },
         Variant {

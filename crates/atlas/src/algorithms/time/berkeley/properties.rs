@@ -83,8 +83,10 @@ fn outliers_do_not_count(view: &Global<'_>) -> Option<Violation> {
         .iter()
         .filter_map(|process| Some((*process, adjustment_of(process)?)))
         .find(|(_, by)| by.unsigned_abs() > tolerance + ROUNDING_MICROS)?;
-    let sentence =
-        format!("{process}’s clock agreed with most others, but an outlier moved it by {}", signed_duration_text(by));
+    let sentence = format!(
+        "{process}’s clock agreed with most others, but an outlier caused it to be adjusted by {}",
+        signed_duration_text(by)
+    );
     Some(Violation { process: Some(process), variable: "adjusted", sentence })
 }
 

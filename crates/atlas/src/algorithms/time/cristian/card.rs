@@ -15,8 +15,7 @@ pub const CARD: Card = Card {
     failures: FailureModel::CrashRecovery,
     links: LinkGuarantee::FairLoss,
     assumes: "Every message takes at least d_min, and eventually some round trip takes at most max-rtt. Clocks drift \
-              at a rate of at most ρ. The server's clock must be correct, because every client would inherit any \
-              error in it.",
+              at a rate of at most ρ. The server's clock must be correct, or every client inherits its error.",
     roles: &[
         ("server", "replies with its clock reading"),
         ("client", "requests the time periodically, or when you tell it to"),
@@ -43,7 +42,7 @@ pub const CARD: Card = Card {
         line(label::SLEWED, "after that, or before the next request:  restore the normal rate"),
     ],
     simplified: &[
-        "A clock that is behind jumps forward in one step, whereas the paper also spreads that correction over time. \
+        "A clock that is behind jumps forward in one step, whereas in the paper it catches up gradually. \
          A clock that is ahead is always slowed down, no matter how far ahead it is.",
         "The paper adds a drift correction to the estimate T + RTT/2, which halves the drift term in the error bound.",
         "The paper limits the number of attempts. In Orrery, a client retries until it succeeds.",

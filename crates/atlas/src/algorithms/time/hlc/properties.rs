@@ -59,7 +59,7 @@ fn not_behind(view: &Global<'_>) -> Option<Violation> {
     violation(
         id,
         "l",
-        format!("{id}’s timestamp has a time part of {}, which is behind its physical clock at {pt}", stamp.l),
+        format!("{id}’s timestamp has a time part of {}, which is behind its physical clock reading of {pt}", stamp.l),
     )
 }
 

@@ -52,12 +52,7 @@ pub const CARD: Card = Card {
     ],
     parameters: &[
         Parameter::new("first-step", "how much A's clock advances at each event", 1, 1..=1_000),
-        Parameter::new(
-            "step-growth",
-            "how much larger each process's increment is than the previous process's",
-            0,
-            0..=1_000,
-        ),
+        Parameter::new("step-growth", "how much the increment grows from one process to the next", 0, 0..=1_000),
     ],
     variants: &[
         Variant {

@@ -49,9 +49,9 @@ pub const CARD: Card = Card {
     simplified: &[
         "The client only computes the offset. Real NTP uses the offset to slew the clock by at most 500 parts per \
          million, and steps the clock if it stays more than 128 ms off.",
-        "The RFC selects the largest group of servers that agree and then discards outliers by jitter. Orrery uses \
-         the interval that spans all points on which a majority agrees. This interval contains the true time \
-         whenever a majority of the servers are correct.",
+        "The RFC selects the largest group of servers that agree and then discards outliers by jitter. Orrery uses the \
+         interval that spans every offset on which a majority of the servers agree. This interval contains the true \
+         time whenever a majority of the servers are correct.",
         "The RFC uses each sample only once, and its error bound includes clock resolution and jitter. Orrery's \
          error bound accounts only for delay and drift.",
         "Every server is at stratum 1, so servers don't query one another. The polling interval is fixed.",

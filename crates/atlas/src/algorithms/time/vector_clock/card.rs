@@ -22,7 +22,7 @@ pub const CARD: Card = Card {
     failures: FailureModel::None,
     links: LinkGuarantee::FairLoss,
     assumes: "The set of N processes is fixed, and none of them crashes. Messages may be delayed, reordered, or lost. \
-              A process that restarted would reuse its old counter values.",
+              If a process restarted, it would reuse its old counter values.",
     roles: &[
         ("nothing new", "learned nothing about other processes at its last event"),
         ("has news", "has just received a message that told it about new events at other processes"),

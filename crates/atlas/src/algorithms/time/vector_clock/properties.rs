@@ -64,7 +64,7 @@ fn own_entry_counts(view: &Global<'_>) -> Option<Violation> {
     if own_entry == number {
         return None;
     }
-    violation(process, format!("this is {process}’s event {number}, but its own entry is {own_entry}"))
+    violation(process, format!("this is {process}’s event {number}, but {process}’s own entry is {own_entry}"))
 }
 
 fn nobody_knows_more(view: &Global<'_>) -> Option<Violation> {
