@@ -35,7 +35,7 @@ const SUBJECT_HELP: &str = "Run “orrery list” to see the algorithms with the
      as a file name to read standard input.";
 
 const EXIT_STATUS_HELP: &str = "Exit status: 0 if the command finished and found no problem; 1 if a property was violated (run, check, \
-     sweep), a scenario or an assignment's stage failed (test, grade), or the history is inconsistent (history); 2 if the input or options are invalid (the error is printed \
+     sweep), a scenario or an assignment stage failed (test, grade), or the history is inconsistent (history); 2 if the input or options are invalid (the error is printed \
      to standard error, and no output is written); 3 if the result is undecided (run, check, sweep, test, history).";
 
 /// The end of a command's help: what is particular about it, then what is true of several.
@@ -172,8 +172,8 @@ pub struct PlanArguments {
     #[arg(long = "set", value_name = "NAME=VALUE", value_parser = values::parse_setting)]
     pub settings: Vec<Setting>,
     /// Add a fault or request to the run, such as “300ms crash A” or “1s write x=7 at E”, or pass a file with one entry
-    /// per line. The entries are added to the run's script (its list of scheduled faults and requests), which includes
-    /// a program's default requests. May be repeated.
+    /// per line. The entries are added to the run's script (its list of scheduled faults and requests), so a program's
+    /// default requests still run. May be repeated.
     #[arg(long = "script", value_name = "TIME WHAT | FILE", value_hint = ValueHint::FilePath)]
     pub script: Vec<String>,
     /// Like --script, but first remove the run's existing script, such as a program's default requests. Pass "" for a
@@ -398,7 +398,7 @@ pub struct CheckArguments {
     /// Check only this property. May be repeated (default: all of the algorithm's properties).
     #[arg(long = "property", value_name = "NAME")]
     pub properties: Vec<String>,
-    /// Search for a run that satisfies a liveness property instead of one that violates it.
+    /// Search for a run that satisfies a liveness property, rather than a run that violates it.
     #[arg(long, overrides_with = "witness")]
     pub witness: bool,
     /// Choose how events are scheduled. With “free”, events can happen in any order, and time is ignored. With “clock”,

@@ -121,7 +121,7 @@ pub enum CommandError {
     NoPrograms { path: String },
     #[error("grade: there are more than {limit} programs; split them into smaller batches")]
     TooManyPrograms { limit: usize },
-    #[error("--save and --open don't apply to a table of grades; grade one program without -o to see its run")]
+    #[error("--save and --open don't apply to a table of grades; to see a run, grade one program without -o")]
     RunOfClass,
     #[error("{path}: no logs found in this folder; expected files ending in .jsonl, .json, .log, .txt, or .fressian")]
     NoLogs { path: String },

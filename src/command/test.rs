@@ -93,10 +93,7 @@ fn test_question(
                 return Err("the change in this question's “turn” line doesn't lead to a different answer".to_owned());
             }
             Some(after) if after.is_empty() => {
-                return Err(
-                    "none of the answers is correct after the change in this question's “turn” line is applied"
-                        .to_owned(),
-                );
+                return Err("none of the answers is correct once this question's “turn” line is applied".to_owned());
             }
             _ => {}
         }

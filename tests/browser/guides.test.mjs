@@ -54,7 +54,7 @@ test("a reader steps through a figure, breaks its run, and comes back to the sam
   const top = await page.evaluate(() => scrollY);
   await figure.getByRole("link", { name: /Crash a process/ }).click();
   await ready(page);
-  await until(async () => assert.match(await notice(page), /To break this run/));
+  await until(async () => assert.match(await notice(page), /Try to break this run/));
   assert.deepEqual([(await orrery(page, "scenario")).origin, await orrery(page, "event")], ["cold-start", 1]);
   assert.doesNotMatch(page.url(), /open=/);
   await backTo(page, (url) => url.pathname === "/guides/raft/");

@@ -250,7 +250,7 @@ test("a link: cut and healed, both ways and one way", async () => {
   assert.match(await click("Cut only D→A"), /^Cut the link from D to A/);
   assert.match(await click(/^Cut the link/), /^Cut the link between A and D/);
   assert.match(await chip(/^A–D cut/), /^Heal the link between A and D/);
-  assert.match(await refusal(page, "act", { fault: { heal: { from: 0, to: 3, both: true } } }), /no cut link to heal/);
+  assert.match(await refusal(page, "act", { fault: { heal: { from: 0, to: 3, both: true } } }), /only a cut link can be healed/);
   assert.match(await click(/^Cut the link/), /^Cut the link between A and D/);
   await clickMark(page, "A: ");
   const form = await moreFaults(page);

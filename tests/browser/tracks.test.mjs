@@ -45,7 +45,7 @@ test("a time that is changed in the past forks, and in the future does not", asy
   await retime(page, /write x=1 at A/, Number(await time(page, /write x=1 at A/).inputValue()) + 2);
   const forked = await where(page);
   assert.deepEqual([forked.forks, forked.fork], [2, 1]);
-  assert.match(await notice(page), /differs starting at event \d+/);
+  assert.match(await notice(page), /changes the run from event \d+/);
   await orrery(page, "switchTo", 0);
   assert.deepEqual(await orrery(page, "events", 0, event), before, "the other run is as it was");
   assert.deepEqual(await faults(), []);

@@ -36,7 +36,7 @@ test("play stops at what matters, and a crash shows what comes of it", async () 
   // The second process of the list, by key.
   await press(page, "ArrowDown", "ArrowDown");
   const choices = page.getByRole("dialog", { name: "B" });
-  assert.match(await choices.textContent(), /If B crashes, 2 messages on their way to it will be lost/);
+  assert.match(await choices.textContent(), /If B crashes, 2 incoming messages will be lost/);
   assert.deepEqual(await axe(page), []);
   await choices.getByRole("button", { name: /^Crash B/ }).click();
   await says(page, "E has taken over from B as the leader.");

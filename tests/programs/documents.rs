@@ -86,7 +86,7 @@ always \"busy\": count(x >= 0 for x in range(2000)) > 0
     session.update(PlaybackMessage::Step(1));
     let said = session.feedback.notice.as_ref().map_or("", |notice| &notice.text);
     let why = "the program did too much work (its most expensive event starts on line 7)";
-    assert_eq!(said, format!("The run ends here because {why}. Any property that isn't violated is undecided."));
+    assert_eq!(said, format!("The run ends here because {why}. Any property not yet violated is undecided."));
 }
 
 #[test]

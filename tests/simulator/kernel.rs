@@ -343,7 +343,7 @@ fn nonsense_is_refused_with_a_reason() {
         (Action::Fault(Fault::Crash { process: nobody }), "there is no process J"),
         (Action::Fault(Fault::Cut { from: A, to: nobody, both: true }), "there is no process J"),
         (Action::Fault(Fault::Cut { from: A, to: A, both: true }), "a process has no link to itself"),
-        (Action::Fault(Fault::Heal { from: A, to: B, both: true }), "there is no cut link to heal"),
+        (Action::Fault(Fault::Heal { from: A, to: B, both: true }), "only a cut link can be healed"),
     ] {
         assert_eq!(lab.refused(action).to_string(), words);
     }

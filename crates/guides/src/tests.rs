@@ -145,7 +145,7 @@ fn a_formula_under_about_must_agree_with_its_measurement() {
         ("election: {{election.messages}}", "election: 16", "invalid entry \"16\""),
         ("{{election.delays}}; unchecked because this example is short", "{{election.delays}}", "one entry for each"),
         ("unchecked because this example has no read", "unchecked because ", "one entry for each"),
-        ("{{write.messages.formula}}", "{{write.ms.formula}}", "no formula under About is tied to {{write.ms}}"),
+        ("{{write.messages.formula}}", "{{write.ms.formula}}", "no formula under About uses {{write.ms}}"),
     ];
     assert_refused(&edits, |new| if new == "unchecked because " { "messages per read" } else { new });
     let edits = [("```about\n", "```about\nn = processes - 1\n", "(12 for N = 4), but {{election.messages}} is 16")];

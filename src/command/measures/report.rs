@@ -128,7 +128,7 @@ pub fn check_window(from: Option<Time>, until: Option<Time>, measures: &[Measure
     let refuse = |reason: String| Err(CommandError::InvalidValue { option: "--from".to_owned(), reason });
     match (from, until) {
         (Some(_), _) if measures.is_empty() => {
-            refuse(format!("this option only applies to measures, and {NO_MEASURES}"))
+            refuse(format!("this option only applies to measures, but {NO_MEASURES}"))
         }
         (Some(from), Some(until)) if from >= until => {
             refuse(format!("{from} must come before --until, which is {until}"))

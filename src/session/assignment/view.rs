@@ -104,8 +104,9 @@ impl Desk {
         let Some(check) = self.check.as_ref().filter(|check| !self.is_outdated() || check.failure().is_some()) else {
             let advice = match self.solution.is_author {
                 true => {
-                    "Edit the specification, and test it with a correct program and a few incorrect ones. The link for \
-                         students leaves out your program, and it changes whenever you edit the specification."
+                    "Edit the specification, and test it with a correct program and a few incorrect ones. The link \
+                         for students doesn't include your program. You get a new link whenever you edit the \
+                         specification."
                 }
                 false => {
                     "Declare the state, write the handlers, and then check your program. You can check as often as \

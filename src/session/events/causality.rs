@@ -173,7 +173,7 @@ impl Shown {
         let (past_count, future_count) =
             (vector.total() - own, total_events - order.vector(&order.future(point)).total() - own);
         view.sentence = format!(
-            "{} could have influenced this event. This event could influence {} and is concurrent with {}.",
+            "{} could have influenced this event. It could influence {} and is concurrent with {}.",
             sentence::capital(&event_count_text(past_count)),
             event_count_text(future_count),
             event_count_text(total_events - past_count - future_count - own)

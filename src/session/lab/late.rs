@@ -23,8 +23,8 @@ const SEEDS_TRIED: u64 = 100;
 const EXAMPLE_LEASE_MS: i64 = 60;
 const EXAMPLE_SEED: u64 = 142;
 const EXAMPLE_EVENTS: u32 = 30;
-const EXAMPLE_INTRODUCTION: &str = "Watch this run first. Two clients take turns acquiring a lock, and each one \
-                                    updates the same file while holding it.";
+const EXAMPLE_INTRODUCTION: &str = "Watch this run first. Two clients take turns updating the same file, which \
+                                    is protected by a lock.";
 
 /// The open question, and the run, branch and plan that it is about.
 pub(in crate::session) struct TooLateQuestion {

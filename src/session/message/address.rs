@@ -9,8 +9,8 @@ use crate::lesson::Attempt;
 use crate::lesson::practice::PRACTICE_LINK_PREFIX;
 use crate::question::QuestionRef;
 
-const HOW_TO_BREAK: &str = "To break this run, click a process to crash it, click a message to drop it, or click the now \
-                            line between two processes to split the network.";
+const HOW_TO_BREAK: &str = "Try to break this run. Click a process to crash it, click a message to drop it, or click \
+                            the now line between two processes to split the network.";
 
 /// Prefix of a fragment that only names a question: `#question=two-phase-commit/both-voted-yes/1`.
 pub const QUESTION_PREFIX: &str = "#question=";

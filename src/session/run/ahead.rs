@@ -124,7 +124,7 @@ impl Stage<'_> {
         let text = if self.recording().len() >= MAX_EVENTS {
             format!("The recording has reached its limit of {MAX_EVENTS} events.")
         } else if let Some(limit) = self.recording().head().cutoff(u32::MAX).filter(|limit| *limit != Limit::Pending) {
-            format!("The run ends here because {limit}. Any property that isn't violated is undecided.")
+            format!("The run ends here because {limit}. Any property not yet violated is undecided.")
         } else if self.has_more_events() {
             "This is the latest step so far. Step forward to continue the run.".to_owned()
         } else if self.recording().head().pending().is_empty() {

@@ -357,7 +357,7 @@ fn replace_script(stage: &mut Stage<'_>, script: Vec<ScriptEntry>, decisions: &[
         stage.run.branches.replace_script(old_branch, event, script, format!("script at {event}"));
     if branch != stage.run.branch {
         let text = format!(
-            "The script differs starting at event {}, so Orrery created a fork. The original run is still \
+            "The new script changes the run from event {} on, so Orrery created a fork. The original run is still \
              available.",
             last_shared + 1
         );

@@ -139,8 +139,8 @@ fn crash_loss_text(shown: &Shown, process: ProcessId) -> Option<String> {
     let world = Some(shown.world()).filter(|_| !shown.is_live() && shown.lens.viewpoint().is_none())?;
     match messages_in_flight(&world).filter(|message| message.id.to == process).count() {
         0 => None,
-        1 => Some(format!("If {process} crashes, 1 message on its way to it will be lost.")),
-        count => Some(format!("If {process} crashes, {count} messages on their way to it will be lost.")),
+        1 => Some(format!("If {process} crashes, 1 incoming message will be lost.")),
+        count => Some(format!("If {process} crashes, {count} incoming messages will be lost.")),
     }
 }
 

@@ -59,7 +59,7 @@ impl WritingPanel {
             && let Some(name) = self.saved.open_name.take()
         {
             return Response::notify(format!(
-                "You replaced the text, so it counts as a new program. “{name}” is still saved under Programs, \
+                "You replaced the code, so this counts as a new program. “{name}” is still saved under Programs, \
                  unchanged."
             ));
         }

@@ -52,7 +52,7 @@ pub fn check(session: &Session, dispatch: &Callback<Input>) -> Html {
                 <p class="hint">{ "This run was drawn or logged, so there are no other runs to try." }</p>
             } else {
                 <h3>{ "Other runs" }</h3>
-                <p>{ "Try other orders of events, crashes, and lost messages. If Orrery finds a bug, you can open the \
+                <p>{ "Try crashes, lost messages, and other orders of events. If Orrery finds a bug, you can open the \
                       run as a fork." }</p>
                 <div class="verbs is-wide">
                     <button type="button" class="boxed" disabled={is_withheld} onclick={start(Panel::Check, CheckMessage::Start.into())}>{ icon(GlyphKind::IconSearch) }{ "Find a bug" }</button>

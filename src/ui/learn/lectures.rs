@@ -39,7 +39,7 @@ pub fn list(session: &Session, dispatch: &Callback<Input>) -> Html {
                     <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::UndoDelete)}>{ "Restore the deleted lecture" }</button>
                 }
             </p>
-            <p class="hint">{ "Press Page Down to go through a whole lecture, including the answers. Press N to open your notes in a separate window." }</p>
+            <p class="hint">{ "Press Page Down to advance through the lecture and reveal the answers. Press N to open your notes in a separate window." }</p>
         </>
     }
 }

@@ -21,8 +21,8 @@ pub fn panel(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     html! {
         <>
             for sentence in view.sentences.iter() { <p>{ sentence.clone() }</p> }
-            <p class="hint">{ "Each circle is a global state, with one more event than the states in the previous \
-                level. The bold path is the one this run took. Click a state to cut the run there." }</p>
+            <p class="hint">{ "Each circle is a global state, and each level adds one \
+                event. The bold path is the one this run took. Click a state to cut the run there." }</p>
             <LatticePicture {view} picture={Rc::new(picture)} theme={browser::theme()} dispatch={dispatch.clone()} />
         </>
     }

@@ -200,7 +200,7 @@ fn explanation(viewer: &Viewer) -> Html {
     html! {
         <div class="sbs-reading">
             if let Some(builtin) = comparison.recipe.builtin() {
-                if is_changed { <p class="sbs-wide">{ "This explanation describes the runs without the faults that you added." }</p> }
+                if is_changed { <p class="sbs-wide">{ "This explanation doesn’t cover the faults that you added." }</p> }
                 <section><h2>{ "What to look for" }</h2><p>{ &builtin.look }</p></section>
                 <section><h2>{ "Why the results differ" }</h2><p>{ &builtin.why }</p></section>
             }

@@ -89,7 +89,7 @@ fn network() -> Vec<Entry> {
         (
             capsule(false),
             "Capsule",
-            "This is a message in flight. It travels along the right side of its link. Replies are hollow.",
+            "This is a message in flight. It travels along the right-hand side of its link. Replies are hollow.",
         ),
         (capsule(true), "Small dot", "This is a heartbeat, or another message that is drawn small to save space."),
         (

@@ -84,7 +84,7 @@ impl StageOutcome {
     }
 
     pub(super) fn without_requests() -> StageOutcome {
-        let advice = "The stage tested nothing, because no request's “when” condition came true. Check whether the \
+        let advice = "The stage tested nothing because no request's “when” condition came true. Check whether the \
                       assignment waits for an indication that the program never produces";
         StageOutcome::failed("undecided: no request was ever made".to_owned(), advice, None)
     }

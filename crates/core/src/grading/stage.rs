@@ -73,7 +73,7 @@ fn read_stage(teacher: &Definition, declaration: &StageDeclaration) -> Result<St
     let is_fault = |it: &Statement<'_>| matches!(it.text.split_whitespace().next(), Some("loss" | "duplication"));
     let description = match max_states.map(|states| counted(states.into(), "state")) {
         Some(_) if max_messages.is_some() => {
-            return Err(expected(line, "either “search” or “expect”; only a fixed run counts its messages"));
+            return Err(expected(line, "either “search” or “expect”; only fixed runs have message limits"));
         }
         Some(states) if entries.is_empty() => {
             let assumptions = describe_assumptions(declaration.assumptions, declaration.max_crashes);
@@ -83,11 +83,10 @@ fn read_stage(teacher: &Definition, declaration: &StageDeclaration) -> Result<St
             return Err(expected(line, "only requests in a scripted “search” stage; move faults to another stage"));
         }
         Some(_) if declaration.has_own_faults || script.iter().any(is_fault) => {
-            return Err(expected(line, "no faults in a scripted “search” stage; move them to another stage"));
+            return Err(expected(line, "a scripted “search” stage without faults; move them to another stage"));
         }
         Some(_) if declaration.assumptions.timing == Some(Synchrony::Synchronous) => {
-            let wanted =
-                "no “synchronous” assumption in a scripted “search” stage; remove the script or the “search” line";
+            let wanted = "a scripted “search” stage that isn't “synchronous”; remove the script or the “search” line";
             return Err(expected(line, wanted));
         }
         Some(_) => {

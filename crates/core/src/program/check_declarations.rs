@@ -176,7 +176,7 @@ impl Checker<'_> {
             self.report(last.name.location, ErrorKind::InvalidProcessCount);
         } else if stated != 0 && stated != count {
             let wanted = format!(
-                "the roles to have a total of {stated} processes; the “run” line says {stated}, but the roles add up \
+                "a total of {stated} processes; the “run” line says {stated}, but the roles add up \
                  to {count}"
             );
             self.report(last.name.location, ErrorKind::Missing { wanted });

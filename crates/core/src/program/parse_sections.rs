@@ -336,7 +336,7 @@ impl<'l, 'a> SectionParser<'l, 'a> {
         };
         let initial = if cursor.eat("=") { Some(cursor.expect_number()?.0) } else { None };
         if initial.is_some() && object == ObjectKind::Kv {
-            let wanted = "no initial value; a key that was never written has the value None".to_owned();
+            let wanted = "“kv” without an initial value; every key starts as None".to_owned();
             return fail(name.location, ErrorKind::Missing { wanted });
         }
         self.program.client_object = Some((object, initial, location));

@@ -41,8 +41,8 @@ pub fn parse_signature(cursor: &mut Cursor<'_, '_>, name: Name) -> ParseResult<(
         _ => {
             let Some(max) = Argument::share_number(&mut arguments).filter(|_| locals.len() <= MAX_REQUEST_ARGUMENTS)
             else {
-                let wanted = "fewer arguments or smaller ranges; a request can have 4 arguments, with about 4 billion \
-                              combinations of values";
+                let wanted = "fewer arguments or smaller ranges; a request can have up to 4 arguments and about 4 \
+                              billion combinations of values";
                 return fail(name.location, ErrorKind::Missing { wanted: wanted.to_owned() });
             };
             Some((locals.iter().map(|local| local.name.as_str()).collect::<Vec<_>>().join(", "), 0, max))

@@ -299,7 +299,7 @@ impl Scope<'_> {
         let of = match (sees_processes, fields.is_empty()) {
             (true, true) => "variable",
             (true, false) => "variable or field",
-            (false, _) => "record with a field",
+            (false, _) => "record field named",
         };
         fail(*location, ErrorKind::UnknownName { of, name: name.clone(), near: nearest_name(name, known) })
     }

@@ -46,7 +46,7 @@ impl CountingRule {
     /// Rule in a sentence, for a worksheet.
     pub fn sentence(self) -> &'static str {
         match self {
-            CountingRule::Every => "Every event adds 1 to the clock, including receive events.",
+            CountingRule::Every => "Every event, including a receive, adds 1 to the clock.",
             CountingRule::Fidge => {
                 "Every event adds 1, and a receive event sets the sender's entry to one more than the value in the \
                      message."

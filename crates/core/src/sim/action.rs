@@ -54,7 +54,7 @@ pub enum Refusal {
     Argument { given: u32, min: u32, max: u32 },
     #[error("the link from {0} to {1} is already cut")]
     AlreadyCut(ProcessId, ProcessId),
-    #[error("there is no cut link to heal")]
+    #[error("only a cut link can be healed")]
     NotCut,
     #[error("a process has no link to itself")]
     NoLink,

@@ -146,7 +146,7 @@ pub fn check_length(form: &Form, words: WordCount, figure_count: usize, mistakes
 pub fn check_sources(footnotes: &[Footnote<'_>], mistakes: &mut Mistakes) {
     if footnotes.iter().all(|footnote| count_links(&footnote.events, &["https://", "http://"]) == 0) {
         let line = footnotes.first().map_or(1, |footnote| footnote.line);
-        mistakes.add(line, "none of this page's sources is a link; link each title to its DOI or to the author's copy");
+        mistakes.add(line, "none of this page's sources has a link; link each title to its DOI or the author's copy");
     }
 }
 

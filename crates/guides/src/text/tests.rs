@@ -82,7 +82,7 @@ fn prerequisites_exist_come_earlier_and_form_no_cycle() {
 fn an_overview_needs_a_figure_and_a_linked_source() {
     let text = "## The problem\n\nIt is hard.[^a]\n\n[^a]: A paper.\n".to_owned();
     let mistakes = article(&LIBRARY, &Page { algorithm: None, is_overview: true, ..page(Some(text)) }).mistakes;
-    for problem in ["needs 1 to 4 figures", "sources is a link"] {
+    for problem in ["needs 1 to 4 figures", "sources has a link"] {
         assert!(mistakes.iter().any(|mistake| mistake.problem.contains(problem)), "{mistakes:#?}");
     }
 }

@@ -23,10 +23,7 @@ pub static KIND: ProblemKind = ProblemKind {
 const ALGORITHM: &str = "bully";
 /// The types of messages, each with the rule for counting it.
 const TYPES: [(&str, &str); 3] = [
-    (
-        "ELECTION",
-        "Find every process that starts an election, and count the processes that have a higher ID than each one.",
-    ),
+    ("ELECTION", "For each process that starts an election, count the processes with higher IDs."),
     ("ALIVE", "A live process answers every ELECTION that it receives."),
     ("COORDINATOR", "Find the winner, and count the processes with lower IDs."),
 ];

@@ -156,7 +156,7 @@ fn build(transaction: &Transaction) -> Option<Problem> {
         };
         steps.push(Step::new(format!("{participant} {text}."), &[fields.len(), fields.len() + 1]));
         let outcomes = Entry::Word(texts(["commit", "abort", "wait"]));
-        let rule = "Check whether any live participant knows the outcome or hasn't voted yes.";
+        let rule = "Look for a live participant that either knows the outcome or hasn't voted yes.";
         fields.push(Field::new(&format!("{participant}'s outcome"), outcomes, answer[0].clone(), rule));
         let rule = "Find the message that lets this participant decide. An inquiry and its reply take 10 ms each.";
         let time = Field::new(&format!("{participant} decides at"), Entry::Number("ms"), answer[1].clone(), rule);
@@ -166,8 +166,7 @@ fn build(transaction: &Transaction) -> Option<Problem> {
         "cohort-timeout-abort",
         "aborting while in doubt",
         "After voting yes, a participant can't abort on its own.",
-        "For all the participant knows, the coordinator may have decided to commit, so a timeout only makes it ask \
-         the others.",
+        "The coordinator may have decided to commit, so a participant that times out can only ask the others.",
     );
     let blocked = Diagnosis::new(
         "always-blocked",

@@ -137,7 +137,7 @@ fn misconceptions(wait: i64, difference: i64, delay: i64, offset: i64) -> Vec<Mi
     let opposite_sign = Diagnosis::new(
         "opposite-sign",
         "the sign of the offset",
-        "That is A's offset from B.",
+        "You gave A's offset, not B's.",
         "The offset is B's clock minus A's clock.",
     );
     let mut whole_wait = Misconception::new(whole_wait, texts([wait, offset, wait / 2]));

@@ -155,7 +155,7 @@ fn build(proposals: &Proposals) -> Option<Problem> {
         Some(&Acceptance { ballot, value, .. }) => {
             let focus = voters(ballot);
             let text =
-                format!("{} accepted {value} in ballot {ballot}, so a majority had chosen it.", with_and(&focus));
+                format!("{} accepted {value} in ballot {ballot}, so that value was already chosen.", with_and(&focus));
             Step { focus, ..Step::new(text, &[1]) }
         }
         None => Step::new("No single ballot was accepted by three acceptors, so no value was chosen.".to_owned(), &[1]),

@@ -150,8 +150,8 @@ fn build(operations: &[ClientOperation], marked: usize) -> Option<Problem> {
     Some(Problem {
         ask: "What could the marked read return?".to_owned(),
         situation: format!(
-            "The register is linearizable. Each bar runs from a call to its return. Select every value that {}'s \
-             marked read, which has no result yet, could return.",
+            "The register is linearizable. Each bar runs from a call to its return. {}'s marked read has no \
+             result yet. Select every value that it could return.",
             client(read)
         ),
         conventions:

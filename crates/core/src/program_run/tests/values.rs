@@ -44,7 +44,7 @@ fn mistakes_are_refused_with_the_real_reason() {
         ("x = Call(tries=1)", "expected a value for “id” here"),
         ("x = Call(1, trys=1)", "there is no argument named “trys”; did you mean “tries”?"),
         ("x = Call(1, id=1)", "“id” is already defined"),
-        ("x = Call(1).trys", "there is no record with a field “trys”; did you mean “tries”?"),
+        ("x = Call(1).trys", "there is no record field named “trys”; did you mean “tries”?"),
         ("LIMIT = 4", "“LIMIT” is already a constant"),
         ("phase = \"gone\"", "“phase” can never be “gone”"),
         ("x = len([], key=abs)", "there is no argument named “key”"),

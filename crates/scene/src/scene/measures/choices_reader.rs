@@ -109,7 +109,7 @@ impl ChartChoices {
             }
             ("theory", [name]) => self.theories.push(self.read_theory(rest, name)?),
             ("plot" | "down" | "successes" | "failures" | "load" | "cost" | "sweep", _) => {
-                return Err(malformed(strings[0], "no string on this line"));
+                return Err(malformed(strings[0], "a line without quotes"));
             }
             ("bars", _) => return Err(malformed(code, "at most one title in quotes")),
             ("unit", _) => return Err(malformed(code, "a unit in quotes, as in: unit load \"per second\"")),

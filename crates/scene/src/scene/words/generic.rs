@@ -14,7 +14,7 @@ use crate::trace::{Recording, ReplayedEvent};
 const MAX_NAMED: usize = 5;
 
 const LOSES_MEMORY: &str =
-    "It loses its in-memory state. The data on its disk survives, but is unavailable until it recovers.";
+    "It loses its in-memory state. The data on its disk survives but is unavailable until it recovers.";
 const LOSES_EVERYTHING: &str = "It stores nothing on disk, so all of its state is lost.";
 
 /// The name under which the run view shows this kind of message.
@@ -202,9 +202,7 @@ fn message_fault(recording: &Recording, row: &EventRow) -> Option<Narration> {
         ),
         EventKind::Duplicate => ("is duplicated", "The receiver will get the same message twice."),
         EventKind::Corrupt => ("is corrupted in transit", "The receiver’s checksum will detect the damage."),
-        EventKind::Forge => {
-            ("is forged", "Its contents have been changed from what a correct process would have sent.")
-        }
+        EventKind::Forge => ("is forged", "Its contents differ from what a correct process would have sent."),
         _ => return None,
     };
     Some(Narration::new(format!("{from}’s {name} to {to} {fate}."), reason))

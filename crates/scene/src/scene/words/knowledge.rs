@@ -18,7 +18,7 @@ pub fn last_heard_sentence(viewpoint: &Viewpoint, other: ProcessId) -> String {
     let Some(heard) = viewpoint.last_heard(other) else { return format!("{process} hasn't heard from {other} yet.") };
     let count = counted(heard.events as usize, "event", "events");
     match heard.ago {
-        Some(0) => format!("{process} knows about {count} at {other} and last got an update just now."),
+        Some(0) => format!("{process} knows about {count} at {other} and got an update just now."),
         Some(ago) => format!(
             "{process} knows about {count} at {other} and last got an update {} ago by its own clock.",
             Time(ago)

@@ -26,8 +26,8 @@ pub const ALL: [Family; 6] = [
         requests: &[("propose", "proposes #")],
         parameters: &[],
         moves: &[Drop, Delay, Crash, Recover],
-        assumptions: "Every process is an acceptor and a learner, and it doesn't propose once it knows the chosen \
-                      value. A proposer retries after 200 ms, or after a short random wait if it's preempted.",
+        assumptions: "Every process is an acceptor and a learner. A process doesn't propose once it knows the \
+                      chosen value. A proposer retries after 200 ms, or after a short random wait if it's preempted.",
     },
     Family {
         algorithm: "abd-register",

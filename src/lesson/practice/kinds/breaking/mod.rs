@@ -197,7 +197,7 @@ fn diagnose(goal: &ProblemTask, moves: &[Decision]) -> Option<Diagnosis> {
             "still-holds",
             "making the change violate a property",
             &format!("The changed rule made a difference at step {step}, but “{label}” still holds."),
-            "Look for a way to make another process behave differently because of the change.",
+            "Try to make that difference affect another process.",
         ),
     })
 }

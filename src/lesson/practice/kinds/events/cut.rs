@@ -100,11 +100,11 @@ fn steps(sketch: &Sketch, event: usize, inside: &[bool]) -> Vec<Step> {
     }
     let (last, crossing) = (in_words(&last_events(sketch, inside)), in_words(&in_transit(sketch, inside)));
     steps.push(Step::new(
-        format!("Now the cut contains the send event for each of its receive events, so the cut ends at {last}."),
+        format!("Now the cut contains the send event for each of its receive events, so it ends at {last}."),
         &[0],
     ));
     steps.push(Step::new(
-        format!("A message crosses the cut if only its send event is inside, which is true of {crossing}."),
+        format!("A message crosses the cut if it is sent inside and received outside. That applies to {crossing}."),
         &[1],
     ));
     steps

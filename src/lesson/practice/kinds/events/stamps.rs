@@ -97,8 +97,8 @@ pub fn problem(sketch: Sketch, clock: Clock) -> Problem {
 
 const LAMPORT_TOLD: &str = "Timestamps never decrease along a path of lanes and arrows, but a lower timestamp doesn't \
                             prove that there is such a path.";
-const VECTOR_TOLD: &str = "Each entry says how much is known about one process at that event, including anything \
-     learned indirectly through other processes.";
+const VECTOR_TOLD: &str = "Each entry tracks how much the event's process knows about one process, whether it \
+     learned that directly or through others.";
 
 fn conventions(clock: Clock) -> String {
     let (initial, increment) = (clock.conventions.initial, clock.conventions.increment);
