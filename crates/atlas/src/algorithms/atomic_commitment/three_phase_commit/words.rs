@@ -118,7 +118,7 @@ fn decision(step: &Step<'_>) -> Narration {
         _ if step.ran_line(label::TAKE_OVER) => {
             let knowledge = if commits { "is prepared" } else { "isn’t prepared" };
             let reason = if me.0 + 1 == step.process_count {
-                format!("{me} suspects every other process, so it decides based on its own state. It {knowledge}.")
+                format!("{me} suspects every other process, so it decides based on its own state: it {knowledge}.")
             } else {
                 format!(
                     "{me} {knowledge}, but it doesn’t move the others to its state first. That’s unsafe if the new \

@@ -145,7 +145,7 @@ fn agreed(step: &Step<'_>, key: BroadcastId, stamp: Stamp) -> Option<Narration> 
             )
         }
         ([only], Some((next, proposed))) => format!(
-            "{}’s number is final. {next} is still in {me}’s queue with {}, and that number can’t go down, so {me} \
+            "{}’s number is final. {next} is still in {me}’s queue with the number {}, which can’t go down, so {me} \
              doesn’t wait for it.",
             broadcast_name(*only),
             number_text(proposed)

@@ -73,7 +73,8 @@ fn submission(step: &Step<'_>) -> Option<Narration> {
         return delivery(&[key], format!("{sends} and delivers it immediately."), reason);
     }
     let reason = format!(
-        "{me} can’t deliver its own message yet, because only the sequencer decides its position in the total order."
+        "{me} can’t deliver its own message yet, because only the sequencer decides the message’s position \
+         in the total order."
     );
     Some(origination(key, SUBMITTING, format!("{sends}."), reason))
 }
@@ -95,7 +96,7 @@ fn numbering(step: &Step<'_>, key: BroadcastId, name: &str) -> Option<Narration>
     let narration = about(
         key,
         NUMBERING,
-        format!("{me} assigns {m} sequence number {number} and announces this in its {name} message."),
+        format!("{me} assigns sequence number {number} to {m} and announces it in its {name} message."),
         reason,
     );
     Some(narration.key(format!("{m} is number {number}")).caption(format!("{m} is no. {number}")))
@@ -129,7 +130,8 @@ fn ordered(step: &Step<'_>, name: &str, key: BroadcastId, number: u32) -> Option
         }
         [_] if number != next => {
             format!(
-                "{m} has sequence number {number} and {me} expected number {next}, but it doesn’t wait because in-order delivery is disabled."
+                "{m} has sequence number {number} instead of the expected {next}, but in-order delivery is \
+                 disabled, so {me} delivers it anyway."
             )
         }
         [only] if *only == key && before.delivered.contains(&key) => format!(

@@ -53,7 +53,8 @@ fn arrival(step: &Step<'_>, from: ProcessId, key: BroadcastId) -> Option<Narrati
     if before.delivered.contains(&key) {
         let mut narration =
             Narration::routine(format!("{me} receives {from}’s DATA message but has already delivered {m}."));
-        narration.reason = format!("This copy shows that {from} has {m} too, but {me} is no longer waiting for acks.");
+        narration.reason =
+            format!("This copy shows that {from} has {m} too, but {me} is no longer waiting for acknowledgments.");
         return Some(narration);
     }
     let receives = format!("{me} receives {from}’s DATA message");

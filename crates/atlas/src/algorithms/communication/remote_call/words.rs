@@ -130,7 +130,7 @@ fn recovery(me: ProcessId, after: &RemoteCall) -> Narration {
             "It saved its last call number on disk, so it won’t reuse a number. However, it has forgotten any call \
              that was pending."
         };
-        return Narration::new(format!("{me} recovers and will number its next call {}.", number + 1), reason);
+        return Narration::new(format!("{me} recovers and will use number {} for its next call.", number + 1), reason);
     }
     let reason = if answered.is_empty() && *total > 0 {
         "Its saved replies were only in memory, so it can no longer recognize a retry of an earlier call."

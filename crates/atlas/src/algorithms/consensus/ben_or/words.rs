@@ -30,7 +30,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                 "{me} ignores {from}’s {name} because it already had enough {name}s for round {round}."
             )),
             format!(
-                "{me} moves on once it has {name}s from n − f of the {} processes. It couldn’t wait for {from}, \
+                "{me} moves on once it has {name}s from n − f of the {} processes. It can’t afford to wait for {from}, \
                  because it can’t tell a slow process from a crashed one.",
                 step.process_count
             ),
@@ -52,7 +52,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         None if after.holds(message) => Narration::routine(format!("{me} saves {from}’s {name} for later.")),
         None => Narration::new(
             format!("{me} receives {from}’s {name} with {value} and waits for more messages."),
-            "In each phase, a process waits for n − f messages, including its own. Waiting for more than n − f could \
+            "In each phase, a process waits for n − f messages, including its own. If it waited for more, it could \
              block forever, because f processes may have crashed.",
         ),
     };

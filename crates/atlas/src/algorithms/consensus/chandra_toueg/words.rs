@@ -146,7 +146,7 @@ fn ignored(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
     };
     let reason = match (&after.phase, message) {
         (Phase::Decided, Message::Decide { .. }) => {
-            "Every process relays DECIDE, so it can arrive more than once.".to_owned()
+            "Every process relays DECIDE, so the message can arrive more than once.".to_owned()
         }
         (Phase::Decided, _) => {
             format!("{from} sent this message in round {round}, but it arrived too late. Decisions are final.")

@@ -110,7 +110,7 @@ fn received(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narra
         Message::Accept { .. } => Narration::new(
             format!("{me} accepts {instance} with {deps} and replies with ACCEPT-OK."),
             format!(
-                "{me} hasn’t promised a higher ballot, so it follows {from}’s ACCEPT. Replicas can’t add \
+                "{me} hasn’t promised a higher ballot, so it honors {from}’s ACCEPT. Replicas can’t add \
                  dependencies in this phase."
             ),
         ),
@@ -150,8 +150,8 @@ fn received(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narra
         _ if step.ran_line(label::START_OVER) => Narration::new(
             format!("{me} receives {from}’s {name} and restarts instance {instance} with a new PRE-ACCEPT."),
             format!(
-                "The replies show that the instance can’t have been committed, so {me} collects dependencies for {} \
-                 from scratch.",
+                "The replies show that the instance can’t have been committed, so {me} collects dependencies for the \
+                 command ({}) from scratch.",
                 vote?.proposal.command
             ),
         )
@@ -171,12 +171,16 @@ fn commits(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
     let (me, instance, total) = (step.me, message.instance(), step.process_count);
     let fast = format!("{me} receives PRE-ACCEPT-OK from {from} and commits instance {instance} on the fast path.");
     let (headline, rule) = match message {
-        Message::PreAcceptOk { vote, .. } if vote.status == Status::PreAcceptedChanged => {
-            (fast, format!("{from} changed the proposal, so {me} should take the slow path, but it is disabled. "))
-        }
+        Message::PreAcceptOk { vote, .. } if vote.status == Status::PreAcceptedChanged => (
+            fast,
+            format!("{from} changed the proposal, so {me} should take the slow path, but that path is disabled. "),
+        ),
         Message::PreAcceptOk { .. } => (
             fast,
-            format!("{} of the {total} replicas (a fast quorum) agree on the original proposal. ", fast_quorum(total)),
+            format!(
+                "The original proposal has the support of a fast quorum ({} of {total} replicas). ",
+                fast_quorum(total)
+            ),
         ),
         Message::AcceptOk { .. } => (
             format!("{me} receives ACCEPT-OK from {from} and commits instance {instance} on the slow path."),
@@ -238,7 +242,9 @@ fn ignored(step: &Step<'_>) -> Option<Narration> {
     let (me, instance) = (step.me, message.instance());
     let reason = match (step.ignore_reason()?, message) {
         (reason::ALREADY_COMMITTED, Message::Commit { .. }) => {
-            format!("Any replica that recovers {instance} also broadcasts COMMIT, so it can arrive more than once.")
+            format!(
+                "Any replica that recovers {instance} also broadcasts COMMIT, so the message can arrive more than once."
+            )
         }
         (reason::ALREADY_COMMITTED, _) => format!(
             "{me} didn’t need this message to commit {instance}, and an instance’s dependencies can’t change once \

@@ -209,7 +209,7 @@ fn proposes(step: &Step<'_>) -> Narration {
             format!("{me} is the leader of view {} and sends a PROPOSE message for {block}.", after.voted.view()),
             format!(
                 "If the leader is correct, it sends every replica the same block, which extends the highest \
-                 certified block that it knows of. {me}’s highest certified block is {parent}."
+                 certified block that the leader knows of. {me}’s highest certified block is {parent}."
             ),
         ),
     };

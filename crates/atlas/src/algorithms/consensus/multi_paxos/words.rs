@@ -298,7 +298,7 @@ fn ignored(step: &Step<'_>) -> Option<Narration> {
              this reply."
         ),
         reason::BALLOT_ALREADY_SEEN => {
-            format!("The NACK rejects a message that {me} sent in an old ballot, which it has since given up.")
+            format!("The NACK rejects a message that {me} sent in a ballot that it has since abandoned.")
         }
         reason::COMMAND_HAS_SLOT => {
             "This request is a duplicate, and each command should be executed only once.".to_owned()

@@ -104,7 +104,8 @@ fn pick(step: &StepView<'_, Paxos>, fast_quorum: u16) -> Option<Narration> {
     let rival = votes().map(|vote| vote.value).find(|&other| other != value && may_be_chosen(other));
     let reason = match (may_be_chosen(value), rival) {
         (true, None) => format!(
-            "{count} of the {known} acceptors that {me} heard from voted for {value}. The remaining votes might \
+            "{me} heard from {known} acceptors, and {count} of them voted for the value {value}. The \
+             remaining votes might \
              give that value a fast quorum, so {me} must propose it."
         ),
         (true, Some(other)) => format!(

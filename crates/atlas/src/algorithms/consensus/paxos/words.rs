@@ -55,7 +55,7 @@ fn classic(step: &StepView<'_, Paxos>) -> Option<Narration> {
         StepCause::Request(Propose(own)) => Narration::new(
             format!("{me} wants to propose {own}, so it sends PREPARE with ballot {}.", after.stable.promised?),
             format!(
-                "Each ballot is a round number plus the proposer’s name, which breaks ties. In phase 1, {me} \
+                "Each ballot is a round number paired with the proposer’s name, which breaks ties. In phase 1, {me} \
                  needs promises from {} of the {} acceptors, including itself.",
                 after.quorums.promises, step.process_count
             ),
@@ -111,8 +111,8 @@ fn received(step: &StepView<'_, Paxos>, from: ProcessId, message: &Message) -> O
                 // The first reason holds only for the smallest quorum of promises that is safe.
                 match quorums.promises + quorums.votes == step.process_count + 1 {
                     true => format!(
-                        "Any {} of the {} acceptors could have chosen a value, so {me} waits until its promises \
-                         include at least one from every such group.",
+                        "Any {} of the {} acceptors could have chosen a value, so {me} waits for a promise from \
+                         at least one member of every such group.",
                         quorums.votes, step.process_count
                     ),
                     false => "The proposer can’t start phase 2 until it has promises from a quorum.".to_owned(),

@@ -211,10 +211,10 @@ fn normal(step: &Step<'_>, before: &Replica, after: &Replica) -> Option<Narratio
         .phase(CHECKPOINT),
         Message::Missing { .. } if step.sent().next().is_some() => Narration::new(
             format!("{me} helps {from} catch up by sending EXECUTED for each request that {from} missed."),
-            format!("{from}’s MISSING message asks which requests the other replicas have executed without it."),
+            format!("{from}’s MISSING message asks which requests the other replicas have executed in the meantime."),
         ),
         Message::Missing { .. } => Narration::routine(format!(
-            "{from}’s MISSING message asks what it missed, but {me} hasn’t executed anything newer."
+            "{from}’s MISSING message asks for newer requests, but {me} hasn’t executed any."
         )),
         Message::Executed { .. } if after.last_executed() > before.last_executed() => Narration::new(
             // Reports that arrived earlier may confirm a request other than the one in this message.

@@ -218,7 +218,7 @@ fn view_change(step: &Step<'_>, from: ProcessId, message: &Message, states: (&Re
                 match newest.log == after.log {
                     true => format!(
                         "{me} has logs from a majority. It adopts the log from the most recent normal view. If there \
-                         is a tie, it picks the longest."
+                         is a tie, it picks the longest log."
                     ),
                     false => format!(
                         "In this run, {me} adopts the longest log, although a shorter log comes from a later view."

@@ -161,7 +161,7 @@ fn discovery(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narr
                              currentEpoch. It uses the highest zxid to break ties."
                         ),
                         false => format!(
-                            "In this run, {me} adopts the longest history, although a shorter history comes from a \
+                            "In this run, {me} adopts the longest history, even though a shorter one is from a \
                              later epoch."
                         ),
                     },
@@ -298,8 +298,8 @@ fn broadcast(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narr
         (_, Some(last)) => Narration::new(
             format!("{me} receives {from}’s {name} and delivers {what}."),
             format!(
-                "{me} had already stored transaction {}, but it couldn’t deliver it until the leader confirmed that \
-                 it is committed.",
+                "{me} had already stored transaction {}, but it couldn’t deliver it until the leader confirmed the \
+                 commit.",
                 last.zxid()
             ),
         )

@@ -147,8 +147,8 @@ fn storage(step: &Step<'_>, before: &Storage) -> Option<Narration> {
     let StepCause::Message { from, message: &Message::Put(Lease { task, token }) } = step.cause else { return None };
     let Some(known) = before.outputs.get(&task).map(|output| output.token) else {
         let headline = format!("{me} accepts {from}’s PUT and makes the payment for task {task}.");
-        let reason =
-            "Storing a task’s first output triggers a payment. It can’t be undone, so it must happen only once.";
+        let reason = "Storing a task’s first output triggers a payment. The payment can’t be undone, so it \
+                      must happen only once.";
         return Some(about(task, headline, reason).key(format!("Task {task} stored")).caption("pays"));
     };
     Some(if step.ran_line(label::REFUSE) {

@@ -216,7 +216,7 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
                 "Pulling works best late in the epidemic, when a random partner is likely to have the rumor.",
             ),
             _ if step.ran_line(label::WAKE) => Narration::new(
-                format!("{me} learns from {from}’s PULL-REQ that {from} has a rumor that {me} lacks."),
+                format!("{me} learns from {from}’s PULL-REQ that it is missing one of {from}’s rumors."),
                 format!(
                     "The request lists {from}’s rumors but doesn’t include their contents. {me} sends an empty PULL-RESP and keeps pulling in later rounds."
                 ),

@@ -147,7 +147,7 @@ fn victory(step: &Step<'_>) -> Narration {
         return Narration::new(
             format!("{me} starts an election and immediately {announces}."),
             format!(
-                "{me} doesn’t wait for replies from {}, so it can’t know whether a process with a higher ID is up.",
+                "{me} doesn’t wait to hear from {}, so it can’t know whether a process with a higher ID is up.",
                 higher(step)
             ),
         );

@@ -35,7 +35,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         }),
         (StepCause::Timer { timer: Timer::Suspicion(member), .. }, _) => removal(
             Narration::new(
-                format!("{me} declares {member} failed and removes it from the group."),
+                format!("{me} declares that {member} has failed and removes it from the group."),
                 format!(
                     "{me} has suspected {member} for {waited} without receiving a higher incarnation number for \
                      it. The removal is permanent."
@@ -172,7 +172,7 @@ fn membership_change(step: &Step<'_>, from: ProcessId, message: &Message) -> Opt
             Narration::new(
                 format!("{source} says that {member} is alive, but {me} keeps suspecting it."),
                 format!(
-                    "The update has incarnation number {incarnation}, which is no higher than the incarnation under \
+                    "The update has incarnation number {incarnation}, which is no higher than the number in the \
                      suspicion, so the update could be out of date."
                 ),
             )
@@ -186,7 +186,8 @@ fn membership_change(step: &Step<'_>, from: ProcessId, message: &Message) -> Opt
         Status::Failed => removal(
             Narration::new(
                 format!("{me} learns from {source} that {member} has failed, so it removes {member}."),
-                "Membership updates are piggybacked on the probe messages, and a failure overrides every other update \
+                "Membership updates are piggybacked on the probe messages, and a failure notice overrides \
+                 every other update \
                  about that member.",
             ),
             member,
@@ -202,7 +203,7 @@ fn membership_change(step: &Step<'_>, from: ProcessId, message: &Message) -> Opt
         Status::Alive if old_status == Status::Suspect => Narration::new(
             format!("{me} learns from {source} that {member} is alive, so it trusts {member} again."),
             format!(
-                "The update has incarnation number {number}, which is higher than the incarnation under suspicion. \
+                "The update has incarnation number {number}, which is higher than the number in the suspicion. \
                  Only {member} can raise that number, so the update is newer."
             ),
         )

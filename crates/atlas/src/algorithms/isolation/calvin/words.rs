@@ -143,7 +143,7 @@ fn progress(step: &Step<'_>, before: &Calvin) -> Option<Narration> {
             };
             let missing = names((0..placement.partition_count).filter(is_missing).map(source));
             Narration::new(
-                format!("{cause} but still needs epoch {}’s batch from {missing}.", after.scheduled_epoch + 1),
+                format!("{cause} but still needs the epoch {} batch from {missing}.", after.scheduled_epoch + 1),
                 "The scheduler can’t safely order an epoch’s transactions until it has a batch from every sequencer, \
                  even if some batches are empty.",
             )

@@ -63,14 +63,16 @@ fn server(step: &Step<'_>, before: &Account, after: &Account) -> Option<Narratio
         Message::Commit { start, .. } => commit(step, before, after, from, start),
         Message::Resolve { by } => match after.commit_timestamp(by) {
             Some(commit) => Narration::new(
-                format!("{me} answers {from}’s RESOLVE with a STATUS saying that the transaction committed."),
+                format!("{me} answers {from}’s RESOLVE with a STATUS message saying that the transaction committed."),
                 format!(
                     "{from} was blocked by another transaction’s lock. The primary has a write record for that \
                      transaction, with commit timestamp {commit}."
                 ),
             ),
             None if before.lock == after.lock => Narration::new(
-                format!("{me} answers {from}’s RESOLVE with a STATUS saying that the transaction was rolled back."),
+                format!(
+                    "{me} answers {from}’s RESOLVE with a STATUS message saying that the transaction was rolled back."
+                ),
                 "The primary has neither a lock nor a write record for that transaction, so the transaction can \
                  never commit.",
             ),
@@ -163,7 +165,7 @@ fn commit(step: &Step<'_>, before: &Account, after: &Account, from: ProcessId, s
         _ => Narration::new(
             format!("{me} receives COMMIT and replaces the secondary lock with a write record."),
             format!(
-                "Readers can now see the balance {} at {me}. Only the primary’s write record determines whether the \
+                "Readers can now see a balance of {} at {me}. Only the primary’s write record determines whether the \
                  transaction has committed.",
                 after.value_at(Timestamp::MAX)
             ),
@@ -247,7 +249,7 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
             .key("Read blocked")
             .caption("must wait"),
             Message::Fate { commit: Some(_), .. } => Narration::new(
-                format!("{me} learns from STATUS that the transaction committed, so it sends COMMIT to {SECONDARY}."),
+                format!("The STATUS reply says that the transaction committed, so {me} sends COMMIT to {SECONDARY}."),
                 format!(
                     "The primary has committed, so {me} rolls the transaction forward on behalf of the original \
                      client and retries the read."
@@ -258,7 +260,7 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
             .caption("rolls forward"),
             Message::Fate { .. } => Narration::new(
                 format!(
-                    "{me} learns from STATUS that the transaction was rolled back, so it sends ROLLBACK to \
+                    "The STATUS reply says that the transaction was rolled back, so {me} sends ROLLBACK to \
                     {SECONDARY}."
                 ),
                 format!("The primary didn’t commit, so {me} removes any secondary lock and retries the read."),

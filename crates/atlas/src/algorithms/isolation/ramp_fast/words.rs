@@ -76,8 +76,8 @@ fn partition(step: &Step<'_>, before: &Partition, after: &Partition) -> Option<N
             let reason = match (timestamp, exact) {
                 (None, _) if newest != visible => {
                     format!(
-                        "The first round returns the latest committed version, and {newest} has only been \
-                             prepared here so far."
+                        "The first round returns the latest committed version, and {newest} is prepared \
+                             here but not yet committed."
                     )
                 }
                 (None, _) => {

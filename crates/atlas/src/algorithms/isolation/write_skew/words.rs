@@ -103,7 +103,7 @@ fn database(step: &Step<'_>, before: &Database) -> Option<Narration> {
             format!("{me} rejects {from}’s COMMIT because {from}’s snapshot is out of date."),
             format!(
                 "{from} read version {snapshot}, but {} changed the schedule afterward. To guarantee \
-                 serializability, the database aborts on any such read-write conflict.",
+                 serializability, the database aborts any transaction with such a read-write conflict.",
                 names(&writers)
             ),
         )

@@ -154,7 +154,7 @@ fn storage(step: &Step<'_>, before: &Storage, after: &Storage) -> Option<Narrati
         } else if after.greatest_token == token {
             format!("{me} records {token} as the highest fencing token that it has seen.")
         } else {
-            format!("Recording tokens on reads is disabled, so {me}’s highest token stays at {highest}.")
+            format!("In this run, tokens aren’t recorded on reads, so {me}’s highest token stays at {highest}.")
         };
         Narration::new(format!("{me} replies to {from}’s READ with the file’s current value, {value}."), reason)
     })
@@ -230,7 +230,7 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
             let ClientState::Writing(token, value) = before.state else { return None };
             let read = match value.saturating_sub(1) {
                 0 => "the file’s initial value, 0,".to_owned(),
-                earlier => format!("the {earlier} that an earlier update had stored"),
+                earlier => format!("the result of an earlier update, {earlier},"),
             };
             Narration::new(
                 format!("{me} learns that its WRITE succeeded and sends a RELEASE to {SERVICE}."),

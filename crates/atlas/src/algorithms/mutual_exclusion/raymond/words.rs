@@ -124,7 +124,7 @@ fn handover(step: &Step<'_>, next: ProcessId) -> Narration {
         Some(waiting) => Narration::new(
             format!("{action} but doesn’t ask for it back."),
             format!(
-                "{waiting} is still in {me}’s queue, but in this run the sender doesn’t ask for the token back, so {next} \
+                "{waiting} is still in {me}’s queue, but the follow-up REQUEST is disabled, so {next} \
                  won’t know to return it."
             ),
         ),

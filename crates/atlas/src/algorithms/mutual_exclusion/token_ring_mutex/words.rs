@@ -43,7 +43,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             PASSING_TOKEN,
             format!("{me} leaves the critical section and passes the TOKEN to {next}."),
             "The holder passes the token on after one turn in the critical section. As long as the token keeps \
-             moving, every other process gets a turn before it returns.",
+             moving, every other process gets a turn before the token comes back.",
         ),
         (_, None) => exit(
             me,

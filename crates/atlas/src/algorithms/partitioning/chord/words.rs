@@ -112,7 +112,7 @@ fn find(step: &Step<'_>, key: u32, asker: ProcessId, purpose: Purpose) -> Option
     let narration = match (sent, purpose) {
         (Message::Found { owner, .. }, Purpose::Finger(_)) => {
             return Some(Narration::routine(format!(
-                "{me} sends FOUND to {asker}, naming {owner} as its finger for ID {key}."
+                "{me} sends FOUND to {asker}, naming {owner} as {asker}’s finger for ID {key}."
             )));
         }
         (_, Purpose::Finger(_)) => {

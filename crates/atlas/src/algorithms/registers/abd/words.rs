@@ -156,7 +156,7 @@ fn count_reply(step: &Step<'_>, from: ProcessId, name: &str, operation: &Operati
     let quorum = format!("{from}’s {name} reply completes the quorum");
     let (headline, reason) = match (&operation.phase, spread_pair(step), outcome(step)) {
         (Phase::Ask { .. }, Some(pair), _) if operation.request == Request::Read => (
-            format!("{quorum}, so {me} sends WRITE to write back the value {}.", pair.value),
+            format!("{quorum}, so {me} writes back the value {} with a WRITE.", pair.value),
             format!(
                 "The highest timestamp in the replies is {}. The write-back stores the corresponding value on a \
                  write quorum before {me} returns it.",
@@ -184,7 +184,7 @@ fn count_reply(step: &Step<'_>, from: ProcessId, name: &str, operation: &Operati
             match operation.request {
                 Request::Read => format!(
                     "This value had the highest timestamp that {me} found, {}. Before returning it, {me} wrote it \
-                     back to a quorum for later reads to find.",
+                     back to a quorum so that later reads can find it.",
                     pair.tag.to_value()
                 ),
                 Request::Write(_) => format!(

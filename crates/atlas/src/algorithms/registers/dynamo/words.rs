@@ -186,7 +186,8 @@ fn put(step: &Step<'_>) -> Option<Narration> {
         )
     } else if new.is_tombstone() {
         format!(
-            "Deleting writes a tombstone, a version without a value. It replaces the versions that {client} has read."
+            "Deleting a key creates a tombstone, which is a version without a value. It replaces the \
+             versions that {client} has read."
         )
     } else if !replaced.is_empty() {
         format!(
@@ -197,8 +198,8 @@ fn put(step: &Step<'_>) -> Option<Narration> {
         "With W = 1, the coordinator’s own store is a write quorum, so the write succeeds before any other replica has it.".to_owned()
     } else {
         format!(
-            "The coordinator labels the new version with its own name and write count, {dot}. This label is called \
-             a dot. The write succeeds once W nodes have stored it, counting {me}."
+            "The coordinator labels the new version {dot}, using its own name and write count. This label is called \
+             a dot. The write succeeds once W nodes, including {me}, have stored it."
         )
     };
     Some(Narration::new(headline, reason).phase(WRITING).scope(scope(client, new.request())))
@@ -269,7 +270,7 @@ fn read_rule(versions: &Siblings) -> &'static str {
     match versions.iter().len() {
         0 => "None of the nodes in this read quorum had a version of the key.",
         _ if !versions.tombstones().is_empty() => {
-            "The read found a tombstone. The tombstone hides only the versions that the client had read before \
+            "The read found a tombstone, which hides only the versions that the client had read before \
              deleting the key."
         }
         1 => {
@@ -325,7 +326,7 @@ fn store(step: &Step<'_>, from: ProcessId, operation: u32, versions: &Siblings) 
         let stored = values_text(versions.iter().filter(|new| after.iter().any(|kept| kept.dot == new.dot)));
         let reason = match after.iter().len() {
             2.. => format!(
-                "{me} now has {}. They were written concurrently, so it keeps them as siblings.",
+                "{me} now has {}. These versions were written concurrently, so it keeps them as siblings.",
                 values_text(after.iter())
             ),
             _ if before.is_empty() => {
@@ -334,7 +335,7 @@ fn store(step: &Step<'_>, from: ProcessId, operation: u32, versions: &Siblings) 
             _ if !before.iter().all(is_covered) => {
                 format!("In this run, the higher vector clock always wins, so {me} discards {old}.")
             }
-            _ => format!("The new version’s context shows that it supersedes {old}, so {me} discards {old}."),
+            _ => format!("The new version’s context shows that it supersedes {old}, so {me} discards the old data."),
         };
         Narration::new(format!("{me} stores {stored} from {from}’s WRITE message and replies with an ACK."), reason)
     };

@@ -140,7 +140,7 @@ fn merge_register(step: &Step<'_>, from: ProcessId, x: Option<u32>, t: LamportTi
     let Crdt::LwwRegister { x: own_x, t: own_t } = step.before?.state.crdt else { return None };
     if x.is_none() || t == own_t {
         let mut narration =
-            Narration::routine(format!("{me} receives {from}’s STATE message, but it contains nothing new."));
+            Narration::routine(format!("{me} receives {from}’s STATE message, which contains nothing new."));
         narration.reason = match x {
             None => format!("{from} didn’t have a value yet when it sent this message, so there is nothing to merge."),
             Some(x) => format!(

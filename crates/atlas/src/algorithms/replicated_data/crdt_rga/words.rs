@@ -30,7 +30,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                 match step.ran_line(label::SKIP) {
                     true => format!("In this run, {me}’s clock ignores remote edits. The new ID, {}, is lower than the next character’s, so {letter} lands too far to the right.", stamp_text(id)),
                     false => format!(
-                        "The {letter} gets the ID {}, from {me}’s clock and name. The INSERT tells the other \
+                        "The {letter} gets the ID {}, which combines {me}’s clock and name. The INSERT tells the other \
                          replicas to put it {}.",
                         stamp_text(id),
                         match anchor {

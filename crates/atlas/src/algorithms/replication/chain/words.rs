@@ -109,7 +109,7 @@ fn server(step: &Step<'_>, from: ProcessId, before: &Server, after: &Server) -> 
                     ),
                 ),
                 None if *seq < after.history.len() => (
-                    "doesn’t resend any UPDATE",
+                    "doesn’t resend any updates",
                     format!(
                         "In this run, resending is disabled, so {next} never gets the updates that were lost with the removed server."
                     ),

@@ -65,7 +65,7 @@ fn server(step: &Step<'_>, from: ProcessId, before: &Server, after: &Server) -> 
         Message::Request(command) => request(step, command, before, after),
         Message::Ack { .. } => ack(step, from, before, after)?,
         Message::Update { view, .. } if view.number < before.latest_view => Narration::new(
-            format!("{me} accepts {from}’s UPDATE from old view {} and overwrites its log.", view.number),
+            format!("{me} accepts {from}’s UPDATE from an old view ({}) and overwrites its log.", view.number),
             "In this run, backups don’t check the view number. That allows a split brain, in which two primaries both complete requests.",
         )
         .phase(REPLICATING)
@@ -111,7 +111,7 @@ fn request(step: &Step<'_>, command: &Command, before: &Server, after: &Server) 
         .phase(REPLYING)
     } else if after.log.len() == before.log.len() {
         let next = if step.ran_line(label::REPLY) {
-            "just sends REPLY"
+            "just sends a REPLY"
         } else {
             "will reply once its backups have acknowledged it"
         };
@@ -157,7 +157,7 @@ fn ack(step: &Step<'_>, from: ProcessId, before: &Server, after: &Server) -> Opt
     let behind = names(view.backups.iter().filter(is_behind));
     Some(if !clients.is_empty() {
         Narration::new(
-            format!("{me} receives the last missing ACK from {from} and sends a REPLY to {clients}."),
+            format!("{me} receives the last ACK that it needs, from {from}, and sends a REPLY to {clients}."),
             format!("Every backup in view {} has acknowledged the command, so any of them could take over without losing it.", view.number),
         )
         .phase(REPLYING)
@@ -193,7 +193,9 @@ fn view_service(step: &Step<'_>, from: ProcessId, before: &ViewService, after: &
         let reason = match before.view.as_ref().map(|old| old.primary) {
             None => "The first server to join becomes the primary, because there is no state to lose yet.".to_owned(),
             Some(old) if old != primary && !after.complete.contains(&primary) => {
-                format!("In this run, the view service promotes {primary} without knowing that it has {old}’s state.")
+                format!(
+                    "In this run, the view service promotes {primary} without knowing whether it has {old}’s state."
+                )
             }
             Some(old) if old != primary => format!(
                 "This is a failover. The view service promotes {primary} because it is up and was a member of the last confirmed view."
@@ -237,7 +239,7 @@ fn view_service(step: &Step<'_>, from: ProcessId, before: &ViewService, after: &
             "The view service now knows that every server in this view has the full state.",
         )
         .phase(TRANSFERRING),
-        _ => Narration::routine(format!("{me} {cause}, and the view stays the same.")),
+        _ => Narration::routine(format!("{me} {cause} and leaves the view unchanged.")),
     })
 }
 

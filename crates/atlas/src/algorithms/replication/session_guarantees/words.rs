@@ -42,7 +42,7 @@ fn server(step: &Step<'_>, before: &Server, after: &Server) -> Option<Narration>
     let name = if matches!(message, Message::Read { .. }) { "READ" } else { "WRITE" };
     let narration = match message {
         Message::Sync { .. } if before.has == after.has => {
-            return Some(Narration::routine(format!("{me} receives {from}’s SYNC, but it contains no new writes.")));
+            return Some(Narration::routine(format!("{me} receives {from}’s SYNC, which contains no new writes.")));
         }
         Message::Sync { .. } if to.is_empty() => Narration::new(
             format!("{me} receives {from}’s SYNC and merges the new writes."),
@@ -72,7 +72,8 @@ fn server(step: &Step<'_>, before: &Server, after: &Server) -> Option<Narration>
         .phase(REPLYING),
         Message::Write { .. } => Narration::new(
             format!("{me} applies {from}’s WRITE and replies with a DONE message."),
-            format!("{me} has every write that the request requires, so it counts the new write in its own entry of the vector. Other servers will get the write later."),
+            format!("{me} has every write that the request depends on, so it counts the new write in its \
+                     own entry of the vector. Other servers will get the write later."),
         )
         .caption("applied")
         .phase(REPLYING),
@@ -105,8 +106,8 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
                 )
             } else {
                 format!(
-                    "The vector covers the session’s own writes, which guarantees “{own},” and the writes that \
-                     it has read, which guarantees “{seen}.”"
+                    "The vector covers the session’s own writes (to guarantee “{own}”) and the writes that \
+                     it has read (to guarantee “{seen}”)."
                 )
             };
             Narration::new(

@@ -109,7 +109,7 @@ fn task(step: &Step<'_>, from: ProcessId) -> Option<Narration> {
             Narration::new(
                 format!("{me} receives a TASK and joins the tree with {from} as its parent."),
                 format!(
-                    "{me} becomes active. It can safely acknowledge this task with a SIGNAL only once it is passive \
+                    "{me} becomes active. It can’t safely acknowledge this task with a SIGNAL until it is passive \
                      again and all the tasks that it sends have been acknowledged."
                 ),
             )

@@ -51,7 +51,7 @@ pub fn narrate(step: &StepView<'_, Berkeley>) -> Option<Narration> {
         }
         StepCause::Message { from, message: Message::Time { .. } } => Narration::new(
             format!(
-                "{me} receives a TIME reply and estimates that {from}’s clock is {}.",
+                "{me} receives a TIME reply and estimates that {from}’s clock is {}’s.",
                 offset_text(after.estimates.get(&from)?.ahead, me)
             ),
             format!(

@@ -121,7 +121,7 @@ fn sample(step: &StepView<'_, NtpOffset>, from: ProcessId) -> Option<Narration> 
         told(
             format!("{from}’s reply gives an offset of {measured}, which is consistent with {me}’s estimate."),
             format!(
-                "Allowing for an error of half the delay, {from} agrees with the range of offsets that \
+                "Within its error bound (half the delay), {from} agrees with the range of offsets that \
                  {me} selects. The estimated offset is now {result}."
             ),
         )

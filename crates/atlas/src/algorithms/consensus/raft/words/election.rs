@@ -73,7 +73,7 @@ pub(super) fn narrate(step: &Step<'_>) -> Option<Narration> {
         _ if step.ran_line(label::COUNT) => Narration::new(
             format!("{me} receives {from}’s {name} and now has {} votes.", votes(step)),
             match after.members.groups().count() {
-                2 => "During joint consensus, a candidate needs a majority of both the old and the new configuration.",
+                2 => "During joint consensus, a candidate needs a majority in both the old and the new configurations.",
                 _ => "The candidate doesn’t have a quorum yet, so it keeps waiting for votes.",
             },
         ),
@@ -108,7 +108,7 @@ fn timeout(step: &Step<'_>) -> Option<Narration> {
         () if step.ran_line(label::CAMPAIGN) => Narration::new(
             match before.role {
                 ServerRole::Candidate => {
-                    format!("{me} times out again without winning and sends RequestVote for term {term}.")
+                    format!("{me} times out before it can win and sends RequestVote for term {term}.")
                 }
                 _ => format!("{me} times out and sends RequestVote for term {term}."),
             },

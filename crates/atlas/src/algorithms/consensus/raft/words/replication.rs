@@ -32,7 +32,7 @@ pub(super) fn narrate(step: &Step<'_>) -> Option<Narration> {
         }
         Message::InstallSnapshot { ref snapshot, .. } => Narration::new(
             format!(
-                "{me} installs the snapshot in {from}’s InstallSnapshot message and skips ahead to index {}.",
+                "{me} installs the snapshot from {from}’s InstallSnapshot message and skips ahead to index {}.",
                 snapshot.index
             ),
             format!(
@@ -45,7 +45,7 @@ pub(super) fn narrate(step: &Step<'_>) -> Option<Narration> {
         .caption("installs"),
         Message::AppendEntries { prev_log_index: index, prev_log_term, .. } if step.ran_line(label::CHECK) => {
             let found = match step.after.log.get(index) {
-                Some(entry) => format!("has an entry from term {} there instead of term {prev_log_term}", entry.term),
+                Some(entry) => format!("has an entry there from term {}, not term {prev_log_term}", entry.term),
                 None => "has no entry there".to_owned(),
             };
             Narration::new(
@@ -226,12 +226,12 @@ fn commits(step: &Step<'_>, from: ProcessId) -> Narration {
              an entry that contains only the new configuration."
         ),
         () if entry_term < after.current_term => format!(
-            "{copies}, but the entry is from term {entry_term}. Raft doesn’t commit entries from earlier terms by \
-             counting replicas. That rule is disabled in this run."
+            "{copies}, but the entry is from term {entry_term}. Raft normally doesn’t commit entries from earlier \
+             terms by counting replicas, but that rule is disabled in this run."
         ),
         () if 2 * count <= total => format!(
-            "{me} treats entry {index} as committed, although only {count} of {total} servers are known to have it, \
-             which isn’t a majority."
+            "{me} treats entry {index} as committed, but the entry is known to be on only {count} of the {total} \
+             servers, which isn’t a majority."
         ),
         () if !extra.is_empty() => format!("{copies}, which is a majority. {extra}"),
         () if index > before.commit_index + 1 => format!(
@@ -278,7 +278,7 @@ fn matched(step: &Step<'_>, from: ProcessId) -> Narration {
     Narration::new(
         format!("{me} learns from an AppendEntriesResponse that {from} has stored {command}."),
         match after.members.groups().count() {
-            2 => "During joint consensus, an entry needs a majority of both the old and the new configuration."
+            2 => "During joint consensus, an entry needs a majority in both the old and the new configurations."
                 .to_owned(),
             _ => format!(
                 "{me} now knows that entry {index} is stored on {count} of the {total} servers, which isn’t a \
