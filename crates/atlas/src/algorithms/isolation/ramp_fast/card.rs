@@ -51,7 +51,7 @@ pub const CARD: Card = Card {
         "Each partition stores one item, which is initially 0 and isn't replicated. Every read transaction reads all \
          the items.",
         "A timestamp consists of a counter and the client's name, rather than a clock reading. A new write can \
-         therefore lose to an earlier one if its client hasn't read the earlier value.",
+         therefore lose to an earlier one if the new write's client hasn't read the earlier value.",
         "Each remote call is a pair of messages. GET and VERSION carry a round number, which matches a reply to its \
          request.",
         "Old versions are kept forever. The paper discards old versions after a timeout and restarts any read that \
