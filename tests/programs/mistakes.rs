@@ -2,7 +2,7 @@
 
 use orrery::sim::{PropertyStatus, Violation};
 
-use super::{program, run, status};
+use super::{file, orrery, program, run, status};
 
 #[test]
 fn a_line_that_cannot_be_carried_out_violates_the_first_property() {
@@ -41,4 +41,15 @@ fn a_property_that_cannot_be_worked_out_is_a_mistake_too() {
     let mut run = run(&program(text));
     run.until(2, |_, _| ());
     assert!(matches!(status(&run.world, "no mistake in the program"), PropertyStatus::Broken { .. }));
+}
+
+#[test]
+fn a_run_that_stops_on_a_wrong_type_keeps_its_digest() {
+    for (handlers, digest) in
+        [("send M to 3\non M:", "96598e492ac49c31"), ("timer t in True\non timer t:", "ecbe7130326acba4")]
+    {
+        let path = file("wrong-type.orr", &format!("algorithm \"T\"\non start:\n    {handlers}\n    pass\n"));
+        let output = String::from_utf8(orrery(&["run", &path]).stdout).unwrap();
+        assert!(output.contains(digest) && !output.contains(",,"), "{output}");
+    }
 }

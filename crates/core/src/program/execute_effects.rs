@@ -109,7 +109,7 @@ impl<'p> Interpreter<'p, '_> {
                 keys = map.items.keys().cloned().collect();
                 &keys
             }
-            _ => return self.fail_wrong_type(to.location, "a process or a set of processes", &value),
+            _ => return self.fail_wrong_type(to.location, "a process, or a set of processes,", &value),
         };
         let me = self.surroundings.me();
         let mut receivers: Vec<ProcessId> = me.filter(|_| includes_me).into_iter().collect();
@@ -129,7 +129,7 @@ impl<'p> Interpreter<'p, '_> {
     fn eval_duration(&mut self, duration: &'p Expr) -> EvalResult<u64> {
         match self.eval(duration)? {
             Datum::Number(micros @ 0..) => Ok(micros.unsigned_abs()),
-            other => self.fail_wrong_type(duration.location, "a time such as 20 ms", &other),
+            other => self.fail_wrong_type(duration.location, "a time, such as 20 ms,", &other),
         }
     }
 

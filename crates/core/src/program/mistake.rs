@@ -208,7 +208,8 @@ pub enum ErrorKind {
     InvalidOperands { sign: &'static str, left: String, right: String },
     #[error("{left} is never equal to {right}; did you mean len(…)?")]
     NeverEqual { left: String, right: String },
-    #[error("expected {wanted}, found {found}")]
+    // A stopped process hashes both texts, so rewording one would change the digests of saved runs.
+    #[error("expected {}, found {found}", .wanted.trim_end_matches(','))]
     WrongType { wanted: &'static str, found: String },
     #[error("the result doesn't fit in 64 bits")]
     Overflow,

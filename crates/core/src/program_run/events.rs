@@ -86,7 +86,7 @@ impl<'a> Turn<'a> {
             let handler = self.program.handlers_for(self.setup.role_of(self.env.me), input.event()).next();
             let location = handler.map_or(SourceLocation::default(), |handler| handler.code.location);
             let found = "one more; shorten the run or lower the load".to_owned();
-            let problem = ErrorKind::WrongType { wanted: "at most 50,000 events waiting for a busy process", found };
+            let problem = ErrorKind::WrongType { wanted: "at most 50,000 events to wait for a busy process", found };
             return Err(Box::new(ProgramError { location, problem }));
         }
         self.outcome.waits = true;
