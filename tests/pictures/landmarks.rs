@@ -354,3 +354,36 @@ fn long_after_the_ending_the_picture_is_the_usual_one() {
         assert!(list.items == run.at(step, LAPTOP).list.items, "step {step}");
     }
 }
+
+#[test]
+fn a_request_that_had_to_wait_is_dark_when_its_reply_is_sent_and_received() {
+    for step in [8, 10] {
+        assert!(Told::at("isolation-levels", "range-lock", step).is_dark(7), "step {step}");
+    }
+}
+
+#[test]
+fn among_many_lanes_the_messages_that_led_to_the_step_have_names() {
+    let told = Told::at("backoff-and-jitter", "no-backoff", 50);
+    assert!(told.look("WRITE").is_some() && told.look("VERSION").is_some());
+}
+
+#[test]
+fn in_a_thick_tangle_the_rejections_of_other_processes_fade_like_their_requests() {
+    let told = Told::at("backoff-and-jitter", "no-backoff", 50);
+    let opacity = |event| told.arrow_opacity(told.run.recording.row(event).unwrap().message).unwrap();
+    assert_eq!(opacity(33), opacity(40));
+}
+
+#[test]
+fn in_an_exchange_that_has_only_begun_what_the_actor_sent_fades() {
+    let told = Told::at("bracha-broadcast", "two-stories", 24);
+    let opacity = |event| told.arrow_opacity(told.run.recording.row(event).unwrap().message).unwrap();
+    assert!(opacity(18) > opacity(22) && opacity(22) == opacity(19));
+}
+
+#[test]
+fn the_outdated_note_of_an_entry_that_left_its_queue_is_struck_too() {
+    let items = Told::at("isis-total-order", "deliver-when-final", 13).picture.list.items;
+    assert!(items.iter().any(|item| matches!(item, DrawItem::Text(text) if text.strike && text.text == "(1, C)")));
+}

@@ -162,6 +162,13 @@ impl<'a> Palette<'a> {
         Tone::Hue(self.hue(row))
     }
 
+    /// Whether `reply` goes back to the sender of `request` and answers it, possibly after other steps.
+    pub(crate) fn answers(&self, reply: &MessageRow, request: &MessageRow) -> bool {
+        reply.id.to == request.id.from
+            && self.is_reply(reply)
+            && self.request_of(reply).is_some_and(|own| (own.id, own.ended) == (request.id, request.ended))
+    }
+
     /// The message that a reply answers: the one just handled, or else the latest one in the other direction.
     fn request_of(&self, reply: &MessageRow) -> Option<&'a MessageRow> {
         let sending = self.recording.row(reply.sent)?;

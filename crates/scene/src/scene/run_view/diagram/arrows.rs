@@ -58,7 +58,7 @@ pub enum Relevance {
     Story,
     /// A landmark received it, or is a fault that hit it.
     Landmark,
-    /// It led to the current message, or a question depends on it.
+    /// It led to the current message, this step answers it, or a question depends on it.
     Related,
     /// The current step sent it.
     New,
@@ -207,6 +207,11 @@ fn relevance(
             recording.row(current.sent).is_some_and(|row| row.kind == EventKind::Deliver && row.message == serial);
         is_cause && (!palette.is_reply(row) || row.id.from == current.id.to)
     });
+    let is_answered_now = || {
+        let serials = focus.map_or(0..0, |event| recording.sent_between(event, event)).chain(current);
+        serials.filter_map(|serial| recording.message(serial)).any(|reply| palette.answers(reply, row))
+            && !palette.is_heartbeat(row)
+    };
     let is_asked_about = options.open_question().is_some() && fate == Fate::InFlight && !palette.is_heartbeat(row);
     // A landmark at which a timer has a result is about that result, and not about the next round of heartbeats.
     let is_incidental = || {
@@ -237,6 +242,7 @@ fn relevance(
         Fate::Arrived(_) if led_to_current => Relevance::Related,
         _ if options.landmarks.has_message(input, serial) => Relevance::Landmark,
         _ if input.incident().is_some() => Relevance::Recent,
+        Fate::Arrived(_) if options.first_event.is_none() && is_answered_now() => Relevance::Related,
         _ if story.contains(&serial) => Relevance::Story,
         _ if palette.is_heartbeat(row) => Relevance::Idle,
         Fate::Arrived(_) if row.fate != DeliveryStatus::Delivered => Relevance::Idle,

@@ -116,18 +116,20 @@ fn focus_on_actor(arrows: &mut [Arrow], input: &SceneInput<'_>, geometry: &Geome
         links.collect::<Set<_>>().len()
     };
     let current = delivery.and_then(|row| recording.message(row.message)).map(|row| row.kind);
-    let collected = current.filter(|kind| link_count(Some(*kind)) >= MIN_LINKS_IN_EXCHANGE);
     let links_in_star = 2 * usize::from(input.process_count() - 1);
     // An axis that is to scale shows many arrows on purpose.
     let has_too_many = geometry.axis.shift.is_none() && arrows.len() >= MIN_ARROWS_IN_TANGLE;
+    // An exchange that has only begun already uses more links than a leader would.
+    let is_exchange = |links: usize| links >= MIN_LINKS_IN_EXCHANGE || has_too_many && links > links_in_star;
+    let collected = current.filter(|kind| is_exchange(link_count(Some(*kind))));
     if collected.is_some() || has_too_many && link_count(None) > links_in_star.min(MIN_LINKS_IN_EXCHANGE) {
-        // A message that was forged, rejected, or lost on its way stays as it is.
+        let is_thick = arrows.len() >= 2 * MIN_ARROWS_IN_TANGLE;
+        // A message that was forged or lost on its way stays as it is. So does a rejection, if there is room.
         let is_ordinary = |arrow: &Arrow| {
             let is_carried = matches!(arrow.ending, Ending::Head | Ending::InFlight(_))
                 || recording.message(arrow.serial).is_some_and(|row| row.fate == DeliveryStatus::ReceiverDown);
-            arrow.hue != Hue::Red && !arrow.is_rejection && is_carried
+            arrow.hue != Hue::Red && (is_thick || !arrow.is_rejection) && is_carried
         };
-        let is_thick = arrows.len() >= 2 * MIN_ARROWS_IN_TANGLE;
         for arrow in arrows.iter_mut().filter(|arrow| arrow.relevance <= Relevance::Recent && is_ordinary(arrow)) {
             let row = recording.message(arrow.serial)?;
             let is_own = actor.is_none_or(|actor| row.id.to == actor || row.id.from == actor && collected.is_none());

@@ -44,8 +44,9 @@ const CAPTION_LIMITS: [(Interest, usize); 5] = [
 ];
 const MAX_NAMES: usize = 9;
 const MAX_NAMES_BESIDE_LANDMARKS: usize = 4;
-/// With this many lanes, only the current step is labeled.
+/// With this many lanes, only the current step and a few of the messages that led to it are labeled.
 const CROWDED_LANES: usize = 8;
+const MAX_NAMES_IN_CROWD: usize = 3;
 /// The places on an arrow at which a label is tried, as shares of its visible length.
 const SHARES: [f32; 9] = [0.5, 0.42, 0.58, 0.34, 0.66, 0.25, 0.75, 0.14, 0.86];
 const BOX_PADDING: Point = pt(8.0, 4.0);
@@ -194,12 +195,16 @@ impl<'a> Labeler<'a> {
             None if is_quiet => (Relevance::Idle, MAX_NAMES_BESIDE_LANDMARKS),
             None => (Relevance::Idle, MAX_NAMES),
         };
-        let named =
-            by_importance().filter(|arrow| (least..Relevance::Landmark).contains(&arrow.relevance) && !is_crowded);
+        let (range, count) = match is_crowded {
+            true => (Relevance::Story..Relevance::New, if self.geometry.is_live { 0 } else { MAX_NAMES_IN_CROWD }),
+            false => (least..Relevance::Landmark, count),
+        };
+        let named = by_importance().filter(|arrow| range.contains(&arrow.relevance));
         let earlier_count = labels.len();
         for arrow in named.take(6 * MAX_NAMES) {
             let receiver = self.input.recording.message(arrow.serial).map(|row| row.id.to);
             let limit = match arrow.relevance {
+                _ if is_crowded && self.is_of_landmark(arrow) => 0,
                 _ if !is_busy || is_in_flight(arrow) || arrow.hue == Hue::Red => usize::MAX,
                 relevance if relevance > Relevance::Idle && arrow.ending != Ending::Head => usize::MAX,
                 relevance if relevance < Relevance::Recent => MAX_TEXTS / 2,
@@ -351,7 +356,8 @@ impl<'a> Labeler<'a> {
         let is_alike = |(serial, other): &(u32, &MessageRow)| {
             let is_near = (self.geometry.position(other.sent) - self.geometry.position(row.sent)).abs()
                 < 1.2 * self.geometry.axis.hop;
-            let is_same_wave = if has_values && self.options.figure_steps.is_empty() {
+            let is_cause = arrow.relevance == Relevance::Related && self.is_watched();
+            let is_same_wave = if is_cause || has_values && self.options.figure_steps.is_empty() {
                 other.sent == row.sent
             } else {
                 is_near || arrow.relevance <= Relevance::Idle

@@ -113,9 +113,9 @@ fn is_slashed(item: &CellItem) -> bool {
 /// The text in an entry's box.
 pub fn item_text(item: &CellItem, form: ItemForm, sizes: &Sizes) -> TextBlock {
     let strong = sizes.label().weight(FontWeight::Strong);
-    let value =
-        |text: String| Span { is_struck: item.is_struck && !is_slashed(item), ..Span::new(text, strong, Tone::Ink0) };
-    let note = |text: String| Span::new(text, sizes.small(), Tone::Ink1);
+    let is_struck = item.is_struck && !is_slashed(item);
+    let value = |text: String| Span { is_struck, ..Span::new(text, strong, Tone::Ink0) };
+    let note = |text: String| Span { is_struck, ..Span::new(text, sizes.small(), Tone::Ink1) };
     let initial = item.note.chars().next().filter(|initial| item.tint > 0 && initial.is_alphabetic());
     match (form, initial) {
         (ItemForm::TwoLines, _) => {
