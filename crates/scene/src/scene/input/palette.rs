@@ -3,7 +3,7 @@
 use crate::model::{MessageFamily, MessageKind, ReplyVerdict};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::scene_input::SceneInput;
-use crate::sim::EventKind;
+use crate::sim::{DeliveryStatus, EventKind};
 use crate::trace::{MessageRow, Recording};
 
 /// Magenta is kept for rejections, and red for faults.
@@ -165,6 +165,7 @@ impl<'a> Palette<'a> {
     /// Whether `reply` goes back to the sender of `request` and answers it, possibly after other steps.
     pub(crate) fn answers(&self, reply: &MessageRow, request: &MessageRow) -> bool {
         reply.id.to == request.id.from
+            && request.fate == DeliveryStatus::Delivered
             && self.is_reply(reply)
             && self.request_of(reply).is_some_and(|own| (own.id, own.ended) == (request.id, request.ended))
     }
