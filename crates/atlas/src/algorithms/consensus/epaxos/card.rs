@@ -86,8 +86,8 @@ pub const CARD: Card = Card {
         "The paper’s Figure 3 considers only the replies with the highest ballot. Orrery follows the authors’ TLA+ \
          specification, in which recovery considers every reply. Recovery rules out a fast-path commit if the command \
          leader replies that it hasn’t committed.",
-        "Commands are writes to x or y, and they conflict if they have the same key. A no-op counts \
-         as a conflict until it is committed. A write that was replaced by a no-op isn’t proposed \
+        "Commands are writes to x or y, and they conflict if they have the same key. A no-op conflicts \
+         with every write until it is committed. A write that was replaced by a no-op isn’t proposed \
          again.",
         "There are no NACKs or retransmissions. Instead, each timeout triggers recovery for one instance. A \
          replica that misses every message about an instance learns of it only when a committed \

@@ -109,7 +109,7 @@ pub const CARD: Card = Card {
         ),
         Parameter::new(
             "backoff",
-            "a preempted proposer waits at most this many ms times its round number",
+            "a preempted proposer’s maximum wait, in ms, which is multiplied by its round number",
             40,
             0..=10_000,
         ),
