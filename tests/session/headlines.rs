@@ -26,7 +26,11 @@ fn a_fault_is_followed_by_its_consequence() {
     let isolate = |count| Fault::Isolate { group: (0..count).map(ProcessId).collect() };
     let lie = Fault::Byzantine { processes: vec![A], to: vec![B], kind: None, strategy: ByzantineStrategy::Forge(0) };
     for (id, fault, consequences) in [
-        ("swim", Fault::Crash { process: B }, &["suspects B after", "hasn’t removed B", "declares B failed"][..]),
+        (
+            "swim",
+            Fault::Crash { process: B },
+            &["suspects B after", "hasn’t removed B", "declares that B has failed"][..],
+        ),
         (
             "chord",
             Fault::Crash { process: B },
