@@ -104,7 +104,7 @@ fn a_scenario_keeps_its_body_as_written() {
 fn mistakes_with_roles_say_what_to_write() {
     let with = |line: &str| first_error(&format!("role X:\n    state: a = 0\nrole Y * 2:\n    state: b = 0\n{line}\n"));
     assert!(with("    on start: b = a").ends_with("there is no variable in this role named “a”"));
-    assert!(with("always \"p\": Y.b == 0").contains("such as Y[1] or “p for p in Y”"));
+    assert!(with("always \"p\": Y.b == 0").contains("like Y[1] or “p for p in Y”"));
     assert!(with("always \"p\": X.b == 0").contains("there is no variable in that role named “b”"));
     assert!(with("    on start: b = X.a").contains("only a property can"));
     assert!(with("    always \"p\": True").contains("must not be indented"));
