@@ -10,7 +10,7 @@ impl Appearance for Heartbeat {
         .settings(include_str!("settings.tsv"))
         .columns(&[
             StateColumn::new("suspected"),
-            StateColumn::new("alive").shown_as("heard from").short("heard").note("this round"),
+            StateColumn::new("alive").shown_as("ACKs from").short("ACKs").note("this round"),
             StateColumn::new("T").shown_as("timeout"),
             StateColumn::new("Next check").shown_as("next check").short("check").timer(&["heartbeat"]),
             StateColumn::new("Next timeout").shown_as("next timeout").short("expires").timer(&["suspicion"]).optional(),

@@ -124,7 +124,7 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
         }
         (None, Message::Ping(_)) => ordinary(
             format!("{me} receives {from}’s PING and replies with an ACK."),
-            format!("The ACK carries the PING’s sequence number, so {from} can tell which round it belongs to."),
+            format!("The ACK shows that {me} is up. At each check, {from} suspects any process whose ACK is missing."),
         ),
         (None, Message::Ack(_)) if after.suspected.contains_key(&from) => Narration::new(
             format!("{me} receives an ACK from {from}, which it currently suspects."),

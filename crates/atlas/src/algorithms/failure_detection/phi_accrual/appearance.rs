@@ -13,7 +13,7 @@ impl Appearance for PhiAccrual {
         .settings(include_str!("settings.tsv"))
         .columns(&[
             StateColumn::new("φ").shown_as("suspicion φ").short("φ").note("highest"),
-            StateColumn::new("Silence").shown_as("silence").note("of that peer"),
+            StateColumn::new("Silence").shown_as("silence").note("since heartbeat"),
             StateColumn::new("mean interval").shown_as("mean interval (ms)").short("mean").slots(),
             StateColumn::new("deviation").shown_as("deviation (ms)").short("σ").slots(),
         ])

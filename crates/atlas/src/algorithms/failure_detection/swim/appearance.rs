@@ -13,7 +13,7 @@ impl Appearance for Swim {
         .settings(include_str!("settings.tsv"))
         .plain_role("member")
         .columns(&[
-            StateColumn::new("target").note("this period"),
+            StateColumn::new("target").shown_as("pinged").note("this period"),
             StateColumn::new("suspected"),
             StateColumn::new("failed").note("removed"),
             StateColumn::new("inc").shown_as("incarnation").short("inc"),
@@ -43,7 +43,7 @@ impl Appearance for Swim {
             _ => "",
         };
         let target =
-            self.probe.map(|probe| StateCell::noted(probe.target, if probe.answered { "acked" } else { "waiting" }));
+            self.probe.map(|probe| StateCell::noted(probe.target, if probe.answered { "acked" } else { "no ACK" }));
         StateRow::new(if self.is_removed { "former member" } else { "member" }).note(note).cell("target", target)
     }
 

@@ -225,7 +225,7 @@ fn probe_message(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<
         )
         .phase(INDIRECT),
         Message::Ping { asker: None, .. } => {
-            Narration::routine(format!("{me} receives {from}’s PING and replies with an ACK."))
+            Narration::routine(format!("{me} receives {from}’s PING and replies with an ACK to show that it is alive."))
         }
         Message::Ping { asker: Some(asker), .. } => Narration::new(
             format!("{me} receives a PING from the helper {from} and replies with an ACK."),

@@ -86,13 +86,13 @@ fn request(step: &Step<'_>, from: ProcessId, theirs: LamportTimestamp) -> Narrat
         let reason = match (queue.iter().rfind(|other| **other < theirs), queue.iter().find(|other| **other > theirs)) {
             (Some(earlier), _) => {
                 format!(
-                    "The queue is sorted by timestamp, so this request goes behind the one with timestamp {}.",
+                    "The queue is sorted by clock value and then by process ID, so this request goes behind {}.",
                     earlier.to_value()
                 )
             }
             (_, Some(later)) => {
                 format!(
-                    "The queue is sorted by timestamp, so this request goes ahead of the one with timestamp {}.",
+                    "The queue is sorted by clock value and then by process ID, so this request goes ahead of {}.",
                     later.to_value()
                 )
             }

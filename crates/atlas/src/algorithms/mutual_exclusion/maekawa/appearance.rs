@@ -14,7 +14,7 @@ impl Appearance for Maekawa {
         .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().in_turn().every(5))
         .columns(&[
-            StateColumn::new("lock").shown_as("voted for"),
+            StateColumn::new("lock").shown_as("voted for").note("(clock, ID)"),
             StateColumn::new("locked").shown_as("votes"),
             StateColumn::new("queue").note("waiting requests").queue(),
             StateColumn::new("quorum").shown_as("voting set"),

@@ -26,7 +26,7 @@ impl Appearance for Berkeley {
         ])
         .messages(&[
             MessageLabel::new("POLL", "round {r}").phase(words::POLL),
-            MessageLabel::new("TIME", "{C}").phase(words::POLL).reply(),
+            MessageLabel::new("TIME", "clock {C}").phase(words::POLL).reply(),
             MessageLabel::new("ADJUST", "by {δ} · to {avg}").phase(words::ADJUST),
         ])
         .phases(&[&[words::POLL, words::AVERAGE, words::ADJUST]])

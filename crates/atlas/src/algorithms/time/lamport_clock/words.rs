@@ -24,7 +24,11 @@ pub fn narrate(step: &StepView<'_, LamportClock>) -> Option<Narration> {
         ),
         StepCause::Request(Request::Local) => Narration::new(
             format!("{me} has a local event and advances its clock from {} to {clock}.", step.before?.clock),
-            "Every event advances the process’s logical clock, and the new value is the event’s timestamp.",
+            format!(
+                "{me}’s logical clock ticks by {} per event. The timestamp ({clock}, {me}) is the new value followed \
+                 by the process ID, which breaks ties.",
+                clock.saturating_sub(step.before?.clock)
+            ),
         )
         .phase(LOCAL_EVENT),
         StepCause::Request(Request::Send(to)) => Narration::new(
