@@ -30,8 +30,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                 "{me} ignores {from}’s {name} because it already had enough {name}s for round {round}."
             )),
             format!(
-                "{me} moves on once it has {name}s from n − f of the {} processes. It can’t afford to wait for {from}, \
-                 because it can’t tell a slow process from a crashed one.",
+                "{me} can’t afford to wait for all {} processes, because it can’t tell a slow process from a crashed \
+                 one.",
                 step.process_count
             ),
         ),

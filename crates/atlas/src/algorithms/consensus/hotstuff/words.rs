@@ -255,9 +255,10 @@ fn proposal(step: &Step<'_>, before: &HotStuff, from: ProcessId, block: &Block) 
             step.after.locked.name()
         ),
         true => format!(
-            "The block extends {} and doesn’t conflict with {me}’s lock. Each replica votes once per view, and its \
-             vote goes to the next view’s leader.",
-            parent.name()
+            "The block extends {} and doesn’t conflict with {me}’s lock. Each replica votes once per view, so {me} \
+             moves on to view {} and sends its vote to that view’s leader.",
+            parent.name(),
+            block.view() + 1
         ),
     };
     Narration::new(

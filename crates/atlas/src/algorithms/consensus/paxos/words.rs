@@ -213,7 +213,8 @@ fn pick(step: &StepView<'_, Paxos>, attempt: &Attempt) -> Option<Narration> {
     let narration = |reason: String| Narration::new(headline, reason).phase(ACCEPTING);
     let Some((highest, reporter)) = votes().max() else {
         let reason = format!(
-            "None of the promises reports an accepted value, so {me} is free to propose its own. It also accepts {value} itself."
+            "None of the promises reports an accepted value, so {me} is free to propose its own. It also accepts \
+             {value} itself and announces that with ACCEPTED."
         );
         return Some(narration(reason).caption(format!("accepts {value}")));
     };

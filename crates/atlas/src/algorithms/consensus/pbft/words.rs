@@ -283,15 +283,15 @@ fn agreement(
             ),
         ),
         _ if step.ran_line(label::PREPARED) => Narration::new(
-            format!("{me} receives {from}’s {name}, prepares sequence number {number}, and broadcasts COMMIT."),
+            format!("{me} receives {from}’s {name} and has enough PREPAREs, so it broadcasts COMMIT."),
             match prepares {
                 1 => format!(
                     "In this run, the PRE-PREPARE and one PREPARE are enough. Two messages can’t rule out a different \
                      request with sequence number {number}."
                 ),
                 _ => format!(
-                    "The PRE-PREPARE and {prepares} matching PREPAREs form a prepared certificate. The certificate is \
-                     meant to rule out any other request with sequence number {number} in this view."
+                    "The PRE-PREPARE and {prepares} matching PREPAREs form a prepared certificate, which is meant to \
+                     rule out any other request with sequence number {number} in this view."
                 ),
             },
         )

@@ -26,7 +26,7 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
         MessageLabel::new("INVITE", "").phase(DISCOVERY),
         MessageLabel::new("CEPOCH", "epoch {epoch}").phase(DISCOVERY).reply().like("INVITE"),
         MessageLabel::new("NEWEPOCH", "epoch {epoch}").phase(DISCOVERY).like("INVITE"),
-        MessageLabel::new("ACK-E", "currentEpoch {current} · {history}").phase(DISCOVERY).reply(),
+        MessageLabel::new("ACK-E", "currentEpoch {current} · history {history}").phase(DISCOVERY).reply(),
         MessageLabel::new("NEWLEADER", "epoch {epoch} · history {history}").phase(SYNCHRONIZATION),
         MessageLabel::new("ACK-LD", "epoch {epoch}").phase(SYNCHRONIZATION).reply(),
         MessageLabel::new("PROPOSE", "{transaction}").phase(BROADCAST),
@@ -80,7 +80,7 @@ pub(super) fn state_row(process: &Zab, env: &LocalEnv, _: &Options) -> StateRow 
                 ProcessId::all(env.process_count).filter(|id| *id == env.me || acked.get(id) == Some(&length));
             let subject = match process.stable.history.last() {
                 Some(last) if *established => format!("zxid {}", last.zxid()),
-                _ => "ACK-LD".to_owned(),
+                _ => "synced".to_owned(),
             };
             let row = StateRow::new("leader").note(if *established { "" } else { "prospective" });
             (row, Some(StateCell::quorum(holders, majority, subject)))
@@ -100,6 +100,9 @@ pub(super) fn state_row(process: &Zab, env: &LocalEnv, _: &Options) -> StateRow 
 
 pub(super) fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
     match message {
+        Message::AckEpoch { history, .. } | Message::NewLeader { history, .. } if history.is_empty() => {
+            fields_with(message, "history", Value::text("empty"))
+        }
         Message::AckEpoch { history, .. } | Message::NewLeader { history, .. } => {
             fields_with(message, "history", entries_value(history.iter().map(|entry| Some(entry.command))))
         }

@@ -168,9 +168,15 @@ fn discovery(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narr
                 )
                 .phase(SYNCHRONIZATION)
             }
-            _ => Narration::routine(format!(
-                "{me} answers {from}’s late ACK-E by sending its history in a NEWLEADER message."
-            )),
+            _ => with_reason(
+                Narration::routine(format!(
+                    "{me} answers {from}’s late ACK-E by sending its history in a NEWLEADER message."
+                )),
+                format!(
+                    "ACK-E means that {from} has accepted epoch {epoch}. {me} already had a quorum, but every \
+                     follower has to copy the leader’s history."
+                ),
+            ),
         },
         (Message::NewLeader { history, .. }, _) => {
             let narration = |reason: String| {

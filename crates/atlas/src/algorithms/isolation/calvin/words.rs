@@ -107,10 +107,7 @@ fn progress(step: &Step<'_>, before: &Calvin) -> Option<Narration> {
                 _ => None,
             })?;
             let rule = match step.ran_line(label::SCHEDULE) {
-                true => {
-                    "Once the scheduler has every batch for an epoch, it grants locks in log order (by epoch, then by \
-                     sequencer)."
-                }
+                true => "Once every batch for an epoch is in, the order of its transactions is fixed.",
                 false => "This scheduler grants the lock without waiting for the whole epoch.",
             };
             Narration::new(

@@ -13,7 +13,7 @@ pub const VIEW: ViewSpec = ViewSpec::new()
     .tiers(&[&["client"], &["partition"]])
     .playground(PlaygroundSpec::new().requests(&["write all", "read all"]).every(4))
     .columns(&[
-        StateColumn::new("versions").note("timestamp and metadata"),
+        StateColumn::new("versions").note("newest first"),
         StateColumn::new("latestCommit").short("latest").note("timestamp"),
     ])
     .messages(&[
@@ -63,10 +63,11 @@ pub fn state_row(state: &RampFast, env: &LocalEnv) -> StateRow {
         RampFast::Client(client) => client,
         RampFast::Partition(Partition { versions, latest_commit }) => {
             let items = versions.iter().rev().map(|version| {
-                let siblings =
-                    if version.siblings.is_empty() { String::new() } else { format!("with {}", metadata(version)) };
-                let note = format!("at {} {siblings}", version.timestamp);
-                CellItem::new(version).note(note.trim_end()).pending(version.timestamp > *latest_commit)
+                let note = match version.siblings.is_empty() {
+                    true => format!("at time {}", version.timestamp),
+                    false => format!("at time {}, also wrote {}", version.timestamp, metadata(version)),
+                };
+                CellItem::new(version).note(note.as_str()).pending(version.timestamp > *latest_commit)
             });
             return StateRow::new(format!("partition {}", item_name(env.me)))
                 .cell("versions", StateCell::versions(items));
