@@ -43,8 +43,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                 broadcast_name(*key)
             ),
             format!(
-                "{me} proposes the next number after the highest one that it has proposed or seen in a FINAL \
-                 message. The queued message can’t be delivered until its number is final."
+                "{me} increments its clock to get that number. The message waits in the queue as ({clock}, {me}), the \
+                 number and its proposer, until {from} picks the highest proposal."
             ),
         ),
         StepCause::Message { from, message: Message::Propose { key, .. } } if step.ignore_reason().is_some() => {

@@ -96,8 +96,8 @@ fn why_waiting(step: &Step<'_>, key: BroadcastId) -> String {
         )
     } else {
         format!(
-            "Each relayed copy serves as an acknowledgment. As far as {me} knows, {m} has reached only {} of the {total} processes, so \
-             the message could still be lost in a crash.",
+            "As far as {me} knows, {m} has reached only {} of the {total} processes. That isn’t a majority, so \
+             {me} waits for more of them to relay it.",
             ack_count(step, key)
         )
     }

@@ -226,9 +226,14 @@ fn timeout(step: &Step<'_>, timer: Timer) -> Option<Narration> {
     let successor = after.successors.first();
     Some(match timer {
         Timer::StabiliseDue => match after.asked_node {
-            Some(asked) if step.ran_line(label::STABILISE) => Narration::routine(format!(
-                "{me} starts stabilization by sending GET-NEIGHBORS to its successor, {asked}."
-            )),
+            Some(asked) if step.ran_line(label::STABILISE) => {
+                let mut narration = Narration::routine(format!(
+                    "{me} starts stabilization by sending GET-NEIGHBORS to its successor, {asked}."
+                ));
+                narration.reason =
+                    "Each node periodically checks whether a new node has joined just before its successor.".to_owned();
+                narration
+            }
             Some(asked) => Narration::routine(format!(
                 "{me} refreshes a finger while it waits for a NEIGHBORS reply from {asked}."
             )),

@@ -217,8 +217,14 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
                 }
                 held => format!("{me} replies to {from}’s READ with a VERSIONS message that contains the value {held}."),
             },
-            "Each node returns its versions, along with each one’s ID (dot) and context. The node can’t tell whether \
-             another replica has a newer version.",
+            match step.after.stable.versions().next() {
+                Some(Version { dot, .. }) => format!(
+                    "Version {dot} means write number {} at coordinator {}. {me} can’t tell whether another replica \
+                     has a newer version.",
+                    dot.number, dot.replica
+                ),
+                None => format!("{me} can’t tell whether another replica has a version of the key."),
+            },
         ),
         Message::Handoff { versions, .. } => Narration::new(
             format!("{me} receives {} in a HANDOFF message from {from}.", values_text(versions.iter())),

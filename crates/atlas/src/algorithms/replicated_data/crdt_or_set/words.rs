@@ -55,11 +55,20 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             .phase(UPDATING)
         }
         StepCause::Timer { .. } => {
-            let headline =
-                format!("{me} sends its tags and tombstones to {} in a STATE message.", step.sent().next()?.0);
+            let to = step.sent().next()?.0;
             match *before == OrSet::default() {
-                true => Narration::routine(headline),
-                false => Narration::new(headline, "Each replica periodically sends its whole state to the others in turn, so the replicas converge even if some messages are lost.").phase(SENDING),
+                true => {
+                    let mut narration = Narration::routine(format!("{me} sends an empty STATE message to {to}."));
+                    narration.reason =
+                        "Each replica sends its state periodically, even if it has no tags or tombstones.".to_owned();
+                    narration
+                }
+                false => Narration::new(
+                    format!("{me} sends its tags and tombstones to {to} in a STATE message."),
+                    "Each replica periodically sends its whole state to the others in turn, so the replicas converge \
+                     even if some messages are lost.",
+                )
+                .phase(SENDING),
             }
         }
         StepCause::Message { from, message } => {

@@ -136,8 +136,8 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
         StepCause::Message { from, .. } => Narration::new(
             format!("{me} receives {from}’s DONE reply and adds the write to its write set."),
             format!(
-                "The write set is a version vector with one entry per server, so {} stands for {}.",
-                after.written.to_value(),
+                "The write set now covers {}. With it, {me} can require any server to have those writes before \
+                 answering.",
                 spelled_out(&after.written)
             ),
         )
