@@ -127,7 +127,7 @@ fn write_scope(world: &World, out: &mut impl Write) -> Result<(), CommandError> 
         ),
         (algorithm.offers().iter().any(|kind| kind.argument.is_some()), "other request values"),
         (algorithm.random_reaches_state(), "other random draws"),
-        (algorithm.reads_clock(), "jumps in time"),
+        (algorithm.reads_clock(), "extra delays between events"),
         (
             algorithm.properties().iter().any(|it| it.kind != PropertyKind::Always),
             "loops in which a counter grows or a property keeps turning false",

@@ -29,7 +29,7 @@ pub enum DocumentError {
          reload the page or update Orrery"
     )]
     Version { what: &'static str, needed: u64 },
-    #[error("the file doesn't contain “\"orrery\": {VERSION}”, so it isn't an Orrery run")]
+    #[error("the file isn't an Orrery run; expected a format version field, such as \"orrery\": {VERSION}")]
     NoVersion,
     #[error("the {what} is invalid: {problem}")]
     Json { what: &'static str, problem: String },

@@ -60,7 +60,7 @@ impl LabKind {
         match self {
             LabKind::Consistency => "What may a read return?",
             LabKind::Partition => "What a partition costs",
-            LabKind::Flp => "Impossible to be certain",
+            LabKind::Flp => "Why consensus can stall",
         }
     }
 

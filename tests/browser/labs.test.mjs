@@ -31,7 +31,7 @@ test("a bar is dragged, a puzzle solved by key, and the servers of a room are ke
   await press(page, "Shift+ArrowRight", "ArrowRight");
   await says(page, "Solved.");
 
-  await goTo(page, "Practice", "Impossible to be certain");
+  await goTo(page, "Practice", "Why consensus can stall");
   await tap(page, "Present");
   await press(page, "PageDown");
   await page.keyboard.type("1l111l".repeat(3) + "3");

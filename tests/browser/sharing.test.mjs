@@ -124,7 +124,7 @@ test("a script loads an algorithm with or without a scenario, and is told what t
   assert.equal((await orrery(page, "scenario")).algorithm, "raft");
   assert.equal(await refusal(page, "load", { algorithm: "raft", scenario: "gaps" }), "Raft doesn't have that scenario.");
   assert.equal(await refusal(page, "load", { algorithm: "rafts" }), "Unknown algorithm “rafts”.");
-  assert.match(await refusal(page, "load", { plan: {}, algorithm: "raft" }), /doesn't contain “"orrery": 5”/);
+  assert.match(await refusal(page, "load", { plan: {}, algorithm: "raft" }), /format version field, such as "orrery": 5/);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

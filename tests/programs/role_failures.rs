@@ -49,7 +49,7 @@ fn the_report_names_the_roles_that_are_spared() {
 #[test]
 fn the_card_names_the_roles_that_are_spared() {
     let assumes = |text: &str| run(&program(text)).world.algorithm().card().assumes.to_owned();
-    assert_eq!(assumes(&assuming(NUMBERS, "Ledger", "crash-recovery")), "No process in the role Broker fails.");
+    assert_eq!(assumes(&assuming(NUMBERS, "Ledger", "crash-recovery")), "Broker processes never fail.");
     assert_eq!(assumes(NUMBERS), "");
 }
 

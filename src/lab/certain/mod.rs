@@ -1,4 +1,4 @@
-//! “Impossible to be certain”: the learner is the network, and delays messages so that three servers never decide.
+//! “Why consensus can stall”: the learner is the network, and delays messages so that three servers never decide.
 
 mod picture;
 mod round;

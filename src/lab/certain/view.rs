@@ -1,4 +1,4 @@
-//! Screen of “Impossible to be certain”.
+//! Screen of “Why consensus can stall”.
 
 use super::{COINS_ANSWER, Game, INITIAL_VALUES, Round, SERVER_COUNT, STEPS_PER_ROUND, Vote, candidate_senders};
 use crate::lab::{Button, ButtonAction, ButtonGroup, LabTexts, MoveKind, Screen};

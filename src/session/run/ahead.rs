@@ -126,7 +126,7 @@ impl Stage<'_> {
         } else if let Some(limit) = self.recording().head().cutoff(u32::MAX).filter(|limit| *limit != Limit::Pending) {
             format!("The run ends here because {limit}. Any property not yet violated is undecided.")
         } else if self.has_more_events() {
-            "This is the latest step so far. Step forward to continue the run.".to_owned()
+            "You're at the latest step, but the run isn't over. Step forward to continue.".to_owned()
         } else if self.recording().head().pending().is_empty() {
             "Nothing else will happen on its own. Send a request, recover a process, or step back.".to_owned()
         } else {

@@ -109,8 +109,8 @@ fn card_lists(program: &Definition) -> CardLists<'_> {
     let lines = (1..).zip(program.text.lines());
     let spared = (0..).zip(&program.roles).filter_map(|(index, role)| match program.failures_of(Some(index)) {
         failures if failures == program.worst_failures() => None,
-        FailureModel::None => Some(format!("No process in the role {} fails.", role.name.name)),
-        _ => Some(format!("No process in the role {} recovers from a crash.", role.name.name)),
+        FailureModel::None => Some(format!("{} processes never fail.", role.name.name)),
+        _ => Some(format!("{} processes never recover from a crash.", role.name.name)),
     });
     CardLists {
         pseudocode: lines.map(|(number, text)| PseudocodeLine { label: line_label(number, text), text }).collect(),

@@ -184,7 +184,7 @@ impl Describer<'_> {
         let crashes =
             if rules.recovers() { ("crash and restart", "crashes and restarts") } else { ("crash", "crashes") };
         let freedoms = [
-            (bounds.jumps, ("jump in time", "jumps in time")),
+            (bounds.jumps, ("extra delay between events", "extra delays between events")),
             (bounds.drops, ("lost message", "lost messages")),
             (bounds.duplicates, ("duplicate", "duplicates")),
             (bounds.forgeries, ("forged message", "forged messages")),

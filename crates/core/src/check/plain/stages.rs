@@ -119,7 +119,7 @@ impl Stage {
             Stage::AnyOrder => "other orders of events",
             Stage::AllValues => "other request values and random draws",
             Stage::LargeRanges => "every value in a large range",
-            Stage::Time => "jumps in time",
+            Stage::Time => "extra delays between events",
             Stage::Loss => "lost messages",
             Stage::Duplication => "duplicated messages",
             Stage::Crash => "crashes",

@@ -43,8 +43,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                 broadcast_name(*key)
             ),
             format!(
-                "{me} increments its clock to get that number. The message waits in the queue as ({clock}, {me}), the \
-                 number and its proposer, until {from} picks the highest proposal."
+                "{me} increments its clock to get that number. The message is queued under ({clock}, {me}), the \
+                 number and its proposer, until {from}’s FINAL message arrives."
             ),
         ),
         StepCause::Message { from, message: Message::Propose { key, .. } } if step.ignore_reason().is_some() => {

@@ -73,7 +73,7 @@ fn request(step: &Step<'_>, before: &Maekawa, theirs: LamportTimestamp) -> Narra
     let Some(voted) = before.lock else {
         return Narration::new(
             format!("{me} votes for {from} by replying with a LOCKED message."),
-            format!("{me} is in {from}’s voting set, and its only vote was still available."),
+            format!("{me} is in {from}’s voting set, and its vote was still available."),
         );
     };
     let holder = voted.process;

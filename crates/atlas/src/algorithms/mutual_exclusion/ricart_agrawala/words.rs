@@ -83,7 +83,8 @@ fn request(step: &Step<'_>, before: &RicartAgrawala, theirs: LamportTimestamp) -
             before.clock
         ),
         _ => format!(
-            "{me} doesn’t want the lock, so it gives permission immediately. Receiving the request also advances its Lamport clock."
+            "{me} doesn’t want the lock, so it gives permission immediately. Receiving the request also advances \
+             its Lamport clock."
         ),
     };
     let narration = if replies {

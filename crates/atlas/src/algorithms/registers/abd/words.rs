@@ -38,8 +38,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         }
         StepCause::Message { from, message: Message::Read { .. } } => Narration::new(
             format!("{me} answers {from}’s READ with its current value, {value}, and the timestamp {ts}."),
-            "READ is a query for the highest timestamp. Readers use it to find the newest value, and writers can use \
-             it to choose a higher timestamp.",
+            "Readers compare the timestamps in these replies to find the newest value, and writers can use them \
+             to choose a higher timestamp.",
         ),
         StepCause::Message { from, message: Message::Write { pair, .. } } => {
             let (new, old) = (pair.tag.to_value(), step.before?.stable.pair.tag.to_value());

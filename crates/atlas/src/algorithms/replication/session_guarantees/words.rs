@@ -136,8 +136,8 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
         StepCause::Message { from, .. } => Narration::new(
             format!("{me} receives {from}’s DONE reply and adds the write to its write set."),
             format!(
-                "The write set now covers {}. With it, {me} can require any server to have those writes before \
-                 answering.",
+                "The write set now covers {}. To guarantee that {me} reads its own writes, a server needs to have \
+                 all of them before it answers.",
                 spelled_out(&after.written)
             ),
         )

@@ -25,7 +25,7 @@ pub fn narrate(step: &StepView<'_, LamportClock>) -> Option<Narration> {
         StepCause::Request(Request::Local) => Narration::new(
             format!("{me} has a local event and advances its clock from {} to {clock}.", step.before?.clock),
             format!(
-                "{me}’s logical clock ticks by {} per event. The timestamp ({clock}, {me}) is the new value followed \
+                "{me}’s clock advances by {} per local event. The timestamp ({clock}, {me}) is the new value followed \
                  by the process ID, which breaks ties.",
                 clock.saturating_sub(step.before?.clock)
             ),
