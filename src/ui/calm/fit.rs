@@ -1,7 +1,7 @@
 //! Fits text into the fixed space around the picture, so that the picture doesn't move from one step to the next.
 
 use wasm_bindgen::JsCast;
-use web_sys::{DomRect, Element, HtmlElement};
+use web_sys::HtmlElement;
 
 use super::heading::HEADING_ID;
 use crate::ui::browser::browser;
@@ -40,25 +40,42 @@ fn shrink_to_fit(id: &str) -> Option<()> {
     Some(())
 }
 
+/// The edges of a label, px. They are read only once, because each reading is a call to the browser.
+struct Edges {
+    top: f64,
+    left: f64,
+    right: f64,
+}
+
+impl Edges {
+    fn of(label: &HtmlElement) -> Edges {
+        let area = label.get_bounding_client_rect();
+        Edges { top: area.top(), left: area.left(), right: area.right() }
+    }
+
+    fn is_apart_from(&self, other: &Edges) -> bool {
+        self.top != other.top || self.right + LABEL_GAP <= other.left || other.right + LABEL_GAP <= self.left
+    }
+}
+
 /// Hides the labels of the timeline that would overlap others. The current stop and those after it come first.
 fn thin_out_timeline() -> Option<()> {
-    let nodes = browser::element(TIMELINE_ID)?.query_selector_all(".stop-label").ok()?;
+    let timeline = browser::element(TIMELINE_ID)?;
+    let nodes = timeline.query_selector_all(".stop-label").ok()?;
     let labels = (0..nodes.length()).filter_map(|index| nodes.get(index)?.dyn_into::<HtmlElement>().ok());
-    let mut labels: Vec<_> = labels.map(|label| (label.get_bounding_client_rect(), label)).collect();
-    let is_current = |label: &Element| label.closest(".here").is_ok_and(|stop| stop.is_some());
-    let current = labels.iter().position(|(_, label)| is_current(label)).unwrap_or(0);
+    let mut labels: Vec<_> = labels.map(|label| (Edges::of(&label), label)).collect();
+    let current_label = timeline.query_selector(".here .stop-label").ok()?;
+    let current = labels.iter().position(|(_, label)| current_label.as_ref() == Some(&**label)).unwrap_or(0);
     labels[..current].reverse();
     labels.rotate_left(current);
-    let mut taken: Vec<DomRect> = Vec::new();
-    for (area, label) in labels {
-        let is_apart = |other: &DomRect| {
-            area.top() != other.top()
-                || area.right() + LABEL_GAP <= other.left()
-                || other.right() + LABEL_GAP <= area.left()
-        };
-        let is_free = taken.iter().all(is_apart);
-        taken.extend(is_free.then_some(area));
-        label.style().set_property("visibility", if is_free { "" } else { "hidden" }).ok()?;
+    let mut taken: Vec<Edges> = Vec::new();
+    for (edges, label) in labels {
+        let is_free = taken.iter().all(|other| edges.is_apart_from(other));
+        taken.extend(is_free.then_some(edges));
+        let style = label.style();
+        if !is_free || style.length() > 0 {
+            style.set_property("visibility", if is_free { "" } else { "hidden" }).ok()?;
+        }
     }
     Some(())
 }
