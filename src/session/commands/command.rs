@@ -203,7 +203,7 @@ fn keyless_commands() -> Vec<Command> {
         LabMessage::Show(LabKind::Consistency),
     ));
     all.push(run_command("Lab: What a partition costs (CAP)", &[], LabMessage::Show(LabKind::Partition)));
-    all.push(run_command("Lab: Impossible to be certain (FLP)", &[], LabMessage::Show(LabKind::Flp)));
+    all.push(run_command("Lab: Why consensus can stall (FLP)", &[], LabMessage::Show(LabKind::Flp)));
     all.push(run_command("Lab: When was it too late?", &[], TooLateMessage::OpenExample));
     all.push(run_command("When was it too late in this run?", &[], TooLateMessage::Ask));
     all.push(view_command("Reset the process positions in the network view", &[], ArenaMessage::PutBack));
