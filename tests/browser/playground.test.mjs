@@ -134,7 +134,7 @@ test("the class partitions Raft, writes to the old leader, heals the network, an
 test("the class changes Dynamo's read quorum", () =>
   present("dynamo-quorum", async (page) => {
     await elapse(page, 3);
-    await clickButton(page, "Decrease read quorum");
+    await clickButton(page, "Decrease Read quorum");
     assert.ok(await page.getByText("R = 1").isVisible());
     await clickButton(page, /^(Put|Write)/);
     assert.match(await headline(page), /put|writ/i);

@@ -1,5 +1,6 @@
 //! The parameters that a run is about, such as N, R, and W, which the Simple view shows beside the headline.
 
+use crate::session::labels::labels;
 use crate::session::message::{RunMessage, SessionMessage, SetupMessage};
 use crate::session::shown::Shown;
 
@@ -9,7 +10,7 @@ const PROCESS_COUNT: &str = "processes";
 /// A parameter with the messages of its two buttons. A button has none at the end of the range.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Stepper {
-    /// The name in words, such as "read quorum".
+    /// The name in words, such as "Read quorum".
     pub name: String,
     pub meaning: String,
     /// The symbol with the value, such as "R = 2".
@@ -63,10 +64,14 @@ fn stepper(shown: &Shown, name: &str, symbol: &str) -> Option<Stepper> {
         };
         Some(RunMessage::Configure(setting).into())
     };
+    let label = labels(shown).find(|label| label.id == name);
+    let unit = if label.is_some_and(|label| label.is_time()) { " ms" } else { "" };
+    // The name in Settings may end with the symbol, which the stepper shows beside the value.
+    let without_symbol = |name: &'static str| name.strip_suffix(&format!(" {symbol}")).unwrap_or(name).to_owned();
     Some(Stepper {
-        name: name.replace('-', " "),
+        name: label.map_or_else(|| name.replace('-', " "), |label| without_symbol(label.name)),
         meaning: parameter.map_or("The number of processes", |parameter| parameter.meaning).to_owned(),
-        text: format!("{symbol} = {value}"),
+        text: format!("{symbol} = {value}{unit}"),
         decrease: change_by(-step),
         increase: change_by(step),
     })

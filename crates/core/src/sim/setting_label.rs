@@ -14,7 +14,7 @@ pub struct SettingLabel {
 
 impl SettingLabel {
     /// Whether the parameter is a number of milliseconds.
-    pub(crate) fn is_time(&self) -> bool {
+    pub fn is_time(&self) -> bool {
         self.values.split(';').next() == Some("ms")
     }
 }

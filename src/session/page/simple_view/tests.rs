@@ -312,6 +312,16 @@ fn a_stepper_reruns_the_scenario_with_another_value() {
 }
 
 #[test]
+fn a_stepper_has_the_name_and_the_unit_that_settings_shows() {
+    let captions = |session: Session| -> Vec<String> {
+        steppers(&session).iter().map(|stepper| format!("{}: {}", stepper.name, stepper.text)).collect()
+    };
+    assert_eq!(captions(watch("dynamo-quorum", "read-repair", 1))[1], "Read quorum: R = 2");
+    let timeout = &captions(watch("bully", "short-timeout", 1))[0];
+    assert!(timeout.starts_with("ALIVE timeout: T = ") && timeout.ends_with(" ms"), "{timeout}");
+}
+
+#[test]
 fn every_parameter_that_an_algorithm_wants_to_show_has_a_stepper() {
     for entry in catalog::ALL.iter() {
         for shipped in (entry.scenarios)() {

@@ -22,7 +22,7 @@ pub const VIEW: ViewSpec = ViewSpec::new()
         MessageLabel::new("REPLY", "{committed}").phase(VALIDATING).reply(),
     ])
     .phases(&[&[READING, DECIDING, VALIDATING]])
-    .parameters(&[("think", "time to decide (ms)")])
+    .parameters(&[("think", "thinking")])
     .meanings(&[
         ("snapshot", "the database version that was read"),
         ("on call", "the on-call status that is read or written"),
