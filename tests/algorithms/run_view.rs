@@ -103,6 +103,7 @@ fn dynamo_labels_siblings_with_their_dots_and_contexts() {
     let (outline, input) = (Outline::of(&recording, &choice, 15), SceneInput::at(&recording, 15, &FontTable));
     let store = state_panel(&input, &outline, 600.0, 48.0).table.rows[0].cells[0].content.to_string();
     assert!(store.contains("A:2") && store.contains("A:1") && !store.contains('['), "{store}");
+    assert!(!store.contains("replaces"), "{store}");
 }
 
 #[test]

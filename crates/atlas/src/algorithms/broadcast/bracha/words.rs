@@ -4,6 +4,7 @@
 
 use super::*;
 use crate::algorithms::broadcast::words::DELIVERING;
+use crate::algorithms::words::names;
 
 pub(super) const SENDING: &str = "Send";
 pub(super) const ECHOING: &str = "Echo";
@@ -46,6 +47,7 @@ fn receipt(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
     let receives = format!("{me} receives {name}({m}) from {from}");
     let (echoes, readies) = (count_senders(&after.echoes, m), count_senders(&after.readies, m));
     let (echo_quorum, ready_quorum) = (*after.echo_quorum, 2 * faulty + 1);
+    let (echoed_by, readied_by) = (senders_text(me, &after.echoes, m), senders_text(me, &after.readies, m));
     let joined = format!(
         "{me} has f + 1 = {} READY messages for the value {m}, so at least one of them comes from a correct process",
         faulty + 1
@@ -88,7 +90,7 @@ fn receipt(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
         } else {
             "The quorum is too small in this run, so another value could also reach a quorum."
         };
-        let reason = format!("{me} now has a quorum of {echoes} ECHO messages for the value {m}. {uniqueness}");
+        let reason = format!("{me} now has a quorum of {echoes} ECHO messages for {m}, from {echoed_by}. {uniqueness}");
         return Narration::new(format!("{receives} and broadcasts a READY message."), reason)
             .key(format!("READY for {m}"))
             .caption(format!("ready for {m}"));
@@ -119,8 +121,8 @@ fn receipt(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
                 format!("{me} receives an ECHO in which {from} claims that {SENDER} sent it the value {m}.")
             },
             format!(
-                "{me} counts the ECHO messages for each value separately. So far, the value {m} has {echoes} of \
-                 the {echo_quorum} required ECHO messages."
+                "So far, {me} has an ECHO for {m} from {echoed_by}. That makes {echoes} of the {echo_quorum} that it \
+                 needs to send READY."
             ),
         ),
         Message::Ready(_) if readies > faulty && after.sent_ready.is_none() => Narration::new(
@@ -133,7 +135,7 @@ fn receipt(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
             format!("{receives} and keeps waiting."),
             format!(
                 "{me} needs 2f + 1 = {ready_quorum} matching READY messages to deliver the value {m}, but it has only \
-                     {readies} so far."
+                     {readies} so far, from {readied_by}."
             ),
         ),
     }
@@ -152,4 +154,15 @@ fn ignored(step: &Step<'_>, reason: &str) -> Option<String> {
         ),
         _ => return None,
     })
+}
+
+/// The processes that sent this value, as in “A and B, plus its own”.
+fn senders_text(me: ProcessId, by_sender: &Map<ProcessId, Content>, m: Content) -> String {
+    let others = by_sender.iter().filter(|(sender, value)| **sender != me && **value == m);
+    let others = names(others.map(|(sender, _)| *sender));
+    match by_sender.get(&me) == Some(&m) {
+        true if others.is_empty() => "itself".to_owned(),
+        true => format!("{others}, plus its own"),
+        false => others,
+    }
 }

@@ -75,6 +75,7 @@ fn arrival<P: Payload>(step: &StepView<'_, Reliable<P>>, message: &str, key: Bro
     };
     let narration = delivery(&[key], format!("After receiving {message}, {me} delivers {m}{relaying}."), reason)?;
     Some(match step.sender() == Some(origin) {
+        true if relays => narration.phase(RELAYING),
         true => narration,
         false => narration.phase(RELAYING).key("Relay arrives"),
     })

@@ -30,8 +30,12 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                 "{me} ignores {from}’s {name} because it already had enough {name}s for round {round}."
             )),
             format!(
-                "{me} can’t afford to wait for all {} processes, because it can’t tell a slow process from a crashed \
-                 one.",
+                "{} It can’t afford to wait for all {} processes, because it can’t tell a slow process from a \
+                 crashed one.",
+                match after.reports.get(&round) {
+                    Some(reports) => format!("{me} moved on with {} REPORTs, including its own.", reports.len()),
+                    None => format!("{me} has finished round {round}, which took n − f {name}s, including its own."),
+                },
                 step.process_count
             ),
         ),
@@ -52,8 +56,15 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         None if after.holds(message) => Narration::routine(format!("{me} saves {from}’s {name} for later.")),
         None => Narration::new(
             format!("{me} receives {from}’s {name} with {value} and waits for more messages."),
-            "In each phase, a process waits for n − f messages, including its own. If it waited for more, it could \
-             block forever, because f processes may have crashed.",
+            format!(
+                "Counting its own, {me} has {name}s from {} of the {} processes. It waits for n − f of them, but no \
+                 more, because f processes may have crashed.",
+                match message {
+                    Message::Report { .. } => after.reports.get(&round)?.len(),
+                    Message::Proposal { .. } => after.proposals.get(&round)?.len(),
+                },
+                step.process_count
+            ),
         ),
     };
     Some(narration.scope(format!("Round {round}")))

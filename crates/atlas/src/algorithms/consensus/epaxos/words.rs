@@ -76,6 +76,25 @@ fn dependencies(proposal: &Proposal) -> String {
     }
 }
 
+/// Why a replica has no dependency to add to a proposal.
+fn no_conflict(step: &Step<'_>, from: ProcessId, instance: Instance, proposal: &Proposal) -> String {
+    let me = step.me;
+    let key = match proposal.command {
+        Command::Write { key, .. } if proposal.deps.is_empty() => key,
+        _ => return format!("{me} doesn’t know of any conflicting command that {from} has missed."),
+    };
+    let unrelated =
+        step.after.records.iter().find_map(|(other, record)| match record.vote.as_ref()?.proposal.command {
+            Command::Write { key: other_key, .. } if other_key != key => Some((other, other_key)),
+            _ => None,
+        });
+    let finding = match unrelated {
+        Some((other, other_key)) => format!("{me} also knows of {other}, but that command writes to {other_key}"),
+        None => format!("{me} has no other write to {key} to report"),
+    };
+    format!("Commands conflict only if they write to the same key, and {instance} writes to {key}. {finding}.")
+}
+
 fn received(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narration> {
     let (me, instance, name) = (step.me, message.instance(), message_name(message));
     if step.ran_line(label::COMMIT) {
@@ -90,7 +109,7 @@ fn received(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narra
     Some(match message {
         Message::PreAccept { proposal, .. } if vote?.proposal == *proposal => Narration::new(
             format!("{me} finds no new conflict for instance {instance} and replies with PRE-ACCEPT-OK."),
-            format!("{me} doesn’t know of any conflicting command that {from} has missed."),
+            no_conflict(step, from, instance, proposal),
         ),
         Message::PreAccept { proposal, .. } => Narration::new(
             format!("{me} finds a conflict for instance {instance} and reports it in its PRE-ACCEPT-OK."),

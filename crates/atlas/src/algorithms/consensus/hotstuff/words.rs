@@ -255,10 +255,15 @@ fn proposal(step: &Step<'_>, before: &HotStuff, from: ProcessId, block: &Block) 
             step.after.locked.name()
         ),
         true => format!(
-            "The block extends {} and doesn’t conflict with {me}’s lock. Each replica votes once per view, so {me} \
-             moves on to view {} and sends its vote to that view’s leader.",
+            "The block extends {} and doesn’t conflict with {me}’s lock. {me} moves on to view {} and sends its vote \
+             to {}.",
             parent.name(),
-            block.view() + 1
+            block.view() + 1,
+            match step.sent().find(|(_, message)| matches!(message, Message::Vote { .. })) {
+                Some((leader, _)) if leader == from => format!("{from}, because {from} also leads that view"),
+                Some((leader, _)) => format!("that view’s leader, {leader}"),
+                None => "that view’s leader".to_owned(),
+            }
         ),
     };
     Narration::new(

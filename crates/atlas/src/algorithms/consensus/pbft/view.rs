@@ -124,8 +124,8 @@ fn replica_row(replica: &Replica, me: ProcessId, options: &Options) -> StateRow 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Thresholds {
     total: u16,
-    needed: u16,
-    prepares_needed: u16,
+    pub(super) needed: u16,
+    pub(super) prepares_needed: u16,
     reports_needed: u16,
 }
 

@@ -254,6 +254,7 @@ fn agreement(
     let slot = after.slots.get(&number).filter(|slot| slot.view == view);
     let own = slot.map_or(request, |slot| slot.request);
     let (prepares, commits) = (matching(&after.prepares, key, own).len(), matching(&after.commits, key, own).len());
+    let (prepares_needed, commits_needed) = (after.thresholds.prepares_needed, after.thresholds.needed);
     let receives = format!("{me} receives {from}’s {name} message for sequence number {number}.");
     Some(match (message, slot) {
         _ if step.ran_line(label::EXECUTE) => Narration::new(
@@ -300,8 +301,8 @@ fn agreement(
         (Message::PrePrepare { .. }, _) if step.ran_line(label::PREPARE) => Narration::new(
             format!("{me} accepts {from}’s PRE-PREPARE and broadcasts PREPARE."),
             format!(
-                "{me} was told that sequence number {number} is assigned to {}. The PREPAREs let the backups check that they were all told \
-                 the same thing.",
+                "{me} was told that sequence number {number} is assigned to {}. To check that other backups were \
+                 told the same, it needs matching PREPAREs from {prepares_needed} of the backups, counting itself.",
                 entry_phrase(request)
             ),
         )
@@ -323,25 +324,23 @@ fn agreement(
         )
         .compares(me, "numbers", number)
         .compares(from, "numbers", number),
-        (Message::Prepare { .. }, Some(slot)) if slot.is_prepared => {
-            Narration::routine(format!("{from}’s PREPARE arrives after {me} has already prepared sequence number \
-                                        {number}."))
-        }
+        (Message::Prepare { .. }, Some(slot)) if slot.is_prepared => Narration::routine(format!(
+            "{from}’s PREPARE arrives after {me} has already prepared sequence number {number}."
+        )),
         (Message::Prepare { .. }, _) => Narration::new(
             receives,
-            format!("{me} needs 2f matching PREPAREs from the backups and has {prepares} so far."),
+            format!("{me} needs matching PREPAREs from {prepares_needed} of the backups and has {prepares} so far."),
         ),
-        (_, Some(slot)) if slot.is_committed => {
-            Narration::routine(format!("{from}’s COMMIT arrives after {me} has already committed sequence number \
-                                        {number}."))
-        }
+        (_, Some(slot)) if slot.is_committed => Narration::routine(format!(
+            "{from}’s COMMIT arrives after {me} has already committed sequence number {number}."
+        )),
         (_, Some(slot)) if !slot.is_prepared => Narration::new(
             receives,
             format!("{me} stores the message but can’t commit a request that it hasn’t prepared itself."),
         ),
         _ => Narration::new(
             receives,
-            format!("{me} needs 2f + 1 matching COMMITs and has {commits} so far, including its own."),
+            format!("{me} needs {commits_needed} matching COMMITs and has {commits} so far, including its own."),
         ),
     })
 }

@@ -19,6 +19,11 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         _ => local(step)?,
     };
     // The number of the next epoch isn't known until a quorum has sent CEPOCH.
+    // The table would otherwise go on showing a former leader's ACK-E quorum.
+    let has_no_tally = matches!(step.after.phase, Phase::Looking | Phase::Following { .. });
+    let may_have_led =
+        step.before.is_none_or(|before| matches!(before.phase, Phase::Leading { .. } | Phase::Discovering { .. }));
+    let narration = if has_no_tally && may_have_led { narration.counts("Quorum", StateCell::Blank) } else { narration };
     let is_between_epochs = step.ran_line(label::INVITE)
         || step.ran_line(label::JOIN)
         || matches!(step.after.phase, Phase::Discovering { epoch: None, .. });
@@ -134,7 +139,11 @@ fn discovery(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narr
         }
         (Message::FollowerEpoch { .. }, _) => Narration::new(
             format!("{from}’s CEPOCH message completes a quorum, so {me} sends NEWEPOCH for epoch {epoch}."),
-            "The prospective leader chooses its epoch by adding 1 to the highest epoch that the quorum reported.",
+            format!(
+                "Counting itself, {me} has heard from {quorum} of the {} servers. It adds 1 to the highest epoch that \
+                 they reported, and it now starts counting ACK-E replies.",
+                step.process_count
+            ),
         ),
         (Message::NewEpoch { .. }, _) => Narration::new(
             format!("{me} accepts {from}’s NEWEPOCH and replies with its history in an ACK-E message."),
@@ -153,9 +162,17 @@ fn discovery(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narr
                 let reported =
                     histories.values().map(|(epoch, history)| (*epoch, history)).chain([(*current, history)]);
                 let (_, newest) = reported.max_by_key(|(epoch, history)| (*epoch, history.len()))?;
+                let senders: Set<ProcessId> = histories.keys().copied().chain([from]).collect();
+                let are_empty = history.is_empty() && histories.values().all(|(_, history)| history.is_empty());
                 Narration::new(
                     format!("{from}’s ACK-E completes a quorum, so {me} sends its history in a NEWLEADER message."),
                     match *newest == after.stable.history {
+                        true if are_empty => format!(
+                            "Counting itself, {me} has promises for epoch {epoch} from {} of the {} servers. None of \
+                             them has any transactions, so the epoch starts with an empty history.",
+                            senders.len(),
+                            step.process_count
+                        ),
                         true => format!(
                             "{me} adopts the most recent history in the quorum, which is the one with the highest \
                              currentEpoch. It uses the highest zxid to break ties."
@@ -166,6 +183,7 @@ fn discovery(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narr
                         ),
                     },
                 )
+                .counts("Quorum", StateCell::quorum(senders.iter(), (quorum, step.process_count), "ACK-E"))
                 .phase(SYNCHRONIZATION)
             }
             _ => with_reason(

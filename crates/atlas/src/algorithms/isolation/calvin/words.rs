@@ -153,6 +153,16 @@ fn progress(step: &Step<'_>, before: &Calvin) -> Option<Narration> {
 fn sequenced(step: &Step<'_>, cause: &str) -> Narration {
     let to = receiver_names(step);
     match step.cause {
+        StepCause::Message { from, message: Message::Replicate { batch } } if batch.transactions.is_empty() => {
+            Narration::new(
+                format!("{cause} and forwards it to {to}."),
+                format!(
+                    "The batch is empty because {from} had no client transactions for epoch {}. Without it, {to} \
+                     couldn’t tell whether a transaction from {from} was still on its way.",
+                    batch.epoch
+                ),
+            )
+        }
         StepCause::Message { message: Message::Replicate { .. }, .. } => Narration::new(
             format!("{cause} and forwards it to {to}."),
             "Replicas receive only the input, never the results. Each replica runs the transactions itself.",

@@ -24,7 +24,7 @@ impl Appearance for Raymond {
             MessageLabel::new("REQUEST", "").phase(REQUESTING),
             MessageLabel::new("TOKEN", "").phase(PASSING_TOKEN),
         ])
-        .phases(&[&[REQUESTING, AWAITING_TOKEN, CRITICAL_SECTION, PASSING_TOKEN]])
+        .phases(&[&[REQUESTING, AWAITING_TOKEN, CRITICAL_SECTION, PASSING_TOKEN], &[words::KEEPING_TOKEN]])
         .meanings(&[
             ("state", "whether the node wants or holds the lock"),
             ("holder", "the neighbor in the direction of the token"),

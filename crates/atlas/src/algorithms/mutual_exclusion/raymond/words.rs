@@ -5,6 +5,8 @@
 use super::*;
 use crate::algorithms::mutual_exclusion::words::{AWAITING_TOKEN, PASSING_TOKEN, REQUESTING, entry, refusal, restart};
 
+pub(super) const KEEPING_TOKEN: &str = "Keep token";
+
 type Step<'a> = StepView<'a, Raymond>;
 
 pub fn narrate(step: &Step<'_>) -> Option<Narration> {
@@ -46,7 +48,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             format!("{me} leaves the critical section and keeps the TOKEN."),
             format!("{me}’s request queue is empty, so it keeps the token until a REQUEST arrives."),
         )
-        .phase(PASSING_TOKEN)
+        .phase(KEEPING_TOKEN)
         .caption("leaves"),
         StepCause::Request(_) => request(step, step.before?).caption("wants the lock"),
         _ => request(step, step.before?),

@@ -38,8 +38,10 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         }
         StepCause::Message { from, message: Message::Read { .. } } => Narration::new(
             format!("{me} answers {from}’s READ with its current value, {value}, and the timestamp {ts}."),
-            "Readers compare the timestamps in these replies to find the newest value, and writers can use them \
-             to choose a higher timestamp.",
+            format!(
+                "{from} is looking for the highest timestamp in a quorum. Readers need it to find the newest value, \
+                 and writers need it to pick a higher timestamp before they write."
+            ),
         ),
         StepCause::Message { from, message: Message::Write { pair, .. } } => {
             let (new, old) = (pair.tag.to_value(), step.before?.stable.pair.tag.to_value());

@@ -33,7 +33,7 @@ impl Appearance for Dynamo {
             MessageLabel::new("WRITE", "{versions} · for {hint}"),
             MessageLabel::new("ACK", "").reply(),
             MessageLabel::new("READ", "").phase(words::READING),
-            MessageLabel::new("VERSIONS", "{versions}").reply(),
+            MessageLabel::new("VERSIONS", "{values} · version {dots}").reply(),
             MessageLabel::new("HANDOFF", "{versions}").phase(words::HANDOFF),
         ])
         .phases(&[
@@ -49,6 +49,8 @@ impl Appearance for Dynamo {
             ("n", "the number of writes it has coordinated"),
             ("answered", "the nodes that have replied"),
             ("versions", "values, each with its dot and context"),
+            ("values", "the values that the replica stores"),
+            ("dots", "each value’s coordinator and write number"),
             ("value", "the value to write"),
             ("hint", "the replica that this write is meant for"),
             ("operation", "the coordinator’s number for the operation"),
@@ -128,7 +130,14 @@ impl Appearance for Dynamo {
             }
             (value, _) => Some((name, value)),
         };
-        crate::sim::Message::fields(message).into_iter().filter_map(shown).collect()
+        let mut fields: Vec<_> = crate::sim::Message::fields(message).into_iter().filter_map(shown).collect();
+        if let Message::Versions { versions, .. } = message {
+            let values = versions.single().map_or_else(|| versions.contents_text(), |value| format!("value {value}"));
+            fields.push(("values", Value::text(values)));
+            let dots: Vec<String> = versions.iter().map(|version| version.dot.to_string()).collect();
+            fields.extend((!dots.is_empty()).then(|| ("dots", Value::text(dots.join(", ")))));
+        }
+        fields
     }
 
     fn settings_note(settings: &PlanSettings<'_>) -> Option<String> {
@@ -188,11 +197,11 @@ fn version_item(version: &Version) -> CellItem {
     CellItem::new(display_value(&version.value)).note(version_note(version))
 }
 
-/// A version's dot, and its context unless that is empty, as in `B:1, saw [A:1]`.
+/// A version's dot, and its context unless that is empty, as in `B:1 replaces A:1`.
 fn version_note(version: &Version) -> String {
     match clock_value(&version.context).to_string().as_str() {
         "[]" => version.dot.to_string(),
-        context => format!("{}, saw {context}", version.dot),
+        context => format!("{} replaces {}", version.dot, context.trim_matches(['[', ']'])),
     }
 }
 

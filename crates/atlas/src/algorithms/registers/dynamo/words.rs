@@ -218,10 +218,12 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
                 held => format!("{me} replies to {from}’s READ with a VERSIONS message that contains the value {held}."),
             },
             match step.after.stable.versions().next() {
-                Some(Version { dot, .. }) => format!(
-                    "Version {dot} means write number {} at coordinator {}. {me} can’t tell whether another replica \
-                     has a newer version.",
-                    dot.number, dot.replica
+                Some(version @ Version { dot, .. }) => format!(
+                    "{me} stores {} as version {dot}, which means write number {} at coordinator {}. It can’t tell \
+                     whether another replica has a newer version.",
+                    Siblings::only(version.clone()).contents_text(),
+                    dot.number,
+                    dot.replica
                 ),
                 None => format!("{me} can’t tell whether another replica has a version of the key."),
             },

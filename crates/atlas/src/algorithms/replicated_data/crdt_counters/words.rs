@@ -25,7 +25,14 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         StepCause::Timer { .. } => {
             let headline = format!("{me} sends its whole state to {} in a STATE message.", step.sent().next()?.0);
             match step.after.state.update_counts.iter().all(|count| *count == 0) {
-                true => Narration::routine(headline),
+                true => {
+                    let mut narration = Narration::routine(headline);
+                    narration.reason = format!(
+                        "Each replica periodically sends its state to the others in turn. {me}’s timer has expired, \
+                         so it sends its state even though it has no updates to report yet."
+                    );
+                    narration
+                }
                 false => Narration::new(
                     headline,
                     "Each replica periodically sends its state to the others in turn. It doesn’t need ACKs because \

@@ -104,6 +104,12 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
                 format!(
                     "In this run, the request omits the session’s read set, so the guarantee “{seen}” can be violated."
                 )
+            } else if needs.0.iter().all(|count| *count == 0) {
+                format!("{me} hasn’t made or seen any writes yet, so any server can answer immediately.")
+            } else if covers(&after.written, needs) {
+                format!("{server} may answer only once it has everything that {me} wrote, which guarantees “{own}.”")
+            } else if after.written.0.iter().all(|count| *count == 0) {
+                format!("{server} may answer only once it has every write that {me} saw, which guarantees “{seen}.”")
             } else {
                 format!(
                     "The vector covers the session’s own writes (to guarantee “{own}”) and the writes that \

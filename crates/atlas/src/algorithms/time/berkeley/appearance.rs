@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
+use super::words::clock_text;
 use super::*;
-use crate::algorithms::time::words::clock_text;
 
 impl Appearance for Berkeley {
     const TAKEAWAY: &'static str = "Clocks can agree on their average even when no process knows the true time.";
@@ -20,7 +20,7 @@ impl Appearance for Berkeley {
         ]))
         .plain_role("member")
         .columns(&[
-            StateColumn::new("Clock").shown_as("clock"),
+            StateColumn::new("Clock").shown_as("clock").note("minutes:seconds"),
             StateColumn::new("ahead").shown_as("offset").note("measured by A"),
             StateColumn::new("adjusted").shown_as("adjustment").short("adjusted"),
         ])
@@ -61,6 +61,7 @@ impl Appearance for Berkeley {
     fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
         match *message {
             Message::Time { round, clock } => vec![("r", round.into()), ("C", Value::text(clock_text(clock)))],
+            Message::Set { round, clock } => vec![("r", round.into()), ("avg", Value::text(clock_text(clock)))],
             _ => sim::Message::fields(message),
         }
     }

@@ -1,7 +1,7 @@
 //! Narration of the steps of the Berkeley algorithm.
 
 use super::*;
-use crate::algorithms::time::words::{clock_text, magnitude_text, offset_text};
+use crate::algorithms::time::words::{magnitude_text, offset_text};
 use crate::algorithms::words::{names, timer_duration};
 
 pub const POLL: &str = "Poll";
@@ -116,4 +116,10 @@ fn change_text(micros: i64) -> String {
         1.. => format!("sets its clock forward by {}", magnitude_text(micros)),
         _ => format!("sets its clock back by {}", magnitude_text(micros)),
     }
+}
+
+/// A clock reading as on a stopwatch, such as `15:00.020`, so that it doesn't look like an offset.
+pub(super) fn clock_text(clock: Time) -> String {
+    let millis = clock.0 / 1000;
+    format!("{}:{:02}.{:03}", millis / 60_000, millis / 1000 % 60, millis % 1000)
 }
