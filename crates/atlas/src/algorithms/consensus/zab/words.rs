@@ -18,12 +18,12 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         }
         _ => local(step)?,
     };
-    // The number of the next epoch isn't known until a quorum has sent CEPOCH.
     // The table would otherwise go on showing a former leader's ACK-E quorum.
     let has_no_tally = matches!(step.after.phase, Phase::Looking | Phase::Following { .. });
     let may_have_led =
         step.before.is_none_or(|before| matches!(before.phase, Phase::Leading { .. } | Phase::Discovering { .. }));
     let narration = if has_no_tally && may_have_led { narration.counts("Quorum", StateCell::Blank) } else { narration };
+    // The number of the next epoch isn't known until a quorum has sent CEPOCH.
     let is_between_epochs = step.ran_line(label::INVITE)
         || step.ran_line(label::JOIN)
         || matches!(step.after.phase, Phase::Discovering { epoch: None, .. });
