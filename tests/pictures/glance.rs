@@ -5,12 +5,13 @@ use std::collections::BTreeSet;
 use orrery::model::ProcessId;
 use orrery::scene::draw::display_list::{DisplayList, DrawItem, HitShape, HitTarget, ItemGroup};
 use orrery::scene::draw::path::{Point, segment_distance};
+use orrery::scene::draw::theme::Tone;
 use orrery::sim::{DeliveryStatus, EventKind};
 use orrery_scene::internal::{
     Magnification, RunOptions, RunPicture, TimelineTools, narration, network_view, timeline_view,
 };
 
-use super::watched::{LAPTOP, Watched};
+use super::watched::{LAPTOP, Watched, texts};
 
 fn runs(algorithm: &'static str) -> impl Iterator<Item = Watched> {
     let entry = orrery::catalog::find(algorithm).expect("it is in the catalog");
@@ -208,4 +209,34 @@ fn an_all_to_all_exchange_also_fades_when_it_is_zoomed() {
             timeline_view(&run.input(f32::from(event)), &run.outline, &RunOptions::default(), &tools, LAPTOP.1);
         picture.list.items.iter().any(|item| matches!(item, DrawItem::Push(ItemGroup::Opacity(0.2..0.25))))
     }));
+}
+
+#[test]
+fn the_messages_that_a_step_sends_are_highlighted() {
+    let run = Watched::new("pbft", "three-phases");
+    for (event, row) in run.recording.rows(2, 5) {
+        let list = run.at(event, LAPTOP).list;
+        let actor = center(&list, HitTarget::Event(event)).expect("it is drawn");
+        let leaves_in_yellow = |item: &&DrawItem| {
+            matches!(item, DrawItem::Polyline { points, stroke }
+                if stroke.tone == Tone::Selection && points[0].distance(actor) < 12.0)
+        };
+        assert_eq!(list.items.iter().filter(leaves_in_yellow).count(), row.sent as usize, "step {event}");
+    }
+}
+
+#[test]
+fn an_earlier_reply_does_not_seem_to_leave_from_the_current_event() {
+    let run = first_run("isis-total-order");
+    let actor = run.recording.row(7).expect("it has happened").process;
+    let (earlier, _) = run.recording.rows(1, 6).filter(|(_, row)| row.process == actor).last().expect("it has replied");
+    let list = run.at(7, LAPTOP).list;
+    let [earlier, current] = [earlier, 7].map(|event| center(&list, HitTarget::Event(event)).expect("it is drawn"));
+    assert!(earlier.distance(current) > 36.0, "{earlier:?} {current:?}");
+}
+
+#[test]
+fn a_queue_that_only_grows_does_not_repeat_its_old_entries() {
+    let shown = texts(&first_run("isis-total-order").at(7, LAPTOP).list);
+    assert!(shown.contains("was 1") && !shown.contains("was A1"), "{shown}");
 }

@@ -38,7 +38,7 @@ fn events() -> Vec<Entry> {
         (
             Symbol::ThisStep,
             "Yellow",
-            "Yellow highlights the current step's message and event, along with the cells that changed.",
+            "Yellow highlights the current event, the messages that it receives and sends, and the cells that changed.",
         ),
         (
             glyph(GlyphKind::Star, Tone::Hue(Hue::Green)),

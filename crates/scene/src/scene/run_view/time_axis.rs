@@ -456,16 +456,21 @@ impl AxisPlanner<'_> {
                 let gap = if has_caption { lane_gap.max(0.3 * hop) } else { lane_gap };
                 // The ring of a landmark must not enclose its neighbors.
                 let has_ring = |event: u32| self.options.landmarks.has_event(event);
+                let sent = recording.sent_between(*event, *event);
                 let beside = |&(next, distance): &(u32, f32)| {
+                    // An earlier message must not seem to leave from the current event.
+                    let is_mistakable = next == now && !sent.is_empty() && self.options.first_event.is_none();
+                    let gap = if is_mistakable { gap.max(0.2 * hop) } else { gap };
                     distance + if has_ring(*event) || has_ring(next) { gap.max(22.0 * scale) } else { gap }
                 };
-                let sent = recording.sent_between(*event, *event);
                 let is_under_way =
-                    sent.take(8).filter(|serial| !self.options.hidden_messages.contains(serial)).any(|serial| {
-                        recording
-                            .message(serial)
-                            .is_some_and(|message| message.ended > now || message.ended == message.sent)
-                    });
+                    sent.clone().take(8).filter(|serial| !self.options.hidden_messages.contains(serial)).any(
+                        |serial| {
+                            recording
+                                .message(serial)
+                                .is_some_and(|message| message.ended > now || message.ended == message.sent)
+                        },
+                    );
                 distance = distance
                     .max(on_lane.get(&row.process).map_or(0.0, beside))
                     .max(for_arrivals.get(event).copied().unwrap_or(0.0))

@@ -397,9 +397,8 @@ impl Arrow {
     }
 
     pub fn draw_highlight(&self, list: &mut DisplayList, scale: f32) {
-        if self.relevance == Relevance::Current {
-            list.polyline(self.points_to(self.tip), Stroke::new(Tone::Selection, 9.0 * scale.min(1.1)).round());
-        }
+        let width = if self.relevance == Relevance::Current { 9.0 } else { 6.0 };
+        list.polyline(self.points_to(self.tip), Stroke::new(Tone::Selection, width * scale.min(1.1)).round());
     }
 
     pub fn draw(&self, list: &mut DisplayList, scale: f32) {

@@ -65,6 +65,11 @@ pub fn is_watched(input: &SceneInput<'_>, options: &RunOptions, geometry: &Geome
         && !geometry.axis.is_magnified
 }
 
+/// Arrows that are at least this relevant are drawn on yellow. In a playground, new messages would only flash.
+pub fn least_highlighted(input: &SceneInput<'_>, options: &RunOptions, geometry: &Geometry) -> Relevance {
+    if is_watched(input, options, geometry) && !geometry.is_live { Relevance::New } else { Relevance::Current }
+}
+
 /// Whether the diagram holds so much that it leaves out the details of the past.
 pub fn is_busy(arrows: &[Arrow], input: &SceneInput<'_>, options: &RunOptions, geometry: &Geometry) -> bool {
     arrows.len() > MAX_SPARSE_ARROWS

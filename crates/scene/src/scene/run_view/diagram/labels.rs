@@ -437,8 +437,8 @@ impl<'a> Labeler<'a> {
         if fields.is_empty() && others.is_empty() && !must_stay && self.is_secondary(arrow) {
             return self.name_within(arrow, name, 2.0 * CLEAR_COST, true);
         }
-        let frame =
-            if arrow.relevance == Relevance::Current { Frame::Highlighted(arrow.hue) } else { Frame::Box(arrow.hue) };
+        let is_highlighted = arrow.relevance >= crowding::least_highlighted(self.input, self.options, self.geometry);
+        let frame = if is_highlighted { Frame::Highlighted(arrow.hue) } else { Frame::Box(arrow.hue) };
         let size_of = |text: &TextBlock| (text.width() + 2.0 * BOX_PADDING.x, text.height() + 2.0 * BOX_PADDING.y);
         // A figure has several labels at once, and they must leave its arrows visible.
         let usual_width = if self.options.figure_steps.is_empty() { 290.0 } else { 184.0 };

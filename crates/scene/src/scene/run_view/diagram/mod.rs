@@ -111,7 +111,10 @@ pub(super) fn draw_layered(
         if !geometry.axis.is_dense {
             lanes::draw(list, input, options, &geometry, &worlds, &mut placer);
         }
-        arrows.iter().for_each(|arrow| arrow.draw_highlight(list, geometry.sizes.scale));
+        let least = crowding::least_highlighted(input, options, &geometry);
+        for arrow in arrows.iter().filter(|arrow| arrow.relevance >= least) {
+            arrow.draw_highlight(list, geometry.sizes.scale);
+        }
         arrows.iter().for_each(|arrow| arrow.draw(list, geometry.sizes.scale));
         marks.iter().for_each(|mark| mark.draw(list, geometry.sizes.scale));
     });

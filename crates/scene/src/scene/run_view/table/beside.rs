@@ -143,7 +143,11 @@ fn draw_strip(
     let shown = with_departed(cell);
     // Boxes that are struck out already show what was there.
     let shows_departed = shown.content.items().len() > cell.content.items().len() && !cell.content.items().is_empty();
-    let was = was_text(cell).filter(|_| !shows_departed && !matches!(cell.content, StateCell::Log { .. }));
+    // So do the old boxes of a queue that has only grown.
+    let has_grown =
+        matches!(&cell.was, Some(StateCell::Queue(was)) if !was.is_empty() && cell.content.items().starts_with(was));
+    let was =
+        was_text(cell).filter(|_| !shows_departed && !has_grown && !matches!(cell.content, StateCell::Log { .. }));
     let was = TextBlock::line(was.map(|was| Span::new(was, sizes.small(), Tone::Ink0)));
     let was = Some(was)
         .filter(|was| height + was.height() + 10.0 <= frame.pitch && was.width() <= extent)
