@@ -34,7 +34,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                  crashed one.",
                 match after.reports.get(&round) {
                     Some(reports) => format!("{me} moved on with {} REPORTs, including its own.", reports.len()),
-                    None => format!("{me} has finished round {round}, which took n − f {name}s, including its own."),
+                    None => format!("{me} has finished round {round}, for which it needed only n − f {name}s."),
                 },
                 step.process_count
             ),

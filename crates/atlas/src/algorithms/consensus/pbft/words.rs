@@ -301,8 +301,8 @@ fn agreement(
         (Message::PrePrepare { .. }, _) if step.ran_line(label::PREPARE) => Narration::new(
             format!("{me} accepts {from}’s PRE-PREPARE and broadcasts PREPARE."),
             format!(
-                "{me} was told that sequence number {number} is assigned to {}. To check that other backups were \
-                 told the same, it needs matching PREPAREs from {prepares_needed} of the backups, counting itself.",
+                "{me} needs PREPAREs from {prepares_needed} of the backups, counting itself, to confirm that sequence \
+                 number {number} is assigned to {}.",
                 entry_phrase(request)
             ),
         )

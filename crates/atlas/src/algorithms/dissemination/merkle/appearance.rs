@@ -19,8 +19,8 @@ impl Appearance for Merkle {
         .columns(&[
             StateColumn::new("root").shown_as("root hash").short("root"),
             StateColumn::new("store").note("key:version"),
-            StateColumn::new(LEVELS[1]).shown_as("level 1").note("keys and hash").optional(),
-            StateColumn::new(LEVELS[2]).shown_as("level 2").note("keys and hash").optional(),
+            StateColumn::new(LEVELS[1]).shown_as("level 1").note("keys 0–15, 16–31").optional(),
+            StateColumn::new(LEVELS[2]).shown_as("level 2").note("keys 0–7, 8–15, etc.").optional(),
             StateColumn::new(LEVELS[3]).shown_as("level 3").note("keys 0–3, 4–7, etc.").optional(),
         ])
         .messages(&[
@@ -50,11 +50,7 @@ impl Appearance for Merkle {
     fn state_row(&self, _: &LocalEnv, options: &Options) -> StateRow {
         let mut row = StateRow::new("replica").cell("store", StateCell::value(entries_text(&self.store)));
         for (column, level) in LEVELS.into_iter().zip(0..=options.depth).skip(1) {
-            let hashes = (1 << level..2 << level).map(|node| {
-                let item = CellItem::new(&short_hash(self.hashes.at(node))[..2]);
-                // Level 3 has no room for eight ranges, so its heading lists them.
-                if level < 3 { item.note(words::range_text(node)) } else { item }
-            });
+            let hashes = (1 << level..2 << level).map(|node| CellItem::new(&short_hash(self.hashes.at(node))[..2]));
             row = row.cell(column, StateCell::queue(hashes));
         }
         row

@@ -157,7 +157,7 @@ fn sequenced(step: &Step<'_>, cause: &str) -> Narration {
             Narration::new(
                 format!("{cause} and forwards it to {to}."),
                 format!(
-                    "The batch is empty because {from} had no client transactions for epoch {}. Without it, {to} \
+                    "The batch is empty because {from} had no client transactions for epoch {}. Without the batch, {to} \
                      couldn’t tell whether a transaction from {from} was still on its way.",
                     batch.epoch
                 ),

@@ -40,7 +40,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             format!("{me} answers {from}’s READ with its current value, {value}, and the timestamp {ts}."),
             format!(
                 "{from} is looking for the highest timestamp in a quorum. Readers need it to find the newest value, \
-                 and writers need it to pick a higher timestamp before they write."
+                 and writers can use it to pick a higher one."
             ),
         ),
         StepCause::Message { from, message: Message::Write { pair, .. } } => {
