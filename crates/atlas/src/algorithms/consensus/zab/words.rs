@@ -196,6 +196,15 @@ fn discovery(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narr
                 ),
             ),
         },
+        _ => return synchronization(step, from, message),
+    })
+}
+
+/// The followers copy the leader's history and acknowledge it.
+fn synchronization(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narration> {
+    let (me, after, before) = (step.me, step.after, step.before?);
+    let epoch = after.stable.accepted_epoch.0;
+    Some(match (message, &after.phase) {
         (Message::NewLeader { history, .. }, _) => {
             let narration = |reason: String| {
                 Narration::new(
