@@ -134,7 +134,7 @@ fn a_busy_picture_keeps_about_a_dozen_texts() {
     );
     assert!(says(&list, "MAP M1") && !says(&list, "MAP M1 ·") && !says(&list, "gets R2"), "{}", texts(&list));
     assert!(says(&Told::at("pbft", "two-orders", 63).picture.list, "accepts 6"));
-    assert!(says(&list, "saves R1"), "the step that sent the current message keeps its caption");
+    assert!(says(&list, "renames R1"), "the step that sent the current message keeps its caption");
 }
 
 #[test]

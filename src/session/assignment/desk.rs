@@ -332,7 +332,7 @@ impl Desk {
                 self.read_program();
             }
             Err(errors) => {
-                self.solution.title = "Draft of an assignment".to_owned();
+                self.solution.title = "Draft assignment".to_owned();
                 (self.assignment, self.errors, self.pane) = (None, errors, Pane::Specification);
             }
         }

@@ -188,7 +188,7 @@ fn chosen_operation(history: &JudgedHistory, dispatch: &Callback<Input>) -> Html
                 if has_movable_points {
                     { message_button(dispatch, HistoryMessage::Pass(false), "Earlier") }
                     { message_button(dispatch, HistoryMessage::Pass(true), "Later") }
-                    if history.is_chosen_unanswered() { { message_button(dispatch, HistoryMessage::Toggle, "Toggle whether it takes effect") } }
+                    if history.is_chosen_unanswered() { { message_button(dispatch, HistoryMessage::Toggle, "Include or exclude operation") } }
                     <button type="button" class="boxed" disabled={!history.has_moved()} onclick={send_and_focus(dispatch, HistoryMessage::PutBack, "history-room")}>
                         { if history.refusal().is_none() { "Back to the order that was found" } else { "Reset the points" } }
                     </button>

@@ -223,7 +223,7 @@ fn view_service(step: &Step<'_>, from: ProcessId, before: &ViewService, after: &
     let can_lead = |server| after.up.contains(&server) && after.complete.contains(&server);
     Some(match silent {
         Some(_) if !view.servers().any(can_lead) => Narration::new(
-            format!("{me} {cause}, but it has no server that it can promote."),
+            format!("{me} {cause}, but it can’t safely promote any server."),
             "No live server is known to have the full state. Promoting a stale server could lose acknowledged writes, so the service stays unavailable.",
         )
         .phase(CHANGING_VIEW)
