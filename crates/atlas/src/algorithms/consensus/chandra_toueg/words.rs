@@ -63,8 +63,12 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         StepCause::Message { from, message: Message::Propose { v, .. } } => Narration::new(
             format!("{me} receives {from}’s PROPOSE message for the value {v} and sends a positive REPLY (ack)."),
             format!(
-                "{me} adopts {v} as its estimate and sets its timestamp to {round}, so later coordinators can tell \
-                 how recent the estimate is."
+                "{me} {} and records that it was adopted in round {round}, so later coordinators can tell how \
+                 recent it is.",
+                match step.before?.x {
+                    old if old == after.x => format!("keeps its estimate of {v}"),
+                    old => format!("changes its estimate from {old} to {v}"),
+                }
             ),
         )
         .phase(ACKNOWLEDGING)
@@ -97,7 +101,7 @@ fn proposed(step: &Step<'_>) -> Narration {
                 .to_owned()
         }
         Some((holder, _)) => format!(
-            "{holder} adopted {value} in round {latest}, so its estimate has the highest timestamp. That value may \
+            "{holder} adopted {value} in round {latest}, so its estimate is the most recent. That value may \
              already have been decided, so {me} must propose it."
         ),
         None => format!(

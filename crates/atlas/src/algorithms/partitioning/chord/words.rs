@@ -36,6 +36,15 @@ fn with_id(step: &Step<'_>, node: ProcessId) -> String {
     step.after.ring.map_or(node.to_string(), |ring| format!("{node} ({})", ring.place(node)))
 }
 
+/// A routine step of stabilization.
+fn background(headline: String) -> Narration {
+    let reason = "Stabilization isn’t part of any lookup. It runs periodically to keep each node’s successor and \
+                  predecessor up to date.";
+    let mut narration = Narration::new(format!("In the background, {headline}"), reason);
+    narration.is_routine = true;
+    narration
+}
+
 fn join(step: &Step<'_>, verb: &str) -> Option<Narration> {
     let (to, _) = step.sent().next()?;
     let narration = Narration::new(
@@ -173,9 +182,9 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
              join and crash.",
         )
         .phase(FIXING),
-        Message::Neighbours => Narration::routine(match after.predecessor {
+        Message::Neighbours => background(match after.predecessor {
             Some(predecessor) => format!("{me} sends a NEIGHBORS reply to {from}, naming {predecessor} as its predecessor."),
-            None => format!("{me} sends a NEIGHBORS reply to {from}, but it has no predecessor to report."),
+            None => format!("{me} sends a NEIGHBORS reply to {from}, but it has no predecessor."),
         }),
         Message::Known { .. } if step.ran_line(label::NEARER) => {
             let closer = after.asked_node?;
@@ -204,10 +213,10 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
             format!("{from} is still {me}’s successor. The rest of {me}’s list is copied from the front of \
                      {from}’s list."),
         ),
-        Message::Known { .. } => Narration::routine(format!("{from}’s NEIGHBORS reply shows no closer successor, so \
-            {me} sends NOTIFY to {from}.")),
+        Message::Known { .. } => background(format!("{from}’s NEIGHBORS reply shows no closer successor, so \
+            {me} sends NOTIFY.")),
         Message::Notify if before.predecessor == Some(from) => {
-            Narration::routine(format!("{from}’s NOTIFY confirms that {from} is still {me}’s predecessor."))
+            background(format!("{from}’s NOTIFY confirms that {from} is still {me}’s predecessor."))
         }
         Message::Notify => Narration::new(
             format!("{me} receives a NOTIFY message and makes {from} its predecessor."),
@@ -228,10 +237,11 @@ fn timeout(step: &Step<'_>, timer: Timer) -> Option<Narration> {
         Timer::StabiliseDue => match after.asked_node {
             Some(asked) if step.ran_line(label::STABILISE) => {
                 let mut narration = Narration::routine(format!(
-                    "{me} starts stabilization by sending GET-NEIGHBORS to its successor, {asked}."
+                    "{me} starts background stabilization by sending GET-NEIGHBORS to its successor, {asked}."
                 ));
-                narration.reason =
-                    "Each node periodically checks whether a new node has joined just before its successor.".to_owned();
+                narration.reason = "This isn’t part of any lookup. Each node periodically checks whether a new node \
+                                    has joined just before its successor."
+                    .to_owned();
                 narration
             }
             Some(asked) => Narration::routine(format!(
