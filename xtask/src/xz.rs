@@ -8,7 +8,7 @@ use std::{fs, thread};
 
 /// How the names of these files begin. The part `everything` isn't among them because it usually loads while the
 /// visitor is already stepping through a run, and the other parts are too small to gain much.
-const PREFIXES: [&str; 6] = ["orrery-page-", "watch-", "shared-", "parser-", "drawer-", "tools-"];
+const PREFIXES: [&str; 7] = ["orrery-page-", "watch-", "shared-", "parser-", "interpreter-", "drawer-", "tools-"];
 
 /// The browser allocates this many bytes for decompressing. It is more than the largest file has.
 const DICTIONARY_BYTES: u32 = 4 << 20;
@@ -37,6 +37,9 @@ fn compress_file(path: &Path) -> io::Result<()> {
     // WebAssembly's instructions aren't aligned, so the position of a byte says nothing about its value.
     options.lzma_options.pb = 0;
     options.lzma_options.lc = 2;
+    // A longer search for matches makes the files smaller, and costs the browser nothing.
+    options.lzma_options.nice_len = 128;
+    options.lzma_options.depth_limit = 512;
     let mut writer = XzWriter::new(Vec::new(), options)?;
     writer.write_all(&fs::read(path)?)?;
     fs::write(path.with_extension("wasm.xz"), writer.finish()?)
