@@ -240,3 +240,24 @@ fn a_queue_that_only_grows_does_not_repeat_its_old_entries() {
     let shown = texts(&first_run("isis-total-order").at(7, LAPTOP).list);
     assert!(shown.contains("was 1") && !shown.contains("was A1"), "{shown}");
 }
+
+#[test]
+fn the_labels_of_a_message_and_its_answer_stay_off_each_others_arrows() {
+    let mut crossed = Vec::new();
+    for algorithm in orrery::catalog::ALL.iter().map(|entry| entry.card.id) {
+        let run = first_run(algorithm);
+        let steps = run.recording.rows(1, run.recording.last().min(40));
+        for (event, row) in steps.filter(|(_, row)| row.kind == EventKind::Deliver && row.sent == 1) {
+            let list = run.at(event, LAPTOP).list;
+            for (labeled, other) in [(row.message, row.first_sent), (row.first_sent, row.message)] {
+                for hit in list.hits.iter().filter(|hit| hit.id == HitTarget::Message(labeled)) {
+                    let HitShape::Rect(label) = hit.shape else { continue };
+                    if pieces(&list, other).iter().any(|(from, to)| label.is_crossed(*from, *to)) {
+                        crossed.push((algorithm, event));
+                    }
+                }
+            }
+        }
+    }
+    assert_eq!(crossed, []);
+}

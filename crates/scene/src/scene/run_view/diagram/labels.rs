@@ -28,6 +28,8 @@ const MAX_FULL_LABELS: usize = 5;
 const MAX_ARROWS_FOR_CAUSE: usize = 6;
 /// A label gives up fields to find a place that costs less than this.
 const CLEAR_COST: f32 = 9.0;
+/// The extra cost of a place where a label seems to belong to another arrow.
+const MISTAKABLE_COST: f32 = 4.0;
 /// A label names at most this many kinds of message.
 const MAX_SHARING: usize = 3;
 /// In a busy diagram, minor texts stop at this many texts in all.
@@ -456,8 +458,16 @@ impl<'a> Labeler<'a> {
             ));
         }
         let max_cost: f32 = if must_stay { 30.0 } else { 14.0 };
+        // A box on another highlighted arrow would seem to label it. The arrows of one broadcast may share a box.
+        let is_rival =
+            |other: &&Arrow| is_highlighted && other.relevance >= Relevance::New && other.relevance != arrow.relevance;
+        let rivals: Vec<Vec<Point>> = self.arrows.iter().filter(is_rival).map(Arrow::course).collect();
+        let with_rivals = |(area, cost): (Rect, f32)| {
+            let is_on = |course: &Vec<Point>| course.windows(2).any(|ends| area.is_crossed(ends[0], ends[1]));
+            (area, if rivals.iter().any(is_on) { cost + MISTAKABLE_COST } else { cost })
+        };
         let place = |texts: &[TextBlock], max_cost: f32| {
-            let area = |text| self.placer.best(self.places(arrow, size_of(text), true), max_cost);
+            let area = |text| self.placer.best(self.places(arrow, size_of(text), true).map(with_rivals), max_cost);
             texts.iter().enumerate().find_map(|(index, text)| Some((area(text)?, index)))
         };
         // The last text is the name alone, which isn't worth a clearer place.
