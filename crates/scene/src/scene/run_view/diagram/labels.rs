@@ -458,7 +458,7 @@ impl<'a> Labeler<'a> {
             ));
         }
         let max_cost: f32 = if must_stay { 30.0 } else { 14.0 };
-        // A box on another highlighted arrow would seem to label it. The arrows of one broadcast may share a box.
+        // The box of the received message would seem to label a sent one that it covers, and vice versa.
         let is_rival =
             |other: &&Arrow| is_highlighted && other.relevance >= Relevance::New && other.relevance != arrow.relevance;
         let rivals: Vec<Vec<Point>> = self.arrows.iter().filter(is_rival).map(Arrow::course).collect();
