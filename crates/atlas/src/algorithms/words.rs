@@ -1,5 +1,6 @@
 //! Phrases that the algorithms share when they narrate their steps.
 
+use crate::sim::Narration;
 use std::borrow::Borrow;
 
 use crate::sim::prelude::*;
@@ -64,4 +65,10 @@ pub fn stored_or_refused(_kind: u16, verdict: ReplyVerdict) -> &'static str {
         ReplyVerdict::No => "refused",
         ReplyVerdict::Same => verdict.word(),
     }
+}
+
+/// Gives a step a second line. A routine step stays routine.
+pub(super) fn with_reason(mut narration: Narration, reason: impl Into<String>) -> Narration {
+    narration.reason = reason.into();
+    narration
 }

@@ -21,12 +21,6 @@ pub fn ignored<A: Algorithm>(step: &StepView<'_, A>) -> Option<Narration> {
     })
 }
 
-/// Gives a step a second line. A routine step stays routine.
-pub(super) fn with_reason(mut narration: Narration, reason: impl Into<String>) -> Narration {
-    narration.reason = reason.into();
-    narration
-}
-
 /// A log entry as "write 5" or "read". An entry without a command is a no-op.
 pub fn entry_text(command: Option<Command>) -> String {
     command.map_or("no-op".to_owned(), |command| command.what.text())

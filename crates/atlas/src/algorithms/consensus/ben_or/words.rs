@@ -2,7 +2,7 @@
 
 use super::view::{ENDING, PROPOSING, proposals_cell, reports_cell};
 use super::*;
-use crate::algorithms::consensus::narration::with_reason;
+use crate::algorithms::words::with_reason;
 
 type Step<'a> = StepView<'a, BenOr>;
 

@@ -3,7 +3,8 @@
 use super::appearance::{dependencies_text, replies_needed};
 use super::view::{ACCEPTING, COMMITTING, EXECUTING, RECOVERY, status_text};
 use super::*;
-use crate::algorithms::consensus::narration::{self, message_name, with_reason};
+use crate::algorithms::consensus::narration::{self, message_name};
+use crate::algorithms::words::with_reason;
 
 type Step<'a> = StepView<'a, EPaxos>;
 

@@ -2,7 +2,8 @@
 
 use super::view::{ACCEPTING, COMMITTING, PREPARING};
 use super::*;
-use crate::algorithms::consensus::narration::{self, entry_phrase, message_name, with_reason};
+use crate::algorithms::consensus::narration::{self, entry_phrase, message_name};
+use crate::algorithms::words::with_reason;
 
 type Step<'a> = StepView<'a, MultiPaxos>;
 

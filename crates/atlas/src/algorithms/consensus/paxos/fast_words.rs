@@ -2,7 +2,7 @@
 
 use super::view::{ACCEPTING, FAST_ACCEPTING, LEARNING};
 use super::*;
-use crate::algorithms::consensus::narration::with_reason;
+use crate::algorithms::words::with_reason;
 
 /// Narrates a step that concerns the fast ballot, and returns `None` for a step of classic Paxos.
 pub fn narrate(step: &StepView<'_, Paxos>) -> Option<Narration> {

@@ -2,7 +2,8 @@
 
 use super::view::{ACCEPTING, LEARNING, PREPARING};
 use super::*;
-use crate::algorithms::consensus::narration::{self, message_name, with_reason};
+use crate::algorithms::consensus::narration::{self, message_name};
+use crate::algorithms::words::with_reason;
 
 pub fn narrate(step: &StepView<'_, Paxos>) -> Option<Narration> {
     let narration = fast_words::narrate(step).or_else(|| classic(step))?;

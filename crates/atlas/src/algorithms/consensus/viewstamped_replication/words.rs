@@ -2,8 +2,9 @@
 
 use super::view::{COMMITTING, RECOVERY, STATE_TRANSFER, VIEW_CHANGE};
 use super::*;
-use crate::algorithms::consensus::narration::{self, message_name, with_reason};
+use crate::algorithms::consensus::narration::{self, message_name};
 use crate::algorithms::replication::words::command_text;
+use crate::algorithms::words::with_reason;
 
 type Step<'a> = StepView<'a, ViewstampedReplication>;
 

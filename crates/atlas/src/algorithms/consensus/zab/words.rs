@@ -2,8 +2,9 @@
 
 use super::view::{BROADCAST, DISCOVERY, SYNCHRONIZATION};
 use super::*;
-use crate::algorithms::consensus::narration::{ignored, message_name, with_reason};
+use crate::algorithms::consensus::narration::{ignored, message_name};
 use crate::algorithms::replication::words::command_text;
+use crate::algorithms::words::with_reason;
 
 type Step<'a> = StepView<'a, Zab>;
 

@@ -1,6 +1,7 @@
 //! The narration of Chord’s steps.
 
 use super::*;
+use crate::algorithms::words::with_reason;
 
 pub const ROUTING: &str = "Route the lookup";
 pub const ANSWERING: &str = "Return the owner";
@@ -40,9 +41,7 @@ fn with_id(step: &Step<'_>, node: ProcessId) -> String {
 fn background(headline: String) -> Narration {
     let reason = "Stabilization isn’t part of any lookup. It runs periodically to keep each node’s successor and \
                   predecessor up to date.";
-    let mut narration = Narration::new(format!("In the background, {headline}"), reason);
-    narration.is_routine = true;
-    narration
+    with_reason(Narration::routine(format!("In the background, {headline}")), reason)
 }
 
 fn join(step: &Step<'_>, verb: &str) -> Option<Narration> {
@@ -235,15 +234,13 @@ fn timeout(step: &Step<'_>, timer: Timer) -> Option<Narration> {
     let successor = after.successors.first();
     Some(match timer {
         Timer::StabiliseDue => match after.asked_node {
-            Some(asked) if step.ran_line(label::STABILISE) => {
-                let mut narration = Narration::routine(format!(
+            Some(asked) if step.ran_line(label::STABILISE) => with_reason(
+                Narration::routine(format!(
                     "{me} starts background stabilization by sending GET-NEIGHBORS to its successor, {asked}."
-                ));
-                narration.reason = "This isn’t part of any lookup. Each node periodically checks whether a new node \
-                                    has joined just before its successor."
-                    .to_owned();
-                narration
-            }
+                )),
+                "This isn’t part of any lookup. Each node periodically checks whether a new node has joined just \
+                 before its successor.",
+            ),
             Some(asked) => Narration::routine(format!(
                 "{me} refreshes a finger while it waits for a NEIGHBORS reply from {asked}."
             )),

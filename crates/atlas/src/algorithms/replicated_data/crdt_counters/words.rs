@@ -1,6 +1,7 @@
 //! The narration of the steps of the counters and the register.
 
 use super::*;
+use crate::algorithms::words::with_reason;
 
 pub const UPDATING: &str = "Update locally";
 pub const SENDING: &str = "Send state";
@@ -25,14 +26,13 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         StepCause::Timer { .. } => {
             let headline = format!("{me} sends its whole state to {} in a STATE message.", step.sent().next()?.0);
             match step.after.state.update_counts.iter().all(|count| *count == 0) {
-                true => {
-                    let mut narration = Narration::routine(headline);
-                    narration.reason = format!(
+                true => with_reason(
+                    Narration::routine(headline),
+                    format!(
                         "Each replica periodically sends its state to the others in turn. {me}’s timer has expired, \
                          so it sends its state even though it has no updates to report yet."
-                    );
-                    narration
-                }
+                    ),
+                ),
                 false => Narration::new(
                     headline,
                     "Each replica periodically sends its state to the others in turn. It doesn’t need ACKs because \

@@ -1,7 +1,7 @@
 //! The narration of the observed-remove set’s steps.
 
 use super::*;
-use crate::algorithms::words::join_with_and;
+use crate::algorithms::words::{join_with_and, with_reason};
 
 pub const UPDATING: &str = "Update locally";
 pub const SENDING: &str = "Send state";
@@ -57,12 +57,10 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         StepCause::Timer { .. } => {
             let to = step.sent().next()?.0;
             match *before == OrSet::default() {
-                true => {
-                    let mut narration = Narration::routine(format!("{me} sends an empty STATE message to {to}."));
-                    narration.reason =
-                        "Each replica sends its state periodically, even if it has no tags or tombstones.".to_owned();
-                    narration
-                }
+                true => with_reason(
+                    Narration::routine(format!("{me} sends an empty STATE message to {to}.")),
+                    "Each replica sends its state periodically, even if it has no tags or tombstones.",
+                ),
                 false => Narration::new(
                     format!("{me} sends its tags and tombstones to {to} in a STATE message."),
                     "Each replica periodically sends its whole state to the others in turn, so the replicas converge \
