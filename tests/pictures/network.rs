@@ -7,7 +7,7 @@ use orrery::catalog;
 use orrery::faults::Fault;
 use orrery::model::{ProcessId, Time, Value};
 use orrery::paint::svg::{SvgOptions, svg};
-use orrery::scene::draw::display_list::{DisplayList, DrawItem, Fill, HitTarget};
+use orrery::scene::draw::display_list::{DisplayList, DrawItem, Fill, HitShape, HitTarget};
 use orrery::scene::draw::glyph::GlyphKind;
 use orrery::scene::draw::path::Point;
 use orrery::scene::draw::text::FontTable;
@@ -413,4 +413,46 @@ fn the_process_whose_timer_fired_is_highlighted() {
     };
     let highlighted = discs(&list).into_iter().filter(|(at, ..)| is_highlighted(*at));
     assert_eq!(highlighted.map(|(.., process)| process).collect::<Vec<_>>(), [C.0]);
+}
+
+#[test]
+fn a_received_message_is_an_arrow_that_no_capsule_covers() {
+    for (algorithm, scenario, event) in
+        [("chord", "ten-nodes", 3), ("plumtree", "a-tree-is-found", 5), ("raymond", "follow-the-arrows", 3)]
+    {
+        let run = Watched::new(algorithm, scenario);
+        let list = network(&run, event, LAPTOP).list;
+        let received = HitTarget::Message(run.recording.row(event).expect("it is recorded").message);
+        let pieces: Vec<_> = list.hits.iter().filter(|hit| hit.id == received).collect();
+        assert!(!pieces.is_empty(), "{algorithm}");
+        for piece in pieces {
+            let HitShape::Segment(from, to) = piece.shape else { panic!("{algorithm} draws no arrow") };
+            assert!(!is_under_capsule(&list, from, to), "{algorithm}");
+        }
+    }
+}
+
+fn is_under_capsule(list: &DisplayList, from: Point, to: Point) -> bool {
+    // A capsule's corners are round, so a line may cross the corners of its box.
+    list.hits.iter().any(|hit| match (hit.id, &hit.shape) {
+        (HitTarget::Message(_), HitShape::Rect(area)) => area.inflate(-4.0).is_crossed(from, to),
+        _ => false,
+    })
+}
+
+#[test]
+fn a_capsule_stays_beside_the_links_of_a_tree() {
+    let list = network(&Watched::new("plumtree", "a-branch-breaks"), 16, LAPTOP).list;
+    for hit in &list.hits {
+        if let (HitTarget::Link(..), HitShape::Segment(from, to)) = (hit.id, &hit.shape) {
+            assert!(!is_under_capsule(&list, *from, *to), "{}", hit.label);
+        }
+    }
+}
+
+#[test]
+fn a_token_that_is_passed_on_appears_once() {
+    let picture = network(&Watched::new("token-ring-mutex", "pass-while-inside"), 6, LAPTOP);
+    let tokens = words(&picture.list).into_iter().filter(|word| word.text == "TOKEN");
+    assert_eq!(tokens.filter(|word| word.area.intersects(&picture.geometry.plot)).count(), 1);
 }

@@ -54,9 +54,9 @@ fn an_older_message_makes_way_and_keeps_its_label() {
 }
 
 #[test]
-fn an_arriving_message_backs_up_to_keep_its_label() {
+fn an_arriving_message_keeps_its_label() {
     let picture = network("consistent-hashing", "a-node-leaves", 12);
-    assert_eq!(count(&picture, "PUT key 299"), 1, "{}", texts(&picture.list));
+    assert_eq!(texts(&picture.list).matches("PUT key 299").count(), 1, "{}", texts(&picture.list));
 }
 
 #[test]

@@ -36,7 +36,7 @@ const MIN_FLIGHT_SECONDS: f32 = 0.1;
 const SHIFTS: [(f32, f32); 8] =
     [(0.0, 0.0), (1.0, 0.0), (0.0, 1.0), (1.0, 1.0), (-1.0, 0.0), (1.5, 1.5), (0.0, 2.0), (0.0, 3.0)];
 
-/// If none of those is free, an arriving capsule backs up along its link.
+/// If none of those is free, the capsule of a message that was just lost backs up along its link.
 const ARRIVAL_SHIFTS: [(f32, f32); 2] = [(-2.0, 0.0), (-3.5, 0.0)];
 /// An older capsule stays on its link, and makes way by moving ahead.
 const OLDER_SHIFTS: [(f32, f32); 4] = [(0.0, 0.0), (1.0, 0.0), (2.5, 0.0), (4.0, 0.0)];
@@ -154,12 +154,27 @@ impl Network<'_> {
         let link = layout.link(row.id.from, row.id.to);
         let along = (link.to - link.from).unit();
         let way = link.inset(outer + 0.5 * (along.x.abs() * (size.x - size.y) + size.y) + 2.0);
-        let right = along.perp() * if layout.is_crowd { 0.0 } else { (7.0 * layout.scale()).max(0.5 * size.y) };
+        // At a paused step, even a wide capsule must not cover its link or the arrow on it.
+        let stays_clear = self.options.clock.is_none() && size.x > size.y;
+        let aside = match () {
+            () if stays_clear => 0.5 * (along.y.abs() * (size.x - size.y) + size.y) + 6.0 * layout.scale(),
+            () if layout.is_crowd => 0.0,
+            () => (7.0 * layout.scale()).max(0.5 * size.y),
+        };
+        let right = along.perp() * aside;
         FlightPath { from: way.from + right, to: way.to + right, ..way }
     }
 
+    /// The way of the current message. In a tree, it runs beside the link, whose arrowhead may point the other way.
+    fn current_way(&self, row: &MessageRow) -> FlightPath {
+        match self.shape {
+            Some(Shape::Tree(_)) => self.way(row, pt(1.0, 1.0) * self.capsule_height()),
+            _ => self.layout.link(row.id.from, row.id.to).inset(self.layout.outer_radius()),
+        }
+    }
+
     /// Draws what lies under the discs: the trails, the ripples, and the highlight of the current message.
-    pub(super) fn draw_trails(&self, list: &mut DisplayList, flights: &[Flight]) {
+    pub(super) fn draw_trails(&mut self, list: &mut DisplayList, flights: &[Flight]) {
         let (layout, scale, is_too_fast) = (&self.layout, self.layout.scale(), self.is_too_fast());
         for flight in flights {
             let (row, tone) = (&flight.row, Tone::Hue(self.hue(&flight.row)));
@@ -169,11 +184,20 @@ impl Network<'_> {
                 continue;
             }
             if flight.is_current && row.id.from != row.id.to {
-                // In a tree, it runs beside the link, whose own arrowhead may point the other way.
-                let is_in_tree = matches!(self.shape, Some(Shape::Tree(_)));
-                let way = if is_in_tree { self.way(row, pt(1.0, 1.0) * self.capsule_height()) } else { link() };
+                let way = self.current_way(row);
                 let line = way.line(0.0, 1.0);
-                list.faded(0.6, |list| list.polyline(line, Stroke::new(Tone::Selection, 10.0 * scale).round()));
+                line.windows(2).for_each(|piece| self.labels.avoid(piece[0], piece[1]));
+                let band = Stroke::new(Tone::Selection, 10.0 * scale).round();
+                list.faded(if is_arrow(flight) { 1.0 } else { 0.6 }, |list| list.polyline(line.clone(), band));
+                if is_arrow(flight) {
+                    let target = HitTarget::Message(flight.serial);
+                    for piece in line.windows(2) {
+                        let sentence = sentence::message(self.input, flight.serial);
+                        list.hit(HitShape::Segment(piece[0], piece[1]), target, sentence);
+                    }
+                    list.polyline(line, Stroke::new(tone, if self.is_pointed_at(target) { 4.0 } else { 2.0 }));
+                    draw_arrowhead(list, (&way, 1.0), tone, 14.0 * self.sizes.scale);
+                }
             }
             if let Stage::Arrived(age) = flight.stage
                 && age < 1.0
@@ -242,7 +266,7 @@ impl Network<'_> {
     {
         let (font, scale, is_too_fast) = (self.sizes.heading(), self.layout.scale(), self.is_too_fast());
         let mut placed = Vec::<Placed>::new();
-        let is_drawn = |flight: &&Flight| flight.stage == Stage::Moving && !is_too_fast || flight.is_current;
+        let is_drawn = |it: &&Flight| it.stage == Stage::Moving && !is_too_fast || it.is_current && !is_arrow(it);
         let count = flights.iter().filter(is_drawn).count();
         let rank = |flight: &Flight| match () {
             () if self.is_singled_out(flight) => 0,
@@ -297,14 +321,13 @@ impl Network<'_> {
             let along = way.direction(flight.progress).unit();
             let width = if text.is_some() { 6.0 } else { 3.5 } * scale;
             if self.is_stepped() && way.from != way.to {
-                let length = if matches!(flight.stage, Stage::Arrived(_)) { 12.0 } else { 20.0 };
                 // At rest, a tapering trail would seem to point backward.
-                let edge = 0.5 * (size.x / along.x.abs()).min(size.y / along.y.abs());
-                let arrow =
-                    FlightPath { from: area.centre(), to: area.centre() + along * (edge + length * scale), lift: 0.0 };
+                let from = area.centre() + pt(along.x.clamp(-0.5, 0.5) * (size.x - size.y), 0.0);
+                let arrow = FlightPath { from, to: from + along * (0.5 * size.y + 20.0 * scale), lift: 0.0 };
                 let tone = Tone::Hue(self.hue(&flight.row));
                 list.line(arrow.from, arrow.at(0.85), Stroke::new(tone, 2.0));
                 draw_arrowhead(list, (&arrow, 1.0), tone, 10.0 * scale);
+                self.labels.block(Rect::centred(arrow.at(0.8), 12.0 * scale, 12.0 * scale));
             } else if self.is_just_sent(&flight.row) && self.needs_label(&flight) && way.from != way.to {
                 // A crowd has no links, so only this line shows who sent the message to whom.
                 let (way, tone) = (self.way(&flight.row, Point::default()), Tone::Hue(self.hue(&flight.row)));
@@ -343,9 +366,32 @@ impl Network<'_> {
             );
             labels.extend(self.is_whole.then_some((label, *area, *right)));
         }
+        if let Some(flight) = flights.iter().find(|flight| is_arrow(flight)) {
+            // If it's passed on unchanged, a second label would look like a second token.
+            let fields = |it: &Flight| key_fields(self.input.recording, self.outline, it.serial, self.input.event);
+            let is_same = |it: &Flight| it.row.kind == flight.row.kind && fields(it) == fields(flight);
+            if !marks.iter().any(|(it, _, text, _)| text.is_some() && self.is_just_sent(&it.row) && is_same(it)) {
+                self.label_arrow(list, flight);
+            }
+        }
         for (label, area, right) in &labels {
             let clearance = pt(0.5 * area.w + 6.0, 0.5 * area.h + 4.0);
             self.labels.draw(list, label, Beside { center: area.centre(), clearance, toward: *right, may_cross: true });
+        }
+    }
+
+    /// Names the message that has just arrived, as close to the middle of its arrow as there is room.
+    fn label_arrow(&mut self, list: &mut DisplayList, flight: &Flight) {
+        let (algorithm, row) = (self.input.recording.algorithm(), &flight.row);
+        let verdict = row.sign.map_or("", |sign| algorithm.verdict(row.kind, sign));
+        let name = format!("{} {verdict}", message_name(&**algorithm, row.kind));
+        let (label, way) = (self.message_label(flight, Some(name.trim_end()), verdict), self.current_way(row));
+        let (center, toward) = (way.at(0.5), way.direction(0.5).perp());
+        for gap in [12.0, 28.0, 48.0] {
+            let clearance = pt(gap, gap) * self.sizes.scale;
+            if self.labels.draw(list, &label, Beside { center, clearance, toward, may_cross: true }) {
+                return;
+            }
         }
     }
 
@@ -382,7 +428,7 @@ impl Network<'_> {
             None if self.layout.is_crowd => Tone::Ink0,
             None => Tone::Hue(hue),
         };
-        // A message that has just arrived must not look like one in flight, or a ring would seem to have two tokens.
+        // A message that a process has just received from itself has no arrow, but it must not seem to be in flight.
         let (fill, edge, tone) = match flight.stage {
             Stage::Arrived(_) => (Tone::Selection, Stroke::new(Tone::Canvas, 1.0), Tone::Ink0),
             _ if is_hollow => (Tone::Canvas, Stroke::new(Tone::Hue(hue), 1.75), solid),
@@ -469,6 +515,11 @@ impl Network<'_> {
             self.explain(Symbol::Note(format!("Only 1 in {stride} messages is shown.")));
         }
     }
+}
+
+/// Whether a message has just arrived from another process, so that it's an arrow and no longer a capsule.
+fn is_arrow(flight: &Flight) -> bool {
+    flight.is_current && matches!(flight.stage, Stage::Arrived(_)) && flight.row.id.from != flight.row.id.to
 }
 
 fn joined(part: &LabelPart) -> String {
