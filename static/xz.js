@@ -7,7 +7,7 @@
 /** This header marks a response that is decompressed already. The service worker stores those, so later visits skip the work. */
 const DECOMPRESSED = "orrery-decompressed";
 
-const isCompressed = (/** @type {string} */ name) => COMPRESSED.includes(name.match(/([^/]+)-\w+\.wasm$/)?.[1] ?? "");
+const isCompressed = (/** @type {string} */ name) => COMPRESSED.includes(name.match(/(\w+)-[^/]+\.wasm$/)?.[1] ?? "");
 const publishedName = (/** @type {string} */ name) => (isCompressed(name) ? `${name}.xz` : name);
 
 function decompress(/** @type {Response} */ response) {

@@ -84,7 +84,7 @@ async function openEarly(path, patterns = [DRAWER, TOOLS, EVERYTHING]) {
   const algorithms = new Set();
   let release;
   const prepare = async (page) => {
-    page.on("request", (request) => algorithms.add(request.url().match(/parts\/algorithm-(.*)-\w+\.\w+$/)?.[1]));
+    page.on("request", (request) => algorithms.add(request.url().match(/parts\/algorithm-(.*)-\w+\.wasm\.xz$/)?.[1]));
     release = await holdBack(page, patterns);
   };
   const opened = await open(site, { path, view: null, wait: false, prepare });
@@ -207,7 +207,7 @@ test("an old link whose scenario has changed waits for the tools, and keeps its 
 
 test("a link opens even if its algorithm's own file doesn't arrive", async () => {
   const [{ link }] = await linksTo(["raft"]);
-  const prepare = (page) => page.route("**/algorithm-raft-*.wasm", (route) => route.abort());
+  const prepare = (page) => page.route("**/algorithm-raft-*.wasm.xz", (route) => route.abort());
   const { page, context } = await open(site, { path: `/${link}`, view: null, prepare });
   assert.equal((await orrery(page, "scenario")).algorithm, "raft");
   await context.close();

@@ -180,7 +180,7 @@ mod tests {
         let list = r#"{"digest":"1f","algorithms":["paxos","raft"]}"#;
         let parts = Parts::named_in(&format!("<meta name=\"orrery:parts\" content='{list}'>")).unwrap();
         let links = parts.files_of_links(Path::new("no-such-folder"));
-        let expected = ["watch-1f.wasm.xz", "algorithm-raft-1f.wasm", "shared-1f.wasm.xz"];
+        let expected = ["watch-1f.wasm.xz", "algorithm-raft-1f.wasm.xz", "shared-1f.wasm.xz"];
         assert_eq!(links["raft"], expected.map(|file| format!("parts/{file}")));
         assert_eq!(links.len(), 2);
         assert!(Parts::named_in("<title>Orrery</title>").is_err());

@@ -1,4 +1,4 @@
-//! Compresses the large files that visitors wait for with xz. `static/xz.js` decompresses them in the browser.
+//! Compresses the files that visitors wait for with xz. `static/xz.js` decompresses them in the browser.
 
 use crate::TaskResult;
 use lzma_rust2::{CheckType, XzOptions, XzWriter};
@@ -7,11 +7,13 @@ use std::path::Path;
 use std::{fs, thread};
 
 /// How the names of these files begin. The part `everything` isn't among them because it usually loads while the
-/// visitor is already stepping through a run, and the other parts are too small to gain much.
-const PREFIXES: [&str; 7] = ["orrery-page-", "watch-", "shared-", "parser-", "interpreter-", "drawer-", "tools-"];
+/// visitor is already stepping through a run.
+const PREFIXES: [&str; 8] =
+    ["orrery-page-", "watch-", "shared-", "parser-", "interpreter-", "algorithm-", "drawer-", "tools-"];
 
-/// The browser allocates this many bytes for decompressing. It is more than the largest file has.
-const DICTIONARY_BYTES: u32 = 4 << 20;
+/// The browser allocates a dictionary for decompressing. Within these limits, it is about as large as the file.
+const MIN_DICTIONARY_BYTES: usize = 4 << 10;
+const MAX_DICTIONARY_BYTES: usize = 4 << 20;
 
 pub fn is_compressed(name: &str) -> bool {
     name.ends_with(".wasm") && PREFIXES.iter().any(|prefix| name.starts_with(prefix))
@@ -31,9 +33,11 @@ pub fn compress_program(dist: &Path) -> TaskResult {
 }
 
 fn compress_file(path: &Path) -> io::Result<()> {
+    let bytes = fs::read(path)?;
     let mut options = XzOptions::with_preset(9);
     options.set_check_sum_type(CheckType::Crc32);
-    options.lzma_options.dict_size = DICTIONARY_BYTES;
+    options.lzma_options.dict_size =
+        bytes.len().next_power_of_two().clamp(MIN_DICTIONARY_BYTES, MAX_DICTIONARY_BYTES) as u32;
     // WebAssembly's instructions aren't aligned, so the position of a byte says nothing about its value.
     options.lzma_options.pb = 0;
     options.lzma_options.lc = 2;
@@ -41,6 +45,6 @@ fn compress_file(path: &Path) -> io::Result<()> {
     options.lzma_options.nice_len = 128;
     options.lzma_options.depth_limit = 512;
     let mut writer = XzWriter::new(Vec::new(), options)?;
-    writer.write_all(&fs::read(path)?)?;
+    writer.write_all(&bytes)?;
     fs::write(path.with_extension("wasm.xz"), writer.finish()?)
 }
