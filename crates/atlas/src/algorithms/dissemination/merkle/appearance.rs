@@ -40,7 +40,7 @@ impl Appearance for Merkle {
         ])
         .scenarios(&[
             ScenarioView::of(&["one-key-differs", "no-difference", "no-versions"]).starts_at(17),
-            ScenarioView::of(&["one-key-differs"]).columns(&["root", "store", LEVELS[1], LEVELS[2], LEVELS[3]]),
+            ScenarioView::of(&["one-key-differs"]).columns(&["root", "store", LEVELS[1], LEVELS[2]]),
         ]);
 
     fn role(&self) -> Role {

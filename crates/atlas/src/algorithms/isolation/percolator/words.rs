@@ -242,7 +242,7 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
             Message::Locked { .. } => Narration::new(
                 format!("{me} receives a LOCKED reply from {from} and waits for the lock to be released."),
                 format!(
-                    "The lock’s owner may still be running, so {me} gives it time to finish before trying to \
+                    "{me} can’t tell whether the lock’s owner has crashed, so it waits before trying to \
                          clean up the lock."
                 ),
             )

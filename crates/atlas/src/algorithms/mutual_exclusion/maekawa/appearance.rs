@@ -40,7 +40,7 @@ impl Appearance for Maekawa {
             ("queue", "requests that are waiting for its vote"),
             ("inquiring", "whether it has sent INQUIRE for its vote"),
         ])
-        .scenarios(&[ScenarioView::of(&["displaced", "no-second-failed", "three-in-a-circle", "no-inquire"])
+        .scenarios(&[ScenarioView::of(&["displaced", "no-second-failed"])
             .columns(&["lock", "locked", "queue", "failed", "quorum"])]);
 
     fn role(&self) -> Role {

@@ -17,7 +17,7 @@ impl Appearance for TokenRingMutex {
             StateColumn::new("token").shown_as("has token").short("token"),
             StateColumn::new("Timeout").shown_as("timeout").note("for the token").timer(&["token"]),
         ])
-        .messages(&[MessageLabel::new("TOKEN", "").phase(PASSING_TOKEN)])
+        .messages(&[MessageLabel::new("TOKEN", "")])
         .phases(&[&[AWAITING_TOKEN, CRITICAL_SECTION, PASSING_TOKEN]])
         .meanings(&[("state", "whether the process wants or holds the lock"), ("token", "whether it has the token")]);
 

@@ -23,7 +23,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                 None => format!("The processes form a ring, and {FIRST_HOLDER} starts with the TOKEN."),
             },
             "Only the token holder may enter the critical section, so a single token guarantees mutual exclusion.",
-        ),
+        )
+        .phase(PASSING_TOKEN),
         (StepCause::Recovery, _) => restart(me, "a token"),
         (StepCause::Request(Request::Enter), _) if enters => entry(
             me,

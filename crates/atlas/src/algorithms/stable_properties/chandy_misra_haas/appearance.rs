@@ -23,7 +23,7 @@ impl Appearance for ChandyMisraHaas {
         .messages(&[
             MessageLabel::new("REQUEST", "").phase(words::BLOCK),
             MessageLabel::new("GRANT", "").phase(words::GRANT).reply(),
-            MessageLabel::new("PROBE", "initiator {sent out by} · #{number}").phase(words::PROBE),
+            MessageLabel::new("PROBE", "{sent out by}#{number}").phase(words::PROBE),
         ])
         .phases(&[&[words::BLOCK, words::PROBE, words::DETECTED], &[words::BLOCK, words::PROBE, words::GRANT]])
         .meanings(&[
