@@ -8,7 +8,7 @@ use orrery::scene::draw::path::{Point, segment_distance};
 use orrery::scene::draw::theme::Tone;
 use orrery::sim::{DeliveryStatus, EventKind};
 use orrery_scene::internal::{
-    Magnification, RunOptions, RunPicture, TimelineTools, narration, network_view, timeline_view,
+    Magnification, Palette, RunOptions, RunPicture, TimelineTools, narration, network_view, timeline_view,
 };
 
 use super::watched::{LAPTOP, Watched, texts};
@@ -260,4 +260,24 @@ fn the_labels_of_a_message_and_its_answer_stay_off_each_others_arrows() {
         }
     }
     assert_eq!(crossed, []);
+}
+
+#[test]
+fn the_first_of_two_messages_on_one_link_is_drawn_on_top() {
+    // C sends ACCEPT, accepts its own proposal, and sends ACCEPTED.
+    let run = Watched::new("paxos", "own-value");
+    let list = run.at(12, LAPTOP).list;
+    let actor = center(&list, HitTarget::Event(12)).expect("it is drawn");
+    let top = list.items.iter().rev().find_map(|item| match item {
+        DrawItem::Polyline { points, stroke } if points[0] == actor => Some(stroke.tone),
+        _ => None,
+    });
+    let accept = run.recording.message(run.recording.row(12).unwrap().first_sent).unwrap();
+    assert_eq!(top, Some(Tone::Hue(Palette::of_run(&run.recording).hue(accept))));
+}
+
+#[test]
+fn the_legend_explains_the_yellow_of_a_step_that_changes_no_cell() {
+    let shown = texts(&Watched::new("zab", "proposal-at-one").at(25, LAPTOP).list);
+    assert!(shown.contains("this step"), "{shown}");
 }

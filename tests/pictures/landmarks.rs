@@ -387,3 +387,31 @@ fn the_outdated_note_of_an_entry_that_left_its_queue_is_struck_too() {
     let items = Told::at("isis-total-order", "deliver-when-final", 13).picture.list.items;
     assert!(items.iter().any(|item| matches!(item, DrawItem::Text(text) if text.strike && text.text == "(1, C)")));
 }
+
+/// How much of the topmost highlighted arrow the labels of these messages hide.
+fn hidden_share(told: &Told, is_counted: impl Fn(u32) -> bool) -> f32 {
+    let list = &told.picture.list;
+    let arrow = list.items.iter().rev().find_map(|item| match item {
+        DrawItem::Polyline { points, stroke } if stroke.tone == Tone::Selection => Some((points[0], *points.last()?)),
+        _ => None,
+    });
+    let (from, to) = arrow.expect("an arrow is highlighted");
+    let hidden = list.hits.iter().filter_map(|hit| match (hit.id, hit.shape) {
+        (HitTarget::Message(serial), HitShape::Rect(label)) if is_counted(serial) => label.clip_segment(from, to),
+        _ => None,
+    });
+    hidden.map(|(enters, leaves)| leaves - enters).sum()
+}
+
+#[test]
+fn the_name_of_a_landmarks_message_stays_off_the_current_arrow() {
+    let told = Told::at("hyparview", "join", 9);
+    let current = told.run.recording.row(9).unwrap().message;
+    assert_eq!(hidden_share(&told, |serial| serial != current), 0.0);
+}
+
+#[test]
+fn a_label_leaves_most_of_a_short_new_arrow_visible() {
+    let share = hidden_share(&Told::at("isolation-levels", "dirty-read", 5), |_| true);
+    assert!(share < 0.2, "{share}");
+}

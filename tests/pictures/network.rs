@@ -421,8 +421,10 @@ fn a_received_message_is_an_arrow_that_no_capsule_covers() {
         [("chord", "ten-nodes", 3), ("plumtree", "a-tree-is-found", 5), ("raymond", "follow-the-arrows", 3)]
     {
         let run = Watched::new(algorithm, scenario);
-        let list = network(&run, event, LAPTOP).list;
+        let mut list = network(&run, event, LAPTOP).list;
         let received = HitTarget::Message(run.recording.row(event).expect("it is recorded").message);
+        let button = list.hits.iter().position(|hit| hit.id == received && matches!(hit.shape, HitShape::Rect(_)));
+        list.hits.remove(button.expect("the Tab key reaches it"));
         let pieces: Vec<_> = list.hits.iter().filter(|hit| hit.id == received).collect();
         assert!(!pieces.is_empty(), "{algorithm}");
         for piece in pieces {
@@ -455,4 +457,18 @@ fn a_token_that_is_passed_on_appears_once() {
     let picture = network(&Watched::new("token-ring-mutex", "pass-while-inside"), 6, LAPTOP);
     let tokens = words(&picture.list).into_iter().filter(|word| word.text == "TOKEN");
     assert_eq!(tokens.filter(|word| word.area.intersects(&picture.geometry.plot)).count(), 1);
+}
+
+#[test]
+fn the_name_of_a_received_message_stays_off_its_arrow() {
+    let run = Watched::new("pbft", "three-phases");
+    for (event, row) in run.recording.rows(5, 14) {
+        let list = network(&run, event, LAPTOP).list;
+        for hit in list.hits.iter().filter(|hit| hit.id == HitTarget::Message(row.message)) {
+            let HitShape::Segment(from, to) = hit.shape else { continue };
+            let fields: Vec<_> = words(&list).into_iter().filter(|word| word.text.starts_with("seq")).collect();
+            assert!(!fields.is_empty(), "step {event}");
+            assert!(!fields.iter().any(|word| word.area.inflate(3.0).is_crossed(from, to)), "step {event}");
+        }
+    }
 }

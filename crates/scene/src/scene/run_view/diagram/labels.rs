@@ -527,7 +527,9 @@ impl<'a> Labeler<'a> {
         };
         let rivals = self.rivals(arrow, name);
         let is_minor = arrow.relevance < Relevance::Landmark && arrow.ending == Ending::Head && self.is_busy();
-        let area = best(&rivals).or_else(|| if is_minor || rivals.is_empty() { None } else { best(&[]) })?;
+        // An important name may lie on a rival if it must, but not on the arrow that the step is about.
+        let (others, current) = rivals.split_at(rivals.partition_point(|it| it.relevance < Relevance::Current));
+        let area = best(&rivals).or_else(|| if is_minor || others.is_empty() { None } else { best(current) })?;
         Some(Label { target: HitTarget::Message(arrow.serial), area, text, frame: Frame::None, anchor: middle(arrow) })
     }
 
@@ -569,12 +571,13 @@ impl<'a> Labeler<'a> {
             ],
             false => &[(0.0, 0.0), (0.3, 0.0), (-0.3, 0.0)],
         };
+        // A label shouldn't hide most of its own arrow, and even less of one that the step is about.
+        let spare = if arrow.relevance >= Relevance::New && self.is_watched() { 0.15 } else { 0.35 };
         let place = move |share: f32, (x, y): (f32, f32)| {
             let area =
                 self.placer.inside(Rect::centred(from.lerp(to, share) + pt(x * width, y * height), width, height));
             let (enters, leaves) = area.inflate(7.0).clip_segment(from, to)?;
-            // A label shouldn't hide most of its own arrow.
-            let hidden = area.clip_segment(from, to).map_or(0.0, |(enters, leaves)| (leaves - enters - 0.35).max(0.0));
+            let hidden = area.clip_segment(from, to).map_or(0.0, |(enters, leaves)| (leaves - enters - spare).max(0.0));
             (enters < leaves)
                 .then_some((area, 2.0 * (share - 0.5).abs() + 3.5 * (x.abs() + y.abs()).min(0.8) + 12.0 * hidden))
         };

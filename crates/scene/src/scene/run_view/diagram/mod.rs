@@ -115,7 +115,10 @@ pub(super) fn draw_layered(
         for arrow in arrows.iter().filter(|arrow| arrow.relevance >= least) {
             arrow.draw_highlight(list, geometry.sizes.scale);
         }
-        arrows.iter().for_each(|arrow| arrow.draw(list, geometry.sizes.scale));
+        // Of the messages that leave together, the first is what the step is about, so it goes on top.
+        for together in arrows.chunk_by(|one, other| (one.from, one.relevance) == (other.from, other.relevance)) {
+            together.iter().rev().for_each(|arrow| arrow.draw(list, geometry.sizes.scale));
+        }
         marks.iter().for_each(|mark| mark.draw(list, geometry.sizes.scale));
     });
     if options.screen == Screen::Card {
@@ -171,6 +174,8 @@ pub(super) fn draw_layered(
     let is_taken = |kind: &GlyphKind| added.iter().any(|it| matches!(it, Symbol::Relation(taken, ..) if taken == kind));
     usual.retain(|symbol| !matches!(symbol, Symbol::Event(kind, ..) if is_taken(kind)));
     added.append(&mut usual);
+    let has_yellow = marks.iter().any(|mark| mark.is_highlighted && mark.event == input.event);
+    added.extend((has_yellow && crowding::is_watched(input, options, &geometry)).then_some(Symbol::ThisStep));
     (added, starts)
 }
 

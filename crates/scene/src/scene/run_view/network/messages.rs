@@ -154,8 +154,9 @@ impl Network<'_> {
         let link = layout.link(row.id.from, row.id.to);
         let along = (link.to - link.from).unit();
         let way = link.inset(outer + 0.5 * (along.x.abs() * (size.x - size.y) + size.y) + 2.0);
-        // At a paused step, even a wide capsule must not cover its link or the arrow on it.
-        let stays_clear = self.options.clock.is_none() && size.x > size.y;
+        // At a paused step, even a wide capsule must not cover its link or the arrow on it. In a mesh, however, it
+        // would end up on the next link.
+        let stays_clear = self.options.clock.is_none() && self.shape.is_some() && size.x > size.y;
         let aside = match () {
             () if stays_clear => 0.5 * (along.y.abs() * (size.x - size.y) + size.y) + 6.0 * layout.scale(),
             () if layout.is_crowd => 0.0,
@@ -191,10 +192,12 @@ impl Network<'_> {
                 list.faded(if is_arrow(flight) { 1.0 } else { 0.6 }, |list| list.polyline(line.clone(), band));
                 if is_arrow(flight) {
                     let target = HitTarget::Message(flight.serial);
+                    let sentence = sentence::message(self.input, flight.serial);
                     for piece in line.windows(2) {
-                        let sentence = sentence::message(self.input, flight.serial);
-                        list.hit(HitShape::Segment(piece[0], piece[1]), target, sentence);
+                        list.hit(HitShape::Segment(piece[0], piece[1]), target, sentence.clone());
                     }
+                    // The page puts a button for the Tab key on this area.
+                    list.hit(HitShape::Rect(Rect::centred(way.at(0.5), 12.0, 12.0)), target, sentence);
                     list.polyline(line, Stroke::new(tone, if self.is_pointed_at(target) { 4.0 } else { 2.0 }));
                     draw_arrowhead(list, (&way, 1.0), tone, 14.0 * self.sizes.scale);
                 }
@@ -386,8 +389,12 @@ impl Network<'_> {
         let verdict = row.sign.map_or("", |sign| algorithm.verdict(row.kind, sign));
         let name = format!("{} {verdict}", message_name(&**algorithm, row.kind));
         let (label, way) = (self.message_label(flight, Some(name.trim_end()), verdict), self.current_way(row));
-        let (center, toward) = (way.at(0.5), way.direction(0.5).perp());
-        for gap in [12.0, 28.0, 48.0] {
+        // A label may cross other links, but not this one.
+        for step in 0..=32_u8 {
+            self.labels.block(Rect::centred(way.at(f32::from(step) / 32.0), 8.0, 8.0));
+        }
+        for (share, gap) in [(0.5, 12.0), (0.75, 12.0), (0.25, 12.0), (0.5, 28.0), (0.5, 48.0)] {
+            let (center, toward) = (way.at(share), way.direction(share).perp());
             let clearance = pt(gap, gap) * self.sizes.scale;
             if self.labels.draw(list, &label, Beside { center, clearance, toward, may_cross: true }) {
                 return;
