@@ -15,16 +15,19 @@ thread_local! {
 /// A concept and how its name must begin, if that is known.
 type Entry = (Concept, Option<Beginning>);
 
-/// The first three bytes of a word, in lowercase.
-type Beginning = [u8; 3];
+/// The first three bytes of a word, in lowercase. They are quicker to compare as a number.
+type Beginning = u32;
 
 fn beginning(word: &str) -> Option<Beginning> {
-    word.as_bytes().first_chunk().map(|bytes: &Beginning| bytes.map(|byte| byte | 0x20))
+    word.as_bytes()
+        .first_chunk()
+        .map(|&[first, second, third]| u32::from_le_bytes([first, second, third, 0]) | 0x20_20_20)
 }
 
 fn with_beginning(concept: Concept) -> Entry {
     let has_one_name = !concept.name.contains(" and ");
-    (concept, beginning(concept.name).filter(|bytes| has_one_name && bytes.iter().all(u8::is_ascii_lowercase)))
+    let begins_with_letters = concept.name.bytes().take(3).all(|byte| byte.is_ascii_alphabetic());
+    (concept, beginning(concept.name).filter(|_| has_one_name && begins_with_letters))
 }
 
 impl Glossary {

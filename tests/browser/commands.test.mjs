@@ -85,8 +85,10 @@ async function again(page, untouched, first) {
   }
   if (first.length === 0) return untouched;
   for (const step of first) {
-    if (step === MESSAGE) await page.getByRole("button", { name: "Inspect" }).first().click();
-    else await press(page, step);
+    if (step === MESSAGE) {
+      await page.locator(".tray .is-message").first().hover();
+      await page.getByRole("button", { name: "Inspect" }).first().click();
+    } else await press(page, step);
   }
   return state(page);
 }

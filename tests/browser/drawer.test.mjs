@@ -146,6 +146,40 @@ test("Steps folds away the requests that a process would refuse, and gives the r
   await context.close();
 });
 
+test("Steps marks a rejection in words, and shows a message's buttons under the pointer", async () => {
+  const { page, context, faults } = await open(site, LAPTOP);
+  await orrery(page, "load", { algorithm: "raft", scenario: "split-vote" });
+  await orrery(page, "seek", 8);
+  const row = page.locator(".tray li", { hasText: /RequestVoteResponse.*rejection/ }).first();
+  await row.waitFor();
+  assert.equal(await page.locator(".row-verbs").count(), 0);
+  await row.hover();
+  await row.getByRole("button", { name: "Drop" }).click();
+  await page.locator(".so-far [aria-current]", { hasText: /dropped|lost/ }).waitFor();
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("on a touch screen, the first message in Steps has its buttons from the start", async () => {
+  const prepare = async (page) => {
+    const session = await page.context().newCDPSession(page);
+    await session.send("Emulation.setTouchEmulationEnabled", { enabled: true });
+  };
+  const { page, context } = await open(site, { ...LAPTOP, prepare });
+  await orrery(page, "load", { algorithm: "raft", scenario: "cold-start" });
+  await orrery(page, "seek", 1);
+  await page.locator(".tray li.first").getByRole("button", { name: "Drop" }).waitFor();
+  await context.close();
+});
+
+test("a scenario that disables several rules keeps its title", async () => {
+  const { page, context } = await open(site, LAPTOP);
+  await orrery(page, "load", { algorithm: "retry-storm", scenario: "short-outage" });
+  await press(page, "ArrowRight");
+  assert.match(await page.locator(".title-line").textContent(), /One client and a short outage · with 5 rules disabled/);
+  await context.close();
+});
+
 for (const theme of ["light", "dark"]) {
   test(`every tool passes axe and fits a laptop beside the picture, in the ${theme} theme`, async () => {
     const { page, context, faults } = await open(site, { ...LAPTOP, theme });

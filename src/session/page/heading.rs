@@ -78,13 +78,13 @@ impl Heading {
 
     fn under_context(shown: &Shown, context: &str, text: (String, String)) -> Heading {
         let disabled = shown.run.entry.card.variants.iter().filter(|variant| shown.has_variant(variant.id));
-        let subject = match disabled.map(|variant| variant.rule).collect::<Vec<_>>().as_slice() {
-            [] if context == text.0 || context == shown.card().name => String::new(),
-            [] => context.to_owned(),
-            [rule] => format!("without the rule “{}”", rule.trim_end_matches('.')),
-            _ => disabled_rules_text(shown),
+        let is_repeated = context == text.0 || context == shown.card().name;
+        let context = if is_repeated { String::new() } else { context.to_owned() };
+        let title = match disabled.map(|variant| variant.rule).collect::<Vec<_>>().as_slice() {
+            [rule] => [String::new(), format!("without the rule “{}”", rule.trim_end_matches('.'))],
+            _ => [context, disabled_rules_text(shown)],
         };
-        Heading::new([subject], text)
+        Heading::new(title, text)
     }
 
     /// The heading of a challenge: its goal, and under it the situation or the current step.

@@ -4,14 +4,14 @@ use orrery_scene::internal::Palette;
 use yew::prelude::*;
 use yew::virtual_dom::Key;
 
-use crate::model::ReplyVerdict;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Hue;
 use crate::scene::input::scene_input::Selection;
-use crate::session::{ActMessage, Input, NextUpKind, NextUpRow, QuickAction, SelectionMessage, Shown};
+use crate::session::{ActMessage, Input, NextUpRow, QuickAction, SelectionMessage, Shown};
+use crate::ui::browser::browser;
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::disclosure::Disclosure;
-use crate::ui::widgets::icon::{coloured_icon, icon};
+use crate::ui::widgets::icon::{hue_class, icon};
 
 /// This many rows fit a laptop's screen, and the others are folded away.
 const OPEN_ROWS: usize = 5;
@@ -21,8 +21,11 @@ const NUMBERED_ROWS: usize = 9;
 pub fn next_up(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let (choices, palette) = (shown.choices(), Palette::of_run(shown.recording()));
     let is_empty = choices.is_empty();
-    let rows = choices.into_iter().map(|choice| {
+    let rows = choices.into_iter().map(|mut choice| {
         let message = choice.message.and_then(|serial| shown.recording().message(serial));
+        if message.is_some_and(|message| palette.is_rejection(message)) {
+            choice.note.insert_str(0, "rejection · ");
+        }
         let is_selected = choice.message.is_some_and(|serial| shown.selection.selection == Selection::Message(serial));
         Row { hue: message.map_or(Hue::Slate, |message| palette.hue(message)), is_selected, choice }
     });
@@ -76,10 +79,9 @@ struct Props {
     dispatch: Callback<Input>,
 }
 
-/// Only one row has a message's buttons: the first one, until the pointer or the focus enters another.
-#[derive(Default)]
+/// Only one row has a message's buttons: the one that the pointer or the focus entered last.
 struct Rows {
-    active: usize,
+    active: Option<usize>,
 }
 
 impl Component for Rows {
@@ -88,11 +90,12 @@ impl Component for Rows {
     type Properties = Props;
 
     fn create(_: &Context<Self>) -> Self {
-        Rows::default()
+        // A finger can't hover, so the first row starts with them.
+        Rows { active: browser::matches_media("(any-pointer: coarse)").then_some(0) }
     }
 
     fn update(&mut self, _: &Context<Self>, index: usize) -> bool {
-        std::mem::replace(&mut self.active, index) != index
+        self.active.replace(index) != Some(index)
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -114,7 +117,7 @@ impl Rows {
     fn possible_row(&self, key: Key, index: usize, row: &Row, ctx: &Context<Self>) -> Html {
         let (choice, dispatch) = (&row.choice, &ctx.props().dispatch);
         let number = ctx.props().skipped + index + 1;
-        let has_buttons = self.active == index;
+        let has_buttons = self.active == Some(index);
         let class = classes!(
             (number == 1).then_some("first"),
             choice.message.map(|_| "is-message"),
@@ -126,8 +129,8 @@ impl Rows {
         html! {
             <li {key} {class} {onpointerover} {onfocusin}>
                 <kbd class="kbd">{ if number <= NUMBERED_ROWS { number.to_string() } else { String::new() } }</kbd>
-                { row_icon(choice.kind, row.hue) }
-                <button type="button" class="what" onclick={on_click_send(dispatch, ActMessage::Action(choice.action.clone()))}>{ choice.text.clone() }</button>
+                <button type="button" class={classes!("what", hue_class(row.hue))}
+                    onclick={on_click_send(dispatch, ActMessage::Action(choice.action.clone()))}>{ choice.text.clone() }</button>
                 <small>{ choice.note.clone() }</small>
                 if let Some(serial) = choice.message.filter(|_| has_buttons) { { message_buttons(serial, dispatch) } }
             </li>
@@ -172,17 +175,5 @@ fn message_buttons(serial: u32, dispatch: &Callback<Input>) -> Html {
             { fault_button("Hold", QuickAction::Hold) }
             <button type="button" class="boxed" onclick={on_click_send(dispatch, select(serial))}>{ "Inspect" }</button>
         </span>
-    }
-}
-
-fn row_icon(kind: NextUpKind, hue: Hue) -> Html {
-    match kind {
-        NextUpKind::Timer => coloured_icon(GlyphKind::TimerFires, Hue::Slate),
-        NextUpKind::Request => icon(GlyphKind::Invoke),
-        NextUpKind::Recover => coloured_icon(GlyphKind::Recover, Hue::Green),
-        NextUpKind::Message(_, Some(ReplyVerdict::Yes)) => coloured_icon(GlyphKind::Plus, hue),
-        NextUpKind::Message(_, Some(ReplyVerdict::No)) => coloured_icon(GlyphKind::Minus, hue),
-        NextUpKind::Message(_, Some(ReplyVerdict::Same)) => coloured_icon(GlyphKind::Equal, hue),
-        NextUpKind::Message(_, None) => coloured_icon(GlyphKind::Receive, hue),
     }
 }

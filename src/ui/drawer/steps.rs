@@ -19,7 +19,7 @@ use crate::ui::widgets::buttons::{on_click_send, text_button};
 use crate::ui::widgets::cached::cached;
 
 /// The list has this many steps before the current one, or this many matches around it.
-const EARLIER_STEPS: u32 = 3;
+const EARLIER_STEPS: u32 = 2;
 const MAX_MATCHES: u32 = 40;
 
 pub fn steps(session: &Session, dispatch: &Callback<Input>) -> Html {

@@ -49,7 +49,7 @@ fn draw(kind: GlyphKind, size: u32, class: &'static str) -> Html {
     }
 }
 
-fn hue_class(hue: Hue) -> &'static str {
+pub fn hue_class(hue: Hue) -> &'static str {
     match hue {
         Hue::Blue => "hue-blue",
         Hue::Amber => "hue-amber",
