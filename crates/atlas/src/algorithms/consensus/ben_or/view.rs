@@ -47,7 +47,7 @@ fn proposal_text(value: Option<u32>) -> String {
 
 /// A proposed value for labels and sentences, where a bare “?” would be unclear.
 fn proposal_phrase(value: Option<u32>) -> String {
-    value.map_or("with no value".to_owned(), |value| value.to_string())
+    value.map_or("with no value".to_owned(), |value| format!("value {value}"))
 }
 
 /// One slot for each sender.

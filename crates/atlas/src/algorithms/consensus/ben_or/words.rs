@@ -26,15 +26,18 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     let value = value.map_or("no value".to_owned(), |value| format!("the value {value}"));
     let narration = match step.ignore_reason() {
         Some(reason::ENOUGH_OTHER_ANSWERS) => with_reason(
-            Narration::routine(format!(
-                "{me} ignores {from}’s {name} because it already had enough {name}s for round {round}."
-            )),
+            Narration::routine(match round < after.round {
+                true => format!("{me} is in round {}, so it ignores {from}’s {name} from round {round}.", after.round),
+                false => {
+                    format!("{me} ignores {from}’s {name} because it already had enough {name}s for round {round}.")
+                }
+            }),
             format!(
                 "{} It can’t afford to wait for all {} processes, because it can’t tell a slow process from a \
                  crashed one.",
                 match after.reports.get(&round) {
                     Some(reports) => format!("{me} moved on with {} REPORTs, including its own.", reports.len()),
-                    None => format!("{me} has finished round {round}, for which it needed only n − f {name}s."),
+                    None => format!("{me} finished round {round} without this message."),
                 },
                 step.process_count
             ),
@@ -54,6 +57,10 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         None if after.round > before.round => round_ended(step, before, from, message)?,
         None if step.ran_line(label::PROPOSE) => proposed(step)?,
         None if after.holds(message) => Narration::routine(format!("{me} saves {from}’s {name} for later.")),
+        None if after.decided.is_some() => Narration::new(
+            format!("{me} receives {from}’s {name} with {value} for round {round}."),
+            format!("{me} has already decided, but it keeps running in case other processes still need its messages."),
+        ),
         None => Narration::new(
             format!("{me} receives {from}’s {name} with {value} and waits for more messages."),
             format!(
@@ -93,13 +100,10 @@ fn proposed(step: &Step<'_>) -> Option<Narration> {
             .caption(format!("proposes {value}"))
         }
         None => Narration::new(
+            format!("{me} doesn’t have {} matching REPORTs, so it sends a PROPOSAL with no value.", total / 2 + 1),
             format!(
-                "No value has a majority in {me}’s {} REPORTs, so it sends a PROPOSAL with no value.",
-                reports.len()
-            ),
-            format!(
-                "To propose a value, {me} would need matching reports from a majority of the {total} processes. It still \
-                 sends a PROPOSAL, shown as “?” in the table, so that the others can finish the round."
+                "Proposing a value takes a majority of all {total} processes. The empty PROPOSAL, shown as “?” in \
+                 the table, lets the others finish the round."
             ),
         ),
     };

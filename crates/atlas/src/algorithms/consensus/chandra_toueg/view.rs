@@ -15,13 +15,13 @@ pub const VIEW: ViewSpec = ViewSpec::new()
         StateColumn::new("decided"),
         StateColumn::new("r").shown_as("round"),
         StateColumn::new("Quorum").shown_as("quorum").note("at the coordinator"),
-        StateColumn::new("Timeout").shown_as("timeout").timer(&["patience"]),
+        StateColumn::new("Timeout").shown_as("timeout").timer(&["patience"]).note("time left"),
     ])
     .messages(&[
         MessageLabel::new("ESTIMATE", "value {x} · timestamp {ts} · round {r}").phase(ESTIMATING),
         MessageLabel::new("PROPOSE", "value {v} · round {r}").phase(PROPOSING),
         MessageLabel::new("REPLY", "{taken} · round {r}").phase(ACKNOWLEDGING).reply().like("PROPOSE"),
-        MessageLabel::new("DECIDE", "{v}").phase(DECIDING),
+        MessageLabel::new("DECIDE", "value {v}").phase(DECIDING),
     ])
     .phases(&[&[ESTIMATING, PROPOSING, ACKNOWLEDGING, DECIDING]])
     .meanings(&[

@@ -93,6 +93,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
 
 fn proposed(step: &Step<'_>) -> Narration {
     let (me, after, value) = (step.me, step.after, step.after.x);
+    let sizes = (after.estimates.len() as u16, step.process_count);
     let latest = after.estimates.values().map(|estimate| estimate.ts).max().unwrap_or(0);
     let holder = after.estimates.iter().find(|(_, estimate)| estimate.ts == latest && estimate.x == value);
     let reason = match holder {
@@ -101,7 +102,7 @@ fn proposed(step: &Step<'_>) -> Narration {
                 .to_owned()
         }
         Some((holder, _)) => format!(
-            "{holder} adopted {value} in round {latest}, so its estimate is the most recent. That value may \
+            "{holder} adopted the value {value} in round {latest}, so its estimate is the most recent. That value may \
              already have been decided, so {me} must propose it."
         ),
         None => format!(
@@ -117,6 +118,7 @@ fn proposed(step: &Step<'_>) -> Narration {
         reason,
     )
     .phase(PROPOSING)
+    .counts("Quorum", StateCell::quorum(after.estimates.keys(), sizes, "estimates"))
     .caption(format!("proposes {value}"))
 }
 

@@ -82,7 +82,10 @@ fn no_conflict(step: &Step<'_>, from: ProcessId, instance: Instance, proposal: &
     let me = step.me;
     let key = match proposal.command {
         Command::Write { key, .. } if proposal.deps.is_empty() => key,
-        _ => return format!("{me} doesn’t know of any conflicting command that {from} has missed."),
+        Command::Write { .. } => {
+            return format!("{me} doesn’t know of any conflicting command that {from} has missed.");
+        }
+        _ => return format!("{from} is recovering {instance} and proposes a no-op, which doesn’t write to any key."),
     };
     let unrelated =
         step.after.records.iter().find_map(|(other, record)| match record.vote.as_ref()?.proposal.command {

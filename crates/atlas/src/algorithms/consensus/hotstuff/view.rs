@@ -12,7 +12,7 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .picture("Blocks")
     .settings(include_str!("settings.tsv"))
     .columns(&[
-        StateColumn::new("view"),
+        StateColumn::new("view").optional(),
         StateColumn::new("voted").shown_as("chain").log(),
         StateColumn::new("highest").shown_as("certified").note("highest QC"),
         StateColumn::new("locked").shown_as("locked on").short("locked"),
@@ -42,13 +42,15 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
         ("justify", "the parent, whose QC it carries"),
         ("x", "the value to write"),
     ])
-    .scenarios(&[ScenarioView::of(&["locked", "ignore-lock", "commit-locked", "allow-gaps"]).columns(&[
-        "view",
-        "voted",
-        "committed",
-        "locked",
-        "votes",
-    ])]);
+    .scenarios(&[
+        ScenarioView::of(&["locked", "ignore-lock", "commit-locked", "allow-gaps"]).columns(&[
+            "voted",
+            "committed",
+            "locked",
+            "votes",
+        ]),
+        ScenarioView::of(&["left-out"]).columns(&["voted", "locked", "votes"]),
+    ]);
 
 pub(super) fn state_row(replica: &HotStuff, env: &LocalEnv, options: &Options) -> StateRow {
     // A leader votes for its own block at once, so it's in the next view while its proposal is still in flight.

@@ -59,9 +59,9 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .scenarios(&[
         ScenarioView::of(&["one-proposer", "half-quorum"])
             .columns(&["promised", "accepted", "promises", "votes", "chosen"]),
-        ScenarioView::of(&["chosen-unknown", "acceptor-returns", "volatile-acceptor", "bad-wifi"])
+        ScenarioView::of(&["two-proposers", "chosen-unknown", "acceptor-returns", "volatile-acceptor", "bad-wifi"])
             .columns(&["own", "promised", "accepted", "chosen", "promises"]),
-        ScenarioView::of(&["two-proposers", "own-value", "lowest-ballot", "no-check"])
+        ScenarioView::of(&["own-value", "lowest-ballot", "no-check", "one-vote-heard", "one-vote-unheard"])
             .columns(&["own", "promised", "accepted", "chosen", "promises"]),
         ScenarioView::of(&["no-backoff"]).columns(&["own", "promised", "accepted", "promises", "Retry"]),
         ScenarioView::of(FLEXIBLE).columns(&["promised", "accepted", "promises", "votes", "chosen"]),
@@ -111,11 +111,12 @@ pub(super) fn state_row(process: &Paxos, env: &LocalEnv, options: &Options) -> S
         .cell("chosen", process.chosen.map(StateCell::value))
 }
 
-/// Shows the vote in a PROMISE as "1 in (1, A)".
+/// Shows the vote in a PROMISE as "value 1 in ballot (1, A)".
 pub(super) fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
     match message {
         Message::Promise { ballot, accepted: Some(vote) } => {
-            vec![("b", ballot.to_value()), ("accepted", Value::text(format!("{} in {}", vote.value, vote.ballot)))]
+            let accepted = format!("value {} in ballot {}", vote.value, vote.ballot);
+            vec![("b", ballot.to_value()), ("accepted", Value::text(accepted))]
         }
         _ => crate::sim::Message::fields(message),
     }

@@ -93,7 +93,7 @@ fn received(step: &StepView<'_, Paxos>, from: ProcessId, message: &Message) -> O
             format!("{me} answers {from}’s PREPARE with a PROMISE for ballot {ballot}."),
             match after.stable.accepted {
                 Some(vote) => format!(
-                    "{me} promises not to accept any lower ballot and reports that it accepted {} in ballot \
+                    "{me} promises not to accept any lower ballot and reports that it accepted the value {} in ballot \
                      {}.{gives_up}",
                     vote.value, vote.ballot
                 ),
@@ -175,7 +175,7 @@ fn chosen(step: &StepView<'_, Paxos>) -> Option<Narration> {
         _ => format!("{me} accepts the value {value} and learns that it is chosen."),
     };
     let count =
-        format!("{me} knows that {} of the {total} acceptors accepted {value} in the same ballot", quorums.votes);
+        format!("{me} knows that {} of the {total} acceptors accepted this value in the same ballot", quorums.votes);
     let reason = match (quorums.intersect(total), quorums.are_majorities(total)) {
         (_, true) => format!(
             "{count}. That is a majority, so every later proposer’s quorum includes one of these \
@@ -220,7 +220,7 @@ fn pick(step: &StepView<'_, Paxos>, attempt: &Attempt) -> Option<Narration> {
         return Some(narration(reason).caption(format!("accepts {value}")));
     };
     let accepted = if reporter == me { "itself accepted" } else { "reported accepting" };
-    let report = format!("{reporter} {accepted} {} in ballot {}", highest.value, highest.ballot);
+    let report = format!("{reporter} {accepted} the value {} in ballot {}", highest.value, highest.ballot);
     Some(match votes().any(|(vote, _)| vote.value == value) {
         _ if highest.value == value => narration(format!(
             "{report}. The proposer must adopt the accepted value with the highest ballot, because that value might \

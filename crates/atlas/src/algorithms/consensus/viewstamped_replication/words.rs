@@ -17,7 +17,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         ));
     }
     let (narration, view) = match (step.before, step.after) {
-        (_, ViewstampedReplication::Client { view, .. }) => (ignored(step).or_else(|| client(step))?, *view),
+        // A client's view number may be out of date, so it doesn't label the step.
+        (_, ViewstampedReplication::Client { .. }) => return ignored(step).or_else(|| client(step)),
         (before, ViewstampedReplication::Replica(after)) => {
             let before = match before {
                 Some(ViewstampedReplication::Replica(before)) => before,
@@ -31,7 +32,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                 _ => Some(local(step, after)),
             }?;
             if after.status == Status::Recovering {
-                return Some(narration);
+                return Some(narration.scope("View unknown"));
             }
             (narration, after.view)
         }

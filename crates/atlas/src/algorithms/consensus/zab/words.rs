@@ -47,7 +47,8 @@ fn local(step: &Step<'_>) -> Option<Narration> {
         StepCause::Recovery => Narration::new(
             format!("{me} restarts and reloads its epochs and its history from disk."),
             "It has to synchronize with a leader before it can acknowledge or deliver anything.",
-        ),
+        )
+        .phase(DISCOVERY),
         _ if step.ran_line(label::PROPOSE) => proposes(step)?,
         StepCause::Request(request) if step.ran_line(label::ASK) => Narration::new(
             match step.sent().next() {
@@ -98,8 +99,8 @@ fn declines(step: &Step<'_>, from: ProcessId) -> Option<Narration> {
     let headline = format!("{} ignores {from}’s INVITE because {reason}.", step.me);
     let rule = match &step.after.phase {
         Phase::Following { synced: false, .. } | Phase::Discovering { epoch: None, .. } => {
-            "Several servers are competing to become the leader. Orrery’s election favors the one whose name comes \
-             first in the alphabet."
+            "When two servers have both sent INVITE, Orrery’s election favors the one whose name comes first in the \
+             alphabet."
         }
         Phase::Following { .. } => "Followers don’t answer invitations until they have given up on their leader.",
         _ => "An INVITE isn’t enough to make a server give up the epoch that it has started.",
@@ -125,7 +126,8 @@ fn discovery(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narr
                 "{me} agrees to follow {from} and reports that its latest accepted epoch is {epoch}, so that {from} \
                  can pick a higher one."
             ),
-        ),
+        )
+        .caption(format!("follows {from}")),
         (Message::FollowerEpoch { epoch: newer }, Phase::Looking) => Narration::new(
             format!("{me} sees epoch {newer} in {from}’s CEPOCH message and steps down."),
             format!("{from} has moved on to a newer epoch, so it won’t acknowledge anything else from {me}."),
