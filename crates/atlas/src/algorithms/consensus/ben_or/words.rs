@@ -102,8 +102,8 @@ fn proposed(step: &Step<'_>) -> Option<Narration> {
         None => Narration::new(
             format!("{me} doesn’t have {} matching REPORTs, so it sends a PROPOSAL with no value.", total / 2 + 1),
             format!(
-                "Proposing a value takes a majority of all {total} processes. The empty PROPOSAL, shown as “?” in \
-                 the table, lets the others finish the round."
+                "Proposing a value safely takes a majority of all {total} processes. The empty PROPOSAL, shown as “?” \
+                 in the table, lets the others finish the round."
             ),
         ),
     };

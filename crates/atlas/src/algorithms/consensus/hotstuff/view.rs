@@ -49,6 +49,7 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
             "locked",
             "votes",
         ]),
+        ScenarioView::of(&["leader-crashes"]).columns(&["view", "voted", "highest", "locked", "votes"]),
         ScenarioView::of(&["left-out"]).columns(&["voted", "locked", "votes"]),
     ]);
 
