@@ -34,7 +34,7 @@ declare var orreryProgram: OrreryProgram;
 declare var orreryBrotli: Pick<OrreryProgram, "default"> & { decompress(packed: Uint8Array): Uint8Array<ArrayBuffer> };
 /** On a page that was opened from the disk, nothing may use `localStorage` before this is settled. `theme.js` says why. */
 declare var orreryStorageIsReady: Promise<void> | undefined;
-/** The names of the files that are published with xz, without their folders, digests, and extensions. */
+/** The first word in the name of each file that is published with xz. */
 declare const COMPRESSED: string[];
 declare function loadXzLibrary(): typeof import("xz-decompress");
 /** Downloads the files of the program that are compressed with xz. Only the published page has it. */

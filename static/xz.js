@@ -1,4 +1,4 @@
-// Downloads the large files of the published program, which are compressed with xz. That makes them a fifth smaller than gzip
+// Downloads the files of the published program that are compressed with xz. That makes them a fifth smaller than gzip
 // does, and it doesn't depend on the server. `xtask/site/xz.js` puts this script in front of those that download the program.
 
 /* global COMPRESSED, loadXzLibrary */

@@ -150,7 +150,7 @@ test("Steps marks a rejection in words, and shows a message's buttons under the 
   const { page, context, faults } = await open(site, LAPTOP);
   await orrery(page, "load", { algorithm: "raft", scenario: "split-vote" });
   await orrery(page, "seek", 8);
-  const row = page.locator(".tray li", { hasText: /RequestVoteResponse.*rejection/ }).first();
+  const row = page.locator(".tray li", { hasText: /RequestVoteResponse.*says “no”/ }).first();
   await row.waitFor();
   assert.equal(await page.locator(".row-verbs").count(), 0);
   await row.hover();

@@ -415,3 +415,9 @@ fn a_label_leaves_most_of_a_short_new_arrow_visible() {
     let share = hidden_share(&Told::at("isolation-levels", "dirty-read", 5), |_| true);
     assert!(share < 0.2, "{share}");
 }
+
+#[test]
+fn a_message_that_shares_an_arrow_is_named_once() {
+    let shown = texts(&Told::at("mapreduce", "lost-output", 14).picture.list);
+    assert_eq!(shown.matches("+ COMMIT").count(), 1, "{shown}");
+}

@@ -425,13 +425,19 @@ fn a_received_message_is_an_arrow_that_no_capsule_covers() {
         let received = HitTarget::Message(run.recording.row(event).expect("it is recorded").message);
         let button = list.hits.iter().position(|hit| hit.id == received && matches!(hit.shape, HitShape::Rect(_)));
         list.hits.remove(button.expect("the Tab key reaches it"));
-        let pieces: Vec<_> = list.hits.iter().filter(|hit| hit.id == received).collect();
-        assert!(!pieces.is_empty(), "{algorithm}");
-        for piece in pieces {
-            let HitShape::Segment(from, to) = piece.shape else { panic!("{algorithm} draws no arrow") };
+        assert!(list.hits.iter().all(|hit| hit.id != received), "{algorithm}: the rest of it selects the link");
+        for (from, to) in highlighted_pieces(&list) {
             assert!(!is_under_capsule(&list, from, to), "{algorithm}");
         }
     }
+}
+
+fn highlighted_pieces(list: &DisplayList) -> Vec<(Point, Point)> {
+    let band = list.items.iter().find_map(|item| match item {
+        DrawItem::Polyline { points, stroke } if stroke.tone == Tone::Selection => Some(points),
+        _ => None,
+    });
+    band.expect("an arrow is highlighted").windows(2).map(|ends| (ends[0], ends[1])).collect()
 }
 
 fn is_under_capsule(list: &DisplayList, from: Point, to: Point) -> bool {
@@ -462,10 +468,9 @@ fn a_token_that_is_passed_on_appears_once() {
 #[test]
 fn the_name_of_a_received_message_stays_off_its_arrow() {
     let run = Watched::new("pbft", "three-phases");
-    for (event, row) in run.recording.rows(5, 14) {
+    for event in 5..=14 {
         let list = network(&run, event, LAPTOP).list;
-        for hit in list.hits.iter().filter(|hit| hit.id == HitTarget::Message(row.message)) {
-            let HitShape::Segment(from, to) = hit.shape else { continue };
+        for (from, to) in highlighted_pieces(&list) {
             let fields: Vec<_> = words(&list).into_iter().filter(|word| word.text.starts_with("seq")).collect();
             assert!(!fields.is_empty(), "step {event}");
             assert!(!fields.iter().any(|word| word.area.inflate(3.0).is_crossed(from, to)), "step {event}");

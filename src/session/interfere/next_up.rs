@@ -7,7 +7,7 @@ use crate::scene::words::{recorded, sentence};
 use crate::session::shown::Shown;
 use crate::sim::{Action, NextAction, World};
 
-/// Kind of a row, for its icon.
+/// Kind of a row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NextUpKind {
     Message(MessageFamily, Option<ReplyVerdict>),

@@ -23,8 +23,8 @@ pub fn next_up(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let is_empty = choices.is_empty();
     let rows = choices.into_iter().map(|mut choice| {
         let message = choice.message.and_then(|serial| shown.recording().message(serial));
-        if message.is_some_and(|message| palette.is_rejection(message)) {
-            choice.note.insert_str(0, "rejection · ");
+        if let Some(verdict) = message.and_then(|it| Some(shown.recording().algorithm().verdict(it.kind, it.sign?))) {
+            choice.note = format!("says “{verdict}” · {}", choice.note);
         }
         let is_selected = choice.message.is_some_and(|serial| shown.selection.selection == Selection::Message(serial));
         Row { hue: message.map_or(Hue::Slate, |message| palette.hue(message)), is_selected, choice }

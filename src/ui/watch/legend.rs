@@ -89,7 +89,8 @@ fn network() -> Vec<Entry> {
         (
             capsule(false),
             "Capsule",
-            "This is a message in flight. It travels along the right-hand side of its link. Replies are hollow.",
+            "This is a message in flight. It travels along the right-hand side of its link. Replies are hollow. \
+             At the step where it arrives, it becomes a highlighted arrow.",
         ),
         (capsule(true), "Small dot", "This is a heartbeat, or another message that is drawn small to save space."),
         (

@@ -119,7 +119,7 @@ impl<'a> Palette<'a> {
         self.style(row).is_some_and(|style| style.is_reply)
     }
 
-    pub fn is_rejection(&self, row: &MessageRow) -> bool {
+    pub(crate) fn is_rejection(&self, row: &MessageRow) -> bool {
         row.sign == Some(ReplyVerdict::No) || self.style(row).is_some_and(|style| style.is_rejection)
     }
 

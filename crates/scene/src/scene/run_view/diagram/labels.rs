@@ -384,7 +384,8 @@ impl<'a> Labeler<'a> {
         };
         let mut sharing = vec![(arrow.serial, row)];
         for (serial, other) in arrows.iter().filter(|_| arrow.relevance < Relevance::Current).filter_map(shares_arrow) {
-            if sharing.len() < MAX_SHARING && sharing.iter().all(|(_, known)| known.kind != other.kind) {
+            let is_unnamed = labeled.iter().all(|(known, _)| *known != serial);
+            if is_unnamed && sharing.len() < MAX_SHARING && sharing.iter().all(|(_, known)| known.kind != other.kind) {
                 sharing.insert(sharing.partition_point(|(known, _)| *known < serial), (serial, other));
             }
         }

@@ -193,11 +193,8 @@ impl Network<'_> {
                 if is_arrow(flight) {
                     let target = HitTarget::Message(flight.serial);
                     let sentence = sentence::message(self.input, flight.serial);
-                    for piece in line.windows(2) {
-                        list.hit(HitShape::Segment(piece[0], piece[1]), target, sentence.clone());
-                    }
-                    // The page puts a button for the Tab key on this area.
-                    list.hit(HitShape::Rect(Rect::centred(way.at(0.5), 12.0, 12.0)), target, sentence);
+                    // Only its middle selects the message, so that the link under it can still be clicked.
+                    list.hit(HitShape::Rect(Rect::centred(way.at(0.5), 28.0, 28.0)), target, sentence);
                     list.polyline(line, Stroke::new(tone, if self.is_pointed_at(target) { 4.0 } else { 2.0 }));
                     draw_arrowhead(list, (&way, 1.0), tone, 14.0 * self.sizes.scale);
                 }
@@ -372,7 +369,9 @@ impl Network<'_> {
         if let Some(flight) = flights.iter().find(|flight| is_arrow(flight)) {
             // If it's passed on unchanged, a second label would look like a second token.
             let fields = |it: &Flight| key_fields(self.input.recording, self.outline, it.serial, self.input.event);
-            let is_same = |it: &Flight| it.row.kind == flight.row.kind && fields(it) == fields(flight);
+            let is_same = |it: &Flight| {
+                (it.row.kind, it.row.sign) == (flight.row.kind, flight.row.sign) && fields(it) == fields(flight)
+            };
             if !marks.iter().any(|(it, _, text, _)| text.is_some() && self.is_just_sent(&it.row) && is_same(it)) {
                 self.label_arrow(list, flight);
             }
@@ -407,7 +406,7 @@ impl Network<'_> {
     fn message_label(&self, flight: &Flight, name: Option<&str>, on_capsule: &str) -> TextBlock {
         let (sizes, tone) = (self.sizes, Tone::TextHue(self.hue(&flight.row)));
         let name = TextBlock::line(name.map(|name| Span::new(name, sizes.heading(), tone)));
-        if !self.is_singled_out(flight) {
+        if !self.is_singled_out(flight) || !self.is_whole {
             return name;
         }
         let mut spans = Vec::new();
