@@ -14,7 +14,7 @@ impl Appearance for RemoteCall {
         .columns(&[
             StateColumn::new("total").note("charged"),
             StateColumn::new("answered").shown_as("saved reply").short("saved"),
-            StateColumn::new("number").shown_as("call number").short("call"),
+            StateColumn::new("number").shown_as("newest call").short("call"),
             StateColumn::new("waiting").shown_as("waiting for").short("waiting"),
             StateColumn::new("Retry").shown_as("retry").timer(&["answer"]),
         ])

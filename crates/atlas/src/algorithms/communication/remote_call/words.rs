@@ -52,7 +52,7 @@ pub fn narrate(step: &StepView<'_, RemoteCall>) -> Option<Narration> {
             .caption("timeout")
         }
         (&StepCause::Message { from, message: &Message::Call { number, amount } }, _) => {
-            serve(step, from, number, amount)?.phase(EXECUTE).scope(scope(from, number))
+            serve(step, from, number, amount)?.scope(scope(from, number))
         }
         (&StepCause::Message { message: &Message::Result { number, total }, .. }, None) => Narration::new(
             format!("{me} receives RESULT #{number} and learns that the account total is {}.", coins(total)),
@@ -81,6 +81,7 @@ fn serve(step: &StepView<'_, RemoteCall>, from: ProcessId, number: u32, amount: 
                  Duplicate detection provides at-most-once semantics."
             ),
         )
+        .phase(REPLY)
         .key("Duplicate detected")
         .caption("duplicate")
     } else if number < last {
@@ -91,6 +92,7 @@ fn serve(step: &StepView<'_, RemoteCall>, from: ProcessId, number: u32, amount: 
                  like a stale duplicate."
             ),
         )
+        .phase(CALL)
         .key(format!("Call {number} ignored"))
         .caption("ignored")
     } else if number == last {
@@ -98,6 +100,7 @@ fn serve(step: &StepView<'_, RemoteCall>, from: ProcessId, number: u32, amount: 
             format!("{me} executes CALL #{number} again and charges another {} to the account.", coins(amount)),
             format!("{me} doesn’t check for duplicates, so the total is now {}.", coins(total)),
         )
+        .phase(EXECUTE)
         .key("Charged twice")
         .caption("charges again")
     } else {
@@ -109,6 +112,7 @@ fn serve(step: &StepView<'_, RemoteCall>, from: ProcessId, number: u32, amount: 
                 coins(total)
             ),
         )
+        .phase(EXECUTE)
         .key(format!("Call {number} executed"))
         .caption(format!("charges {amount}"))
     })

@@ -100,7 +100,7 @@ fn election(step: &Step<'_>) -> Option<Narration> {
             format!("{me} replies to {from} with ALIVE and sends its own ELECTION message to {higher}."),
             format!("{me} has a higher ID than {from}, so it takes over the election. {rule}"),
         )
-        .caption("takes over"),
+        .caption("runs too"),
         StepCause::Recovery => Narration::new(
             format!("{me} recovers and sends ELECTION to {higher}."),
             format!("{me} doesn’t know who the coordinator is. {rule}"),

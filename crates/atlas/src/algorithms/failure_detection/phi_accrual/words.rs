@@ -95,7 +95,7 @@ fn heartbeat(step: &Step<'_>, from: ProcessId) -> Option<Narration> {
         let reason = if step.ran_line(label::OUTAGE) {
             format!(
                 "The suspicion was a false positive. {me} treats the gap of {gap} as an outage and leaves it out \
-                 of the sliding window."
+                 of the mean interval."
             )
         } else {
             format!("{me} adds the gap of {gap} to its sliding window, so similar gaps will look more normal.")

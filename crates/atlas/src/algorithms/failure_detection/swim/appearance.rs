@@ -20,7 +20,7 @@ impl Appearance for Swim {
             StateColumn::new("Removal").shown_as("removal").note("of a suspect").timer(&["suspicion"]),
         ])
         .messages(&[
-            MessageLabel::new("PING", "{news} · for {asker}").phase(words::DIRECT),
+            MessageLabel::new("PING", "{news} · asked by {asker}").phase(words::DIRECT),
             MessageLabel::new("ACK", "{news} · for {asker}").phase(words::DIRECT).reply(),
             MessageLabel::new("PING-REQ", "target {target}").phase(words::INDIRECT),
         ])
@@ -42,8 +42,11 @@ impl Appearance for Swim {
             Some(Probe { answered: false, has_asked_helpers: true, .. }) => "indirect probe",
             _ => "",
         };
-        let target =
-            self.probe.map(|probe| StateCell::noted(probe.target, if probe.answered { "acked" } else { "no ACK" }));
+        let target = self.probe.map(|probe| match probe {
+            Probe { target, answered: true, .. } => StateCell::noted(target, "acked"),
+            Probe { target, has_asked_helpers: true, .. } => StateCell::noted(target, "no ACK"),
+            Probe { target, .. } => StateCell::noted(target, "waiting"),
+        });
         StateRow::new(if self.is_removed { "former member" } else { "member" }).note(note).cell("target", target)
     }
 
@@ -64,7 +67,9 @@ impl Appearance for Swim {
             Status::Suspect => format!("{} suspected, inc {}", update.member, update.incarnation),
             Status::Failed => format!("{} has failed", update.member),
         };
+        let is_relayed = matches!(message, Message::Ping { asker: Some(_), .. } | Message::Ack { asker: Some(_), .. });
         let news = match updates.is_empty() {
+            true if is_relayed => Value::Nothing,
             true => Value::text("no updates"),
             false => Value::List(updates.iter().map(summary).map(Value::text).collect()),
         };

@@ -14,6 +14,9 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     let (me, waited) = (step.me, timer_duration(step));
     let target = step.after.probe.map(|probe| probe.target);
     Some(match (&step.cause, step.ignore_reason()) {
+        (StepCause::Message { from, message }, Some(reason::NO_LONGER_MEMBER)) => {
+            Narration::routine(format!("{me} is no longer a member, so it ignores {from}’s {}.", name(message)))
+        }
         (StepCause::Message { from, message }, Some(reason)) => {
             Narration::routine(format!("{me} ignores {from}’s {} because {reason}.", name(message)))
         }

@@ -15,7 +15,7 @@ impl Appearance for ChandyLamport {
             StateColumn::new("balance"),
             StateColumn::new("recorded").shown_as("recorded state").short("recorded"),
             StateColumn::new("channel").shown_as("channel state").short("channels").note("incoming"),
-            StateColumn::new("open").shown_as("still recording").short("open").note("channels from"),
+            StateColumn::new("open").shown_as("needs marker").short("open").note("from"),
         ])
         .messages(&[
             MessageLabel::new("PAYMENT", "{amount}"),

@@ -5,7 +5,7 @@ use crate::algorithms::words::names;
 
 pub const RECORD_STATE: &str = "Record state";
 pub const RECORD_CHANNELS: &str = "Record channels";
-pub const COMPLETE: &str = "Complete";
+pub const COMPLETE: &str = "Finish locally";
 
 type Step<'a> = StepView<'a, ChandyLamport>;
 
@@ -63,7 +63,11 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
 /// The process records its state, either as an initiator or on its first marker.
 fn record(step: &Step<'_>, snapshot: u32) -> Option<Narration> {
     let (me, part) = (step.me, step.after.snapshots.get(&snapshot)?);
-    let (recorded, outgoing) = (part.recorded, names(&step.after.outgoing));
+    let recorded = part.recorded;
+    let outgoing = match step.after.outgoing.len() {
+        0..3 => format!("to {}", names(&step.after.outgoing)),
+        _ => "on every outgoing channel".to_owned(),
+    };
     let narration = match step.sender() {
         _ if step.ran_line(label::PAY) => Narration::new(
             format!("{me} records its balance, {recorded}, but sends a PAYMENT before its MARKER."),
@@ -71,7 +75,7 @@ fn record(step: &Step<'_>, snapshot: u32) -> Option<Narration> {
              will count it too.",
         ),
         None => Narration::new(
-            format!("{me} records its balance, {recorded}, and sends a MARKER to {outgoing}."),
+            format!("{me} records its balance, {recorded}, and sends a MARKER {outgoing}."),
             format!(
                 "{me} initiates the snapshot. On each channel, the marker separates the messages sent before the snapshot from those sent after it."
             ),
@@ -85,7 +89,7 @@ fn record(step: &Step<'_>, snapshot: u32) -> Option<Narration> {
             Narration::new(
                 format!("{me} receives its first MARKER and records its balance, {recorded}."),
                 format!(
-                    "{me} sends its own MARKER to {outgoing} and records the channel from {from} as empty. \
+                    "{me} sends its own MARKER {outgoing} and records the channel from {from} as empty. \
                      {rest}"
                 ),
             )
@@ -119,7 +123,7 @@ fn later_marker(step: &Step<'_>, from: ProcessId, snapshot: u32) -> Option<Narra
         Narration::new(
             format!("{me} receives {from}’s MARKER and completes its part of the snapshot."),
             format!(
-                "Every incoming channel has now delivered a marker. {me} has recorded a balance of {recorded} and \
+                "{me} now has a marker from every incoming channel. It has recorded a balance of {recorded} and \
                  {in_flight} in flight."
             ),
         )
@@ -137,6 +141,14 @@ fn later_marker(step: &Step<'_>, from: ProcessId, snapshot: u32) -> Option<Narra
     Some(narration.phase(COMPLETE).key(format!("{me} finishes")))
 }
 
+/// Explains the sum in the table when the payment that was just recorded isn't the first on its channel.
+fn channel_sum(step: &Step<'_>, from: ProcessId) -> Option<String> {
+    let (_, part) = step.after.latest_snapshot().filter(|(_, part)| part.open.contains(&from))?;
+    let amounts = part.channels.get(&from).filter(|amounts| amounts.len() > 1)?;
+    let (last, earlier) = amounts.split_last()?;
+    Some(format!(" That makes {} + {last} = {} from {from}.", total(earlier), total(amounts)))
+}
+
 fn receive_payment(step: &Step<'_>, from: ProcessId, amount: u32) -> Narration {
     let me = step.me;
     let receives = format!("{me} receives {from}’s PAYMENT of {amount}");
@@ -145,13 +157,13 @@ fn receive_payment(step: &Step<'_>, from: ProcessId, amount: u32) -> Narration {
             format!("{receives} and records it in the channel state."),
             format!(
                 "The payment arrived after {me} recorded its state but before {from}’s marker, so the snapshot \
-                 counts it \
-                 as in flight."
+                 counts it as in flight.{}",
+                channel_sum(step, from).unwrap_or_default()
             ),
         )
         .phase(RECORD_CHANNELS)
         .key(format!("{amount} in flight"))
-        .caption("in channel state"),
+        .caption(format!("{amount} in channel")),
         Some((_, part)) if part.open.contains(&from) => Narration::new(
             format!("{receives} but doesn’t record it."),
             format!(

@@ -1,6 +1,6 @@
 //! How the pictures and the inspector show a process.
 
-use super::words::clock_text;
+use super::words::{clock_text, signed_text};
 use super::*;
 
 impl Appearance for Berkeley {
@@ -22,7 +22,7 @@ impl Appearance for Berkeley {
         .columns(&[
             StateColumn::new("Clock").shown_as("clock").note("minutes:seconds"),
             StateColumn::new("ahead").shown_as("offset").note("measured by A"),
-            StateColumn::new("adjusted").shown_as("adjustment").short("adjusted"),
+            StateColumn::new("adjusted").shown_as("adjustment").short("adjusted").note("last applied"),
         ])
         .messages(&[
             MessageLabel::new("POLL", "round {r}").phase(words::POLL),
@@ -45,8 +45,7 @@ impl Appearance for Berkeley {
     fn state_row(&self, env: &LocalEnv, _: &Options) -> StateRow {
         let offset = |(&process, estimate): (&ProcessId, &Estimate)| {
             let is_outlier = self.polled_at.is_none() && !self.agreeing.contains(&process);
-            let item =
-                CellItem::new(signed_duration_text(estimate.ahead)).note(if is_outlier { "outlier" } else { "" });
+            let item = CellItem::new(signed_text(estimate.ahead)).note(if is_outlier { "outlier" } else { "" });
             (process, StateCell::Value(item.struck(is_outlier)))
         };
         let row = if self.is_master {
@@ -55,14 +54,15 @@ impl Appearance for Berkeley {
             StateRow::new("member")
         };
         row.cell("Clock", StateCell::value(clock_text(env.clock)))
-            .cell("adjusted", self.last_adjustment.map(|last| StateCell::value(signed_duration_text(last.by))))
+            .cell("adjusted", self.last_adjustment.map(|last| StateCell::value(signed_text(last.by))))
     }
 
     fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
         match *message {
             Message::Time { round, clock } => vec![("r", round.into()), ("C", Value::text(clock_text(clock)))],
             Message::Set { round, clock } => vec![("r", round.into()), ("avg", Value::text(clock_text(clock)))],
-            _ => sim::Message::fields(message),
+            Message::Adjust { round, by } => vec![("r", round.into()), ("δ", Value::text(signed_text(by)))],
+            Message::Poll { .. } => sim::Message::fields(message),
         }
     }
 

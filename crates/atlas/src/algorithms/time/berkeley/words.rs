@@ -52,7 +52,7 @@ pub fn narrate(step: &StepView<'_, Berkeley>) -> Option<Narration> {
         StepCause::Message { from, message: Message::Time { .. } } => Narration::new(
             format!(
                 "{me} receives a TIME reply and estimates that {from}’s clock is {}’s.",
-                offset_text(after.estimates.get(&from)?.ahead, me)
+                rounded(after.estimates.get(&from)?.ahead, |ahead| offset_text(ahead, me))
             ),
             format!(
                 "This difference is {from}’s offset. {me} can’t compute the average yet because it is still \
@@ -100,8 +100,7 @@ fn average(step: &StepView<'_, Berkeley>) -> Option<Narration> {
     } else {
         format!("{me} leaves {} out of the average because outliers would distort it.", names(outliers))
     };
-    let reason =
-        format!("{basis} The average offset is {}, so {me} {}.", signed_duration_text(mean), change_text(mean));
+    let reason = format!("{basis} The average offset is {}, so {me} {}.", signed_text(mean), change_text(mean));
     Some(Narration::new(headline, reason).phase(AVERAGE).key("Average computed").caption("averages"))
 }
 
@@ -113,13 +112,29 @@ fn missing(step: &StepView<'_, Berkeley>) -> String {
 fn change_text(micros: i64) -> String {
     match micros {
         0 => "leaves its clock unchanged".to_owned(),
-        1.. => format!("sets its clock forward by {}", magnitude_text(micros)),
-        _ => format!("sets its clock back by {}", magnitude_text(micros)),
+        1.. => format!("sets its clock forward by {}", rounded(micros, magnitude_text)),
+        _ => format!("sets its clock back by {}", rounded(micros, magnitude_text)),
     }
+}
+
+/// A rounded offset or adjustment with its sign, such as `+31.7 ms`.
+pub(super) fn signed_text(micros: i64) -> String {
+    rounded(micros, |micros| signed_duration_text(micros).to_string())
+}
+
+/// Writes a duration with `text`, rounding milliseconds to one decimal and minutes to two.
+fn rounded(micros: i64, text: impl Fn(i64) -> String) -> String {
+    let unit = match micros.unsigned_abs() {
+        0..100 => 1,
+        100..60_000_000 => 100,
+        _ => 600_000,
+    };
+    let text = text(micros.saturating_add(micros.signum() * (unit / 2)) / unit * unit);
+    if text.contains('.') { text.replace("00 ms", " ms").replace("0 min", " min") } else { text }
 }
 
 /// A clock reading as on a stopwatch, such as `15:00.020`, so that it doesn't look like an offset.
 pub(super) fn clock_text(clock: Time) -> String {
-    let millis = clock.0 / 1000;
+    let millis = clock.0.saturating_add(500) / 1000;
     format!("{}:{:02}.{:03}", millis / 60_000, millis / 1000 % 60, millis % 1000)
 }

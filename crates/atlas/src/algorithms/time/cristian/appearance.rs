@@ -21,7 +21,7 @@ impl Appearance for Cristian {
             StateColumn::new("Clock").shown_as("clock"),
             StateColumn::new("T0").note("request sent"),
             StateColumn::new("T1").note("reply received"),
-            StateColumn::new("RTT").shown_as("round trip").short("RTT").note("T1 − T0"),
+            StateColumn::new("RTT").note("round trip"),
             StateColumn::new("gap").shown_as("correction").optional(),
             StateColumn::new("err").shown_as("error bound").short("error"),
         ])
@@ -48,13 +48,18 @@ impl Appearance for Cristian {
     fn state_row(&self, env: &LocalEnv, _: &Options) -> StateRow {
         let reading = self.reading.filter(|_| self.t0.is_none());
         let t0 = self.t0.or(reading.map(|reading| Time(reading.t1.0 - reading.rtt)));
+        let correction = |gap: i64| match gap {
+            0 => words::gap_text(gap),
+            1.. => format!("+{}", words::gap_text(gap)),
+            _ => format!("−{}", words::gap_text(gap)),
+        };
         StateRow::new(if self.is_server { "time server" } else { "client" })
             .note(if self.slewing { "clock slowed" } else { "" })
             .cell("Clock", StateCell::value(clock_text(env.clock)))
             .cell("T0", t0.map(StateCell::value))
             .cell("T1", reading.map(|reading| StateCell::value(reading.t1)))
             .cell("RTT", reading.map(|reading| StateCell::value(Time(reading.rtt))))
-            .cell("gap", reading.map(|reading| StateCell::value(signed_duration_text(reading.gap()))))
+            .cell("gap", reading.map(|reading| StateCell::value(correction(reading.gap()))))
             .cell("err", reading.map(|reading| StateCell::value(format!("± {}", Time(reading.err)))))
     }
 

@@ -60,8 +60,8 @@ fn advance_reason(step: &StepView<'_, HybridClock>) -> Option<String> {
     } else {
         format!(
             "{me}’s physical clock reads {pt}, which isn’t past the highest time seen so far, {}. {me} keeps \
-             that time and increments the counter.",
-            new.l
+             that time and increments the counter from {} to {}.",
+            new.l, old.c, new.c
         )
     })
 }

@@ -103,7 +103,7 @@ fn sample(step: &StepView<'_, NtpOffset>, from: ProcessId) -> Option<Narration> 
         )
         .phase(FILTER)
         .key("Slow sample")
-        .caption("T4, slower")
+        .caption("slower sample")
     } else if best.len() == 1 {
         let StepCause::Message { message: Message::NtpReply { t1, t2, t3 }, .. } = &step.cause else { return None };
         told(
