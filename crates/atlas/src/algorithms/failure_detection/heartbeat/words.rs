@@ -120,7 +120,7 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
         .key(format!("{me} ignores {from}"))
         .caption("ignored"),
         (Some(_), _) => {
-            Narration::routine(format!("{me} ignores {from}’s {name} because it is from an earlier round.")).phase(WAIT)
+            Narration::routine(format!("{me} ignores {from}’s {name} because it is from an earlier round."))
         }
         (None, Message::Ping(_)) => ordinary(
             format!("{me} receives {from}’s PING and replies with an ACK."),
