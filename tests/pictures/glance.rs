@@ -281,3 +281,9 @@ fn the_legend_explains_the_yellow_of_a_step_that_changes_no_cell() {
     let shown = texts(&Watched::new("zab", "proposal-at-one").at(25, LAPTOP).list);
     assert!(shown.contains("this step"), "{shown}");
 }
+
+#[test]
+fn among_few_arrows_an_old_message_keeps_its_short_key() {
+    let list = Watched::new("remote-call", "forgotten-number").at(8, LAPTOP).list;
+    assert!(texts(&list).contains("RESULT #1"), "{}", texts(&list));
+}

@@ -421,3 +421,27 @@ fn a_message_that_shares_an_arrow_is_named_once() {
     let shown = texts(&Told::at("mapreduce", "lost-output", 14).picture.list);
     assert_eq!(shown.matches("+ COMMIT").count(), 1, "{shown}");
 }
+
+#[test]
+fn messages_that_leave_together_with_different_contents_name_their_receivers() {
+    let shown = texts(&Told::at("berkeley", "drift", 12).picture.list);
+    assert!(shown.contains("ADJUST to B") && shown.contains("ADJUST to C"), "{shown}");
+    assert!(!says(&Told::at("raft", "cold-start", 1).picture.list, "RequestVote to"));
+}
+
+#[test]
+fn in_a_thick_tangle_a_landmarks_broadcast_recedes_unless_it_concerns_the_step() {
+    let told = Told::at("ben-or", "two-and-two", 46);
+    let recording = &told.run.recording;
+    let sent = recording.sent_between(1, 46).map(|serial| (serial, recording.message(serial).unwrap()));
+    let to_others = sent.filter(|(_, row)| row.id.to != ProcessId(0));
+    let bold = to_others.filter(|(serial, _)| told.arrow_opacity(*serial) == Some(1.0)).count();
+    assert!(bold <= 4, "{bold}");
+}
+
+#[test]
+fn a_short_value_gets_smaller_before_it_parts_from_its_unit() {
+    let shown = words(&Told::at("cristian", "wrong-server", 29).picture.list);
+    assert!(shown.iter().all(|word| word.text.trim() != "ms"));
+    assert!(shown.iter().any(|word| word.text.trim() == "1520 ms"));
+}

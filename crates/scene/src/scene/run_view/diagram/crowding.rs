@@ -42,7 +42,7 @@ pub fn fade(arrows: &mut [Arrow], input: &SceneInput<'_>, options: &RunOptions, 
     let is_about_step =
         options.first_event.is_none() && !options.hides_table && options.question.is_none() && options.cuts.is_empty();
     if is_about_step && input.recording.algorithm().recorded().is_none() {
-        focus_on_actor(arrows, input, geometry);
+        focus_on_actor(arrows, input, options, geometry);
     }
     if yields_to_landmarks(arrows, input, options) {
         for arrow in arrows.iter_mut().filter(|arrow| arrow.ending == Ending::Head && arrow.hue != Hue::Red) {
@@ -112,7 +112,12 @@ pub fn yields_to_landmarks(arrows: &[Arrow], input: &SceneInput<'_>, options: &R
 
 /// In a tangle, brings out the recent messages of the acting process. In an all-to-all exchange, those are the ones
 /// that it is collecting.
-fn focus_on_actor(arrows: &mut [Arrow], input: &SceneInput<'_>, geometry: &Geometry) -> Option<()> {
+fn focus_on_actor(
+    arrows: &mut [Arrow],
+    input: &SceneInput<'_>,
+    options: &RunOptions,
+    geometry: &Geometry,
+) -> Option<()> {
     let (recording, actor) = (input.recording, input.acting_process());
     let delivery = recording.row(input.event).filter(|row| row.kind == EventKind::Deliver);
     let link_count = |kind: Option<u16>| {
@@ -135,11 +140,16 @@ fn focus_on_actor(arrows: &mut [Arrow], input: &SceneInput<'_>, geometry: &Geome
                 || recording.message(arrow.serial).is_some_and(|row| row.fate == DeliveryStatus::ReceiverDown);
             arrow.hue != Hue::Red && (is_thick || !arrow.is_rejection) && is_carried
         };
-        for arrow in arrows.iter_mut().filter(|arrow| arrow.relevance <= Relevance::Recent && is_ordinary(arrow)) {
+        for arrow in arrows.iter_mut().filter(|arrow| arrow.relevance <= Relevance::Story && is_ordinary(arrow)) {
             let row = recording.message(arrow.serial)?;
             let is_own = actor.is_none_or(|actor| row.id.to == actor || row.id.from == actor && collected.is_none());
             let is_past = arrow.relevance < Relevance::Recent && !matches!(arrow.ending, Ending::InFlight(_));
-            if !is_own || is_thick && is_past {
+            if arrow.relevance == Relevance::Story {
+                // A landmark's callout already says what it sent.
+                if is_thick && !is_own && options.landmarks.has_event(row.sent) {
+                    arrow.relevance = Relevance::Old;
+                }
+            } else if !is_own || is_thick && is_past {
                 arrow.relevance = Relevance::Background;
             }
         }

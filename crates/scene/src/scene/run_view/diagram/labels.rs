@@ -8,7 +8,7 @@ use super::arrows::{Arrow, Ending, Relevance};
 use super::callouts::{self, Callout};
 use super::crowding::{self, MAX_SPARSE_ARROWS, yields_to_landmarks};
 use super::events::{Interest, Mark};
-use super::message_text::{LabelPart, key_fields, landmark_tags, short_tag};
+use super::message_text::{LabelPart, key_fields, landmark_tags, receiver_tag, short_tag};
 use super::placer::Placer;
 use crate::scene::draw::display_list::{Anchor, DisplayList, Fill, HitShape, HitTarget, Stroke};
 use crate::scene::draw::path::{Point, Rect, pt};
@@ -217,7 +217,7 @@ impl<'a> Labeler<'a> {
                 labels.extend(self.label_message(arrow, &mut labeled, (is_magnified, false)));
             }
         }
-        if arrows.len() <= MAX_SPARSE_ARROWS && self.is_watched() && !self.geometry.is_live && !is_crowded {
+        if self.is_sparse() && !is_crowded {
             for arrow in by_importance().filter(|arrow| labeled.iter().all(|(serial, _)| *serial != arrow.serial)) {
                 labels.extend(self.name_anyway(arrow));
             }
@@ -250,6 +250,10 @@ impl<'a> Labeler<'a> {
 
     fn is_watched(&self) -> bool {
         crowding::is_watched(self.input, self.options, self.geometry)
+    }
+
+    fn is_sparse(&self) -> bool {
+        self.arrows.len() <= MAX_SPARSE_ARROWS && self.is_watched() && !self.geometry.is_live
     }
 
     fn is_busy(&self) -> bool {
@@ -352,7 +356,7 @@ impl<'a> Labeler<'a> {
         let fields = |serial: u32| key_fields(recording, self.outline, serial, self.input.event);
         let is_decisive = self.is_of_landmark(arrow) || self.is_from_landmark(arrow);
         let has_values = is_full || is_decisive || self.input.incident().is_some();
-        let has_tags = is_program(&self.input.world) && arrow.relevance > Relevance::Idle;
+        let has_tags = (is_program(&self.input.world) || self.is_sparse()) && arrow.relevance > Relevance::Idle;
         let tag =
             |serial: u32| has_tags.then(|| short_tag(recording, self.outline, serial, self.input.event)).flatten();
         let is_alike = |(serial, other): &(u32, &MessageRow)| {
@@ -404,7 +408,9 @@ impl<'a> Labeler<'a> {
             |(serial, other): &(u32, &MessageRow)| other.kind == row.kind && fields(*serial) == fields(arrow.serial);
         let is_repeated = || !must_stay && others.is_empty() && self.is_watched() && labeled.iter().any(is_copy);
         let label = if is_full && !is_repeated() {
-            self.full_label(arrow, &name, &others, (is_decisive, must_stay))
+            let is_new = arrow.relevance == Relevance::New && self.is_watched();
+            let to = is_new.then(|| receiver_tag(recording, self.outline, arrow.serial, self.input.event)).flatten();
+            self.full_label(arrow, &(name.clone() + &to.unwrap_or_default()), &others, (is_decisive, must_stay))
         } else {
             None
         };

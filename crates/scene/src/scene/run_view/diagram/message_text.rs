@@ -64,6 +64,16 @@ pub fn short_tag(recording: &Recording, outline: &Outline, serial: u32, event: u
     Some(first.into_iter().map(|(text, _)| text).collect::<String>()).filter(|tag| tag.chars().count() <= MAX_TAG_CHARS)
 }
 
+/// " to B" if the same step sent this kind of message to other processes too, but with other key fields.
+pub fn receiver_tag(recording: &Recording, outline: &Outline, serial: u32, event: u32) -> Option<String> {
+    let (row, fields) = (recording.message(serial)?, |serial| key_fields(recording, outline, serial, event));
+    let is_sibling = |other| recording.message(other).is_some_and(|it| it.kind == row.kind && it.id.to != row.id.to);
+    let mut siblings = recording.sent_between(row.sent, row.sent).filter(|other| is_sibling(*other)).peekable();
+    siblings.peek()?;
+    // Equal messages share a label, which then has no single receiver.
+    siblings.all(|other| fields(other) != fields(serial)).then(|| format!(" to {}", row.id.to))
+}
+
 /// What may follow the name of a landmark's message, the longest first, as in "(1, C) · value 2" and "(1, C)".
 pub fn landmark_tags(fields: &[LabelPart]) -> Vec<String> {
     let (mut tags, mut tag) = (Vec::new(), String::new());

@@ -1,4 +1,4 @@
-//! Finds the messages that explain how a run got to the current step. Their arrows never fade.
+//! Finds the messages that explain how a run got to the current step. Their arrows fade only in a thick tangle.
 
 use crate::model::IndicationKind;
 use crate::scene::input::palette::Palette;

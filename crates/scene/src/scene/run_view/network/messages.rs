@@ -154,9 +154,13 @@ impl Network<'_> {
         let link = layout.link(row.id.from, row.id.to);
         let along = (link.to - link.from).unit();
         let way = link.inset(outer + 0.5 * (along.x.abs() * (size.x - size.y) + size.y) + 2.0);
-        // At a paused step, even a wide capsule must not cover its link or the arrow on it. In a mesh, however, it
-        // would end up on the next link.
-        let stays_clear = self.options.clock.is_none() && self.shape.is_some() && size.x > size.y;
+        // At a paused step, even a wide capsule must not cover its link or the arrow on it. Where links cross,
+        // however, it would end up on the next one.
+        let has_room = match &self.shape {
+            Some(Shape::Ring(ring)) => ring.one_way || self.is_just_sent(row),
+            shape => shape.is_some(),
+        };
+        let stays_clear = self.options.clock.is_none() && has_room && size.x > size.y;
         let aside = match () {
             () if stays_clear => 0.5 * (along.y.abs() * (size.x - size.y) + size.y) + 6.0 * layout.scale(),
             () if layout.is_crowd => 0.0,
@@ -242,7 +246,11 @@ impl Network<'_> {
     /// The room that the messages take in the picture at rest. The dots among a crowd don't count.
     pub(super) fn resting_capsules(&self) -> Vec<Rect> {
         let placed = self.place_at_rest(&self.flights_at(0.0, 0.0));
-        placed.iter().filter(|it| it.text.is_some() || !self.layout.is_crowd).map(|it| it.area.inflate(10.0)).collect()
+        let with_arrow = |it: &Placed| {
+            let ahead = it.way.direction(it.flight.progress).unit() * (8.0 * self.layout.scale());
+            it.area.moved(ahead).inflate(14.0 * self.layout.scale())
+        };
+        placed.iter().filter(|it| it.text.is_some() || !self.layout.is_crowd).map(with_arrow).collect()
     }
 
     /// Capsules look for room in the picture at rest. During a step they glide there and back, so that they don't jump.
@@ -313,7 +321,7 @@ impl Network<'_> {
                 self.labels.block(area);
             }
             let size = if text.is_some() { pt(area.w, area.h) } else { pt(10.0, 10.0) * scale };
-            if self.is_just_sent(&flight.row) {
+            if self.is_just_sent(&flight.row) || flight.is_current && flight.stage == Stage::Moving {
                 let halo = Rect::centred(area.centre(), size.x, size.y).inflate(5.0 * scale);
                 list.rect(halo, 0.5 * halo.h, Some(Fill::Solid(Tone::Selection)), None);
                 self.explain(Symbol::ThisStep);

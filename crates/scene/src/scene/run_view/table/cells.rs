@@ -6,7 +6,7 @@ use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontWeight};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::run_view::geometry::MAX_LANES;
-use crate::scene::run_view::rich_text::{Span, TextBlock};
+use crate::scene::run_view::rich_text::{Span, TextBlock, text_width};
 use crate::scene::run_view::sizes::Sizes;
 use crate::sim::{CellItem, StateCell};
 
@@ -125,8 +125,9 @@ fn wrapped_by_entry(spans: &[Span], width: f32) -> TextBlock {
 /// Writes the cell in the largest type that fits, with its old value under it or after it if there is room.
 fn text(cell: &TableCell, name: &str, room: Room, sizes: &Sizes, anchor: Anchor) -> CellPicture {
     let inner = (room.0 - 2.0 * PADDING.x, room.1 - 2.0 * PADDING.y);
-    let is_short = matches!(&cell.content, StateCell::Value(item) if item.value.chars().count() <= MAX_LARGE_CHARS);
     let weight = if cell.was.is_some() { FontWeight::Strong } else { FontWeight::Label };
+    let is_short = matches!(&cell.content, StateCell::Value(item) if item.value.chars().count() <= MAX_LARGE_CHARS
+        && text_width(&item.value, sizes.value().weight(weight)) <= inner.0 + 0.01);
     let fonts = [is_short.then(|| sizes.value()), Some(sizes.body()), Some(sizes.small())];
     let spans = |font: Font| {
         let name = (!name.is_empty()).then(|| Span::new(format!("{name}  "), sizes.label(), Tone::Ink1));
