@@ -14,7 +14,8 @@ impl Appearance for Echo {
         .plain_role("node")
         .columns(&[
             StateColumn::new("parent"),
-            StateColumn::new("missing").shown_as("waiting for").short("waiting"),
+            // Not named after its variable, or the legend could call the parent arrows of another wave “missing”.
+            StateColumn::new("waiting for").short("waiting"),
             StateColumn::new("total").note("nodes counted"),
         ])
         .messages(&[
@@ -27,6 +28,7 @@ impl Appearance for Echo {
             ("wave of", "the initiator of the wave that is shown"),
             ("parent", "the sender of its first WAVE"),
             ("missing", "the neighbors that it hasn’t heard from"),
+            ("waiting for", "the neighbors that it hasn’t heard from"),
             ("total", "the nodes counted in its subtree"),
         ]);
 
@@ -50,7 +52,7 @@ impl Appearance for Echo {
         };
         StateRow::new(role)
             .cell("parent", cell(|wave| StateCell::or_none(wave.parent).to_string()))
-            .cell("missing", cell(|wave| StateCell::list(&wave.missing).to_string()))
+            .cell("waiting for", cell(|wave| StateCell::list(&wave.missing).to_string()))
             .cell("total", cell(|wave| wave.total.to_string()))
     }
 
@@ -68,11 +70,10 @@ impl Appearance for Echo {
         Role { name, style }
     }
 
-    /// The network with the spanning tree of one wave: the one shown at the process that handled the last event.
+    /// The network with the spanning tree of one wave: the one that the last event belongs to.
     fn shape(view: &GlobalState<'_, Self>) -> Option<Shape> {
-        let touched_wave = view.touched().and_then(|(_, state)| state.shown_wave());
-        let chosen_wave = touched_wave.or_else(|| view.live().find_map(|(_, state)| state.shown_wave()));
-        let root = chosen_wave.map_or(ProcessId(0), |(initiator, _)| *initiator);
+        let mut states = view.touched().into_iter().chain(view.live());
+        let root = states.find_map(|(_, state)| *state.latest_initiator).unwrap_or(ProcessId(0));
         let wave = |process| view.process(process).and_then(|state: &Self| state.waves.get(&root));
         let is_parent = |child, parent| wave(child).is_some_and(|wave: &Wave| wave.parent == Some(parent));
         let graph = view.options().graph.iter().zip(ProcessId::all(view.count()));

@@ -25,6 +25,8 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Echo {
     waves: Map<ProcessId, Wave>,
+    /// Initiator of the wave that this process last worked on, so that the network view can draw that wave.
+    latest_initiator: Unhashed<Option<ProcessId>>,
 }
 
 /// Part of a process in a wave, with the variables of the pseudocode.
@@ -138,6 +140,7 @@ impl Echo {
     fn spread_wave(&mut self, initiator: ProcessId, parent: Option<ProcessId>, ctx: &mut Ctx<'_>) {
         let neighbours = &ctx.options().graph[ctx.me().index()];
         let missing = neighbours.iter().copied().collect();
+        self.latest_initiator.0 = Some(initiator);
         self.waves.insert(initiator, Wave { parent, missing, total: 1, is_over: false });
         let others = neighbours.iter().copied().filter(|neighbour| Some(*neighbour) != parent);
         ctx.send_all(others, &Message::Wave { initiator });
@@ -155,6 +158,7 @@ impl Echo {
         }
         let Some(wave) = self.waves.get_mut(&initiator) else { return };
         ctx.step(label::HEAR);
+        self.latest_initiator.0 = Some(initiator);
         wave.total += total;
         if !(is_new && ctx.options().parent_too) {
             wave.missing.remove(&from);

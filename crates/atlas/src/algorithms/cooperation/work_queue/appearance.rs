@@ -84,7 +84,7 @@ impl Appearance for WorkQueue {
                 StateRow::new("worker")
                     .note(self.role().name)
                     .cell("task", lease.unwrap_or_else(|| StateCell::value("none")))
-                    .cell("on its disk", StateCell::list(&local_tasks))
+                    .cell("on its disk", StateCell::list(local_tasks.iter().map(|id| format!("task {id}"))))
             }
         }
     }

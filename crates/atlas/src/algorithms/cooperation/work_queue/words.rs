@@ -149,7 +149,7 @@ fn storage(step: &Step<'_>, before: &Storage) -> Option<Narration> {
         let headline = format!("{me} accepts {from}’s PUT and makes the payment for task {task}.");
         let reason = "Storing a task’s first output triggers a payment. The payment can’t be undone, so it \
                       must happen only once.";
-        return Some(about(task, headline, reason).key(format!("Task {task} stored")).caption("pays"));
+        return Some(about(task, headline, reason).key(format!("Task {task} stored")).caption("stores output"));
     };
     Some(if step.ran_line(label::REFUSE) {
         let reason = format!("{me} already has an output with token {known}, so {from}’s lease must have expired.");

@@ -15,7 +15,7 @@ impl Appearance for ChangRoberts {
         .columns(&[
             StateColumn::new("id").shown_as("ID"),
             StateColumn::new("leader").note("its ID"),
-            StateColumn::new("sent").note("ELECTIONs").optional(),
+            StateColumn::new("sent").note("how many").optional(),
         ])
         .messages(&[
             MessageLabel::new("ELECTION", "ID {id}").capsule("id").phase(words::ELECTION),
@@ -28,8 +28,7 @@ impl Appearance for ChangRoberts {
             ("leader", "the ID of the winner"),
             ("sent", "ELECTIONs sent in the current election"),
         ])
-        .scenarios(&[ScenarioView::of(&["furthest-start", "best-case", "worst-case", "forget-participant"])
-            .columns(&["id", "leader", "sent"])]);
+        .scenarios(&[ScenarioView::of(&["best-case", "worst-case"]).columns(&["id", "leader", "sent"])]);
 
     fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
         let mut row = StateRow::new(match self.leader {

@@ -15,7 +15,7 @@ impl Appearance for CentralServerMutex {
         .playground(PlaygroundSpec::new().in_turn().every(5))
         .columns(&[
             StateColumn::new("state"),
-            StateColumn::new("holder").note("has the lock"),
+            StateColumn::new("holder").note("on record"),
             StateColumn::new("queue").note("waiting clients").queue(),
         ])
         .messages(&[

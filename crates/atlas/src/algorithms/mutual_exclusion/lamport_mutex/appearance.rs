@@ -14,14 +14,14 @@ impl Appearance for LamportMutex {
         .playground(PlaygroundSpec::new().in_turn().every(5))
         .columns(&[
             StateColumn::new("queue").shown_as("request queue").short("queue").note("by (clock, ID)").queue(),
-            StateColumn::new("Heard from").shown_as("heard from").note("later timestamp").counts(&["ACK"]),
+            StateColumn::new("Heard from").shown_as("heard from").note("higher clock").counts(&["ACK"]),
             StateColumn::new("state"),
             StateColumn::new("clock"),
         ])
         .messages(&[
             MessageLabel::new("REQUEST", "{stamp}").phase(REQUESTING),
             MessageLabel::new("ACK", "{stamp}").phase(words::COLLECTING).reply(),
-            MessageLabel::new("RELEASE", "{stamp}").phase(RELEASING),
+            MessageLabel::new("RELEASE", "sent at {stamp}").phase(RELEASING),
         ])
         .phases(&[&[REQUESTING, words::COLLECTING, CRITICAL_SECTION, RELEASING]])
         .meanings(&[

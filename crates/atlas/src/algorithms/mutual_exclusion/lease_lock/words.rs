@@ -140,12 +140,12 @@ fn storage(step: &Step<'_>, before: &Storage, after: &Storage) -> Option<Narrati
         let reason = if token < highest {
             unfenced
         } else {
-            format!("{me} hasn’t recorded any token higher than {token}, so it accepts the write.")
+            format!("{me} hasn’t recorded any token higher than {from}’s, so it accepts the write.")
         };
         let stale = if token < highest { format!(" despite its stale token, {token},") } else { String::new() };
         Narration::new(format!("{me} accepts {from}’s WRITE{stale} and stores the value {value} in the file."), reason)
             .key(format!("{from} writes {value}"))
-            .caption(format!("stores {value}"))
+            .caption(format!("stores value {value}"))
     } else {
         let reason = if before.write_tokens.contains(&token) {
             format!("Token {token} has already been used for a write, so {me} records nothing new.")
@@ -240,7 +240,7 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
                 ),
             )
             .phase(RELEASING)
-            .caption(format!("wrote {value}"))
+            .caption(format!("wrote value {value}"))
         }
     })
 }

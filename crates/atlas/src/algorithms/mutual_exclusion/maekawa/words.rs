@@ -144,7 +144,7 @@ fn request(step: &Step<'_>, before: &Maekawa, theirs: LamportTimestamp) -> Narra
         };
         Narration::new(
             queues(&action),
-            format!("Request {timestamp} replaces {displaced}’s request at the head of the queue. {reason}"),
+            format!("Request {timestamp} has priority, so it is queued ahead of {displaced}’s. {reason}"),
         )
         .key(format!("{displaced} displaced"))
         .caption(if step.ran_line(label::DISPLACE) { "" } else { "no FAILED" })

@@ -90,7 +90,8 @@ fn request(step: &Step<'_>, before: &Raymond) -> Narration {
              queue."
         )
     };
-    Narration::new(format!("{queues} but doesn’t send any messages."), reason)
+    let action = if step.sender().is_some() { "forward it" } else { "send a REQUEST" };
+    Narration::new(format!("{queues} but doesn’t {action}."), reason)
         .phase(AWAITING_TOKEN)
         .key(format!("{} queued", step.sender().unwrap_or(me)))
 }
@@ -133,7 +134,8 @@ fn handover(step: &Step<'_>, next: ProcessId) -> Narration {
         None => Narration::new(
             format!("{action}."),
             format!(
-                "{me}’s holder variable now points to {next}. Whenever the token crosses an edge, the pointer on that edge is reversed, so the pointers always lead to the token."
+                "{next} was first in {me}’s request queue. {me}’s holder variable now points to {next}, so it still \
+                 leads toward the token."
             ),
         ),
     };

@@ -6,6 +6,8 @@ use crate::algorithms::mutual_exclusion::words::{
 };
 use crate::algorithms::words::names;
 
+pub(super) const KEEPING_TOKEN: &str = "Keep token";
+
 type Step<'a> = StepView<'a, SuzukiKasami>;
 
 const KEEPS_COPY: &str = "The sender should give up the token, but that rule is disabled, so it keeps a copy.";
@@ -74,7 +76,7 @@ fn leaving(step: &Step<'_>) -> Option<Narration> {
     };
     let Some((next, _)) = handover else {
         let reason = format!("{recorded}As far as {me} knows, no other process is waiting.");
-        return Some(exit(me, PASSING_TOKEN, format!("{me} leaves the critical section and keeps the TOKEN."), reason));
+        return Some(exit(me, KEEPING_TOKEN, format!("{me} leaves the critical section and keeps the TOKEN."), reason));
     };
     let reason = if step.after.token.is_some() {
         KEEPS_COPY.to_owned()

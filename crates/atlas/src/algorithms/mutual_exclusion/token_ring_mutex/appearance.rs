@@ -18,7 +18,7 @@ impl Appearance for TokenRingMutex {
             StateColumn::new("Timeout").shown_as("timeout").note("for the token").timer(&["token"]),
         ])
         .messages(&[MessageLabel::new("TOKEN", "")])
-        .phases(&[&[AWAITING_TOKEN, CRITICAL_SECTION, PASSING_TOKEN]])
+        .phases(&[&[AWAITING_TOKEN, CRITICAL_SECTION, PASSING_TOKEN], &[words::KEEPING_TOKEN]])
         .meanings(&[("state", "whether the process wants or holds the lock"), ("token", "whether it has the token")]);
 
     fn role(&self) -> Role {

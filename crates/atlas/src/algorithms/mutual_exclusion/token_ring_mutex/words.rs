@@ -4,6 +4,8 @@ use super::*;
 use crate::algorithms::mutual_exclusion::words::{AWAITING_TOKEN, PASSING_TOKEN, entry, exit, refusal, restart, wish};
 use crate::algorithms::words::timer_duration;
 
+pub(super) const KEEPING_TOKEN: &str = "Keep token";
+
 type Step<'a> = StepView<'a, TokenRingMutex>;
 
 pub fn narrate(step: &Step<'_>) -> Option<Narration> {
@@ -93,6 +95,8 @@ fn arrival(step: &Step<'_>, next: Option<ProcessId>) -> Narration {
             "An idle process should pass the token on, but that rule is disabled. The other processes have no way \
              to request the token.",
         )
+        .scope("Idle token")
+        .phase(KEEPING_TOKEN)
         .key(format!("{me} keeps token"))
         .caption("keeps it"),
         (false, Some(next)) if step.after.state == State::Held => {

@@ -45,7 +45,11 @@ impl Appearance for ConsistentHashing {
     fn state_row(&self, _: &LocalEnv, options: &Options) -> StateRow {
         let positions: Vec<u32> =
             self.ring.tokens().filter(|token| token.node == self.me).map(|token| token.place).collect();
-        let row = if positions.is_empty() { StateRow::new("node").note("not a member") } else { StateRow::new("node") };
+        let row = match self.ring.nodes().iter().position(|node| *node == self.me) {
+            None => StateRow::new("node").note("not a member"),
+            Some(index) if options.modulo => StateRow::new("node").note(format!("remainder {index}")),
+            Some(_) => StateRow::new("node"),
+        };
         let tokens = match positions.len() {
             count @ 4.. => StateCell::noted(count, "virtual nodes"),
             _ => StateCell::list(positions),
@@ -81,10 +85,13 @@ impl Appearance for ConsistentHashing {
         };
         let keys = view.live().flat_map(|(owner, state)| state.keys.iter().map(move |key| (*key, owner)));
         let key = |(position, owner)| RingKey { position, owner: Some(owner), is_sought: false };
+        // A key that no node stores, such as one in flight, still has a position.
+        let unstored = view.ghost().keys.iter().filter(|key| view.live().all(|(_, state)| !state.keys.contains(key)));
+        let unstored = unstored.map(|&position| RingKey { position, owner: None, is_sought: true });
         Some(Shape::Ring(RingShape {
             position_count: RING_SIZE,
             nodes: ring.tokens().map(node).collect(),
-            keys: keys.map(key).collect(),
+            keys: keys.map(key).chain(unstored).collect(),
             ..RingShape::default()
         }))
     }

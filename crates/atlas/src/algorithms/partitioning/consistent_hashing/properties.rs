@@ -8,7 +8,7 @@ use crate::sim::prelude::*;
 /// newcomer, as (from, to).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
-    keys: Set<u32>,
+    pub(super) keys: Set<u32>,
     needless_move: Option<(ProcessId, ProcessId)>,
 }
 

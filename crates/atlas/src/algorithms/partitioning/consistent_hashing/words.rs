@@ -95,7 +95,7 @@ fn ownership_rule(state: &ConsistentHashing, key: u32) -> String {
              belongs to {owner}."
         ),
         Some(token) if token.place < key => format!(
-            "No node has a position as high as {key}, so the search wraps around past 0. The first node clockwise is \
+            "No node has a position as high as {key}, so the search wraps around to the lowest node, \
              {owner}, at position {}.",
             token.place
         ),

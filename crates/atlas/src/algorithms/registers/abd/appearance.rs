@@ -16,8 +16,8 @@ impl Appearance for Abd {
             StateColumn::new("rid").shown_as("request ID").short("request").optional(),
         ])
         .messages(&[
-            MessageLabel::new("READ", "request {rid}").phase(words::QUERYING),
-            MessageLabel::new("VALUE", "{val} · timestamp {ts} · request {rid}").phase(words::QUERYING).reply(),
+            MessageLabel::new("READ", "").phase(words::QUERYING),
+            MessageLabel::new("VALUE", "{val} · timestamp {ts} · request ID {rid}").phase(words::QUERYING).reply(),
             MessageLabel::new("WRITE", "{val} · timestamp {ts}").phase(words::WRITING),
             MessageLabel::new("ACK", "").phase(words::WRITING).reply(),
         ])
@@ -31,7 +31,7 @@ impl Appearance for Abd {
             ("acks", "the replicas that have sent ACK"),
         ])
         .scenarios(&[
-            ScenarioView::of(&["any-reply"]).columns(&["val", "ts", "rid", "replies"]),
+            ScenarioView::of(&["any-reply"]).columns(&["val", "rid", "replies", "acks"]),
             ScenarioView::of(&["read-one-write-all", "quorums-apart"])
                 .parameters(&[("read-quorum", "R"), ("write-quorum", "W")]),
         ]);

@@ -103,6 +103,9 @@ fn in_operation(step: &Step<'_>, request: Request, narration: Narration) -> Narr
             Some(pair) if request == Request::Read && narration.caption.is_empty() => {
                 narration.phase(WRITING).caption(format!("writes back {}", pair.value))
             }
+            Some(pair) if step.after.stable.pair == pair && narration.caption.is_empty() => {
+                narration.phase(WRITING).caption(format!("stores {}", pair.value))
+            }
             _ => narration.phase(WRITING),
         },
         (None, _) => narration,

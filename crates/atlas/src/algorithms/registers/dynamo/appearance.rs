@@ -122,7 +122,12 @@ impl Appearance for Dynamo {
     }
 
     fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
-        let labeled = |version: &Version| format!("{} ({})", display_value(&version.value), version_note(version));
+        let labeled = |version: &Version| {
+            // A context with several entries doesn't fit on an arrow.
+            let note = version_note(version);
+            let note = if note.contains(',') { version.dot.to_string() } else { note };
+            format!("{} ({note})", display_value(&version.value))
+        };
         let shown = |(name, value): (&'static str, Value)| match (value, message.versions()) {
             (Value::Nothing, _) => None,
             (Value::List(_), Some(versions)) => {

@@ -132,7 +132,7 @@ fn request(step: &Step<'_>, command: &Command, before: &Server, after: &Server) 
         .phase(REPLYING)
     } else if step.ran_line(label::REPLY) {
         Narration::new(
-            format!("{me} replies to {client} before it sends an UPDATE to {backups}."),
+            format!("{me} replies to {client} without waiting for its UPDATE to reach {backups}."),
             "With asynchronous replication, the client doesn’t wait for the backups, but a failover can lose an acknowledged write.",
         )
         .phase(REPLYING)

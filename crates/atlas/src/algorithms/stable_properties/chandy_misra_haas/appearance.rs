@@ -17,7 +17,7 @@ impl Appearance for ChandyMisraHaas {
         ]))
         .columns(&[
             StateColumn::new("waits for"),
-            StateColumn::new("owes").shown_as("waited on by").short("waiters"),
+            StateColumn::new("owes").shown_as("owes GRANT").short("owes"),
             StateColumn::new("seen").shown_as("probes seen").short("seen"),
         ])
         .messages(&[

@@ -51,8 +51,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         (StepCause::Timer { timer: Timer::GrantDue, .. }, _) => Narration::new(
             format!("{me} finishes using its resource and sends a GRANT to {}.", names(&step.before?.owes)),
             format!(
-                "{me} isn’t blocked, so it can release the resource. From its point of view, no process is \
-                 waiting for it anymore."
+                "{me} isn’t blocked, so it can release the resource. Each requester keeps waiting until its \
+                 GRANT arrives."
             ),
         )
         .key(format!("{me} grants"))
