@@ -287,3 +287,18 @@ fn among_few_arrows_an_old_message_keeps_its_short_key() {
     let list = Watched::new("remote-call", "forgotten-number").at(8, LAPTOP).list;
     assert!(texts(&list).contains("RESULT #1"), "{}", texts(&list));
 }
+
+#[test]
+fn a_lost_message_is_shown_under_the_operation_that_sent_it() {
+    let shown = texts(&Watched::new("ramp-fast", "crash-between-commits").at(9, LAPTOP).list);
+    assert!(shown.contains("C’s transaction") && !shown.contains("D’s transaction"), "{shown}");
+}
+
+#[test]
+fn filling_an_empty_slot_does_not_repeat_the_other_slots() {
+    let run = first_run("bracha-broadcast");
+    for event in 1..20 {
+        let shown = texts(&run.at(event, LAPTOP).list);
+        assert!(!shown.contains("was ("), "{shown}");
+    }
+}

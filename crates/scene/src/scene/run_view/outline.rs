@@ -162,7 +162,7 @@ impl Outline {
         self.step(event).map(|step| step.phases.clone()).unwrap_or_default()
     }
 
-    /// The phases to draw. An ignored message from another scope names that scope, and advances none of its phases.
+    /// The phases to draw. An ignored or lost message from another scope names that scope, but none of its phases.
     pub(super) fn drawn_phases(&self, event: u32) -> PhaseStrip {
         self.step(event).and_then(|step| step.ignored_phases.clone()).unwrap_or_else(|| self.phases(event))
     }
@@ -218,6 +218,10 @@ impl Outline {
         // In a live run, the strip would flicker.
         let is_aside = is_routine && row.has(flags::IGNORED) && !self.choice.is_live;
         let own = is_aside.then(|| self.phases_after(recording, row, &narration, phases.clone()));
+        // A message that is lost or delayed still belongs to the operation that sent it.
+        let stopped = recording.message(row.message).filter(|_| row.kind != EventKind::Deliver && !self.choice.is_live);
+        let sent = stopped.filter(|_| narration.scope.is_empty()).and_then(|message| self.step(message.sent));
+        let own = own.or_else(|| Some(sent.filter(|sent| !sent.is_routine)?.phases.clone()));
         let ignored_phases = own.filter(|own| own.scope != phases.scope).map(|own| PhaseStrip { current: "", ..own });
         let timestamp = own_stamp(recording, event).map(|(_, text)| text);
         let read = |process: ProcessId| {

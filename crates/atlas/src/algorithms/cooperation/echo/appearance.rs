@@ -14,8 +14,7 @@ impl Appearance for Echo {
         .plain_role("node")
         .columns(&[
             StateColumn::new("parent"),
-            // Not named after its variable, or the legend could call the parent arrows of another wave “missing”.
-            StateColumn::new("waiting for").short("waiting"),
+            StateColumn::new("missing").shown_as("waiting for").short("waiting"),
             StateColumn::new("total").note("nodes counted"),
         ])
         .messages(&[
@@ -28,7 +27,6 @@ impl Appearance for Echo {
             ("wave of", "the initiator of the wave that is shown"),
             ("parent", "the sender of its first WAVE"),
             ("missing", "the neighbors that it hasn’t heard from"),
-            ("waiting for", "the neighbors that it hasn’t heard from"),
             ("total", "the nodes counted in its subtree"),
         ]);
 
@@ -52,7 +50,7 @@ impl Appearance for Echo {
         };
         StateRow::new(role)
             .cell("parent", cell(|wave| StateCell::or_none(wave.parent).to_string()))
-            .cell("waiting for", cell(|wave| StateCell::list(&wave.missing).to_string()))
+            .cell("missing", cell(|wave| StateCell::list(&wave.missing).to_string()))
             .cell("total", cell(|wave| wave.total.to_string()))
     }
 

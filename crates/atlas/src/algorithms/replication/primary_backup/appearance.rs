@@ -36,7 +36,6 @@ impl Appearance for PrimaryBackup {
             ("latest view", "the highest view number it has seen"),
             ("acknowledged", "whether the primary has confirmed the view"),
             ("complete", "the servers known to have the full state"),
-            ("heard from", "the servers heard from recently"),
             ("up", "the servers heard from recently"),
             ("length", "the length of the backup’s log"),
             ("number", "the client’s request number"),
@@ -68,7 +67,7 @@ impl Appearance for PrimaryBackup {
                     .pair("view", view.map_or(StateCell::value("none"), |view| StateCell::noted(view.number, note)))
                     .pair("primary", StateCell::or_none(view.map(|view| view.primary)))
                     .pair("backups", view.map(|view| StateCell::list(&view.backups)))
-                    .pair("heard from", StateCell::list(&service.up))
+                    .pair("up", StateCell::list(&service.up))
             }
             Self::Client { client, view } => {
                 client_row(client).pair("primary", StateCell::or_none(view.as_ref().map(|view| view.primary)))

@@ -104,7 +104,7 @@ impl Network<'_> {
         if columns.iter().any(|column| column.name == "eager") { "eager link" } else { "tree link" }
     }
 
-    /// What the arrowheads on links mean. In a tree, that is the first column in which the one end names the other.
+    /// What the arrowheads on links mean. In a tree, that is `parent` or a column in which one end names the other.
     fn pointer_name(&self, (from, to): Ends) -> &'static str {
         let Some(Shape::Tree(_)) = self.shape else { return "successor" };
         let mut variables = self.input.world.variables(from);
@@ -113,7 +113,7 @@ impl Network<'_> {
             value => *value == Value::Process(to),
         });
         let mut names = self.input.world.algorithm().view_spec().columns.iter().map(|column| column.name);
-        names.find(|name| variables.iter().any(|variable| variable.name == *name)).unwrap_or("parent")
+        names.find(|name| *name == "parent" || variables.iter().any(|variable| variable.name == *name)).unwrap_or("parent")
     }
 
     /// The links that are drawn: those of the layout, and any other one that is in use, selected, or faulty.

@@ -67,7 +67,7 @@ pub fn cell_picture(cell: &TableCell, name: &str, room: Room, sizes: &Sizes, anc
 pub fn was_text(cell: &TableCell) -> Option<String> {
     let was = match cell.was.as_ref()? {
         StateCell::Blank | StateCell::Quorum { .. } => return None,
-        StateCell::Slots(items) if items.iter().any(|item| item.value.is_empty()) => return None,
+        StateCell::Slots(items) if items.iter().any(|item| matches!(&*item.value, "" | "–")) => return None,
         StateCell::Value(item) | StateCell::Gauge(item, _) => item.value.clone(),
         // A note such as “needs A1” would run into the word “was”.
         StateCell::Queue(items) if items.len() == 1 && cell.content.items().len() != 1 => items[0].value.clone(),
