@@ -29,7 +29,8 @@ impl Appearance for Bracha {
             ("sentReady", "the value of its own READY"),
             ("echoes", "the value in each process’s ECHO"),
             ("readies", "the value in each process’s READY"),
-        ]);
+        ])
+        .scenarios(&[ScenarioView::of(&["no-ready"]).columns(&["echoes", "delivered"])]);
 
     fn role(&self) -> Role {
         let (name, style) = match (self.delivered, self.sent_ready) {

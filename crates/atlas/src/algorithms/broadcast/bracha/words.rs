@@ -72,8 +72,8 @@ fn receipt(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
             (
                 "",
                 format!(
-                    "{me} now has the {ready_quorum} READYs for {m} that it needs (2f + 1). At least {} of them must \
-                     be from correct processes, which send the same READY to every process.",
+                    "{me} now has the {ready_quorum} READYs for {m} that it needs (2f + 1, with f = {faulty}). At \
+                     least {} of them must be from correct processes, which send the same READY to every process.",
                     faulty + 1
                 ),
             )

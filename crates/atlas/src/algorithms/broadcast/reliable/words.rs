@@ -37,6 +37,10 @@ fn arrival<P: Payload>(step: &StepView<'_, Reliable<P>>, message: &str, key: Bro
     if step.ignore_reason().is_some() {
         let mut narration = Narration::routine(format!("{me} ignores {message} because it has already delivered {m}."));
         narration.reason = match step.sender() {
+            Some(from) if from != origin && step.after.detector.is_some() => format!(
+                "{from} relayed {m} because it suspected that {origin} had crashed. {me} doesn’t need this copy and \
+                 must not deliver {m} twice."
+            ),
             Some(from) if from != origin => format!(
                 "{from} can’t tell which processes are missing {m}, so it relays the message to all of them. {me} \
                  doesn’t need this copy and must not deliver {m} twice."

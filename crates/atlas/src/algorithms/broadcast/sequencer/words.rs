@@ -31,7 +31,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                     format!("{me} receives {} in a DATA message and holds it back.", broadcast_name(data.key)),
                     "The message can’t be delivered until the sequencer’s ORDER message gives it a sequence \
                      number.",
-                ),
+                )
+                .caption(format!("holds {}", broadcast_name(data.key))),
             }
         }
         StepCause::Message { message: Message::Order { place, key }, .. }

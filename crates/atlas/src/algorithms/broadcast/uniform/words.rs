@@ -135,6 +135,6 @@ fn suspicion(step: &Step<'_>) -> Option<Narration> {
     Some(
         Narration::new(format!("{me}’s failure detector times out and suspects {suspected}."), reason)
             .key("Suspicion")
-            .caption("suspects"),
+            .caption(if suspected.contains(' ') { "suspects".to_owned() } else { format!("suspects {suspected}") }),
     )
 }

@@ -19,9 +19,17 @@ impl Appearance for Merkle {
         .columns(&[
             StateColumn::new("root").shown_as("root hash").short("root"),
             StateColumn::new("store").note("key:version"),
-            StateColumn::new(LEVELS[1]).shown_as("level 1").note("keys 0–15, 16–31").optional(),
-            StateColumn::new(LEVELS[2]).shown_as("level 2").note("keys 0–7, 8–15, etc.").optional(),
-            StateColumn::new(LEVELS[3]).shown_as("level 3").note("keys 0–3, 4–7, etc.").optional(),
+            StateColumn::new(LEVELS[1]).shown_as("level 1 hashes").short("level 1").note("keys 0–15, 16–31").optional(),
+            StateColumn::new(LEVELS[2])
+                .shown_as("level 2 hashes")
+                .short("level 2")
+                .note("keys 0–7, 8–15, etc.")
+                .optional(),
+            StateColumn::new(LEVELS[3])
+                .shown_as("level 3 hashes")
+                .short("level 3")
+                .note("keys 0–3, 4–7, etc.")
+                .optional(),
         ])
         .messages(&[
             MessageLabel::new("NODES", "{ranges}"),
@@ -41,6 +49,7 @@ impl Appearance for Merkle {
         .scenarios(&[
             ScenarioView::of(&["one-key-differs", "no-difference", "no-versions"]).starts_at(17),
             ScenarioView::of(&["one-key-differs"]).columns(&["root", "store", LEVELS[1], LEVELS[2]]),
+            ScenarioView::of(&["lost-answer"]).columns(&["root", "store", LEVELS[1]]),
         ]);
 
     fn role(&self) -> Role {
@@ -62,16 +71,16 @@ impl Appearance for Merkle {
                 let ranges = match nodes[..] {
                     [(tree::ROOT, hash)] => format!("root hash {}", short_hash(hash)),
                     [(left, _), (right, _)] => {
-                        format!("keys {}, {}", words::range_text(left), words::range_text(right))
+                        format!("hashes of {}, {}", words::range_text(left), words::range_text(right))
                     }
                     _ => format!("{} hashes", nodes.len()),
                 };
                 vec![("ranges", Value::text(ranges)), ("nodes", nodes_value(nodes))]
             }
             Message::Leaf { range, entries } => {
-                vec![("range", range.to_value()), ("entries", Value::text(entries_text(entries)))]
+                vec![("range", range.to_value()), ("entries", sent_entries_value(entries))]
             }
-            Message::Newer(entries) => vec![("entries", Value::text(entries_text(entries)))],
+            Message::Newer(entries) => vec![("entries", sent_entries_value(entries))],
             Message::Same => Vec::new(),
         }
     }
@@ -98,6 +107,10 @@ impl Appearance for Merkle {
 
 fn entries_text(entries: &Store) -> String {
     StateCell::list(entries.iter().map(|(key, (number, _))| format!("{key}:v{number}"))).to_string()
+}
+
+fn sent_entries_value(entries: &Store) -> Value {
+    Value::text(if entries.is_empty() { "no keys".to_owned() } else { entries_text(entries) })
 }
 
 /// First four hexadecimal digits of a hash, for display.

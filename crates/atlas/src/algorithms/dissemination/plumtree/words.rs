@@ -65,7 +65,7 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
     Some(match message {
         Message::Gossip { data, .. } if step.ran_line(label::PRUNE) => Narration::new(
             format!("{me} receives a duplicate of message {} from {from} and replies with PRUNE.", broadcast_name(data.key)),
-            format!("The message already reached {me} by another path, so this link isn’t needed in the spanning tree. {me} makes {from} a lazy peer."),
+            format!("{me} already has the message, so this link isn’t needed in the spanning tree. {me} makes {from} a lazy peer."),
         )
         .phase(PRUNING)
         .caption("prunes"),
@@ -83,7 +83,7 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
             let name = broadcast_name(data.key);
             let was_missing = step.before?.missing.contains_key(&data.key);
             let narration = Narration::new(
-                format!("{me} delivers message {name} from {from}{}.", forwarding(step)),
+                format!("{me} delivers message {name}{}.", forwarding(step)),
                 format!("This is the first copy of {name} to reach {me}, so the link from {from} belongs to the \
                          spanning tree."),
             );

@@ -43,8 +43,8 @@ impl Appearance for RumorMongering {
     }
 
     fn state_row(&self, _: &LocalEnv, options: &Options) -> StateRow {
-        let counts: Vec<u32> =
-            self.known.values().filter(|state| state.is_infective).map(|state| state.count).collect();
+        let infective = self.known.values().filter(|state| state.is_infective);
+        let counts: Vec<String> = infective.map(|state| words::count_text(state.count, options)).collect();
         StateRow::new(self.role().name)
             .cell("cnt", (!counts.is_empty()).then(|| StateCell::list(counts)))
             .cell("quiet rounds", options.pulls.then(|| StateCell::value(self.quiet_rounds)))

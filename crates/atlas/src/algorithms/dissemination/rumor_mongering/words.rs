@@ -26,7 +26,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         StepCause::Request(Request::Learn(rumor)) => Narration::new(
             format!("{me} gets the rumor r{rumor} from a client and becomes infective."),
             "An infective process gossips with other processes in every round until it loses interest in the rumor.",
-        ),
+        )
+        .caption(format!("starts r{rumor}")),
         StepCause::Request(Request::Delete(rumor)) if step.after.known.contains_key(rumor) => Narration::new(
             format!("{me} replaces r{rumor} with the death certificate †r{rumor}."),
             "The certificate spreads like any other rumor and overrides every old copy of the deleted rumor.",
@@ -52,10 +53,15 @@ fn with_final_count(step: &Step<'_>, narration: Narration) -> Narration {
     let options = &*step.after.options;
     let has_stopped = !dropped_items(step).is_empty() && step.after.infective_items().next().is_none();
     if has_stopped && !options.coin && !options.too_early {
-        narration.counts("cnt", StateCell::value(options.k))
+        narration.counts("cnt", StateCell::value(count_text(options.k, options)))
     } else {
         narration
     }
+}
+
+/// “2/4” if the process stops when its counter reaches k = 4, or else just “2”.
+pub(super) fn count_text(count: u32, options: &Options) -> String {
+    if options.coin || options.too_early { count.to_string() } else { format!("{count}/{}", options.k) }
 }
 
 /// “r1 and r2”, or “4 rumors” if there are many.
@@ -122,7 +128,7 @@ fn round(step: &Step<'_>) -> Narration {
             "In this run, a process pushes a rumor only once, without waiting to learn whether its partner needed it.",
         ),
         Some(_) if !dropped.is_empty() && step.ran_line(label::BLIND) => {
-            losing_interest(format!("{me} pushes {dropped} to {to} for the last time."), stopping_rule(options))
+            losing_interest(format!("{me} pushes {dropped} to {to} and then loses interest."), stopping_rule(options))
         }
         _ if !dropped.is_empty() => losing_interest(
             format!("{me} sends this round’s requests and loses interest in {dropped}."),
@@ -241,7 +247,7 @@ fn infection(step: &Step<'_>, source: &str, news: &[Item]) -> Narration {
         if step.sent().next().is_some() { " It replies with FRESH to report that the push was useful." } else { "" };
     let narration = Narration::new(
         format!("{me} receives {items} in {source} and becomes infective."),
-        format!("{me} didn’t have this rumor and will now help spread it.{feedback}"),
+        format!("It didn’t have this rumor and will now help spread it.{feedback}"),
     );
     narration.key("Rumor spreads").caption("infected")
 }

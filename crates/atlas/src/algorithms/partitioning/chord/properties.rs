@@ -126,7 +126,7 @@ fn one_ring(view: &Global<'_>) -> Option<Violation> {
     }
     let violation = |id: ProcessId, sentence: String| Violation { process: Some(id), variable: "successors", sentence };
     if let Some((id, _)) = members(view).find(|(id, _)| !cycle.contains(&walk_to_cycle(*id))) {
-        let sentence = format!("{id} and {first} are on two separate rings");
+        let sentence = format!("{id} and {first} can’t reach each other through their successors");
         return Some(violation(id, sentence));
     }
     let id_ring = view.options().ring;

@@ -32,7 +32,7 @@ impl Appearance for CrdtOrSet {
 
     fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
         let OrSet { present, removed } = &self.state.crdt;
-        StateRow::new("replica").cell("S", tagged_cell(present, false)).cell("T", tagged_cell(removed, true))
+        StateRow::new("replica").cell("S", tagged_cell(present)).cell("T", tagged_cell(removed))
     }
 
     fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
@@ -78,10 +78,8 @@ impl State {
     }
 }
 
-fn tagged_cell(pairs: &Set<Tagged>, is_struck: bool) -> StateCell {
-    StateCell::queue(
-        pairs.iter().map(|pair| CellItem::new(pair.element).note(words::tag_name(pair.tag)).struck(is_struck)),
-    )
+fn tagged_cell(pairs: &Set<Tagged>) -> StateCell {
+    StateCell::queue(pairs.iter().map(|pair| CellItem::new(pair.element).note(words::tag_name(pair.tag))))
 }
 
 fn pairs_value(pairs: &Set<Tagged>) -> Value {

@@ -138,7 +138,14 @@ fn merge_reason(me: ProcessId, before: &OrSet, theirs: &OrSet, after: &OrSet) ->
         None if before != after && after.present.iter().any(|pair| after.removed.contains(pair)) => Some(format!(
             "{me} receives a tombstone for one of its tags, but in this run merging doesn’t apply tombstones."
         )),
-        None => (before != after)
-            .then(|| format!("{me} keeps the new tombstones in case an older state with those tags arrives later.")),
+        None => (before != after).then(|| {
+            let mut tombstones = after.removed.iter().filter(|pair| !before.removed.contains(*pair)).map(name);
+            match (tombstones.next(), tombstones.next()) {
+                (Some((_, tag)), None) => {
+                    format!("{me} keeps the tombstone for {tag} in case an older state with that tag arrives later.")
+                }
+                _ => format!("{me} keeps the new tombstones in case an older state with those tags arrives later."),
+            }
+        }),
     }
 }

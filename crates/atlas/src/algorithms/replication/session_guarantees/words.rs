@@ -23,12 +23,12 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     }
 }
 
-/// Reads a version vector aloud, as in "1 write from A and 0 from B".
+/// Reads a version vector aloud, as in "1 write made at A and 0 at B".
 fn spelled_out(writes: &Writes) -> String {
     let entry = |(server, count): (ProcessId, &u32)| match (server.0, count) {
-        (0, 1) => format!("1 write from {server}"),
-        (0, _) => format!("{count} writes from {server}"),
-        _ => format!("{count} from {server}"),
+        (0, 1) => format!("1 write made at {server}"),
+        (0, _) => format!("{count} writes made at {server}"),
+        _ => format!("{count} at {server}"),
     };
     join_with_and(&(0..).map(ProcessId).zip(&writes.0).map(entry).collect::<Vec<_>>())
 }
@@ -89,6 +89,7 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
             format!("{me} switches from server {} to server {server}.", before.server),
             "The session keeps its read set and its write set, but the new server may not have all of those writes yet.",
         )
+        .phase(REQUESTING)
         .caption(format!("switches to {server}")),
         StepCause::Request(_) => {
             let (name, needs, own, seen) = match step.sent().next()?.1 {
