@@ -28,8 +28,8 @@ impl Appearance for ThreePhaseCommit {
         words::narrate(step)
     }
 
-    fn state_row(&self, env: &LocalEnv, _: &Self::Options) -> StateRow {
-        view::state_row(self, env)
+    fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {
+        view::state_row(self, env, options)
     }
 
     fn summary(&self, process_count: u16) -> ProcessSummary {

@@ -39,10 +39,10 @@ pub const VIEW: ViewSpec = ViewSpec::new()
         ScenarioView::of(&["decide-alone"]).columns(&["state", "Timeout"]),
     ]);
 
-pub fn state_row(process: &ThreePhaseCommit, env: &LocalEnv) -> StateRow {
+pub fn state_row(process: &ThreePhaseCommit, env: &LocalEnv, options: &Options) -> StateRow {
     let role = match process.id {
         COORDINATOR => "coordinator",
-        _ if process.is_coordinator() => "new coordinator",
+        _ if process.is_coordinator() && !options.decide_alone => "new coordinator",
         _ => "participant",
     };
     let note = match process.state {

@@ -37,7 +37,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             format!("{me} runs into a problem and will vote no."),
             "Until it votes, a participant is free to refuse the transaction.",
         )
-        .caption("can’t commit"),
+        .caption("will vote no"),
         _ if step.ran_line(label::TAKE_OVER) || step.ran_line(label::COORDINATOR_DUE) => termination(step, before),
         StepCause::Message { from, message } => received(step, from, message),
         _ => return None,

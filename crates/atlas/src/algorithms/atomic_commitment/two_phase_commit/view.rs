@@ -4,7 +4,7 @@ use super::*;
 
 pub const PREPARING: &str = "Phase 1: Prepare";
 pub const DECIDING: &str = "Phase 2: Commit or abort";
-pub const RECOVERING: &str = "Recovery";
+pub const RECOVERING: &str = "Find the outcome";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
@@ -53,7 +53,7 @@ pub fn state_row(state: &TwoPhaseCommit, env: &LocalEnv, options: &Options) -> S
 fn coordinator_row(coordinator: &Coordinator, participant_count: u16) -> StateRow {
     let Coordinator { log, voting_on, voted_yes, voted_no, unacked } = coordinator;
     let state = match log.outcome(log.latest_transaction) {
-        Some(outcome) => StateCell::value(Phase::Decided(outcome).name()),
+        Some(outcome) => StateCell::noted(Phase::Decided(outcome).name(), format!("T{}", log.latest_transaction)),
         None if voting_on.is_some() => StateCell::noted("waiting", "for votes"),
         None => StateCell::value("idle"),
     };
@@ -76,7 +76,7 @@ fn participant_row(cohort: &Cohort, options: &Options) -> StateRow {
         Phase::Prepared => StateCell::noted("in doubt", "voted yes"),
         _ if cohort.will_vote_no() => StateCell::noted("working", "will vote no"),
         Phase::Init => StateCell::value("working"),
-        decided @ Phase::Decided(_) => StateCell::value(decided.name()),
+        decided @ Phase::Decided(_) => StateCell::noted(decided.name(), format!("T{}", cohort.latest_transaction())),
     };
     let records = cohort.log.records.iter().map(|(&number, &phase)| (number, phase));
     let written = records.filter(|&(_, phase)| phase != Phase::Prepared || !options.no_force_prepared);

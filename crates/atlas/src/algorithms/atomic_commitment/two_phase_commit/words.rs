@@ -88,6 +88,9 @@ fn decision(step: &Step<'_>, after: &Coordinator) -> Narration {
     let (me, to) = (step.me, receiver_names(step));
     let narration = match step.cause {
         _ if step.ran_line(label::COMMIT) => {
+            let count = step.sent().count();
+            let is_broadcast = count > 2 && count + 1 == usize::from(step.process_count);
+            let to = if is_broadcast { "every participant" } else { &to };
             let narration = Narration::new(
                 format!("Every vote is a yes, so {me} commits and sends its DECISION to {to}."),
                 "The transaction commits at the moment the coordinator writes this decision to its log. From then on, \
@@ -126,7 +129,7 @@ fn participant(step: &Step<'_>, after: &Cohort) -> Option<Narration> {
             "Until it votes, a participant is free to refuse to commit. For example, the transaction might violate a \
              constraint.",
         )
-        .caption("can’t commit"),
+        .caption("will vote no"),
         StepCause::Recovery if step.ran_line(label::RECOVER) => Narration::new(
             format!("{me} recovers, finds “prepared” in its log, and sends an INQUIRE message."),
             format!(

@@ -64,8 +64,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         None => Narration::new(
             format!("{me} receives {from}’s {name} with {value} and waits for more messages."),
             format!(
-                "Counting its own, {me} has {name}s from {} of the {} processes. It waits for n − f of them, but no \
-                 more, because f processes may have crashed.",
+                "Counting its own, {me} has {name}s from {} of the {} processes. It waits for only n − f of them, \
+                 because the rest may have crashed.",
                 match message {
                     Message::Report { .. } => after.reports.get(&round)?.len(),
                     Message::Proposal { .. } => after.proposals.get(&round)?.len(),
@@ -74,6 +74,9 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             ),
         ),
     };
+    if step.ignore_reason() == Some(reason::ENOUGH_OTHER_ANSWERS) && round < after.round {
+        return Some(narration.scope(format!("Round {}", after.round)));
+    }
     Some(narration.scope(format!("Round {round}")))
 }
 
@@ -164,8 +167,8 @@ fn round_ended(step: &Step<'_>, before: &BenOr, from: ProcessId, message: &Messa
         let (headline, reason) = match proposed {
             None => (
                 format!("No PROPOSAL carries a value, so {me} flips a coin and gets {value}."),
-                "Each “?” in the table comes from a process that saw no majority. Picking the next estimate at \
-                 random will break the tie sooner or later.",
+                "Each “?” in the table comes from a process that had too few matching REPORTs. Picking the next \
+                 estimate at random will break the tie sooner or later.",
             ),
             Some((sender, ignored)) => (
                 format!("{me} ignores {} PROPOSAL for {ignored}, flips a coin, and gets {value}.", whose(sender)),
@@ -173,7 +176,7 @@ fn round_ended(step: &Step<'_>, before: &BenOr, from: ProcessId, message: &Messa
             ),
         };
         Narration::new(headline, reason)
-            .caption(format!("coin: {value}"))
+            .caption(format!("flips {value}"))
             .counts("x", StateCell::noted(value, "(coin)"))
     };
     if after.round > before.round + 1 && after.decision_round != before.round {

@@ -4,7 +4,7 @@ use super::*;
 
 pub const ORDERING: &str = "Commander’s order";
 pub const RELAYING: &str = "Relay";
-pub const DECIDING: &str = "Take the majority";
+pub const DECIDING: &str = "Decide";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
     .picture("Votes")
@@ -14,7 +14,7 @@ pub const VIEW: ViewSpec = ViewSpec::new()
         StateColumn::new("val").shown_as("orders from").short("orders").note("according to each general"),
         StateColumn::new("decision"),
     ])
-    .messages(&[MessageLabel::new("ORDER attack", "path {path}"), MessageLabel::new("ORDER retreat", "path {path}")])
+    .messages(&[MessageLabel::new("ORDER attack", "via {path}"), MessageLabel::new("ORDER retreat", "via {path}")])
     .phases(&[&[ORDERING, RELAYING, DECIDING]])
     .parameters(&[("m", "m")])
     .meanings(&[

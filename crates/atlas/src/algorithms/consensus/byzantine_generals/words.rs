@@ -60,7 +60,7 @@ fn received(step: &Step<'_>, from: ProcessId, Message { path, order }: &Message)
     let (me, order) = (step.me, order.label());
     Some(match (step.ignore_reason(), &path[..]) {
         (Some(reason::ROUND_OVER), _) => Narration::new(
-            format!("{me} ignores {from}’s ORDER to {order} because that round has ended."),
+            format!("{me} ignores {from}’s ORDER to {order} because round {} has ended.", path.len()),
             format!(
                 "{me} can’t tell whether a message is slow or was never sent, so it has already moved on without \
                      this order."

@@ -110,16 +110,10 @@ fn proposed(step: &Step<'_>) -> Narration {
              been decided."
         ),
     };
-    Narration::new(
-        format!(
-            "{me} has {} ESTIMATEs, including its own, so it broadcasts PROPOSE with the value {value}.",
-            after.estimates.len()
-        ),
-        reason,
-    )
-    .phase(PROPOSING)
-    .counts("Quorum", StateCell::quorum(after.estimates.keys(), sizes, "estimates"))
-    .caption(format!("proposes {value}"))
+    Narration::new(format!("{me} has a quorum of ESTIMATEs, so it broadcasts PROPOSE with the value {value}."), reason)
+        .phase(PROPOSING)
+        .counts("Quorum", StateCell::quorum(after.estimates.keys(), sizes, "estimates"))
+        .caption(format!("proposes {value}"))
 }
 
 /// The step in which a coordinator decides.

@@ -4,7 +4,7 @@ use super::appearance::{dependencies_text, replies_needed};
 use super::*;
 
 pub(super) const PRE_ACCEPTING: &str = "Pre-accept";
-pub(super) const ACCEPTING: &str = "Accept (slow path)";
+pub(super) const ACCEPTING: &str = "Accept (slow path only)";
 pub(super) const COMMITTING: &str = "Commit";
 pub(super) const EXECUTING: &str = "Execute";
 pub(super) const RECOVERY: &str = "Recovery";

@@ -69,7 +69,13 @@ pub fn narrate(step: &StepView<'_, FloodSet>) -> Option<Narration> {
             .caption(format!("decides {value}"))
         }
         _ if step.ran_line(label::TELL) => Narration::new(
-            format!("{me} starts round {round} and sends {known} to {} in a VALUES message.", receiver_names(step)),
+            match step.sent().count() + 1 == usize::from(step.process_count) {
+                true => format!("{me} starts round {round} and broadcasts {known} in a VALUES message."),
+                false => format!(
+                    "{me} starts round {round} and sends {known} to {} in a VALUES message.",
+                    receiver_names(step)
+                ),
+            },
             match round {
                 1 => {
                     "In each round, every process broadcasts all the values that it knows. In the first round, a \

@@ -255,20 +255,19 @@ fn proposal(step: &Step<'_>, before: &HotStuff, from: ProcessId, block: &Block) 
             step.after.locked.name()
         ),
         true => format!(
-            "The block extends {} and doesn’t conflict with {me}’s lock. {me} moves on to view {} and sends its vote \
-             to {}.",
+            "The block extends {} and doesn’t conflict with {me}’s lock. {me} moves on to view {}{}.",
             parent.name(),
             block.view() + 1,
             match step.sent().find(|(_, message)| matches!(message, Message::Vote { .. })) {
-                Some((leader, _)) if leader == from => format!("{from}, because {from} also leads that view"),
-                Some((leader, _)) => format!("that view’s leader, {leader}"),
-                None => "that view’s leader".to_owned(),
+                Some((leader, _)) if leader == from =>
+                    format!(" and sends its vote to {from}, because {from} also leads that view"),
+                Some((leader, _)) => format!(" and sends its vote to that view’s leader, {leader}"),
+                None => ", whose leader collects the votes".to_owned(),
             }
         ),
     };
-    Narration::new(
-        format!("{me} receives {from}’s PROPOSE message and sends a VOTE for {}.", block.description()),
-        reason,
-    )
-    .phase(VOTING)
+    let sends_vote = step.sent().any(|(_, message)| matches!(message, Message::Vote { .. }));
+    let votes = if sends_vote { "sends a VOTE" } else { "votes" };
+    Narration::new(format!("{me} receives {from}’s PROPOSE message and {votes} for {}.", block.description()), reason)
+        .phase(VOTING)
 }

@@ -12,8 +12,7 @@ pub fn narrate(step: &StepView<'_, Paxos>) -> Option<Narration> {
         _ if step.ran_line(label::FAST_CHOSEN) => {
             let value = after.chosen?;
             Narration::new(
-                format!("{me} has {fast_quorum} ACCEPTED messages for the value {value}, so it learns that {value} is \
-                     chosen."),
+                format!("{me} has a fast quorum for the value {value}, so it learns that {value} is chosen."),
                 format!(
                     "In this run, any {fast_quorum} of the {total} acceptors form a fast quorum. The value didn’t have to pass \
                      through a leader."

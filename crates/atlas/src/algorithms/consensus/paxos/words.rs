@@ -174,8 +174,10 @@ fn chosen(step: &StepView<'_, Paxos>) -> Option<Narration> {
         }
         _ => format!("{me} accepts the value {value} and learns that it is chosen."),
     };
-    let count =
-        format!("{me} knows that {} of the {total} acceptors accepted this value in the same ballot", quorums.votes);
+    let count = format!(
+        "{me} knows that at least {} of the {total} acceptors accepted this value in the same ballot",
+        quorums.votes
+    );
     let reason = match (quorums.intersect(total), quorums.are_majorities(total)) {
         (_, true) => format!(
             "{count}. That is a majority, so every later proposer’s quorum includes one of these \

@@ -75,7 +75,7 @@ pub(super) fn state_row(process: &Pbft, env: &LocalEnv, options: &Options) -> St
                 client.replies.iter().map(|(from, answer)| CellItem::new(answer.value).note(format!("from {from}")));
             StateRow::new("client")
                 .pair("request", StateCell::or_none(client.client.open.map(|open| open.text())))
-                .pair("replies", (!client.replies.is_empty()).then(|| StateCell::queue(replies)))
+                .pair("results", (!client.replies.is_empty()).then(|| StateCell::queue(replies)))
         }
         Pbft::Gone => StateRow::new("faulty").pair("", StateCell::value("state lost")),
     }

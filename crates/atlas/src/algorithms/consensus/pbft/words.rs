@@ -268,6 +268,10 @@ fn agreement(
                     "In this run, {me} executes the request as soon as it is prepared, without waiting for a quorum \
                      of COMMITs."
                 ),
+                _ if step.sent().any(|(_, message)| matches!(message, Message::Checkpoint { .. })) => format!(
+                    "{me} has a quorum of {commits} matching COMMITs, including its own. It has also reached the next \
+                     periodic checkpoint, so it broadcasts CHECKPOINT."
+                ),
                 _ => format!(
                     "{me} has a quorum of {commits} matching COMMITs, including its own. That should keep the request \
                      at sequence number {number} even if the primary is replaced."

@@ -27,7 +27,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                 "The message may be lost, so {me} can’t be sure that {other} knows the plan unless an acknowledgment comes \
                  back."
             ),
-        ),
+        )
+        .caption("sends #1"),
         (StepCause::Request(Request(time)), ..) => Narration::new(
             format!("{me} wants to attack at {time} ms but sends no PROPOSAL."),
             format!("This version of the protocol sends no messages, so {other} can’t learn about the plan."),

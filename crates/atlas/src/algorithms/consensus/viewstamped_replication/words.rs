@@ -143,7 +143,7 @@ fn normal(step: &Step<'_>, from: ProcessId, message: &Message, states: (&Replica
             format!("{me} receives {from}’s PREPARE, logs operation {op}, and replies with PREPAREOK."),
             match executed(states) {
                 Some(what) => {
-                    format!("The PREPARE also carries the primary’s commit number, which lets {me} execute {what}.")
+                    format!("The PREPARE also says which operations are committed, so {me} can execute {what}.")
                 }
                 None => "Backups log operations strictly in order, so a PREPAREOK also covers all earlier operations."
                     .to_owned(),

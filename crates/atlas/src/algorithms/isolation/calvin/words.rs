@@ -164,7 +164,7 @@ fn sequenced(step: &Step<'_>, cause: &str) -> Narration {
             )
         }
         StepCause::Message { message: Message::Replicate { .. }, .. } => Narration::new(
-            format!("{cause} and forwards it to {to}."),
+            format!("{cause} and forwards the relevant part to {to}."),
             "Replicas receive only the input, never the results. Each replica runs the transactions itself.",
         ),
         StepCause::Message { .. } => Narration::new(

@@ -83,7 +83,7 @@ fn doctor(step: &Step<'_>, after: &Doctor) -> Option<Narration> {
 
 fn database(step: &Step<'_>, before: &Database) -> Option<Narration> {
     let (me, from) = (step.me, step.sender()?);
-    let StepCause::Message { message: &Message::Commit { snapshot, .. }, .. } = step.cause else {
+    let StepCause::Message { message: &Message::Commit { snapshot, on_call }, .. } = step.cause else {
         let on_call = match before.doctors_on_call() {
             doctors if doctors.is_empty() => "no doctor".to_owned(),
             doctors => names(&doctors),
@@ -121,7 +121,7 @@ fn database(step: &Step<'_>, before: &Database) -> Option<Narration> {
         };
         Narration::new(format!("{me} accepts {from}’s COMMIT and updates {from}’s row."), reason)
             .key(format!("{from} commits"))
-            .caption(format!("commits {from}"))
+            .caption(format!("marks {from} {} call", if on_call { "on" } else { "off" }))
     };
     Some(narration.compares(from, "read after commit", None))
 }
