@@ -1,6 +1,6 @@
 //! The narration of Ben-Or's consensus.
 
-use super::view::{ENDING, PROPOSING, proposals_cell, reports_cell};
+use super::view::{ENDING, PROPOSING, REPORTING, proposals_cell, reports_cell};
 use super::*;
 use crate::algorithms::words::with_reason;
 
@@ -75,7 +75,9 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         ),
     };
     if step.ignore_reason() == Some(reason::ENOUGH_OTHER_ANSWERS) && round < after.round {
-        return Some(narration.scope(format!("Round {}", after.round)));
+        let has_proposed = after.proposals.get(&after.round).is_some_and(|proposals| proposals.contains_key(&me));
+        let phase = if has_proposed { PROPOSING } else { REPORTING };
+        return Some(narration.phase(phase).scope(format!("Round {}", after.round)));
     }
     Some(narration.scope(format!("Round {round}")))
 }
