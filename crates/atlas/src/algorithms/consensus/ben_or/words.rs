@@ -64,7 +64,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         None => Narration::new(
             format!("{me} receives {from}’s {name} with {value} and waits for more messages."),
             format!(
-                "Counting its own, {me} has {name}s from {} of the {} processes. It waits for only n − f of them, \
+                "Counting its own, {me} has {name}s from {} of the {} processes. It waits for only n − f processes, \
                  because the rest may have crashed.",
                 match message {
                     Message::Report { .. } => after.reports.get(&round)?.len(),

@@ -15,7 +15,7 @@ impl Appearance for ChangRoberts {
         .columns(&[
             StateColumn::new("id").shown_as("ID"),
             StateColumn::new("leader").note("its ID"),
-            StateColumn::new("sent").note("how many").optional(),
+            StateColumn::new("sent").note("ELECTIONs").optional(),
         ])
         .messages(&[
             MessageLabel::new("ELECTION", "ID {id}").capsule("id").phase(words::ELECTION),

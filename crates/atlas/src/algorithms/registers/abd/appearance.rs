@@ -16,7 +16,7 @@ impl Appearance for Abd {
             StateColumn::new("rid").shown_as("request ID").short("request").optional(),
         ])
         .messages(&[
-            MessageLabel::new("READ", "").phase(words::QUERYING),
+            MessageLabel::new("READ", "request ID {rid}").phase(words::QUERYING),
             MessageLabel::new("VALUE", "{val} · timestamp {ts} · request ID {rid}").phase(words::QUERYING).reply(),
             MessageLabel::new("WRITE", "{val} · timestamp {ts}").phase(words::WRITING),
             MessageLabel::new("ACK", "").phase(words::WRITING).reply(),

@@ -113,7 +113,9 @@ impl Network<'_> {
             value => *value == Value::Process(to),
         });
         let mut names = self.input.world.algorithm().view_spec().columns.iter().map(|column| column.name);
-        names.find(|name| *name == "parent" || variables.iter().any(|variable| variable.name == *name)).unwrap_or("parent")
+        names
+            .find(|name| *name == "parent" || variables.iter().any(|variable| variable.name == *name))
+            .unwrap_or("parent")
     }
 
     /// The links that are drawn: those of the layout, and any other one that is in use, selected, or faulty.
