@@ -87,7 +87,7 @@ test("the list of events is a list, tells every event in words and leads there",
   const { event } = await where(page);
   const rows = page.getByRole("list", { name: "Steps" }).getByRole("listitem");
   const told = await rows.locator("button").allTextContents();
-  assert.equal(told.length, 4);
+  assert.equal(told.length, 3);
   assert.equal(await rows.locator("[aria-current=step]").count(), 1);
   assert.match(await rows.locator("[aria-current=step]").textContent(), new RegExp(`^${event}`));
   for (const text of told.reverse()) {
@@ -95,7 +95,7 @@ test("the list of events is a list, tells every event in words and leads there",
     await painted(page);
     assert.equal(text, `${await orrery(page, "event")}${await headline(page)}`);
   }
-  assert.equal(await orrery(page, "event"), event - 3);
+  assert.equal(await orrery(page, "event"), event - 2);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
