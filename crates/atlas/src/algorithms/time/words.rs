@@ -1,6 +1,5 @@
 //! Phases and phrases that the clock algorithms share.
 
-use super::signed_duration_text;
 use crate::sim::prelude::*;
 
 pub const LOCAL_EVENT: &str = "Local event";
@@ -14,9 +13,34 @@ pub fn no_link(me: ProcessId) -> Narration {
     Narration::routine(format!("{me} sends nothing because it has no link to that process."))
 }
 
-/// A duration without its sign: “25 ms”.
+/// The size of an offset, rounded for reading: “31.7 ms”, “7.50 min”. A tiny one gets more decimals instead of reading
+/// as zero.
 pub fn magnitude_text(micros: i64) -> String {
-    signed_duration_text(micros.saturating_abs()).to_string().trim_start_matches('+').to_owned()
+    const MINUTE: u64 = 60 * SECOND;
+    let size = micros.unsigned_abs();
+    let (unit, unit_name, decimals) = match size {
+        0..100 => (MILLISECOND, "ms", 3),
+        100..SECOND => (MILLISECOND, "ms", 1),
+        SECOND..MINUTE => (SECOND, "s", 3),
+        _ => (MINUTE, "min", 2),
+    };
+    let steps_per_unit = 10_u64.pow(decimals);
+    let step = unit / steps_per_unit;
+    let steps = (size + step / 2) / step;
+    match (steps / steps_per_unit, steps % steps_per_unit) {
+        (whole, 0) => format!("{whole} {unit_name}"),
+        (whole, fraction) => format!("{whole}.{fraction:0width$} {unit_name}", width = decimals as usize),
+    }
+}
+
+/// A rounded offset or adjustment with its sign: “+31.7 ms”.
+pub fn signed_text(micros: i64) -> String {
+    let sign = match micros {
+        0 => "",
+        1.. => "+",
+        _ => "−",
+    };
+    format!("{sign}{}", magnitude_text(micros))
 }
 
 /// A clock's offset as a phrase: “25 ms ahead of A”, “10 min behind A”, “in sync with A”.

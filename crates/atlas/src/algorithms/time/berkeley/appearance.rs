@@ -1,7 +1,8 @@
 //! How the pictures and the inspector show a process.
 
-use super::words::{clock_text, signed_text};
+use super::words::clock_text;
 use super::*;
+use crate::algorithms::time::words::signed_text;
 
 impl Appearance for Berkeley {
     const TAKEAWAY: &'static str = "Clocks can agree on their average even when no process knows the true time.";

@@ -1,7 +1,7 @@
 //! Narration of the steps of the Berkeley algorithm.
 
 use super::*;
-use crate::algorithms::time::words::{magnitude_text, offset_text};
+use crate::algorithms::time::words::{magnitude_text, offset_text, signed_text};
 use crate::algorithms::words::{names, timer_duration};
 
 pub const POLL: &str = "Poll";
@@ -52,7 +52,7 @@ pub fn narrate(step: &StepView<'_, Berkeley>) -> Option<Narration> {
         StepCause::Message { from, message: Message::Time { .. } } => Narration::new(
             format!(
                 "{me} receives a TIME reply and estimates that {from}’s clock is {}’s.",
-                rounded(after.estimates.get(&from)?.ahead, |ahead| offset_text(ahead, me))
+                offset_text(after.estimates.get(&from)?.ahead, me)
             ),
             format!(
                 "This difference is {from}’s offset. {me} can’t compute the average yet because it is still \
@@ -112,25 +112,9 @@ fn missing(step: &StepView<'_, Berkeley>) -> String {
 fn change_text(micros: i64) -> String {
     match micros {
         0 => "leaves its clock unchanged".to_owned(),
-        1.. => format!("sets its clock forward by {}", rounded(micros, magnitude_text)),
-        _ => format!("sets its clock back by {}", rounded(micros, magnitude_text)),
+        1.. => format!("sets its clock forward by {}", magnitude_text(micros)),
+        _ => format!("sets its clock back by {}", magnitude_text(micros)),
     }
-}
-
-/// A rounded offset or adjustment with its sign, such as `+31.7 ms`.
-pub(super) fn signed_text(micros: i64) -> String {
-    rounded(micros, |micros| signed_duration_text(micros).to_string())
-}
-
-/// Writes a duration with `text`, rounding milliseconds to one decimal and minutes to two.
-fn rounded(micros: i64, text: impl Fn(i64) -> String) -> String {
-    let unit = match micros.unsigned_abs() {
-        0..100 => 1,
-        100..60_000_000 => 100,
-        _ => 600_000,
-    };
-    let text = text(micros.saturating_add(micros.signum() * (unit / 2)) / unit * unit);
-    if text.contains('.') { text.replace("00 ms", " ms").replace("0 min", " min") } else { text }
 }
 
 /// A clock reading as on a stopwatch, such as `15:00.020`, so that it doesn't look like an offset.

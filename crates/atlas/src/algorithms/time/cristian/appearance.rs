@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::time::words::clock_text;
+use crate::algorithms::time::words::{clock_text, signed_text};
 
 impl Appearance for Cristian {
     const TAKEAWAY: &'static str = "Reading a server’s clock can leave a client off by up to half the round-trip time.";
@@ -48,18 +48,13 @@ impl Appearance for Cristian {
     fn state_row(&self, env: &LocalEnv, _: &Options) -> StateRow {
         let reading = self.reading.filter(|_| self.t0.is_none());
         let t0 = self.t0.or(reading.map(|reading| Time(reading.t1.0 - reading.rtt)));
-        let correction = |gap: i64| match gap {
-            0 => words::gap_text(gap),
-            1.. => format!("+{}", words::gap_text(gap)),
-            _ => format!("−{}", words::gap_text(gap)),
-        };
         StateRow::new(if self.is_server { "time server" } else { "client" })
             .note(if self.slewing { "clock slowed" } else { "" })
             .cell("Clock", StateCell::value(clock_text(env.clock)))
             .cell("T0", t0.map(StateCell::value))
             .cell("T1", reading.map(|reading| StateCell::value(reading.t1)))
             .cell("RTT", reading.map(|reading| StateCell::value(Time(reading.rtt))))
-            .cell("gap", reading.map(|reading| StateCell::value(correction(reading.gap()))))
+            .cell("gap", reading.map(|reading| StateCell::value(signed_text(reading.gap()))))
             .cell("err", reading.map(|reading| StateCell::value(format!("± {}", Time(reading.err)))))
     }
 

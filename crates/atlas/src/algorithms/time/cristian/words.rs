@@ -66,17 +66,9 @@ pub fn narrate(step: &StepView<'_, Cristian>) -> Option<Narration> {
     })
 }
 
-/// The size of a correction, with no more decimals than the clocks have unless it would then read as zero.
-pub(super) fn gap_text(micros: i64) -> String {
-    match micros.unsigned_abs() {
-        size @ 100..SECOND => Time(size).to_string(),
-        _ => magnitude_text(micros),
-    }
-}
-
 fn adjust(step: &StepView<'_, Cristian>, rid: u32, time: Time) -> Option<Narration> {
     let (me, reading) = (step.me, step.after.reading?);
-    let (gap, rtt, target) = (gap_text(reading.gap()), Time(reading.rtt), reading.target);
+    let (gap, rtt, target) = (magnitude_text(reading.gap()), Time(reading.rtt), reading.target);
     let is_slowed = step.ran_line(label::SLEW);
     let (action, key) = match reading.gap() {
         _ if is_slowed => (format!("slows its clock, which seems to be {gap} ahead"), "slows clock"),

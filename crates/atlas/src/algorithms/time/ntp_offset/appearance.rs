@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::time::words::clock_text;
+use crate::algorithms::time::words::{clock_text, signed_text};
 use crate::sim::StatePicture;
 
 impl Appearance for NtpOffset {
@@ -49,13 +49,13 @@ impl Appearance for NtpOffset {
                 && !options.average
                 && self.offset.is_some_and(|offset| !overlap(offset, interval));
             let note = if is_falseticker { "falseticker".to_owned() } else { format!("delay {}", Time(sample.delay)) };
-            Some((id, StateCell::Value(CellItem::new(short_offset(sample.offset)).note(note).struck(is_falseticker))))
+            Some((id, StateCell::Value(CellItem::new(signed_text(sample.offset)).note(note).struck(is_falseticker))))
         });
         let filtered = self.servers.iter().filter_map(|(&id, server)| {
-            Some((id, StateCell::value(short_offset(server.offset_interval(env.clock, options)?.middle()))))
+            Some((id, StateCell::value(signed_text(server.offset_interval(env.clock, options)?.middle()))))
         });
         let offset = self.offset.map_or(StateCell::value("none"), |offset| {
-            StateCell::noted(short_offset(offset.middle()), format!("± {}", Time(offset.radius())))
+            StateCell::noted(signed_text(offset.middle()), format!("± {}", Time(offset.radius())))
         });
         StateRow::new("client")
             .about("Sample", latest)
@@ -125,12 +125,4 @@ impl Variables for NtpOffset {
 /// Whether two intervals have an offset in common.
 pub(super) fn overlap(one: Interval, other: Interval) -> bool {
     one.low <= other.high && other.low <= one.high
-}
-
-/// An offset with its sign, to a tenth of a millisecond.
-pub(super) fn short_offset(micros: i64) -> String {
-    match micros / 100 {
-        0 => "0 ms".to_owned(),
-        tenths => format!("{}{}", if tenths > 0 { "+" } else { "−" }, Time(tenths.unsigned_abs() * 100)),
-    }
 }

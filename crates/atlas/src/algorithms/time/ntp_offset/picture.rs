@@ -1,7 +1,8 @@
 //! The interval of offsets that each server vouches for, and the one that the client has chosen.
 
-use super::appearance::{overlap, short_offset};
+use super::appearance::overlap;
 use super::{CLIENT, Interval, NtpOffset, lead_micros};
+use crate::algorithms::time::words::signed_text;
 use crate::sim::prelude::*;
 use crate::sim::{PartStyle, PictureKind, StatePicture};
 
@@ -26,7 +27,7 @@ pub fn draw(view: &GlobalState<'_, NtpOffset>) -> StatePicture {
         picture.mark(0, &format!("{CLIENT}'s clock"));
     }
     let mut add = |row: &str, interval: Interval, style: PartStyle, meaning: &str| {
-        picture.bar(row, interval.low, interval.high, &short_offset(interval.middle())).style(style, meaning);
+        picture.bar(row, interval.low, interval.high, &signed_text(interval.middle())).style(style, meaning);
     };
     for (id, server) in client.servers.iter() {
         // With only one server, the choice is between its samples.

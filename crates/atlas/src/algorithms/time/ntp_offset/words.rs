@@ -1,7 +1,8 @@
 //! Narration of the steps of NTP's offset estimation.
 
-use super::appearance::{overlap, short_offset};
+use super::appearance::overlap;
 use super::*;
+use crate::algorithms::time::words::signed_text;
 use crate::algorithms::words::names;
 
 pub const EXCHANGE: &str = "Exchange";
@@ -63,7 +64,7 @@ fn sample(step: &StepView<'_, NtpOffset>, from: ProcessId) -> Option<Narration> 
     let (me, after) = (step.me, step.after);
     let server = after.servers.get(&from)?;
     let Sample { offset, delay, t4, .. } = *server.samples.last()?;
-    let measured = short_offset(offset);
+    let measured = signed_text(offset);
     let told =
         |headline: String, reason: String| Narration::new(headline, reason).phase(SELECT).caption(format!("T4 = {t4}"));
     let Some(selected) = after.offset else {
@@ -78,7 +79,7 @@ fn sample(step: &StepView<'_, NtpOffset>, from: ProcessId) -> Option<Narration> 
             .key("No majority"),
         );
     };
-    let result = short_offset(selected.middle());
+    let result = signed_text(selected.middle());
     let best: Vec<Interval> = after.servers.values().filter_map(best_interval).collect();
     let lowest_delay = server.samples.iter().map(|sample| sample.delay).min()?;
     // Drift only widens the intervals, so the selection can miss the majority only if a rule is disabled.
@@ -111,8 +112,8 @@ fn sample(step: &StepView<'_, NtpOffset>, from: ProcessId) -> Option<Narration> 
             format!(
                 "The offset θ is the average of T2 − T1 = {} and T3 − T4 = {}. It is accurate to within half of the \
                  delay, δ = (T4 − T1) − (T3 − T2) = {}.",
-                short_offset(lead_micros(*t2, *t1)),
-                short_offset(lead_micros(*t3, t4)),
+                signed_text(lead_micros(*t2, *t1)),
+                signed_text(lead_micros(*t3, t4)),
                 Time(delay)
             ),
         )
