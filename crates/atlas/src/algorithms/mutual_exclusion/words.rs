@@ -9,6 +9,7 @@ pub(super) const AWAITING_TOKEN: &str = "Wait for token";
 pub(super) const CRITICAL_SECTION: &str = "Critical section";
 pub(super) const RELEASING: &str = "Release";
 pub(super) const PASSING_TOKEN: &str = "Pass token";
+pub(super) const KEEPING_TOKEN: &str = "Keep token";
 
 /// The row of a process in an algorithm that collects permissions.
 pub(super) fn permission_row(state: State, idle_role: &str) -> StateRow {

@@ -8,6 +8,18 @@ pub(super) const LEARNING: &str = "Learn";
 pub(super) const OPENING: &str = "Open";
 pub(super) const FAST_ACCEPTING: &str = "Fast accept";
 
+const COMPETING: &[&str] = &[
+    "two-proposers",
+    "chosen-unknown",
+    "acceptor-returns",
+    "volatile-acceptor",
+    "bad-wifi",
+    "own-value",
+    "lowest-ballot",
+    "no-check",
+    "one-vote-heard",
+    "one-vote-unheard",
+];
 const FLEXIBLE: &[&str] = &[
     "flexible-paxos",
     "four-promises",
@@ -59,10 +71,7 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .scenarios(&[
         ScenarioView::of(&["one-proposer", "half-quorum"])
             .columns(&["promised", "accepted", "promises", "votes", "chosen"]),
-        ScenarioView::of(&["two-proposers", "chosen-unknown", "acceptor-returns", "volatile-acceptor", "bad-wifi"])
-            .columns(&["own", "promised", "accepted", "chosen", "promises"]),
-        ScenarioView::of(&["own-value", "lowest-ballot", "no-check", "one-vote-heard", "one-vote-unheard"])
-            .columns(&["own", "promised", "accepted", "chosen", "promises"]),
+        ScenarioView::of(COMPETING).columns(&["own", "promised", "accepted", "chosen", "promises"]),
         ScenarioView::of(&["no-backoff"]).columns(&["own", "promised", "accepted", "promises", "Retry"]),
         ScenarioView::of(FLEXIBLE).columns(&["promised", "accepted", "promises", "votes", "chosen"]),
         ScenarioView::of(FAST).columns(&["own", "accepted", "votes", "chosen", "promises"]),

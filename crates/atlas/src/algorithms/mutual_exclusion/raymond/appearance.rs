@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::algorithms::mutual_exclusion::words::{
-    AWAITING_TOKEN, CRITICAL_SECTION, PASSING_TOKEN, REQUESTING, token_row,
+    AWAITING_TOKEN, CRITICAL_SECTION, KEEPING_TOKEN, PASSING_TOKEN, REQUESTING, token_row,
 };
 
 impl Appearance for Raymond {
@@ -24,7 +24,7 @@ impl Appearance for Raymond {
             MessageLabel::new("REQUEST", "").phase(REQUESTING),
             MessageLabel::new("TOKEN", "").phase(PASSING_TOKEN),
         ])
-        .phases(&[&[REQUESTING, AWAITING_TOKEN, CRITICAL_SECTION, PASSING_TOKEN], &[words::KEEPING_TOKEN]])
+        .phases(&[&[REQUESTING, AWAITING_TOKEN, CRITICAL_SECTION, PASSING_TOKEN], &[KEEPING_TOKEN]])
         .meanings(&[
             ("state", "whether the node wants or holds the lock"),
             ("holder", "the neighbor in the direction of the token"),

@@ -3,9 +3,9 @@
 //! Messages don't say whose request they serve, so these steps have no scope.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::words::{AWAITING_TOKEN, PASSING_TOKEN, REQUESTING, entry, refusal, restart};
-
-pub(super) const KEEPING_TOKEN: &str = "Keep token";
+use crate::algorithms::mutual_exclusion::words::{
+    AWAITING_TOKEN, KEEPING_TOKEN, PASSING_TOKEN, REQUESTING, entry, refusal, restart,
+};
 
 type Step<'a> = StepView<'a, Raymond>;
 

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::algorithms::mutual_exclusion::words::{
-    AWAITING_TOKEN, CRITICAL_SECTION, PASSING_TOKEN, REQUESTING, token_row,
+    AWAITING_TOKEN, CRITICAL_SECTION, KEEPING_TOKEN, PASSING_TOKEN, REQUESTING, token_row,
 };
 
 impl Appearance for SuzukiKasami {
@@ -23,7 +23,7 @@ impl Appearance for SuzukiKasami {
             MessageLabel::new("REQUEST", "number {n}").phase(REQUESTING),
             MessageLabel::new("TOKEN", "queue {Q} · served {LN}").phase(PASSING_TOKEN),
         ])
-        .phases(&[&[REQUESTING, AWAITING_TOKEN, CRITICAL_SECTION, PASSING_TOKEN], &[words::KEEPING_TOKEN]])
+        .phases(&[&[REQUESTING, AWAITING_TOKEN, CRITICAL_SECTION, PASSING_TOKEN], &[KEEPING_TOKEN]])
         .meanings(&[
             ("n", "the request’s sequence number"),
             ("RN", "the highest request number from each process"),

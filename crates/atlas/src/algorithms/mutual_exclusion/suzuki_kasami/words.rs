@@ -2,11 +2,9 @@
 
 use super::*;
 use crate::algorithms::mutual_exclusion::words::{
-    AWAITING_TOKEN, PASSING_TOKEN, REQUESTING, entry, exit, refusal, restart, serving, wish,
+    AWAITING_TOKEN, KEEPING_TOKEN, PASSING_TOKEN, REQUESTING, entry, exit, refusal, restart, serving, wish,
 };
 use crate::algorithms::words::names;
-
-pub(super) const KEEPING_TOKEN: &str = "Keep token";
 
 type Step<'a> = StepView<'a, SuzukiKasami>;
 

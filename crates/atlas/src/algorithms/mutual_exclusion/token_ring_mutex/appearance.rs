@@ -1,7 +1,9 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::words::{AWAITING_TOKEN, CRITICAL_SECTION, PASSING_TOKEN, token_row};
+use crate::algorithms::mutual_exclusion::words::{
+    AWAITING_TOKEN, CRITICAL_SECTION, KEEPING_TOKEN, PASSING_TOKEN, token_row,
+};
 
 impl Appearance for TokenRingMutex {
     const TAKEAWAY: &'static str =
@@ -18,7 +20,7 @@ impl Appearance for TokenRingMutex {
             StateColumn::new("Timeout").shown_as("timeout").note("for the token").timer(&["token"]),
         ])
         .messages(&[MessageLabel::new("TOKEN", "")])
-        .phases(&[&[AWAITING_TOKEN, CRITICAL_SECTION, PASSING_TOKEN], &[words::KEEPING_TOKEN]])
+        .phases(&[&[AWAITING_TOKEN, CRITICAL_SECTION, PASSING_TOKEN], &[KEEPING_TOKEN]])
         .meanings(&[("state", "whether the process wants or holds the lock"), ("token", "whether it has the token")]);
 
     fn role(&self) -> Role {

@@ -1,10 +1,10 @@
 //! Narrates the steps of mutual exclusion on a token ring.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::words::{AWAITING_TOKEN, PASSING_TOKEN, entry, exit, refusal, restart, wish};
+use crate::algorithms::mutual_exclusion::words::{
+    AWAITING_TOKEN, KEEPING_TOKEN, PASSING_TOKEN, entry, exit, refusal, restart, wish,
+};
 use crate::algorithms::words::timer_duration;
-
-pub(super) const KEEPING_TOKEN: &str = "Keep token";
 
 type Step<'a> = StepView<'a, TokenRingMutex>;
 
