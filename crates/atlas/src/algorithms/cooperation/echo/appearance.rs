@@ -58,9 +58,11 @@ impl Appearance for Echo {
         words::narrate(step)
     }
 
+    /// A node can't tell which wave the tree shows, so it has no color while it is busy with several.
     fn role(&self) -> Role {
         let (name, style) = match self.shown_wave() {
             None => ("not reached", RoleStyle::Plain),
+            Some((_, Wave { is_over: false, .. })) if self.waves.len() > 1 => ("in several waves", RoleStyle::Plain),
             Some((_, Wave { is_over: true, .. })) => ("answered", RoleStyle::Informed),
             Some((_, Wave { parent: None, .. })) => ("initiator", RoleStyle::Coordinator),
             Some(_) => ("waiting", RoleStyle::Candidate),
@@ -85,7 +87,10 @@ impl Appearance for Echo {
             if process == root && view.live().any(|(_, state)| state.waves.len() > 1) {
                 return Some((root, format!("{root}’s wave")));
             }
-            let Wave { missing, is_over, .. } = wave(process)?;
+            let Some(Wave { missing, is_over, .. }) = wave(process) else {
+                let (other, _) = view.process(process)?.shown_wave()?;
+                return Some((process, format!("in {other}’s wave")));
+            };
             match missing.len() {
                 _ if *is_over => Some((process, if process == root { "decided" } else { "has echoed" }.to_owned())),
                 0 => None,
@@ -103,7 +108,10 @@ impl Appearance for Echo {
 
     fn summary(&self, _: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
-        if let Some((_, wave)) = self.shown_wave() {
+        if let Some((initiator, wave)) =
+            self.latest_initiator.0.and_then(|id| self.waves.get(&id).map(|wave| (id, wave)))
+        {
+            summary.notes.extend((self.waves.len() > 1).then(|| ("wave of", initiator.to_value())));
             summary.notes.extend(wave.parent.map(|parent| ("parent", parent.to_value())));
             if !wave.missing.is_empty() {
                 summary.notes.push(("missing", wave.missing.to_value()));
@@ -115,7 +123,7 @@ impl Appearance for Echo {
 }
 
 impl Echo {
-    /// Wave that is shown: the first that is still on its way, else the last.
+    /// The wave that the variables describe: the first that is still on its way, else the last.
     fn shown_wave(&self) -> Option<(&ProcessId, &Wave)> {
         self.waves.iter().find(|(_, wave)| !wave.is_over).or_else(|| self.waves.iter().next_back())
     }
