@@ -29,6 +29,12 @@ impl Appearance for General {
         view::state_row(self)
     }
 
+    /// An order that comes straight from the commander hasn't passed through anyone.
+    fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+        let is_direct = message.path == [COMMANDER];
+        crate::sim::Message::fields(message).into_iter().filter(|(name, _)| !(is_direct && *name == "path")).collect()
+    }
+
     fn settings_note(settings: &PlanSettings<'_>) -> Option<String> {
         Some(view::settings_note(settings))
     }

@@ -282,7 +282,8 @@ fn commit(step: &Step<'_>, from: ProcessId, ballot: Ballot, committed: u32) -> O
         None if before.leader != Some(from) && committed == 0 => with_reason(
             Narration::routine(format!("{me} learns from a COMMIT heartbeat that {from} is the leader.")),
             "COMMIT doubles as the leader’s heartbeat. This one lists no chosen slots, so it doesn’t commit anything.",
-        ),
+        )
+        .caption("gets a heartbeat"),
         None if before.leader != Some(from) => {
             Narration::routine(format!("{me} learns from a COMMIT heartbeat that {from} is the leader."))
         }

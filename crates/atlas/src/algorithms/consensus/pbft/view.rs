@@ -123,7 +123,7 @@ fn replica_row(replica: &Replica, me: ProcessId, options: &Options) -> StateRow 
 /// How many matching messages a replica needs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Thresholds {
-    total: u16,
+    pub(super) total: u16,
     pub(super) needed: u16,
     pub(super) prepares_needed: u16,
     reports_needed: u16,

@@ -306,8 +306,9 @@ fn agreement(
         (Message::PrePrepare { .. }, _) if step.ran_line(label::PREPARE) => Narration::new(
             format!("{me} accepts {from}’s PRE-PREPARE and broadcasts PREPARE."),
             format!(
-                "{me} needs PREPAREs from {prepares_needed} of the backups, counting itself, to confirm that sequence \
-                 number {number} is assigned to {}.",
+                "{me} needs PREPAREs from {prepares_needed} of the {} backups to confirm that sequence number {number} \
+                 is assigned to {}. Its own PREPARE counts as one of them.",
+                after.thresholds.total - 1,
                 entry_phrase(request)
             ),
         )
@@ -334,7 +335,10 @@ fn agreement(
         )),
         (Message::Prepare { .. }, _) => Narration::new(
             receives,
-            format!("{me} needs matching PREPAREs from {prepares_needed} of the backups and has {prepares} so far."),
+            format!(
+                "{me} needs matching PREPAREs from {prepares_needed} of the {} backups and has {prepares} so far.",
+                after.thresholds.total - 1
+            ),
         ),
         (_, Some(slot)) if slot.is_committed => Narration::routine(format!(
             "{from}’s COMMIT arrives after {me} has already committed sequence number {number}."

@@ -209,15 +209,10 @@ fn synchronization(step: &Step<'_>, from: ProcessId, message: &Message) -> Optio
     let epoch = after.stable.accepted_epoch.0;
     Some(match (message, &after.phase) {
         (Message::NewLeader { history, .. }, _) => {
-            let narration = |reason: String| {
-                Narration::new(
-                    format!(
-                        "{me} receives {from}’s NEWLEADER message for epoch {epoch} and adopts \
-                                        {from}’s history."
-                    ),
-                    reason,
-                )
-            };
+            let adopted = if history.is_empty() { "history, which is empty" } else { "history" };
+            let headline =
+                format!("{me} receives {from}’s NEWLEADER message for epoch {epoch} and adopts {from}’s {adopted}.");
+            let narration = |reason: String| Narration::new(headline, reason);
             match before.stable.history.iter().find(|old| !history.contains(old)) {
                 Some(lost) => narration(format!(
                     "{me} discards {} (zxid {}) because it isn’t in the leader’s history.",
