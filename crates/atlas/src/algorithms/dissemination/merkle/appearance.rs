@@ -32,7 +32,7 @@ impl Appearance for Merkle {
                 .optional(),
         ])
         .messages(&[
-            MessageLabel::new("NODES", "{ranges}"),
+            MessageLabel::new("NODES", "{ranges} · {hashes}"),
             MessageLabel::new("SAME", "").reply().like("NODES"),
             MessageLabel::new("LEAF", "{entries}"),
             MessageLabel::new("NEWER", "{entries}").reply(),
@@ -42,6 +42,7 @@ impl Appearance for Merkle {
             ("root", "the hash of the whole Merkle tree"),
             ("store", "the keys with their versions"),
             ("ranges", "the keys that the hashes cover"),
+            ("hashes", "the first digits of the hashes"),
             ("nodes", "tree nodes with their hashes"),
             ("range", "the key range of the leaf"),
             ("entries", "keys with their versions"),
@@ -69,13 +70,22 @@ impl Appearance for Merkle {
         match message {
             Message::Nodes(nodes) => {
                 let ranges = match nodes[..] {
-                    [(tree::ROOT, hash)] => format!("root hash {}", short_hash(hash)),
-                    [(left, _), (right, _)] => {
-                        format!("hashes of {}, {}", words::range_text(left), words::range_text(right))
+                    [(tree::ROOT, _)] => "root".to_owned(),
+                    [(left, _), (right, _)] if left % 2 == 0 && right == left + 1 => {
+                        format!("for {}", words::range_text(left / 2))
                     }
-                    _ => format!("{} hashes", nodes.len()),
+                    _ => format!("{} ranges", nodes.len()),
                 };
-                vec![("ranges", Value::text(ranges)), ("nodes", nodes_value(nodes))]
+                let hashes = match nodes[..] {
+                    [(_, hash)] => Some(format!("hash {}", short_hash(hash))),
+                    [(_, left), (_, right)] => {
+                        Some(format!("hashes {}, {}", &short_hash(left)[..2], &short_hash(right)[..2]))
+                    }
+                    _ => None,
+                };
+                let mut fields = vec![("ranges", Value::text(ranges)), ("nodes", nodes_value(nodes))];
+                fields.extend(hashes.map(|hashes| ("hashes", Value::text(hashes))));
+                fields
             }
             Message::Leaf { range, entries } => {
                 vec![("range", range.to_value()), ("entries", sent_entries_value(entries))]

@@ -37,7 +37,13 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             format!("{me} receives a SAME message from {from}, which ends the comparison."),
             "The hashes match, so no keys are transferred.",
         ),
-        StepCause::Message { from, message } => exchange(step, before, from, message).phase(EXCHANGING),
+        StepCause::Message { from, message } => {
+            let narration = exchange(step, before, from, message).phase(EXCHANGING);
+            match message {
+                Message::Leaf { .. } => narration.compares(me, "store", None).compares(from, "store", None),
+                _ => narration,
+            }
+        }
         _ => Narration::new(
             format!(
                 "{me} starts anti-entropy by sending {} a NODES message with its \

@@ -13,7 +13,7 @@ impl Appearance for Swim {
         .settings(include_str!("settings.tsv"))
         .plain_role("member")
         .columns(&[
-            StateColumn::new("target").shown_as("pinged").note("this period"),
+            StateColumn::new("target").shown_as("ping").note("this period"),
             StateColumn::new("suspected"),
             StateColumn::new("failed").note("removed"),
             StateColumn::new("inc").shown_as("incarnation").short("inc"),
@@ -43,9 +43,9 @@ impl Appearance for Swim {
             _ => "",
         };
         let target = self.probe.map(|probe| match probe {
-            Probe { target, answered: true, .. } => StateCell::noted(target, "acked"),
-            Probe { target, has_asked_helpers: true, .. } => StateCell::noted(target, "no ACK"),
-            Probe { target, .. } => StateCell::noted(target, "waiting"),
+            Probe { target, answered: true, .. } => StateCell::noted("acked", format!("by {target}")),
+            Probe { target, has_asked_helpers: true, .. } => StateCell::noted("no ACK", format!("from {target}")),
+            Probe { target, .. } => StateCell::noted("waiting", format!("for {target}")),
         });
         StateRow::new(if self.is_removed { "former member" } else { "member" }).note(note).cell("target", target)
     }

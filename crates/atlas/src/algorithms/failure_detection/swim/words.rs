@@ -1,7 +1,7 @@
 //! Narration of the steps of SWIM.
 
 use super::*;
-use crate::algorithms::words::{names, timer_duration};
+use crate::algorithms::words::{names, timer_duration, with_reason};
 
 pub const DIRECT: &str = "Direct probe";
 pub const INDIRECT: &str = "Indirect probe";
@@ -32,10 +32,15 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
              rejoin under a new identity.",
         ),
         (StepCause::Timer { timer: Timer::Period, .. }, _) if step.ran_line(label::SUSPECT) => failed_probe(step)?,
-        (StepCause::Timer { timer: Timer::Period, .. }, _) => Narration::routine(match target {
-            Some(target) => format!("{me} starts a new protocol period and sends a PING to {target}."),
-            None => format!("{me} starts a new protocol period but has no members left to ping."),
-        }),
+        (StepCause::Timer { timer: Timer::Period, .. }, _) => match target {
+            Some(target) => with_reason(
+                Narration::routine(format!("{me} starts a new protocol period and sends a PING to {target}.")),
+                format!(
+                    "Each member probes one other member per period. An ACK will show {me} that {target} is still running."
+                ),
+            ),
+            None => Narration::routine(format!("{me} starts a new protocol period but has no members left to ping.")),
+        },
         (StepCause::Timer { timer: Timer::Suspicion(member), .. }, _) => removal(
             Narration::new(
                 format!("{me} declares that {member} has failed and removes it from the group."),

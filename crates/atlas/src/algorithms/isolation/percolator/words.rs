@@ -54,11 +54,16 @@ fn server(step: &Step<'_>, before: &Account, after: &Account) -> Option<Narratio
                 "{me} answers {from}’s GET with a VALUE message that reports a balance of {}.",
                 before.value_at(start)
             ),
-            format!(
-                "{me} finds the latest write record before {from}’s start timestamp, {start}, and returns the data \
-                 that it points to."
-            ),
-        ),
+            match before.write.iter().rev().find(|(commit, _)| **commit <= start) {
+                Some((commit, written)) => format!(
+                    "The latest write record before {from}’s start timestamp, {start}, was committed at time {commit}. \
+                     It points to the data that was written at time {written}, so {me} returns that balance."
+                ),
+                None => format!("{me} has no write record from before {from}’s start timestamp, {start}."),
+            },
+        )
+        .compares(me, "write", None)
+        .compares(me, "data", None),
         Message::Prewrite { start, value } => prewrite(step, before, from, start, value)?,
         Message::Commit { start, .. } => commit(step, before, after, from, start),
         Message::Resolve { by } => match after.commit_timestamp(by) {

@@ -4,6 +4,13 @@ use super::*;
 use crate::algorithms::mutual_exclusion::words::{CRITICAL_SECTION, RELEASING, REQUESTING, permission_row};
 use crate::sim::StatePicture;
 
+/// FAILED carries no verdict, but it always refuses a vote.
+const FAILED_LABEL: MessageLabel = {
+    let mut label = MessageLabel::new("FAILED", "{r}").phase(words::VOTING).reply();
+    label.is_rejection = true;
+    label
+};
+
 impl Appearance for Maekawa {
     const TAKEAWAY: &'static str = "Any two voting sets intersect, so about √N votes are enough for mutual exclusion.";
     const NEXT: &'static str = "abd-register";
@@ -15,7 +22,7 @@ impl Appearance for Maekawa {
         .playground(PlaygroundSpec::new().in_turn().every(5))
         .columns(&[
             StateColumn::new("lock").shown_as("voted for").note("(clock, ID)"),
-            StateColumn::new("locked").shown_as("votes"),
+            StateColumn::new("locked").shown_as("votes").counts(&["LOCKED"]),
             StateColumn::new("queue").note("waiting requests").queue(),
             StateColumn::new("quorum").shown_as("voting set"),
             StateColumn::new("failed").shown_as("FAILED from").short("FAILED").note("or yielded to").optional(),
@@ -23,7 +30,7 @@ impl Appearance for Maekawa {
         .messages(&[
             MessageLabel::new("REQUEST", "{r}").phase(REQUESTING),
             MessageLabel::new("LOCKED", "{r}").phase(words::VOTING).reply(),
-            MessageLabel::new("FAILED", "{r}").phase(words::VOTING).reply(),
+            FAILED_LABEL,
             MessageLabel::new("INQUIRE", "{r}").phase(words::VOTING),
             MessageLabel::new("YIELD", "{r}").phase(words::VOTING).reply().like("INQUIRE"),
             MessageLabel::new("RELEASE", "{r}").phase(RELEASING),

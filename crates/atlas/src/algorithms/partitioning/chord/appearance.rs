@@ -59,11 +59,11 @@ impl Appearance for Chord {
             return row.cell("successors", None).cell("predecessor", None).cell("fingers", None);
         }
         let fingers = self.fingers.iter().map(|finger| finger.map_or("–".to_owned(), |node| node.to_string()));
-        let result = self.last_result.map(|(key, owner)| StateCell::value(format!("{key} at {owner}")));
+        let result = self.last_result.map(|(key, owner)| StateCell::noted(format!("key {key}"), format!("at {owner}")));
         StateRow::new(format!("node {id}"))
             .cell("predecessor", StateCell::or_none(self.predecessor))
             .cell("fingers", StateCell::value(fingers.collect::<Vec<_>>().join(" ")))
-            .cell("Lookup", self.lookup_key.map(|key| StateCell::value(format!("key {key}"))).or(result))
+            .cell("Lookup", self.lookup_key.map(|key| StateCell::noted(format!("key {key}"), "searching")).or(result))
     }
 
     fn state_picture(view: &GlobalState<'_, Self>) -> Option<StatePicture> {

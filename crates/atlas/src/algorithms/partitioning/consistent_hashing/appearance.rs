@@ -19,7 +19,7 @@ impl Appearance for ConsistentHashing {
             MessageLabel::new("PUT", "key {key}"),
             MessageLabel::new("JOIN", ""),
             MessageLabel::new("LEAVE", "").like("JOIN"),
-            MessageLabel::new("TRANSFER", "{keys}"),
+            MessageLabel::new("TRANSFER", "keys {keys}"),
         ])
         .phases(&[&[words::HASHING, words::STORING], &[words::CHANGING, words::TRANSFERRING]])
         .meanings(&[
@@ -55,6 +55,14 @@ impl Appearance for ConsistentHashing {
             _ => StateCell::list(positions),
         };
         row.cell("tokens", (!options.modulo).then_some(tokens))
+    }
+
+    /// Lists the keys without brackets, which would make two of them look like an interval.
+    fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+        match message {
+            Message::Transfer(keys) => vec![("keys", Value::text(StateCell::list(keys).to_string()))],
+            _ => crate::sim::Message::fields(message),
+        }
     }
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {

@@ -136,7 +136,8 @@ fn begin(step: &Step<'_>, request: Request) -> Option<Narration> {
             format!("{me} wants to write {value}, so it first sends READ to the other replicas."),
             "The writer needs to learn the highest timestamp in a quorum so that it can give its own write a higher \
              timestamp.",
-        ),
+        )
+        .caption(format!("queries before writing {value}")),
         (Request::Read, Some(pair)) => Narration::new(
             format!("{me} finds the value {} in its own replica and writes it back in a WRITE message.", pair.value),
             "With R = 1, the reader doesn’t wait for replies to its READ. The write-back still has to reach a write quorum before the read returns.",

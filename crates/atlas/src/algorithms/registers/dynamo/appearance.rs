@@ -20,7 +20,7 @@ impl Appearance for Dynamo {
                 .in_turn(),
         )
         .columns(&[
-            StateColumn::new("store").note("value and version").versions(),
+            StateColumn::new("store").note("value (version)").versions(),
             StateColumn::new("hints").note("for other nodes"),
             StateColumn::new("answered").shown_as("replies").note("to the coordinator").counts(&["VERSIONS", "ACK"]),
             StateColumn::new("context").shown_as("last read").note("value [context]").optional(),
@@ -57,8 +57,9 @@ impl Appearance for Dynamo {
             ("request", "the client’s number for the request"),
         ])
         .scenarios(&[
-            ScenarioView::of(&["figure-3"]).columns(&["store", "context"]).starts_at(15),
-            ScenarioView::of(&["new-then-old", "read-one-write-one"]).columns(&["store", "answered", "context"]),
+            ScenarioView::of(&["figure-3"]).starts_at(15),
+            ScenarioView::of(&["figure-3", "new-then-old", "read-one-write-one"])
+                .columns(&["store", "answered", "context"]),
             ScenarioView::of(&[
                 "new-then-old",
                 "delete",
@@ -199,14 +200,14 @@ impl Appearance for Dynamo {
 }
 
 fn version_item(version: &Version) -> CellItem {
-    CellItem::new(display_value(&version.value)).note(version_note(version))
+    CellItem::new(display_value(&version.value)).note(format!("({})", version_note(version)))
 }
 
-/// A version's dot, and its context unless that is empty, as in `B:1 replaces A:1`.
+/// A version's dot, and its context unless that is empty, as in `B:1 after A:1`.
 fn version_note(version: &Version) -> String {
     match clock_value(&version.context).to_string().as_str() {
         "[]" => version.dot.to_string(),
-        context => format!("{} replaces {}", version.dot, context.trim_matches(['[', ']'])),
+        context => format!("{} after {}", version.dot, context.trim_matches(['[', ']'])),
     }
 }
 

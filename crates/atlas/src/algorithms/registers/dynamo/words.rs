@@ -383,14 +383,17 @@ fn count_reply(step: &Step<'_>, from: ProcessId, operation: &Operation) -> Narra
     let mut reason = match result {
         Some(versions) => missed_delete(operation, versions).unwrap_or_else(|| read_rule(versions).to_owned()),
         None => format!(
-            "The coordinator needs only {quorum} = {needed} replies, counting its own, so a slow or crashed replica doesn’t block the client."
+            "The coordinator needs only {needed} replies, counting its own, so a slow or crashed replica doesn’t block the client."
         ),
     };
     if step.ran_line(label::REPAIR) {
         reason += " The replies differ, so read repair starts.";
     }
     operation
-        .place(Narration::new(format!("{from}’s {name} reply completes the quorum, so {outcome}."), reason))
+        .place(Narration::new(
+            format!("{from}’s {name} reply completes the quorum of {quorum} = {needed}, so {outcome}."),
+            reason,
+        ))
         .phase(REPLYING)
 }
 

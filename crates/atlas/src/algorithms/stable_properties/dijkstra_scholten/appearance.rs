@@ -15,7 +15,7 @@ impl Appearance for DijkstraScholten {
         .columns(&[
             StateColumn::new("deficit").note("signals due"),
             StateColumn::new("parent"),
-            StateColumn::new("tasks").note("by size").queue(),
+            StateColumn::new("tasks").queue(),
         ])
         .messages(&[
             MessageLabel::new("TASK", "size {size}").phase(words::COMPUTE),
@@ -39,7 +39,10 @@ impl Appearance for DijkstraScholten {
         } else {
             ""
         };
-        StateRow::new(if self.tasks.is_empty() { "passive" } else { "active" }).note(note)
+        let tasks = self.tasks.iter().map(|size| CellItem::new(format!("size {size}")));
+        StateRow::new(if self.tasks.is_empty() { "passive" } else { "active" })
+            .note(note)
+            .cell("tasks", StateCell::queue(tasks))
     }
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
