@@ -41,7 +41,10 @@ impl Appearance for CrdtOrSet {
                 pairs.iter().map(|pair| format!("{} ({})", pair.element, words::tag_name(pair.tag))).collect();
             Value::text(StateCell::list(pairs).to_string())
         };
-        vec![("S", text(&message.state.crdt.present)), ("T", text(&message.state.crdt.removed))]
+        let OrSet { present, removed } = &message.state.crdt;
+        // A short label has only the first field, and "added none" would hide the tombstones.
+        let added = (!present.is_empty() || removed.is_empty()).then(|| ("S", text(present)));
+        added.into_iter().chain([("T", text(removed))]).collect()
     }
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
