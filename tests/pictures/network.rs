@@ -9,9 +9,9 @@ use orrery::model::{ProcessId, Time, Value};
 use orrery::paint::svg::{SvgOptions, svg};
 use orrery::scene::draw::display_list::{DisplayList, DrawItem, Fill, HitShape, HitTarget};
 use orrery::scene::draw::glyph::GlyphKind;
-use orrery::scene::draw::path::Point;
+use orrery::scene::draw::path::{Point, Rect, segment_distance};
 use orrery::scene::draw::text::FontTable;
-use orrery::scene::draw::theme::{Theme, Tone};
+use orrery::scene::draw::theme::{Hue, Theme, Tone};
 use orrery::scene::input::scene_input::{SceneInput, Selection};
 use orrery::sim::{Action, PendingEvent, Plan, StateCell};
 use orrery::trace::Recording;
@@ -476,4 +476,96 @@ fn the_name_of_a_received_message_stays_off_its_arrow() {
             assert!(!fields.iter().any(|word| word.area.inflate(3.0).is_crossed(from, to)), "step {event}");
         }
     }
+}
+
+/// The straight pieces of the lines whose tone passes this test.
+fn lines(list: &DisplayList, is_wanted: impl Fn(Tone) -> bool) -> Vec<(Point, Point)> {
+    let polylines = list.items.iter().filter_map(|item| match item {
+        DrawItem::Polyline { points, stroke } if is_wanted(stroke.tone) => Some(points),
+        _ => None,
+    });
+    polylines.flat_map(|points| points.windows(2).map(|ends| (ends[0], ends[1]))).collect()
+}
+
+#[test]
+fn the_name_of_a_received_message_is_in_a_box_that_touches_only_its_arrow() {
+    for (algorithm, scenario, event, text) in [
+        ("chord", "ten-nodes", 4, "FOUND"),
+        ("plumtree", "a-tree-is-found", 10, "GOSSIP"),
+        ("dijkstra-scholten", "tree-of-work", 10, "TASK"),
+    ] {
+        let list = network(&Watched::new(algorithm, scenario), event, LAPTOP).list;
+        let name = words(&list).into_iter().find(|word| word.text == text).expect("it is labeled").area;
+        let frame = list.items.iter().find_map(|item| match item {
+            DrawItem::Rect { rect, stroke: Some(_), .. } if rect.intersects(&name) => Some(*rect),
+            _ => None,
+        });
+        let frame: Rect = frame.unwrap_or_else(|| panic!("{algorithm} has no box"));
+        let arrow = highlighted_pieces(&list);
+        assert!(arrow.iter().any(|(from, to)| frame.inflate(6.0).is_crossed(*from, *to)), "{algorithm}");
+        let mut hops = lines(&list, |tone| matches!(tone, Tone::Hue(_)));
+        hops.retain(|(from, _)| arrow.iter().all(|piece| segment_distance(*from, piece.0, piece.1) > 30.0));
+        assert!(hops.iter().all(|(from, to)| !frame.is_crossed(*from, *to)), "{algorithm}");
+    }
+}
+
+#[test]
+fn the_legend_lists_no_capsule_or_hop_that_is_not_drawn() {
+    for (algorithm, scenario, event, entry) in [
+        ("chord", "ten-nodes", 4, "reply"),
+        ("token-ring-mutex", "ring-order", 6, "TOKEN"),
+        ("consistent-hashing", "a-node-joins", 18, "earlier hops"),
+    ] {
+        let legend = network(&Watched::new(algorithm, scenario), event, LAPTOP).legend;
+        assert!(!legend.contains(&entry.to_owned()), "{algorithm}: {legend:?}");
+    }
+}
+
+#[test]
+fn a_capsule_keeps_off_other_arrows_and_colors_its_own_link() {
+    let run = Watched::new("dijkstra-scholten", "tree-of-work");
+    for (run, event) in [(&run, 5), (&run, 8), (&Watched::new("plumtree", "a-tree-is-found"), 10)] {
+        let mut list = network(run, event, LAPTOP).list;
+        let received = HitTarget::Message(run.recording.row(event).expect("it is recorded").message);
+        list.hits.retain(|hit| hit.id != received);
+        let dark = lines(&list, |tone| matches!(tone, Tone::Ink2 | Tone::Selection));
+        assert!(dark.iter().all(|(from, to)| !is_under_capsule(&list, *from, *to)), "step {event}");
+    }
+    assert_eq!(lines(&network(&run, 5, LAPTOP).list, |tone| tone == Tone::Hue(Hue::Blue)).len(), 2);
+}
+
+#[test]
+fn a_key_next_to_a_node_stays_on_the_ring() {
+    for (algorithm, scenario, event) in [("consistent-hashing", "a-node-joins", 18), ("chord", "ten-nodes", 4)] {
+        let picture = network(&Watched::new(algorithm, scenario), event, LAPTOP);
+        let ring = lines(&picture.list, |tone| tone == Tone::Ink2);
+        for item in &picture.list.items {
+            let DrawItem::Glyph(key) = item else { continue };
+            // The sample in the legend is smaller.
+            if key.kind == GlyphKind::Change && key.size > 16.0 {
+                assert!(ring.iter().any(|(from, to)| segment_distance(key.centre, *from, *to) < 1.0), "{algorithm}");
+                assert!(discs(&picture.list).iter().all(|(at, radius, _)| at.distance(key.centre) > *radius));
+            }
+        }
+    }
+}
+
+#[test]
+fn a_message_in_flight_does_not_reach_into_a_disc() {
+    for (algorithm, scenario, event) in [("chang-roberts", "figure", 6), ("consistent-hashing", "a-node-joins", 5)] {
+        let list = network(&Watched::new(algorithm, scenario), event, LAPTOP).list;
+        for item in &list.items {
+            if let DrawItem::Line { from, to, stroke } = item
+                && matches!(stroke.tone, Tone::Hue(_))
+            {
+                let is_outside = |end: &Point| discs(&list).iter().all(|(at, radius, _)| at.distance(*end) > *radius);
+                assert!(is_outside(from) && is_outside(to), "{algorithm}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_received_message_is_named_even_on_a_phone() {
+    assert!(texts(&network(&Watched::new("consistent-hashing", "a-node-joins"), 18, PHONE).list).contains("TRANSFER"));
 }

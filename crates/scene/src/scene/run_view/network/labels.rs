@@ -2,6 +2,7 @@
 
 use std::f32::consts::FRAC_PI_4;
 
+use super::flight_path::FlightPath;
 use crate::scene::draw::display_list::{Anchor, DisplayList, DrawItem};
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::Tone;
@@ -19,6 +20,8 @@ pub struct Labels {
     discs: Vec<(Point, f32)>,
     /// Lines that labels avoid if they can.
     lines: Vec<(Point, Point)>,
+    /// Those of the lines that are dark or have an arrowhead. Capsules avoid them too.
+    strong_lines: Vec<(Point, Point)>,
     /// Whether a disc's caption is left out if its only place is nearer to another disc.
     keeps_captions_close: bool,
 }
@@ -38,7 +41,14 @@ pub struct Beside {
 
 impl Labels {
     pub fn within(bounds: Rect, keeps_captions_close: bool) -> Labels {
-        Labels { bounds, taken: Vec::new(), discs: Vec::new(), lines: Vec::new(), keeps_captions_close }
+        Labels {
+            bounds,
+            taken: Vec::new(),
+            discs: Vec::new(),
+            lines: Vec::new(),
+            strong_lines: Vec::new(),
+            keeps_captions_close,
+        }
     }
 
     pub fn block(&mut self, area: Rect) {
@@ -51,6 +61,34 @@ impl Labels {
 
     pub fn avoid(&mut self, from: Point, to: Point) {
         self.lines.push((from, to));
+    }
+
+    pub fn avoid_strongly(&mut self, line: &[Point]) {
+        self.strong_lines.extend(line.windows(2).map(|piece| (piece[0], piece[1])));
+    }
+
+    pub fn is_on_strong_line(&self, area: Rect) -> bool {
+        self.strong_lines.iter().any(|(from, to)| area.is_crossed(*from, *to))
+    }
+
+    /// The free place for a box on an arrow, or touching its side, that hides the fewest other lines.
+    pub fn place_on(&self, way: &FlightPath, size: Point) -> Option<Rect> {
+        let (mut best, mut lowest) = (None, usize::MAX);
+        // A box that covers a part of its arrow is worse than one that covers another line.
+        for (side, penalty) in [(1.0, 0), (-1.0, 0), (0.4, 3), (0.0, 3)] {
+            for share in [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8] {
+                let right = way.direction(share).unit().perp();
+                let reach = 0.5 * (right.x.abs() * size.x + right.y.abs() * size.y) + 4.0;
+                let area = Rect::centred(way.at(share) + right * (side * reach), size.x, size.y);
+                let lines = self.lines.iter().filter(|(from, to)| area.is_crossed(*from, *to)).count();
+                let cost = penalty + CROSSING_COST * lines;
+                let hides_end = area.distance(way.from).min(area.distance(way.to)) < 16.0;
+                if cost < lowest && !hides_end && self.is_free(&area, 0.0) {
+                    (best, lowest) = (Some(area), cost);
+                }
+            }
+        }
+        best
     }
 
     /// Whether an area is inside the picture and clear of the discs. It may reach `overlap` into a disc.

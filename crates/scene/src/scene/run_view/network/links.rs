@@ -1,7 +1,7 @@
 //! Draws the links, with a mark on each one that is cut, slow, or lossy.
 
 use super::Network;
-use super::flights::Flight;
+use super::flights::{Flight, Stage};
 use super::labels::Beside;
 use super::layout::MAX_CAPTIONED;
 use crate::faults::Fault;
@@ -57,8 +57,11 @@ impl Network<'_> {
                 TreeLinkKind::Lazy => {
                     self.explained(Stroke::new(Tone::Ink2, 1.25).dash(Dash::Of(5.0, 5.0)), "lazy link")
                 }
-                TreeLinkKind::Unused => Stroke::new(Tone::Hairline, 1.4),
+                TreeLinkKind::Unused => self.unused_stroke((one, other), flights),
             };
+            if self.shape.is_some() && kind != TreeLinkKind::Unused {
+                self.labels.avoid_strongly(&line);
+            }
             list.polyline(line.clone(), stroke);
             if kind == TreeLinkKind::Parent {
                 draw_arrowhead(list, (&path, 1.0), Tone::Ink1, 11.0 * self.sizes.scale);
@@ -91,6 +94,15 @@ impl Network<'_> {
                 self.labels.draw(list, &label, Beside { center, clearance: pt(22.0, 22.0), toward, may_cross: true });
             }
         }
+    }
+
+    /// Beside the dark lines of a ring or a tree, a pale link takes the color of a message that is on it.
+    fn unused_stroke(&self, (one, other): Ends, flights: &[Flight]) -> Stroke {
+        let is_on_it = |it: &&Flight| {
+            it.stage == Stage::Moving && [(one, other), (other, one)].contains(&(it.row.id.from, it.row.id.to))
+        };
+        let flight = flights.iter().rfind(is_on_it).filter(|_| self.is_stepped() && self.shape.is_some());
+        Stroke::new(flight.map_or(Tone::Hairline, |it| Tone::Hue(self.hue(&it.row))), 1.4)
     }
 
     fn explained(&mut self, stroke: Stroke, meaning: &'static str) -> Stroke {

@@ -33,11 +33,11 @@ const MAX_EXPLAINED: u32 = 120;
 /// A flight that takes less than this many seconds can't be followed, so its link glows instead.
 const MIN_FLIGHT_SECONDS: f32 = 0.1;
 /// Where a capsule of the current step looks for room: ahead and to the right, in multiples of its height.
-const SHIFTS: [(f32, f32); 8] =
-    [(0.0, 0.0), (1.0, 0.0), (0.0, 1.0), (1.0, 1.0), (-1.0, 0.0), (1.5, 1.5), (0.0, 2.0), (0.0, 3.0)];
+const SHIFTS: [(f32, f32); 9] =
+    [(0.0, 0.0), (1.0, 0.0), (0.0, 1.0), (1.0, 1.0), (-1.0, 0.0), (0.0, -1.0), (1.5, 1.5), (0.0, 2.0), (0.0, 3.0)];
 
 /// If none of those is free, the capsule of a message that was just lost backs up along its link.
-const ARRIVAL_SHIFTS: [(f32, f32); 2] = [(-2.0, 0.0), (-3.5, 0.0)];
+const LOST_SHIFTS: [(f32, f32); 2] = [(-2.0, 0.0), (-3.5, 0.0)];
 /// An older capsule stays on its link, and makes way by moving ahead.
 const OLDER_SHIFTS: [(f32, f32); 4] = [(0.0, 0.0), (1.0, 0.0), (2.5, 0.0), (4.0, 0.0)];
 /// If a step sends more messages than this, they are labeled no more than the older ones.
@@ -55,7 +55,7 @@ struct Placed {
 }
 
 impl Network<'_> {
-    fn hue(&self, row: &MessageRow) -> Hue {
+    pub(super) fn hue(&self, row: &MessageRow) -> Hue {
         if row.forged && self.input.viewpoint().is_none() { Hue::Red } else { self.palette.hue(row) }
     }
 
@@ -192,6 +192,9 @@ impl Network<'_> {
                 let way = self.current_way(row);
                 let line = way.line(0.0, 1.0);
                 line.windows(2).for_each(|piece| self.labels.avoid(piece[0], piece[1]));
+                if self.shape.is_some() && is_arrow(flight) {
+                    self.labels.avoid_strongly(&line);
+                }
                 let band = Stroke::new(Tone::Selection, 10.0 * scale).round();
                 list.faded(if is_arrow(flight) { 1.0 } else { 0.6 }, |list| list.polyline(line.clone(), band));
                 if is_arrow(flight) {
@@ -213,14 +216,14 @@ impl Network<'_> {
         }
     }
 
-    fn is_stepped(&self) -> bool {
+    pub(super) fn is_stepped(&self) -> bool {
         self.options.clock.is_none() && !self.layout.is_crowd
     }
 
     /// The places that a capsule tries in the picture at rest, best first.
     fn shifts(&self, flight: &Flight) -> Vec<(f32, f32)> {
         if flight.is_current {
-            return [&SHIFTS[..], &ARRIVAL_SHIFTS].concat();
+            return [&SHIFTS[..], &LOST_SHIFTS].concat();
         }
         if flight.row.sent == self.input.event {
             return SHIFTS.to_vec();
@@ -233,7 +236,9 @@ impl Network<'_> {
         }
         let way = self.way(&flight.row, pt(1.0, 1.0) * self.capsule_height());
         let left = (1.0 - flight.progress) * way.from.distance(way.to) / self.capsule_height();
-        OLDER_SHIFTS.into_iter().filter(|(ahead, _)| *ahead <= left.max(0.0)).collect()
+        // In a tree, the arrow of the current message may have taken its place beside the link.
+        let aside = matches!(self.shape, Some(Shape::Tree(_))).then_some((0.0, 0.8));
+        OLDER_SHIFTS.into_iter().filter(|(ahead, _)| *ahead <= left.max(0.0)).chain(aside).collect()
     }
 
     fn place_at_rest(&self, flights: &[Flight]) -> Vec<Placed> {
@@ -305,7 +310,10 @@ impl Network<'_> {
                 };
                 has_room && !placed.iter().any(|other| other.text.is_some() && other.area.intersects(&inner))
             };
-            let free = text.as_ref().and_then(|_| shifts(flight).find(|shift| is_free(&area_at(*shift))));
+            // On a dark line, it would seem to travel along that one. It doesn't stray far from its link to avoid that.
+            let is_clear = |shift: &(f32, f32)| shift.1 <= 1.0 && !self.labels.is_on_strong_line(area_at(*shift));
+            let mut tried = shifts(flight).filter(is_clear).chain(shifts(flight));
+            let free = text.as_ref().and_then(|_| tried.find(|shift| is_free(&area_at(*shift))));
             let shift = free.or_else(|| shifts(flight).next()).unwrap_or_default();
             placed.push(Placed { flight: *flight, way, area: area_at(shift), text: free.and(text), shift });
         }
@@ -317,10 +325,10 @@ impl Network<'_> {
         let trail_length = if self.layout.is_crowd { 30.0 } else { 14.0 };
         let (mut marks, mut named, mut labels) = (Vec::new(), Vec::new(), Vec::new());
         for Placed { flight, way, area, text, .. } in self.place_messages(flights) {
-            if text.is_some() {
-                self.labels.block(area);
-            }
             let size = if text.is_some() { pt(area.w, area.h) } else { pt(10.0, 10.0) * scale };
+            if text.is_some() || self.is_stepped() {
+                self.labels.block(Rect::centred(area.centre(), size.x, size.y));
+            }
             if self.is_just_sent(&flight.row) || flight.is_current && flight.stage == Stage::Moving {
                 let halo = Rect::centred(area.centre(), size.x, size.y).inflate(5.0 * scale);
                 list.rect(halo, 0.5 * halo.h, Some(Fill::Solid(Tone::Selection)), None);
@@ -333,9 +341,12 @@ impl Network<'_> {
                 let from = area.centre() + pt(along.x.clamp(-0.5, 0.5) * (size.x - size.y), 0.0);
                 let arrow = FlightPath { from, to: from + along * (0.5 * size.y + 20.0 * scale), lift: 0.0 };
                 let tone = Tone::Hue(self.hue(&flight.row));
-                list.line(arrow.from, arrow.at(0.85), Stroke::new(tone, 2.0));
-                draw_arrowhead(list, (&arrow, 1.0), tone, 10.0 * scale);
-                self.labels.block(Rect::centred(arrow.at(0.8), 12.0 * scale, 12.0 * scale));
+                // An arrow that reaches into a disc would look like an arrival, and one in a label would spoil it.
+                if self.labels.is_free(&Rect::centred(arrow.to, 1.0, 1.0), 0.0) {
+                    list.line(arrow.from, arrow.at(0.85), Stroke::new(tone, 2.0));
+                    draw_arrowhead(list, (&arrow, 1.0), tone, 10.0 * scale);
+                    self.labels.block(Rect::centred(arrow.at(0.8), 12.0 * scale, 12.0 * scale));
+                }
             } else if self.is_just_sent(&flight.row) && self.needs_label(&flight) && way.from != way.to {
                 // A crowd has no links, so only this line shows who sent the message to whom.
                 let (way, tone) = (self.way(&flight.row, Point::default()), Tone::Hue(self.hue(&flight.row)));
@@ -390,12 +401,22 @@ impl Network<'_> {
         }
     }
 
-    /// Names the message that has just arrived, as close to the middle of its arrow as there is room.
+    /// Names the message that has just arrived, in a box on its arrow, or else near it or in the legend.
     fn label_arrow(&mut self, list: &mut DisplayList, flight: &Flight) {
         let (algorithm, row) = (self.input.recording.algorithm(), &flight.row);
         let verdict = row.sign.map_or("", |sign| algorithm.verdict(row.kind, sign));
         let name = format!("{} {verdict}", message_name(&**algorithm, row.kind));
         let (label, way) = (self.message_label(flight, Some(name.trim_end()), verdict), self.current_way(row));
+        // The name alone on its arrow is clearer than the whole label next to another message.
+        let short = TextBlock::line([Span::new(name.trim_end(), self.sizes.heading(), Tone::TextHue(self.hue(row)))]);
+        for text in [&label, &short] {
+            if let Some(area) = self.labels.place_on(&way, pt(text.width() + 12.0, text.height() + 6.0)) {
+                let edge = Stroke::new(Tone::Hue(self.hue(row)), 1.25);
+                list.rect(area, 5.0, Some(Fill::Solid(Tone::Canvas)), Some(edge));
+                text.draw_centered(list, area.centre());
+                return self.labels.block(area.inflate(2.0));
+            }
+        }
         // A label may cross other links, but not this one.
         for step in 0..=32_u8 {
             self.labels.block(Rect::centred(way.at(f32::from(step) / 32.0), 8.0, 8.0));
@@ -407,6 +428,7 @@ impl Network<'_> {
                 return;
             }
         }
+        self.explain(Symbol::Messages(self.hue(row), vec![message_name(&**algorithm, row.kind).to_owned()]));
     }
 
     /// The text beside a message: its name if that is given, and if it's singled out, the key fields that its
@@ -496,7 +518,7 @@ impl Network<'_> {
         let (recording, sent) = (self.input.recording, self.input.world.serials());
         let recent =
             (sent.saturating_sub(MAX_EXPLAINED)..sent).filter(|_| self.options.clock.is_some() || self.layout.is_crowd);
-        let on_screen = flights.iter().map(|flight| &flight.row);
+        let on_screen = flights.iter().filter(|flight| !is_arrow(flight)).map(|flight| &flight.row);
         let mut kinds: Vec<&MessageRow> = Vec::new();
         for row in on_screen.chain(recent.filter_map(|serial| recording.message(serial))) {
             if let Err(index) = kinds.binary_search_by(|known| known.kind.cmp(&row.kind)) {

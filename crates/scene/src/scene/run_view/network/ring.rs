@@ -108,8 +108,9 @@ impl Ring {
         clockwise(from, to).or_else(|| clockwise(to, from).map(FlightPath::reversed))
     }
 
-    /// The angle of a position, between the angles of the nodes before and after it.
-    fn turn_of(&self, position: u32) -> f32 {
+    /// The angle of a position, between the angles of the nodes before and after it, and `clearance` px away
+    /// from both if there is room.
+    fn turn_of(&self, position: u32, clearance: f32) -> f32 {
         let share = position as f32 / self.position_count;
         let (count, after) = (self.nodes.len(), self.nodes.partition_point(|(node, _)| node.position < position));
         if count == 0 {
@@ -121,7 +122,8 @@ impl Ring {
         };
         let begin = known(after + count - 1, if after == 0 { -1.0 } else { 0.0 });
         let end = known(after, if after == count { 1.0 } else { 0.0 });
-        begin.lerp(end, (share - begin.x) / (end.x - begin.x).max(1e-6)).y
+        let gap = pt(0.0, (clearance / (2.0 * PI * self.radii.x.min(self.radii.y))).min(0.5 * (end.y - begin.y)));
+        (begin + gap).lerp(end - gap, (share - begin.x) / (end.x - begin.x).max(1e-6)).y
     }
 
     /// The clockwise line between two angles.
@@ -157,24 +159,33 @@ impl Network<'_> {
             // The ring itself already leads to a near neighbor.
             if self.layout.place(actor).distance(self.layout.place(finger)) > 5.0 * self.layout.radius {
                 let stroke = Stroke::new(Tone::Ink2, 1.25).dash(Dash::Flight);
-                list.polyline(way(actor, finger).line(0.0, 1.0), stroke);
+                let line = way(actor, finger).line(0.0, 1.0);
+                line.windows(2).for_each(|piece| self.labels.avoid(piece[0], piece[1]));
+                list.polyline(line, stroke);
                 // A message's own line covers a finger between the same nodes.
                 let is_along =
                     |it: &Flight| [(actor, finger), (finger, actor)].contains(&(it.row.id.from, it.row.id.to));
                 symbols.extend((!flights.iter().any(is_along)).then_some(Symbol::Line(stroke, "finger")));
             }
         }
-        let (mut event, mut route_tone) = (self.input.event, None);
+        let (mut event, mut last_hop) = (self.input.event, None);
         for _ in 0..MAX_ROUTE_LENGTH {
             let handled = recording.row(event).and_then(|row| recording.message(row.message));
             let Some(message) = handled.filter(|message| message.sent < event) else { break };
             // The whole route has the color of its last hop, so that one entry in the legend explains it.
-            let tone = *route_tone.get_or_insert(self.palette.tone(message));
-            let way = way(message.id.from, message.id.to);
-            list.polyline(way.line(0.0, 0.97), Stroke::new(tone, 1.75));
-            draw_arrowhead(list, (&way, 1.0), tone, 10.0 * self.sizes.scale);
-            symbols.extend((event < self.input.event).then_some(Symbol::Line(Stroke::new(tone, 1.75), "earlier hops")));
+            let last = *last_hop.get_or_insert(message);
+            let (tone, way) = (self.palette.tone(last), way(message.id.from, message.id.to));
             event = message.sent;
+            // The arrow of the last hop covers the link that it's on.
+            if [last.id.from, last.id.to].iter().all(|end| [message.id.from, message.id.to].contains(end)) {
+                continue;
+            }
+            let line = way.line(0.0, 0.97);
+            line.windows(2).for_each(|piece| self.labels.avoid(piece[0], piece[1]));
+            self.labels.avoid_strongly(&line);
+            list.polyline(line, Stroke::new(tone, 1.75));
+            draw_arrowhead(list, (&way, 1.0), tone, 10.0 * self.sizes.scale);
+            symbols.push(Symbol::Line(Stroke::new(tone, 1.75), "earlier hops"));
         }
         symbols.into_iter().for_each(|symbol| self.explain(symbol));
     }
@@ -197,9 +208,9 @@ impl Network<'_> {
             if shape.keys[..index].iter().any(|other| other.position == key.position) {
                 continue;
             }
-            let on_ring = ring.at(ring.turn_of(key.position));
+            let on_ring = ring.at(ring.turn_of(key.position, clearance));
             let inward = (ring.center - on_ring).unit();
-            let is_covered = ring.discs().any(|(_, at)| at.distance(on_ring) < clearance);
+            let is_covered = ring.discs().any(|(_, at)| at.distance(on_ring) < self.layout.radius + 0.1 * size);
             let at = on_ring + inward * if is_covered { clearance + 4.0 } else { 0.0 };
             list.glyph(Glyph::new(GlyphKind::Change, at, green).size(size));
             self.labels.block(Rect::centred(at, 0.5 * size, 0.5 * size));
