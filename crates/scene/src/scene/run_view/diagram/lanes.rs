@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use orrery_core::internal::LoadName;
+
 use super::placer::Placer;
 use crate::model::{ProcessId, RoleStyle};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Hatch, Stroke};
@@ -44,7 +46,10 @@ pub fn draw(
         };
         let condition = |world: &Rc<World>| {
             let is_stale = options.open_question().is_none() && input.is_superseded(world, process);
-            world.host(process).map(|host| (host.status(), world.style(process), is_stale || host.percent != 100))
+            let (host, style) = (world.host(process)?, world.style(process));
+            // An algorithm that models crashes itself shows a process that is down as retired.
+            let is_down = style == RoleStyle::Retired && LoadName::Crash.of(&**input.recording.algorithm()).is_some();
+            Some((if is_down { ProcessStatus::Crashed } else { host.status() }, style, is_stale || host.percent != 100))
         };
         let mut from = geometry.start();
         for stretch in worlds.chunk_by(|(_, one), (_, next)| condition(one) == condition(next)) {
