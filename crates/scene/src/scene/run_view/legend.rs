@@ -6,6 +6,7 @@ use super::options::Screen;
 use super::rich_text::{Span, TextBlock};
 use super::sizes::Sizes;
 use super::table::beside::draw_disk;
+use super::table::cells::discs_width;
 use super::table::model::StateTable;
 use super::table::plan::TablePlan;
 use super::table::strips::{ItemForm, is_committed, tint_of};
@@ -14,6 +15,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Path, Point, Rect, pt, zigzag};
 use crate::scene::draw::text::FontWeight;
 use crate::scene::draw::theme::{Hue, Tone};
+use crate::sim::StateCell;
 
 /// Something on screen that the legend explains.
 #[derive(Clone, Debug, PartialEq)]
@@ -39,6 +41,8 @@ pub enum Symbol {
     /// The number in a crowded log's box, with the note that it stands for.
     Tint(u32, String),
     Awaited,
+    /// The line after the last reply that a quorum needs.
+    Threshold,
     OnDisk,
     /// A message in the Network picture.
     Capsule {
@@ -82,6 +86,7 @@ impl Symbol {
             Symbol::Compared => "being compared",
             Symbol::Committed => "known to be committed",
             Symbol::Awaited => "reply in flight",
+            Symbol::Threshold => "quorum threshold",
             Symbol::OnDisk => "on disk",
         }
         .to_owned()
@@ -149,6 +154,7 @@ impl Symbol {
             Symbol::Awaited => {
                 list.circle(center, 7.0, None, Some(Stroke::new(Tone::Ink2, 1.0).dash(Dash::Of(2.5, 2.0))))
             }
+            Symbol::Threshold => list.fill_rect(Rect::centred(center, 1.5, 18.0), Fill::Solid(Tone::Ink0)),
             Symbol::OnDisk => draw_disk(list, center, scale),
             Symbol::Capsule { hue, repeat, is_dot, is_hollow, .. } => {
                 let area = Rect::centred(center, if *is_dot { 9.0 } else { 18.0 } * scale, 9.0 * scale);
@@ -193,7 +199,16 @@ pub fn table_symbols(table: &StateTable, plan: &TablePlan, screen: Screen) -> Ve
         plan.columns.iter().enumerate().filter(|(_, planned)| matches!(planned.strip, Some((ItemForm::Compact, ..))));
     let mut items =
         crowded.flat_map(|(index, _)| table.rows.iter().flat_map(move |row| row.cells[index].content.items()));
-    let has_discs = screen == Screen::Laptop;
+    let (mut is_awaited, mut has_threshold) = (false, false);
+    for (cell, planned) in table.rows.iter().flat_map(|row| row.cells.iter().zip(&plan.columns)) {
+        if let StateCell::Quorum { needed, total, .. } = cell.content
+            && screen == Screen::Laptop
+            && discs_width(cell, planned.extent).is_some()
+        {
+            is_awaited |= !cell.awaited.is_empty();
+            has_threshold |= (1..total).contains(&needed);
+        }
+    }
     let symbols = [
         cells().any(|cell| cell.was.is_some()).then_some(Symbol::ThisStep),
         cells().any(|cell| !cell.compared.is_empty()).then_some(Symbol::Compared),
@@ -201,8 +216,9 @@ pub fn table_symbols(table: &StateTable, plan: &TablePlan, screen: Screen) -> Ve
         items
             .find(|item| item.tint > 0 && !item.note.is_empty())
             .map(|item| Symbol::Tint(item.tint, item.note.clone())),
-        (has_discs && cells().any(|cell| !cell.awaited.is_empty())).then_some(Symbol::Awaited),
+        is_awaited.then_some(Symbol::Awaited),
         table.columns.iter().any(|column| column.column.is_on_disk).then_some(Symbol::OnDisk),
+        has_threshold.then_some(Symbol::Threshold),
     ];
     symbols.into_iter().flatten().collect()
 }

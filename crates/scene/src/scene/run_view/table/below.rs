@@ -75,7 +75,7 @@ fn draw_cells(
     }
     for (row, (_, middle)) in table.rows.iter().zip(&geometry.lanes) {
         let cell = &*table.drawn_cell(row, index);
-        if !matches!(cell.content, StateCell::Log { .. }) || planned.strip.is_none() {
+        if !matches!(cell.content, StateCell::Log { .. }) || slots.is_empty() {
             let picture = cell_picture(cell, "", (geometry.pitch - 2.0, planned.extent - 1.0), sizes, Anchor::Middle);
             let at = pt(middle - 0.5 * picture.list.width, top + 0.5 * (planned.extent - 1.0 - picture.list.height));
             is_cut |= picture.is_cut;

@@ -30,7 +30,8 @@ pub struct TableFrame<'a> {
 fn rows_above_headings(table: &StateTable, frame: &TableFrame<'_>) -> (usize, f32) {
     let mut cells = table.rows.iter().flat_map(|row| &row.cells);
     let has_numbers = cells.any(|cell| matches!(cell.content, StateCell::Log { .. } | StateCell::Slots(_)));
-    let height = frame.sizes.header * if has_numbers { 0.9 } else { 0.5 };
+    let has_notes = table.columns.iter().any(|it| !it.note.is_empty() || !it.column.counted_kinds.is_empty());
+    let height = frame.sizes.header * if has_numbers || has_notes { 0.9 } else { 0.5 };
     let count = table.rows.iter().position(|row| !row.is_outside_columns).filter(|count| *count < frame.rows.len());
     // Those rows move up to make room, and each must still be beside its lane.
     (count.filter(|_| frame.pitch >= 2.0 * height && !table.columns.is_empty()).unwrap_or(0), height)
@@ -49,8 +50,8 @@ pub fn draw(list: &mut DisplayList, table: &StateTable, plan: &TablePlan, frame:
         if row.is_acting {
             list.fill_rect(band, Fill::Solid(Tone::Canvas));
         }
-        let ends_columns = index > 0 && row.is_outside_columns && !table.rows[index - 1].is_outside_columns;
-        let stroke = if ends_columns { divider } else { Stroke::new(Tone::Hairline, 0.75) };
+        let is_border = index > raised && row.is_outside_columns != table.rows[index - 1].is_outside_columns;
+        let stroke = if is_border { divider } else { Stroke::new(Tone::Hairline, 0.75) };
         list.line(pt(band.x, band.y), pt(band.right(), band.y), stroke);
         list.hit(HitShape::Rect(band), HitTarget::Cell(row.process.0, 0), format!("the state of {}", row.process));
     }
@@ -64,8 +65,8 @@ pub fn draw(list: &mut DisplayList, table: &StateTable, plan: &TablePlan, frame:
         draw_heading(list, column, planned, (pt(x, y), has_numbers), sizes);
         for (row, middle) in table.rows.iter().zip(frame.rows).filter(|(row, _)| row.pairs.is_empty()) {
             let (cell, left) = (&*table.drawn_cell(row, index), pt(x, *middle));
-            let is_empty_queue = matches!(&cell.content, StateCell::Queue(items) if items.is_empty());
-            if let Some((form, width, _)) = planned.strip.filter(|_| is_strip(&cell.content) && !is_empty_queue) {
+            let is_empty = slots.is_empty() || matches!(&cell.content, StateCell::Queue(items) if items.is_empty());
+            if let Some((form, width, _)) = planned.strip.filter(|_| is_strip(&cell.content) && !is_empty) {
                 draw_strip(list, cell, &slots, (form, width, planned.extent), left, frame);
                 continue;
             }
@@ -82,7 +83,9 @@ pub fn draw(list: &mut DisplayList, table: &StateTable, plan: &TablePlan, frame:
         table.rows.iter().zip(frame.rows).enumerate().filter(|(_, (row, _))| !row.pairs.is_empty())
     {
         let picture = pairs_picture(&row.pairs, (area.right() - frame.left - 4.0, frame.pitch - 4.0), sizes);
-        let lowest = if index < raised { top_of(index) + frame.pitch - 2.0 - picture.list.height } else { f32::MAX };
+        // A raised row keeps its distance from the headings, so that they don't read as its caption.
+        let spare = frame.pitch - picture.list.height;
+        let lowest = if index < raised { top_of(index) + (spare - 12.0).max(0.5 * spare) } else { f32::MAX };
         let at = pt(frame.left, lowest.min(middle - 0.5 * picture.list.height));
         is_cut |= picture.is_cut;
         list.place(picture.list, at);

@@ -12,10 +12,14 @@ use crate::sim::{CellItem, StateCell};
 
 /// The room between a cell's content and the edge of its highlight.
 pub const PADDING: Point = pt(6.0, 3.0);
-/// A value up to this many characters long is set in large type.
+/// A value up to this many characters long is set in large type, unless it's a word of more than this many letters.
 const MAX_LARGE_CHARS: usize = 7;
+const MAX_LARGE_LETTERS: usize = 3;
 /// An old value that is longer than this is left to the popover.
 const MAX_WAS_CHARS: usize = 18;
+/// The distance between a quorum's discs, and the extra room for the line at its threshold.
+const DISC_PITCH: f32 = 22.0;
+const LINE_GAP: f32 = 7.0;
 
 /// The width and height that a picture may take.
 pub type Room = (f32, f32);
@@ -127,13 +131,19 @@ fn text(cell: &TableCell, name: &str, room: Room, sizes: &Sizes, anchor: Anchor)
     let inner = (room.0 - 2.0 * PADDING.x, room.1 - 2.0 * PADDING.y);
     let weight = if cell.was.is_some() { FontWeight::Strong } else { FontWeight::Label };
     let is_short = matches!(&cell.content, StateCell::Value(item) if item.value.chars().count() <= MAX_LARGE_CHARS
+        && item.value.bytes().filter(u8::is_ascii_lowercase).count() <= MAX_LARGE_LETTERS
         && text_width(&item.value, sizes.value().weight(weight)) <= inner.0 + 0.01);
     let fonts = [is_short.then(|| sizes.value()), Some(sizes.body()), Some(sizes.small())];
     let spans = |font: Font| {
         let name = (!name.is_empty()).then(|| Span::new(format!("{name}  "), sizes.label(), Tone::Ink1));
         name.into_iter().chain(content_spans(&cell.content, font.weight(weight), sizes)).collect::<Vec<Span>>()
     };
-    let was: Vec<Span> = was_text(cell).map(|was| Span::new(was, sizes.small(), Tone::Ink0)).into_iter().collect();
+    // Right after the new value or its note, the old one needs parentheses, or they would read as one phrase.
+    let has_note = matches!(&cell.content, StateCell::Value(item) if !item.note.is_empty());
+    let was = |is_enclosed: bool| -> Vec<Span> {
+        let text = was_text(cell).map(|was| if is_enclosed { format!("({was})") } else { was });
+        text.map(|text| Span::new(text, sizes.small(), Tone::Ink0)).into_iter().collect()
+    };
     let content = |font: Font| {
         let (spans, wrapped) = (spans(font), |spans: &[Span]| wrapped_by_entry(spans, inner.0));
         let (block, (count, subject)) = (wrapped(&spans), spans.split_at(spans.len().saturating_sub(1)));
@@ -142,8 +152,8 @@ fn text(cell: &TableCell, name: &str, room: Room, sizes: &Sizes, anchor: Anchor)
         if is_broken_tally { wrapped(count).above(wrapped(subject)) } else { block }
     };
     let with_was = fonts.into_iter().flatten().flat_map(|font| {
-        let under = content(font).above(wrapped_by_entry(&was, inner.0));
-        [under, wrapped_by_entry(&[spans(font), was.clone()].concat(), inner.0)]
+        let under = content(font).above(wrapped_by_entry(&was(has_note), inner.0));
+        [under, wrapped_by_entry(&[spans(font), was(true)].concat(), inner.0)]
     });
     let without_was = fonts.into_iter().flatten().map(content);
     let fits = |block: &TextBlock| !block.is_cut && (block.height() <= inner.1 || block.line_count() == 1);
@@ -207,19 +217,19 @@ fn versions(cell: &TableCell, room: Room, sizes: &Sizes) -> CellPicture {
     )
 }
 
+/// The width of a quorum's discs, if it has any in a cell that is this wide.
+pub fn discs_width(cell: &TableCell, room: f32) -> Option<f32> {
+    let StateCell::Quorum { members, needed, total, .. } = &cell.content else { return None };
+    let width = f32::from(*total) * DISC_PITCH + if (1..*total).contains(needed) { LINE_GAP } else { 0.0 } - 3.0;
+    let has_short_names = members.iter().chain(&cell.awaited).all(|process| process.to_string().len() == 1);
+    (usize::from(*total) <= MAX_LANES && has_short_names && width + 2.0 * PADDING.x <= room).then_some(width)
+}
+
 /// One disc for each reply, with a line at the threshold. Returns `None` if there is no room for discs.
 fn quorum(cell: &TableCell, room: Room, sizes: &Sizes) -> Option<CellPicture> {
     let StateCell::Quorum { members, needed, total, .. } = &cell.content else { return None };
-    let (radius, pitch, line_gap) = (9.5, 22.0, if (1..*total).contains(needed) { 7.0 } else { 0.0 });
-    let discs_width = f32::from(*total) * pitch + line_gap - 3.0;
-    let has_short_names = members.iter().chain(&cell.awaited).all(|process| process.to_string().len() == 1);
-    if sizes.is_projector()
-        || usize::from(*total) > MAX_LANES
-        || !has_short_names
-        || discs_width + 2.0 * PADDING.x > room.0
-    {
-        return None;
-    }
+    let (radius, line_gap) = (9.5, if (1..*total).contains(needed) { LINE_GAP } else { 0.0 });
+    let discs_width = discs_width(cell, room.0).filter(|_| !sizes.is_projector())?;
     let caption = TextBlock::line([Span::new(cell.content.to_string(), sizes.small(), Tone::Ink1)]);
     // A completed tally can be slightly wider than those that the column was sized for.
     let has_room =
@@ -231,7 +241,7 @@ fn quorum(cell: &TableCell, room: Room, sizes: &Sizes) -> Option<CellPicture> {
     let font = Font::new(11.0).weight(FontWeight::Id);
     let mut names = members.iter().chain(&cell.awaited);
     for index in 0..*total {
-        let x = PADDING.x + radius + f32::from(index) * pitch + if index >= *needed { line_gap } else { 0.0 };
+        let x = PADDING.x + radius + f32::from(index) * DISC_PITCH + if index >= *needed { line_gap } else { 0.0 };
         let (center, is_member) = (pt(x, PADDING.y + radius + 1.0), usize::from(index) < members.len());
         let name = names.next();
         let edge = Stroke::new(Tone::Ink2, 1.0).dash(if name.is_some() { Dash::Of(2.5, 2.0) } else { Dash::None });

@@ -46,7 +46,7 @@ pub struct TableRow {
     pub is_down: bool,
     /// Whether this process took the current step.
     pub is_acting: bool,
-    /// Whether the process has a declared role that the columns aren't about.
+    /// Whether the process has a role that the columns aren't about.
     pub is_outside_columns: bool,
     /// One cell for each column.
     pub cells: Vec<TableCell>,
@@ -281,10 +281,12 @@ impl TableReader<'_> {
             }
             note => note,
         };
+        let row = self.empty_row(process, &reading.row.role, note);
         TableRow {
+            is_outside_columns: row.is_outside_columns || !reading.row.pairs.is_empty(),
             cells: self.columns.iter().map(cell).collect(),
             pairs: reading.row.pairs.iter().filter(|(_, cell)| *cell != StateCell::Blank).map(pair).collect(),
-            ..self.empty_row(process, &reading.row.role, note)
+            ..row
         }
     }
 
@@ -387,6 +389,7 @@ impl TableReader<'_> {
         }
         let note = former_role(recording, &last.row);
         let cells = self.columns.iter().map(|column| TableCell::new(cell(column), None)).collect();
-        TableRow { is_down: true, cells, pairs, ..self.empty_row(process, "crashed", note) }
+        let row = self.empty_row(process, "crashed", note);
+        TableRow { is_down: true, is_outside_columns: row.is_outside_columns || !pairs.is_empty(), cells, pairs, ..row }
     }
 }

@@ -53,6 +53,11 @@ fn index_range(cell: &StateCell) -> (u32, u32) {
     (first, first + cell.items().len() as u32 - 1)
 }
 
+/// The last index that has an entry, or had one before the current step.
+fn end_of(cell: &TableCell) -> u32 {
+    index_range(&cell.content).1.max(cell.was.as_ref().map_or(0, |was| index_range(was).1))
+}
+
 fn entry(cell: &StateCell, index: u32) -> Option<&CellItem> {
     cell.items().get(index.checked_sub(index_range(cell).0)? as usize)
 }
@@ -86,14 +91,12 @@ pub fn draw_committed_bar(list: &mut DisplayList, cell: &TableCell, bar: Rect) {
 pub fn visible_slots(table: &StateTable, column: usize, capacity: u32) -> Vec<Slot> {
     let cells: Vec<Cow<'_, TableCell>> = table.rows.iter().map(|row| with_departed(&row.cells[column])).collect();
     let strips = || cells.iter().map(Cow::as_ref).filter(|cell| is_strip(&cell.content));
-    let ends =
-        |cell: &TableCell| index_range(&cell.content).1.max(cell.was.as_ref().map_or(0, |was| index_range(was).1));
-    let (last, capacity) = (strips().map(ends).max().unwrap_or(0).max(1), capacity.max(3));
+    let (last, capacity) = (strips().map(end_of).max().unwrap_or(0), capacity.max(3));
     if last <= capacity {
         return (1..=last).map(Slot::Entry).collect();
     }
     let compared = strips().flat_map(|cell| cell.compared.iter().flatten().copied());
-    let changed = strips().filter_map(|cell| (1..=ends(cell)).rfind(|index| is_changed(cell, *index)));
+    let changed = strips().filter_map(|cell| (1..=end_of(cell)).rfind(|index| is_changed(cell, *index)));
     let is_log = strips().any(|cell| matches!(cell.content, StateCell::Log { .. }));
     let focus = compared.max().or(changed.max()).unwrap_or(if is_log { last } else { 1 });
     let (from, to) = match focus {
@@ -221,7 +224,8 @@ pub fn slot_heading(table: &StateTable, column: usize, slot: Slot, max_width: f3
     let cells = || table.rows.iter().map(|row| &row.cells[column]);
     let kind = cells().map(|cell| &cell.content).find(|content| is_strip(content));
     let text = match (kind, slot) {
-        (Some(StateCell::Log { .. }), Slot::Entry(index)) => index.to_string(),
+        // A single number under the heading would read as a count.
+        (Some(StateCell::Log { .. }), Slot::Entry(index)) if cells().any(|cell| end_of(cell) > 1) => index.to_string(),
         (Some(StateCell::Log { .. }), Slot::Earlier(from, to)) => format!("{from}–{to}"),
         (Some(StateCell::Slots(all)), Slot::Entry(index)) => {
             abbreviation(ProcessId(index as u16 - 1), all.len() as u16)
