@@ -47,13 +47,13 @@ fn shows(session: &Session, text: &str) -> bool {
 }
 
 /// One step of a scenario on a laptop, with its landmarks.
-struct Told {
-    run: Watched,
-    picture: RunPicture,
+pub struct Told {
+    pub run: Watched,
+    pub picture: RunPicture,
 }
 
 impl Told {
-    fn at(algorithm: &str, scenario: &str, step: u32) -> Told {
+    pub fn at(algorithm: &str, scenario: &str, step: u32) -> Told {
         let (run, ending) =
             (Watched::new(algorithm, scenario), listed_scenario(algorithm, scenario).unwrap().ends_at());
         let landmarks = Landmarks { all: landmarks((algorithm, scenario)), ending };
@@ -61,7 +61,7 @@ impl Told {
         Told { picture: picture(&run.input(step as f32), &run.outline, &options, (1366.0, 540.0)), run }
     }
 
-    fn shapes(&self, target: HitTarget) -> impl Iterator<Item = &HitShape> {
+    pub fn shapes(&self, target: HitTarget) -> impl Iterator<Item = &HitShape> {
         self.picture.list.hits.iter().filter(move |hit| hit.id == target).map(|hit| &hit.shape)
     }
 
@@ -81,7 +81,7 @@ impl Told {
         })
     }
 
-    fn arrow_opacity(&self, serial: u32) -> Option<f32> {
+    pub fn arrow_opacity(&self, serial: u32) -> Option<f32> {
         let HitShape::Segment(from, to) = *self.shapes(HitTarget::Message(serial)).next()? else { return None };
         let is_along = |at: Point| (at - from).unit().distance((to - from).unit()) < 0.002;
         self.opacity(|item| {

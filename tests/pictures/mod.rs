@@ -25,6 +25,8 @@ mod run_charts;
 mod self_explaining;
 mod simple;
 mod state;
+mod table;
+mod step_labels;
 mod timeline_tools;
 mod truthful;
 mod watched;

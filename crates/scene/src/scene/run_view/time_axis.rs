@@ -53,7 +53,7 @@ const ATTEMPTS: [(Omission, &[f32]); 3] = [
     (Omission::Routine, &[0.82, 0.66, 0.52, 0.4]),
     (Omission::Unnamed, &[1.0, 0.82, 0.66, 0.52, 0.4, 0.3, 0.2, 0.1]),
 ];
-const FACTORS_FOR_A_SHORT_RUN: [f32; 5] = [1.6, 1.25, 1.0, 0.82, 0.66];
+const FACTORS_FOR_A_SHORT_RUN: [f32; 9] = [2.6, 2.2, 1.9, 1.6, 1.4, 1.2, 1.0, 0.82, 0.66];
 const FACTORS_FOR_AN_ENDING: [f32; 5] = [1.0, 0.82, 0.66, 0.52, 0.4];
 /// An ending shows the first of these numbers of events that fits.
 const EVENTS_IN_AN_ENDING: [usize; 3] = [16, 12, 9];
@@ -231,7 +231,11 @@ impl AxisPlanner<'_> {
     /// Lays out these events with the first factor at which the view reaches back to `event`.
     fn showing(&self, event: u32, events: &[(u32, &EventRow)], now: u32, factors: &[f32]) -> Option<TimeAxis> {
         let needed = events.iter().map(|(drawn, _)| *drawn).find(|drawn| *drawn >= event).unwrap_or(now);
-        factors.iter().map(|factor| self.lay_out(events, now, *factor)).find(|axis| self.reaches(axis, needed))
+        let attempt = |factor: &f32| Some(self.lay_out(events, now, *factor)).filter(|axis| self.reaches(axis, needed));
+        // The factors shrink, and a long run doesn't fit even with the last one.
+        let (least, others) = factors.split_last()?;
+        let tightest = attempt(least)?;
+        Some(others.iter().find_map(attempt).unwrap_or(tightest))
     }
 
     fn reaches(&self, axis: &TimeAxis, event: u32) -> bool {

@@ -7,7 +7,7 @@ use super::events::clearance;
 use super::lanes::seams;
 use crate::model::{ProcessId, Time};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, HitTarget, Stroke};
-use crate::scene::draw::path::{Path, Point, pt, segment_distance};
+use crate::scene::draw::path::{Path, Point, Rect, pt, segment_distance};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::conditions::conditions_at;
 use crate::scene::input::palette::Palette;
@@ -390,6 +390,25 @@ impl Arrow {
         [self.from].into_iter().chain(self.bend.or(self.detour)).chain([end]).collect()
     }
 
+    /// Whether any part of the line, including its dotted part, lies in this area.
+    pub fn crosses(&self, area: Rect) -> bool {
+        let is_crossed = |from: Point, to: Point| area.is_crossed(from, to);
+        match (self.bend.or(self.detour), self.ending) {
+            (_, Ending::InFlight(end)) if is_crossed(self.tip, end) => true,
+            (Some(corner), _) => is_crossed(self.from, corner) || is_crossed(corner, self.tip),
+            (None, _) => is_crossed(self.from, self.tip),
+        }
+    }
+
+    /// The point at this share of the solid line. A corner counts as its middle.
+    pub fn point_at(&self, share: f32) -> Point {
+        match self.bend.or(self.detour) {
+            Some(corner) if share < 0.5 => self.from.lerp(corner, 2.0 * share),
+            Some(corner) => corner.lerp(self.tip, 2.0 * share - 1.0),
+            None => self.from.lerp(self.tip, share),
+        }
+    }
+
     /// The center of the minus sign on a rejection.
     pub fn minus_sign(&self, scale: f32) -> Point {
         let start = self.bend.or(self.detour).unwrap_or(self.from);
@@ -398,7 +417,12 @@ impl Arrow {
 
     pub fn draw_highlight(&self, list: &mut DisplayList, scale: f32) {
         let width = if self.relevance == Relevance::Current { 9.0 } else { 6.0 };
-        list.polyline(self.points_to(self.tip), Stroke::new(Tone::Selection, width * scale.min(1.1)).round());
+        let stroke = Stroke::new(Tone::Selection, width * scale.min(1.1)).round();
+        // Without this, the message would seem to be meant for the lane where its head is.
+        if let Ending::InFlight(end) = self.ending {
+            list.faded(0.6, |list| list.line(self.tip, end, stroke));
+        }
+        list.polyline(self.points_to(self.tip), stroke);
     }
 
     pub fn draw(&self, list: &mut DisplayList, scale: f32) {

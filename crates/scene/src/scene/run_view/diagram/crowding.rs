@@ -12,6 +12,8 @@ use crate::sim::{DeliveryStatus, EventKind};
 
 /// If earlier steps have left more messages than this in flight, their arrows fade.
 const MAX_BOLD_IN_FLIGHT: usize = 6;
+/// Already this many of them get in the way of a step that sends messages of its own.
+const MIN_IN_THE_WAY: usize = 3;
 /// One kind of message on this many links, counting each direction, is an all-to-all exchange.
 const MIN_LINKS_IN_EXCHANGE: usize = 12;
 /// This many arrows are a tangle unless they use few links, as those of a single leader do.
@@ -53,6 +55,7 @@ pub fn fade(arrows: &mut [Arrow], input: &SceneInput<'_>, options: &RunOptions, 
     }
     if is_busy(arrows, input, options, geometry) {
         fade_bystanders(arrows, input);
+        make_way_for_new(arrows, input, options);
     }
 }
 
@@ -100,6 +103,28 @@ fn fade_bystanders(arrows: &mut [Arrow], input: &SceneInput<'_>) -> Option<()> {
             arrow.relevance = Relevance::Recent;
         } else if is_ordinary && !arrow.is_rejection && id.to != actor && id.from != actor {
             arrow.relevance = arrow.relevance.min(Relevance::Old);
+        }
+    }
+    Some(())
+}
+
+/// The messages that a step sends have to cross those that are in flight, so these fade unless they explain the step.
+fn make_way_for_new(arrows: &mut [Arrow], input: &SceneInput<'_>, options: &RunOptions) -> Option<()> {
+    let (recording, actor) = (input.recording, input.acting_process()?);
+    arrows.iter().find(|arrow| arrow.relevance == Relevance::New)?;
+    let is_waiting = |arrow: &Arrow| {
+        matches!(arrow.ending, Ending::InFlight(_))
+            && (Relevance::Old..=Relevance::Story).contains(&arrow.relevance)
+            && arrow.hue != Hue::Red
+    };
+    if arrows.iter().filter(|arrow| is_waiting(arrow)).count() < MIN_IN_THE_WAY {
+        return None;
+    }
+    for arrow in arrows.iter_mut().filter(|arrow| is_waiting(arrow)) {
+        let row = recording.message(arrow.serial)?;
+        // The other messages of the story are the delayed ones, which the text is often about.
+        if arrow.relevance < Relevance::Story || options.landmarks.has_event(row.sent) {
+            arrow.relevance = if row.id.to == actor { Relevance::Old } else { Relevance::Idle };
         }
     }
     Some(())

@@ -20,6 +20,10 @@ pub(super) mod callouts;
 
 mod labels;
 
+mod message_labels;
+
+mod label_places;
+
 mod cuts;
 
 mod choices;
@@ -162,7 +166,7 @@ pub(super) fn draw_layered(
         let Some(area) = area_of(label) else { continue };
         // A label that has moved onto a timestamp gives way to it.
         if !is_moving || is_timestamp(&label) || !timestamps.iter().any(|other| other.intersects(&area)) {
-            label.draw(list, area);
+            label.draw(list, area, &arrows);
         }
     }
     let uncaptioned =

@@ -64,6 +64,16 @@ impl Placer {
 
     /// The free candidate with the least cost, if that is at most `max_cost`. Each comes with a cost of its own.
     pub fn best(&self, candidates: impl Iterator<Item = (Rect, f32)>, max_cost: f32) -> Option<Rect> {
+        self.best_with(candidates, max_cost, &|_| 0.0)
+    }
+
+    /// Like [`Placer::best`], with an extra cost that is worked out only for the candidates that could still win.
+    pub fn best_with(
+        &self,
+        candidates: impl Iterator<Item = (Rect, f32)>,
+        max_cost: f32,
+        extra_cost: &dyn Fn(Rect) -> f32,
+    ) -> Option<Rect> {
         let mut best: (Option<Rect>, f32) = (None, max_cost);
         for (area, mut cost) in candidates {
             let padded = area.inflate(CLEARANCE);
@@ -80,6 +90,9 @@ impl Placer {
                 .filter(|(from, to, _)| area.is_crossed(*from, *to))
                 .map(|(.., cost)| cost)
                 .sum::<f32>();
+            if cost < best.1 {
+                cost += extra_cost(area);
+            }
             if cost < best.1 {
                 best = (Some(area), cost);
             }
