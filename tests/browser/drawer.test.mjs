@@ -160,6 +160,14 @@ test("Steps marks a rejection in words, and shows a message's buttons under the 
   await context.close();
 });
 
+test("Steps quotes no verdict for a message whose name already is one", async () => {
+  const { page, context } = await open(site, LAPTOP);
+  await orrery(page, "load", { algorithm: "paxos", scenario: "one-proposer" });
+  await orrery(page, "seek", 2);
+  assert.doesNotMatch(await page.locator(".tray li", { hasText: "PROMISE" }).first().textContent(), /says/);
+  await context.close();
+});
+
 test("on a touch screen, the first message in Steps has its buttons from the start", async () => {
   const prepare = async (page) => {
     const session = await page.context().newCDPSession(page);

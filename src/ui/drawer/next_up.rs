@@ -23,7 +23,9 @@ pub fn next_up(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let is_empty = choices.is_empty();
     let rows = choices.into_iter().map(|mut choice| {
         let message = choice.message.and_then(|serial| shown.recording().message(serial));
-        if let Some(verdict) = message.and_then(|it| Some(shown.recording().algorithm().verdict(it.kind, it.sign?))) {
+        let verdict = message.and_then(|it| Some(shown.recording().algorithm().verdict(it.kind, it.sign?)));
+        // The name of a message such as PROMISE is its verdict.
+        if let Some(verdict) = verdict.filter(|word| !word.is_empty()) {
             choice.note = format!("says “{verdict}” · {}", choice.note);
         }
         let is_selected = choice.message.is_some_and(|serial| shown.selection.selection == Selection::Message(serial));
