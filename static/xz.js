@@ -10,15 +10,19 @@ const DECOMPRESSED = "orrery-decompressed";
 const isCompressed = (/** @type {string} */ name) => COMPRESSED.includes(name.match(/(\w+)-[^/]+\.wasm$/)?.[1] ?? "");
 const publishedName = (/** @type {string} */ name) => (isCompressed(name) ? `${name}.xz` : name);
 
-function decompress(/** @type {Response} */ response) {
+/** @type {ReturnType<typeof loadXzLibrary> | undefined} */
+let sharedLibrary;
+
+function decompress(/** @type {Response} */ response, getLibrary = loadXzLibrary) {
   if (!response.ok || !response.body || response.headers.has(DECOMPRESSED)) return response;
-  // A copy of the library decompresses only one stream at a time, so each download gets its own.
-  const { XzReadableStream } = loadXzLibrary();
+  const { XzReadableStream } = getLibrary();
   return new Response(new XzReadableStream(response.body), { headers: { "content-type": "application/wasm", [DECOMPRESSED]: "yes" } });
 }
 
 globalThis.orreryXz = {
   publishedName,
-  decompress,
+  // The service worker stores over a hundred files at once, and a browser limits how many copies of the library can exist.
+  decompress: (response) => decompress(response, () => (sharedLibrary ??= loadXzLibrary())),
+  // A copy of the library decompresses only one stream at a time, so each download gets its own.
   fetch: (name) => (isCompressed(name) ? fetch(publishedName(name)).then(decompress) : fetch(name)),
 };

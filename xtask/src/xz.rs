@@ -4,6 +4,7 @@ use crate::TaskResult;
 use lzma_rust2::{CheckType, XzOptions, XzWriter};
 use std::io::{self, Write};
 use std::path::Path;
+use std::sync::Mutex;
 use std::{fs, thread};
 
 /// How the names of these files begin. The part `everything` isn't among them because it usually loads while the
@@ -23,12 +24,17 @@ pub fn is_compressed(name: &str) -> bool {
 pub fn compress_program(dist: &Path) -> TaskResult {
     let entries = [dist.to_owned(), dist.join("parts")].into_iter().flat_map(fs::read_dir).flatten().flatten();
     let paths = entries.filter(|entry| entry.file_name().to_str().is_some_and(is_compressed)).map(|entry| entry.path());
+    let waiting = Mutex::new(paths.collect::<Vec<_>>());
+    let work = || -> Result<(), String> {
+        while let Some(path) = waiting.lock().ok().and_then(|mut paths| paths.pop()) {
+            compress_file(&path).map_err(|error| format!("{} can't be compressed: {error}.", path.display()))?;
+        }
+        Ok(())
+    };
     thread::scope(|scope| {
-        let jobs: Vec<_> = paths.map(|path| (path.clone(), scope.spawn(move || compress_file(&path)))).collect();
-        jobs.into_iter().try_for_each(|(path, job)| {
-            let result = job.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic));
-            result.map_err(|error| format!("{} can't be compressed: {error}.", path.display()).into())
-        })
+        let threads = thread::available_parallelism().map_or(1, usize::from);
+        let jobs: Vec<_> = (0..threads).map(|_| scope.spawn(work)).collect();
+        jobs.into_iter().try_for_each(|job| Ok(job.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))?))
     })
 }
 
