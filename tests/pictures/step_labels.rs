@@ -1,6 +1,6 @@
 //! The messages of the current step stand out, and their labels can't be taken for those of other messages.
 
-use orrery::scene::draw::display_list::{DrawItem, HitShape, HitTarget};
+use orrery::scene::draw::display_list::{Dash, DrawItem, HitShape, HitTarget};
 use orrery::scene::draw::path::{PathSegment, Point, Rect, segment_distance};
 use orrery::scene::draw::theme::Tone;
 use orrery_scene::internal::RunPicture;
@@ -122,4 +122,56 @@ fn among_few_arrows_a_name_has_the_key_that_tells_it_apart() {
     let shown = in_plot.map(|word| word.text).collect::<String>().replace(' ', "");
     let counts = ["BLOCK", "BLOCK“a1”", "BLOCK“b1”"].map(|label| shown.matches(label).count());
     assert_eq!(counts, [4, 3, 1], "{shown}");
+}
+
+#[test]
+fn a_concurrent_operation_fades_behind_the_one_that_the_step_belongs_to() {
+    for (algorithm, scenario, step) in [("epaxos", "two-keys", 6), ("abd-register", "read-beside-write", 7)] {
+        let told = Told::at(algorithm, scenario, step);
+        let scope = |event| told.run.outline.phases(event).scope;
+        let is_other = |serial: &u32| scope(told.run.recording.message(*serial).unwrap().sent) != scope(step);
+        let (others, own): (Vec<u32>, Vec<u32>) = told.run.recording.sent_between(0, step).partition(is_other);
+        let opacities = |serials: Vec<u32>| serials.into_iter().map(|serial| told.arrow_opacity(serial).unwrap());
+        let (strongest, faintest) = (opacities(others).reduce(f32::max), opacities(own).reduce(f32::min));
+        assert!(strongest.is_some() && strongest < faintest, "{algorithm}: {strongest:?}, {faintest:?}");
+    }
+}
+
+#[test]
+fn the_heads_of_messages_in_flight_stay_apart() {
+    for (algorithm, scenario, step) in [("hyparview", "join", 7), ("reliable-broadcast", "eager", 5)] {
+        let list = Told::at(algorithm, scenario, step).picture.list;
+        let heads = list.items.iter().filter_map(|item| match item {
+            DrawItem::Line { from, stroke, .. } if stroke.dash == Dash::Of(1.5, 3.0) => Some(*from),
+            _ => None,
+        });
+        let heads: Vec<Point> = heads.collect();
+        assert!(heads.len() > 1);
+        for (index, head) in heads.iter().enumerate() {
+            assert!(heads[..index].iter().all(|other| other.distance(*head) > 12.0), "{algorithm}: {head:?}");
+        }
+    }
+}
+
+#[test]
+fn a_new_message_without_fields_has_a_box_too() {
+    let told = Told::at("two-phase-locking", "early-release", 9);
+    let area = label(&told, told.run.recording.row(9).unwrap().first_sent).unwrap();
+    let is_box = |item: &DrawItem| matches!(item, DrawItem::Rect { rect, stroke: Some(_), .. } if *rect == area);
+    assert!(told.picture.list.items.iter().any(is_box));
+}
+
+#[test]
+fn a_callout_stays_off_the_arrows_of_its_own_event() {
+    let told = Told::at("nakamoto", "fork", 7);
+    let callout = words(&told.picture.list).into_iter().find(|word| word.text.starts_with("finds a1")).unwrap();
+    for serial in told.run.recording.sent_between(4, 4) {
+        assert!(pieces(&told, serial).iter().all(|(from, to)| !callout.area.is_crossed(*from, *to)), "{serial}");
+    }
+}
+
+#[test]
+fn equal_votes_have_equal_labels() {
+    let shown = texts(&Told::at("three-phase-commit", "after-pre-commit", 5).picture.list).replace(' ', "");
+    assert_eq!(shown.matches("VOTEyes").count(), 3, "{shown}");
 }

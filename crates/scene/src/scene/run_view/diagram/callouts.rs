@@ -2,6 +2,7 @@
 
 use super::arrows::Arrow;
 use super::events::Mark;
+use super::label_places::covering_cost;
 use super::placer::Placer;
 use crate::scene::draw::display_list::{DisplayList, Fill, Stroke};
 use crate::scene::draw::path::{Point, Rect, pt};
@@ -55,6 +56,7 @@ pub fn place(
     let current = input.recording.row(input.event).map(|row| row.message);
     let current = arrows.iter().find(|arrow| Some(arrow.serial) == current);
     let step = marks.last().filter(|mark| mark.event == input.event);
+    let covered_arrows = |area: Rect| arrows.iter().map(|arrow| covering_cost(arrow, area)).sum();
     let callout = |(event, words): (u32, &str)| {
         let (row, mark) = (input.recording.row(event)?, marks.iter().find(|mark| mark.event == event));
         let style = Style { is_current: event == input.event, is_violation: row.has(flags::VIOLATION) };
@@ -79,8 +81,8 @@ pub fn place(
                     (area, cost + 3.0 * f32::from(marks.iter().any(is_beside)) + 6.0 * f32::from(hides_step))
                 };
                 let within = |max_cost: f32| {
-                    let area =
-                        |text| placer.best(around(mark, size_of(text), geometry, placer).map(with_neighbors), max_cost);
+                    let places = |text| around(mark, size_of(text), geometry, placer).map(with_neighbors);
+                    let area = |text| placer.best_with(places(text), max_cost, &covered_arrows);
                     texts.iter().find_map(|text| Some((area(text)?, text.clone())))
                 };
                 let over_symbols = |text: &TextBlock| {

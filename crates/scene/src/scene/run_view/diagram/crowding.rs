@@ -3,11 +3,12 @@
 use super::arrows::{Arrow, Ending, Relevance};
 use super::events::Mark;
 use crate::model::Set;
-use crate::scene::draw::path::segment_distance;
+use crate::scene::draw::path::{Point, segment_distance};
 use crate::scene::draw::theme::Hue;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::run_view::geometry::Geometry;
 use crate::scene::run_view::options::{RunOptions, Screen};
+use crate::scene::run_view::outline::Outline;
 use crate::sim::{DeliveryStatus, EventKind};
 
 /// If earlier steps have left more messages than this in flight, their arrows fade.
@@ -20,6 +21,13 @@ const MIN_LINKS_IN_EXCHANGE: usize = 12;
 const MIN_ARROWS_IN_TANGLE: usize = 18;
 /// Up to this many arrows all get a name. Among more, old ones recede.
 pub const MAX_SPARSE_ARROWS: usize = 8;
+/// Among fewer arrows than this, two operations are easy to tell apart.
+const MIN_ARROWS_IN_OVERLAP: usize = 7;
+/// Among this many, the other operations are only faint lines.
+const MIN_ARROWS_IN_THICK_OVERLAP: usize = 12;
+/// The heads of this many of the most relevant messages in flight keep this far apart.
+const MAX_PARTED_HEADS: usize = 24;
+const HEAD_REACH: f32 = 22.0;
 /// Only this many of the most relevant arrows avoid other events.
 const MAX_DETOURS: usize = 12;
 /// A detour that is longer than this would be a sharp corner.
@@ -128,6 +136,55 @@ fn make_way_for_new(arrows: &mut [Arrow], input: &SceneInput<'_>, options: &RunO
         }
     }
     Some(())
+}
+
+/// Fades the operations that overlap with the one that this step belongs to, because their arrows look the same.
+pub fn fade_other_operations(
+    arrows: &mut [Arrow],
+    input: &SceneInput<'_>,
+    outline: &Outline,
+    options: &RunOptions,
+    geometry: &Geometry,
+) -> Option<()> {
+    let scope = |event: u32| outline.step(event).map(|step| &*step.phases.scope).filter(|scope| !scope.is_empty());
+    let is_about_step = is_watched(input, options, geometry) && !geometry.is_live && options.cuts.is_empty();
+    let own = scope(input.event).filter(|_| is_about_step && arrows.len() >= MIN_ARROWS_IN_OVERLAP)?;
+    let rows = arrows.iter().filter_map(|arrow| input.recording.message(arrow.serial));
+    let start = rows.map(|row| row.sent).filter(|sent| scope(*sent) == Some(own)).min()?;
+    let faded = if arrows.len() >= MIN_ARROWS_IN_THICK_OVERLAP { Relevance::Background } else { Relevance::Idle };
+    for arrow in arrows.iter_mut().filter(|arrow| arrow.relevance <= Relevance::Recent && is_uneventful(arrow)) {
+        let row = input.recording.message(arrow.serial)?;
+        match scope(row.sent) {
+            Some(other) if other != own && row.ended > start => arrow.relevance = arrow.relevance.min(faded),
+            _ => {}
+        }
+    }
+    arrows.sort_by_key(|arrow| (arrow.relevance, arrow.serial));
+    Some(())
+}
+
+/// Whether a message is neither lost, forged, nor a rejection.
+fn is_uneventful(arrow: &Arrow) -> bool {
+    matches!(arrow.ending, Ending::Head | Ending::InFlight(_)) && arrow.hue != Hue::Red && !arrow.is_rejection
+}
+
+/// Draws a message in flight a little further back if its head would touch that of a more relevant one. Two heads that
+/// meet read as a single path.
+pub fn part_heads(arrows: &mut [Arrow], geometry: &Geometry) {
+    // In a playground, a head shows how far its message has really come.
+    let (reach, count) = (HEAD_REACH * geometry.sizes.scale, if geometry.is_live { 0 } else { MAX_PARTED_HEADS });
+    let has_head =
+        |arrow: &&mut Arrow| matches!(arrow.ending, Ending::InFlight(_)) && arrow.relevance > Relevance::Background;
+    let mut heads: Vec<(Point, Point)> = Vec::new();
+    for arrow in arrows.iter_mut().rev().filter(has_head).take(count) {
+        let (from, back) = (arrow.from, (arrow.from - arrow.tip).unit() * reach);
+        // Messages that leave together are lined up already.
+        let is_free = |tip: &Point| heads.iter().all(|(start, head)| *start == from || head.distance(*tip) > reach);
+        let tips = [0.0, 1.2, 2.4].map(|share| arrow.tip + back * share);
+        let has_room = from.distance(arrow.tip) > 4.0 * reach;
+        arrow.tip = tips.into_iter().find(is_free).filter(|_| has_room).unwrap_or(arrow.tip);
+        heads.push((from, arrow.tip));
+    }
 }
 
 /// Whether routine messages and labels would distract from a landmark that is in view.

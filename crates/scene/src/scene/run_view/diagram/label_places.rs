@@ -31,6 +31,20 @@ const DIRECTIONS: [(f32, f32); 8] =
 const POINTER_LENGTHS: [f32; 3] = [12.0, 32.0, 60.0];
 /// A pointer that ends this near to another arrow could mean either one.
 const MISTAKABLE_DISTANCE: f32 = 9.0;
+/// Text without a box hides less of an arrow, so it pays only this share of the cost of covering it.
+pub const PLAIN_TEXT_SHARE: f32 = 0.4;
+
+/// The cost of a box in this area, if it would cover some of the arrow.
+pub fn covering_cost(arrow: &Arrow, area: Rect) -> f32 {
+    match arrow.relevance {
+        Relevance::Background => 0.0,
+        _ if !arrow.crosses(area) => 0.0,
+        Relevance::Idle => 1.0,
+        Relevance::Old => 2.0,
+        Relevance::Recent | Relevance::Story => 5.0,
+        _ => 7.0,
+    }
+}
 
 impl Labeler<'_> {
     /// The best place for a box of this size. One that `may_point` can also go beside its arrow.
@@ -55,18 +69,8 @@ impl Labeler<'_> {
 
     /// The cost of covering other arrows, which the label would then seem to name.
     pub fn mix_up_cost(&self, arrow: &Arrow, area: Rect) -> f32 {
-        let cost = |other: &Arrow| {
-            let weight = match other.relevance {
-                Relevance::Background => return 0.0,
-                Relevance::Idle => 1.0,
-                Relevance::Old => 2.0,
-                Relevance::Recent | Relevance::Story => 5.0,
-                _ => 7.0,
-            };
-            weight * f32::from(other.crosses(area))
-        };
         let others = self.arrows.iter().filter(|other| other.serial != arrow.serial);
-        if self.is_at_rest() { others.map(cost).sum() } else { 0.0 }
+        if self.is_at_rest() { others.map(|other| covering_cost(other, area)).sum() } else { 0.0 }
     }
 
     /// The share of its arrow that a box points at. A box that lies on the arrow needs no pointer.

@@ -8,6 +8,7 @@ use super::arrows::{Arrow, Ending, Relevance};
 use super::callouts::{self, Callout};
 use super::crowding::{self, MAX_SPARSE_ARROWS, yields_to_landmarks};
 use super::events::{Interest, Mark};
+use super::label_places::{PLAIN_TEXT_SHARE, covering_cost};
 use super::placer::Placer;
 use crate::scene::draw::display_list::{Anchor, DisplayList, Fill, HitShape, HitTarget, Stroke};
 use crate::scene::draw::path::{Path, Point, Rect, pt};
@@ -325,8 +326,11 @@ impl<'a> Labeler<'a> {
             self.placer.best(sides.zip(0..).map(|((x, y), order)| candidate((&(1.3 * x, 1.3 * y), order))), max_cost)
         };
         let anywhere = || is_earlier_violation.then(|| self.placer.over_symbols(mark.at, (width, height))).flatten();
-        let area =
-            self.placer.best(sides.iter().zip(0..).map(candidate), max_cost).or_else(farther).or_else(anywhere)?;
+        // A caption that has to stay covers the faintest arrows that it can.
+        let avoided = if self.is_at_rest() && self.is_urgent(mark) { self.arrows } else { &[] };
+        let extra_cost = |area| avoided.iter().map(|arrow| PLAIN_TEXT_SHARE * covering_cost(arrow, area)).sum();
+        let nearest = self.placer.best_with(sides.iter().zip(0..).map(candidate), max_cost, &extra_cost);
+        let area = nearest.or_else(farther).or_else(anywhere)?;
         self.placer.block(area);
         let frame = if is_current { Frame::Selected } else { Frame::None };
         Some(Label { target: HitTarget::Event(mark.event), area, text, frame, anchor: mark.at, pointer: None })

@@ -3,6 +3,7 @@
 use super::arrows::{Arrow, Ending, Relevance};
 use super::callouts::nearest_point;
 use super::crowding;
+use super::label_places::PLAIN_TEXT_SHARE;
 use super::labels::{BOX_PADDING, Frame, Label, Labeler, is_in_flight, middle};
 use super::message_text::{LabelPart, key_fields, landmark_tags, receiver_tag, short_tag};
 use crate::scene::draw::display_list::HitTarget;
@@ -18,8 +19,8 @@ use crate::trace::MessageRow;
 const CLEAR_COST: f32 = 9.0;
 /// A label names at most this many kinds of message.
 const MAX_SHARING: usize = 3;
-/// A name hides less of another arrow than a box does, so it pays only this share of the cost.
-const NAME_MIX_UP_SHARE: f32 = 0.4;
+/// A longer key field follows a repeated name only if it tells two messages apart.
+const MAX_REPEATED_TAG_BYTES: usize = 6;
 
 fn plain_label(arrow: &Arrow, area: Rect, text: TextBlock) -> Label {
     let target = HitTarget::Message(arrow.serial);
@@ -27,7 +28,7 @@ fn plain_label(arrow: &Arrow, area: Rect, text: TextBlock) -> Label {
 }
 
 impl<'a> Labeler<'a> {
-    /// Names a message even if one like it has a label, and beside its arrow if need be.
+    /// Names a message even if one like it has a label, unless it has faded, and beside its arrow if need be.
     pub fn name_anyway(&mut self, arrow: &Arrow, labeled: &[(u32, &MessageRow)]) -> Option<Label> {
         let recording = self.input.recording;
         let row = recording.message(arrow.serial)?;
@@ -38,13 +39,15 @@ impl<'a> Labeler<'a> {
         let has_box = arrow.relevance == Relevance::New
             && tag.is_some()
             && labeled.iter().any(|(_, other)| (other.sent, other.kind) == (row.sent, row.kind));
-        if has_box {
+        let is_named = arrow.relevance <= Relevance::Idle && labeled.iter().any(|(_, other)| other.kind == row.kind);
+        if has_box || is_named {
             return None;
         }
         let is_namesake = |other: &Arrow| {
             recording.message(other.serial).is_some_and(|it| it.kind == row.kind) && tag_of(other.serial) != tag
         };
-        let needed = tag.as_ref().filter(|_| self.arrows.iter().any(is_namesake));
+        let needed =
+            tag.as_ref().filter(|tag| tag.len() <= MAX_REPEATED_TAG_BYTES || self.arrows.iter().any(is_namesake));
         let tagged = needed.and_then(|tag| self.name_within(arrow, &format!("{name} {tag}"), CLEAR_COST, true));
         let label = tagged.or_else(|| self.name_within(arrow, name, CLEAR_COST, true))?;
         self.placer.block(label.area);
@@ -160,9 +163,6 @@ impl<'a> Labeler<'a> {
         (is_decisive, must_stay): (bool, bool),
     ) -> Option<Label> {
         let fields = key_fields(self.input.recording, self.outline, arrow.serial, self.input.event);
-        if fields.is_empty() && others.is_empty() && !must_stay && self.is_secondary(arrow) {
-            return self.name_within(arrow, name, 2.0 * CLEAR_COST, true);
-        }
         let is_highlighted = arrow.relevance >= crowding::least_highlighted(self.input, self.options, self.geometry);
         let frame = if is_highlighted { Frame::Highlighted(arrow.hue) } else { Frame::Box(arrow.hue) };
         let size_of = |text: &TextBlock| (text.width() + 2.0 * BOX_PADDING.x, text.height() + 2.0 * BOX_PADDING.y);
@@ -246,7 +246,7 @@ impl<'a> Labeler<'a> {
             };
             let size = (text.width() + 6.0, text.height());
             let places = self.places(arrow, size, may_touch).filter(is_clear);
-            self.placer.best_with(places, max_cost, &|area| NAME_MIX_UP_SHARE * self.mix_up_cost(arrow, area))
+            self.placer.best_with(places, max_cost, &|area| PLAIN_TEXT_SHARE * self.mix_up_cost(arrow, area))
         };
         let rivals = self.rivals(arrow, name);
         let is_minor = arrow.relevance < Relevance::Landmark && arrow.ending == Ending::Head && self.is_busy();

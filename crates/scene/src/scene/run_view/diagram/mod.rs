@@ -98,6 +98,8 @@ pub(super) fn draw_layered(
     let story = story::messages(input, outline, options, palette);
     let lay_out = |geometry: &Geometry, step_progress: f32| {
         let mut arrows = arrows::lay_out(input, options, geometry, palette, &worlds, &story, step_progress);
+        crowding::fade_other_operations(&mut arrows, input, outline, options, geometry);
+        crowding::part_heads(&mut arrows, geometry);
         let marks = events::lay_out(input, outline, options, geometry, palette, &worlds, &arrows);
         crowding::bend_around_events(&mut arrows, &marks, input, geometry);
         (arrows, marks)
