@@ -46,17 +46,20 @@ pub fn draw(
         };
         let condition = |world: &Rc<World>| {
             let is_stale = options.open_question().is_none() && input.is_superseded(world, process);
-            let (host, style) = (world.host(process)?, world.style(process));
-            // An algorithm that models crashes itself shows a process that is down as retired.
-            let is_down = style == RoleStyle::Retired && LoadName::Crash.of(&**input.recording.algorithm()).is_some();
-            Some((if is_down { ProcessStatus::Crashed } else { host.status() }, style, is_stale || host.percent != 100))
+            world.host(process).map(|host| (host.status(), world.style(process), is_stale || host.percent != 100))
         };
         let mut from = geometry.start();
         for stretch in worlds.chunk_by(|(_, one), (_, next)| condition(one) == condition(next)) {
             let next = worlds.iter().find(|(event, _)| *event > stretch[stretch.len() - 1].0);
             let to = next.map_or(geometry.now, |(event, _)| geometry.position(*event)).min(until);
-            if let Some(condition) = condition(&stretch[0].1).filter(|_| from < to) {
-                draw_stretch(list, geometry, (from, to), across, condition);
+            if let Some((status, style, is_dashed)) = condition(&stretch[0].1).filter(|_| from < to) {
+                draw_stretch(
+                    list,
+                    geometry,
+                    (from, to),
+                    across,
+                    (shown_status(input, status, style), style, is_dashed),
+                );
             }
             from = to.max(from);
         }
@@ -234,4 +237,10 @@ fn draw_partition(
             placer.block(area);
         }
     }
+}
+
+/// An algorithm that models crashes itself shows a process that is down as retired.
+pub fn shown_status(input: &SceneInput<'_>, status: ProcessStatus, style: RoleStyle) -> ProcessStatus {
+    let is_down = style == RoleStyle::Retired && LoadName::Crash.of(&**input.recording.algorithm()).is_some();
+    if is_down { ProcessStatus::Crashed } else { status }
 }

@@ -11,7 +11,7 @@ use crate::scene::draw::path::zigzag;
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::palette::Palette;
 use crate::scene::input::scene_input::SceneInput;
-use crate::scene::run_view::diagram::lanes::draw_stretch;
+use crate::scene::run_view::diagram::lanes::{draw_stretch, shown_status};
 use crate::scene::run_view::geometry::Geometry;
 use crate::scene::run_view::legend::Symbol;
 use crate::scene::run_view::options::RunOptions;
@@ -171,7 +171,7 @@ fn draw_lane(
     for ends in starts.windows(2).filter(|ends| ends[0] < ends[1]) {
         let status = statuses.iter().rfind(|(at, _)| *at <= ends[0]).map_or(ProcessStatus::Up, |(_, status)| *status);
         let role = roles.iter().rfind(|(at, _)| *at <= ends[0]).map_or(RoleStyle::Plain, |(_, role)| *role);
-        draw_stretch(list, geometry, (ends[0], ends[1]), across, (status, role, false));
+        draw_stretch(list, geometry, (ends[0], ends[1]), across, (shown_status(input, status, role), role, false));
     }
 }
 
