@@ -1,5 +1,7 @@
 //! The Network picture: its reference screens, its motion under a live clock, and its marks for faults.
 
+mod emphasis;
+
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -522,13 +524,15 @@ fn the_legend_lists_no_capsule_or_hop_that_is_not_drawn() {
 }
 
 #[test]
-fn a_capsule_keeps_off_other_arrows_and_colors_its_own_link() {
+fn a_capsule_keeps_off_other_arrows_and_has_its_own_path() {
     let run = Watched::new("dijkstra-scholten", "tree-of-work");
     for (run, event) in [(&run, 5), (&run, 8), (&Watched::new("plumtree", "a-tree-is-found"), 10)] {
         let mut list = network(run, event, LAPTOP).list;
         let received = HitTarget::Message(run.recording.row(event).expect("it is recorded").message);
         list.hits.retain(|hit| hit.id != received);
-        let dark = lines(&list, |tone| matches!(tone, Tone::Ink2 | Tone::Selection));
+        let mut dark = lines(&list, |tone| tone == Tone::Ink2);
+        // Step 5 receives nothing, so its highlights are the capsules' own paths.
+        dark.extend(highlighted_pieces(&list).into_iter().filter(|_| event != 5));
         assert!(dark.iter().all(|(from, to)| !is_under_capsule(&list, *from, *to)), "step {event}");
     }
     assert_eq!(lines(&network(&run, 5, LAPTOP).list, |tone| tone == Tone::Hue(Hue::Blue)).len(), 2);

@@ -136,7 +136,12 @@ impl Labels {
             }
             let count = |area: Rect| self.lines.iter().filter(|(from, to)| area.is_crossed(*from, *to)).count();
             // Messages travel beside their links, so a label also keeps its distance if it can.
-            let cost = CROSSING_COST * count(area) + count(area.inflate(10.0)).min(1);
+            let mut cost = CROSSING_COST * count(area) + count(area.inflate(10.0)).min(1);
+            // Right next to another mark or label, it would seem to belong to that one.
+            if beside.may_cross {
+                let is_close = |it: &&Rect| it.intersects(&area.inflate(12.0)) && it.distance(beside.center) > 0.0;
+                cost += self.taken.iter().filter(is_close).count();
+            }
             if cost < lowest && self.is_free(&area, 0.0) && !self.is_misleading(&area, beside.center) {
                 (best, lowest) = (Some(area), cost);
             }

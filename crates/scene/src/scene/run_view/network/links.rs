@@ -1,7 +1,7 @@
 //! Draws the links, with a mark on each one that is cut, slow, or lossy.
 
 use super::Network;
-use super::flights::{Flight, Stage};
+use super::flights::Flight;
 use super::labels::Beside;
 use super::layout::MAX_CAPTIONED;
 use crate::faults::Fault;
@@ -57,7 +57,7 @@ impl Network<'_> {
                 TreeLinkKind::Lazy => {
                     self.explained(Stroke::new(Tone::Ink2, 1.25).dash(Dash::Of(5.0, 5.0)), "lazy link")
                 }
-                TreeLinkKind::Unused => self.unused_stroke((one, other), flights),
+                TreeLinkKind::Unused => Stroke::new(Tone::Hairline, 1.4),
             };
             if self.shape.is_some() && kind != TreeLinkKind::Unused {
                 self.labels.avoid_strongly(&line);
@@ -94,15 +94,6 @@ impl Network<'_> {
                 self.labels.draw(list, &label, Beside { center, clearance: pt(22.0, 22.0), toward, may_cross: true });
             }
         }
-    }
-
-    /// Beside the dark lines of a ring or a tree, a pale link takes the color of a message that is on it.
-    fn unused_stroke(&self, (one, other): Ends, flights: &[Flight]) -> Stroke {
-        let is_on_it = |it: &&Flight| {
-            it.stage == Stage::Moving && [(one, other), (other, one)].contains(&(it.row.id.from, it.row.id.to))
-        };
-        let flight = flights.iter().rfind(is_on_it).filter(|_| self.is_stepped() && self.shape.is_some());
-        Stroke::new(flight.map_or(Tone::Hairline, |it| Tone::Hue(self.hue(&it.row))), 1.4)
     }
 
     fn explained(&mut self, stroke: Stroke, meaning: &'static str) -> Stroke {
@@ -255,4 +246,19 @@ pub fn draw_arrowhead(list: &mut DisplayList, (path, share): (&FlightPath, f32),
     let (tip, along) = (path.at(share), path.direction(share).unit());
     let (back, side) = (tip - along * length, along.perp() * (0.42 * length));
     list.fill_path(Path::polygon(&[back - side, tip, back + side]), Fill::Solid(tone));
+}
+
+/// Draws a tapering trail behind a message. Three layers on top of each other make it fade toward its end.
+pub(super) fn draw_trail(
+    list: &mut DisplayList,
+    (way, progress): (&FlightPath, f32),
+    (width, length): (f32, f32),
+    hue: Hue,
+) {
+    let share = (length / way.from.distance(way.to).max(1.0)).min(progress);
+    let (head, side) = (way.at(progress), way.direction(progress).unit().perp() * width);
+    for reach in [1.0, 0.7, 0.45].into_iter().filter(|_| share > 0.0 && way.from != way.to) {
+        let trail = Path::polygon(&[way.at(progress - share * reach), head + side, head - side]);
+        list.faded(0.16, |list| list.fill_path(trail, Fill::Solid(Tone::Hue(hue))));
+    }
 }

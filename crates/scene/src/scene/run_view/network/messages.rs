@@ -3,11 +3,11 @@
 use super::Network;
 use super::flights::{Flight, Stage};
 use super::labels::Beside;
-use super::links::draw_arrowhead;
+use super::links::{draw_arrowhead, draw_trail};
 use crate::faults::Fault;
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke, Text};
 use crate::scene::draw::glyph::GlyphKind;
-use crate::scene::draw::path::{Path, Point, Rect, pt};
+use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::run_view::diagram::message_text::{LabelPart, key_fields, known_fields};
 use crate::scene::run_view::legend::{Symbol, draw_capsule};
@@ -55,7 +55,7 @@ struct Placed {
 }
 
 impl Network<'_> {
-    pub(super) fn hue(&self, row: &MessageRow) -> Hue {
+    fn hue(&self, row: &MessageRow) -> Hue {
         if row.forged && self.input.viewpoint().is_none() { Hue::Red } else { self.palette.hue(row) }
     }
 
@@ -78,6 +78,18 @@ impl Network<'_> {
     pub(super) fn needs_label(&self, flight: &Flight) -> bool {
         let sent = self.input.recording.row(flight.row.sent).map_or(0, |row| usize::from(row.sent));
         self.is_singled_out(flight) || self.is_just_sent(&flight.row) && sent <= MAX_LABELED_PER_STEP
+    }
+
+    /// Whether the current step has sent a message whose way to its receiver is highlighted.
+    fn is_followed(&self, flight: &Flight) -> bool {
+        let row = &flight.row;
+        let is_on_its_way = flight.stage == Stage::Moving && !flight.is_held && row.id.from != row.id.to;
+        self.is_stepped() && is_on_its_way && self.is_just_sent(row) && self.needs_label(flight)
+    }
+
+    /// Whether a message is pale because the current step has nothing to do with it.
+    fn recedes(&self, flight: &Flight) -> bool {
+        self.is_stepped() && flight.row.sent < self.input.event && !self.is_singled_out(flight)
     }
 
     /// When everybody answers a broadcast with a broadcast, only the copy for each sender's next neighbor is labeled.
@@ -170,12 +182,14 @@ impl Network<'_> {
         FlightPath { from: way.from + right, to: way.to + right, ..way }
     }
 
-    /// The way of the current message. In a tree, it runs beside the link, whose arrowhead may point the other way.
+    /// The way of a message of the current step. It runs beside the link if an arrow on that may point the other way.
     fn current_way(&self, row: &MessageRow) -> FlightPath {
-        match self.shape {
-            Some(Shape::Tree(_)) => self.way(row, pt(1.0, 1.0) * self.capsule_height()),
-            _ => self.layout.link(row.id.from, row.id.to).inset(self.layout.outer_radius()),
+        let is_answer =
+            self.input.newest_message().is_some_and(|it| (it.id.from, it.id.to) == (row.id.to, row.id.from));
+        if is_answer || matches!(self.shape, Some(Shape::Tree(_))) {
+            return self.way(row, pt(1.0, 1.0) * self.capsule_height());
         }
+        self.layout.link(row.id.from, row.id.to).inset(self.layout.outer_radius())
     }
 
     /// Draws what lies under the discs: the trails, the ripples, and the highlight of the current message.
@@ -188,7 +202,8 @@ impl Network<'_> {
                 list.faded(0.12, |list| list.polyline(link().line(0.0, 1.0), Stroke::new(tone, 5.0 * scale)));
                 continue;
             }
-            if flight.is_current && row.id.from != row.id.to {
+            let is_followed = self.is_followed(flight);
+            if is_followed || flight.is_current && row.id.from != row.id.to {
                 let way = self.current_way(row);
                 let line = way.line(0.0, 1.0);
                 line.windows(2).for_each(|piece| self.labels.avoid(piece[0], piece[1]));
@@ -196,7 +211,9 @@ impl Network<'_> {
                     self.labels.avoid_strongly(&line);
                 }
                 let band = Stroke::new(Tone::Selection, 10.0 * scale).round();
-                list.faded(if is_arrow(flight) { 1.0 } else { 0.6 }, |list| list.polyline(line.clone(), band));
+                list.faded(if is_arrow(flight) || is_followed { 1.0 } else { 0.6 }, |list| {
+                    list.polyline(line.clone(), band)
+                });
                 if is_arrow(flight) {
                     let target = HitTarget::Message(flight.serial);
                     let sentence = sentence::message(self.input, flight.serial);
@@ -204,6 +221,12 @@ impl Network<'_> {
                     list.hit(HitShape::Rect(Rect::centred(way.at(0.5), 28.0, 28.0)), target, sentence);
                     list.polyline(line, Stroke::new(tone, if self.is_pointed_at(target) { 4.0 } else { 2.0 }));
                     draw_arrowhead(list, (&way, 1.0), tone, 14.0 * self.sizes.scale);
+                } else if is_followed {
+                    list.polyline(line, Stroke::new(tone, 1.5).dash(Dash::Gaps));
+                    draw_arrowhead(list, (&way, 1.0), tone, 12.0 * self.sizes.scale);
+                    let along = way.direction(1.0).unit() * self.sizes.scale;
+                    let (head, side) = (way.to - along * 8.0, along.perp() * 20.0);
+                    self.labels.avoid_strongly(&[head - side, head + side]);
                 }
             }
             if let Stage::Arrived(age) = flight.stage
@@ -216,7 +239,7 @@ impl Network<'_> {
         }
     }
 
-    pub(super) fn is_stepped(&self) -> bool {
+    fn is_stepped(&self) -> bool {
         self.options.clock.is_none() && !self.layout.is_crowd
     }
 
@@ -248,14 +271,19 @@ impl Network<'_> {
         })
     }
 
-    /// The room that the messages take in the picture at rest. The dots among a crowd don't count.
+    /// The room that the messages take in the picture at rest, with the name of the received one. The dots among a crowd don't count.
     pub(super) fn resting_capsules(&self) -> Vec<Rect> {
-        let placed = self.place_at_rest(&self.flights_at(0.0, 0.0));
+        let (flights, height) = (self.flights_at(0.0, 0.0), self.capsule_height());
+        let name = flights.iter().find(|flight| is_arrow(flight) && self.is_stepped()).map(|flight| {
+            let way = self.current_way(&flight.row);
+            Rect::centred(way.at(0.5) + way.direction(0.5).unit().perp() * (1.7 * height), 3.5 * height, height)
+        });
+        let placed = self.place_at_rest(&flights);
         let with_arrow = |it: &Placed| {
             let ahead = it.way.direction(it.flight.progress).unit() * (8.0 * self.layout.scale());
             it.area.moved(ahead).inflate(14.0 * self.layout.scale())
         };
-        placed.iter().filter(|it| it.text.is_some() || !self.layout.is_crowd).map(with_arrow).collect()
+        placed.iter().filter(|it| it.text.is_some() || !self.layout.is_crowd).map(with_arrow).chain(name).collect()
     }
 
     /// Capsules look for room in the picture at rest. During a step they glide there and back, so that they don't jump.
@@ -342,9 +370,9 @@ impl Network<'_> {
                 let arrow = FlightPath { from, to: from + along * (0.5 * size.y + 20.0 * scale), lift: 0.0 };
                 let tone = Tone::Hue(self.hue(&flight.row));
                 // An arrow that reaches into a disc would look like an arrival, and one in a label would spoil it.
-                if self.labels.is_free(&Rect::centred(arrow.to, 1.0, 1.0), 0.0) {
-                    list.line(arrow.from, arrow.at(0.85), Stroke::new(tone, 2.0));
-                    draw_arrowhead(list, (&arrow, 1.0), tone, 10.0 * scale);
+                if !self.is_followed(&flight) && self.labels.is_free(&Rect::centred(arrow.to, 1.0, 1.0), 0.0) {
+                    list.line(arrow.from, arrow.at(0.85), Stroke::new(tone, 1.25));
+                    draw_arrowhead(list, (&arrow, 1.0), tone, 8.0 * scale);
                     self.labels.block(Rect::centred(arrow.at(0.8), 12.0 * scale, 12.0 * scale));
                 }
             } else if self.is_just_sent(&flight.row) && self.needs_label(&flight) && way.from != way.to {
@@ -464,10 +492,12 @@ impl Network<'_> {
             None if self.layout.is_crowd => Tone::Ink0,
             None => Tone::Hue(hue),
         };
+        let recedes = self.recedes(flight);
         // A message that a process has just received from itself has no arrow, but it must not seem to be in flight.
         let (fill, edge, tone) = match flight.stage {
             Stage::Arrived(_) => (Tone::Selection, Stroke::new(Tone::Canvas, 1.0), Tone::Ink0),
-            _ if is_hollow => (Tone::Canvas, Stroke::new(Tone::Hue(hue), 1.75), solid),
+            _ if is_hollow => (Tone::Canvas, Stroke::new(Tone::Hue(hue), if recedes { 0.75 } else { 1.75 }), solid),
+            _ if recedes && text.is_some() => (Tone::Tint(hue), Stroke::new(Tone::Canvas, 1.0), solid),
             _ => (solid, Stroke::new(Tone::Canvas, 1.0), Tone::Canvas),
         };
         match flight.stage {
@@ -560,14 +590,4 @@ fn is_arrow(flight: &Flight) -> bool {
 
 fn joined(part: &LabelPart) -> String {
     part.iter().map(|(text, _)| text.as_str()).collect()
-}
-
-/// Draws a tapering trail behind a message. Three layers on top of each other make it fade toward its end.
-fn draw_trail(list: &mut DisplayList, (way, progress): (&FlightPath, f32), (width, length): (f32, f32), hue: Hue) {
-    let share = (length / way.from.distance(way.to).max(1.0)).min(progress);
-    let (head, side) = (way.at(progress), way.direction(progress).unit().perp() * width);
-    for reach in [1.0, 0.7, 0.45].into_iter().filter(|_| share > 0.0 && way.from != way.to) {
-        let trail = Path::polygon(&[way.at(progress - share * reach), head + side, head - side]);
-        list.faded(0.16, |list| list.fill_path(trail, Fill::Solid(Tone::Hue(hue))));
-    }
 }
