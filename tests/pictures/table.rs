@@ -1,8 +1,9 @@
 //! The state table and the lanes beside it can be read without decoding.
 
 use orrery::model::ProcessId;
-use orrery::scene::draw::display_list::{Dash, DrawItem};
-use orrery_scene::internal::RunPicture;
+use orrery::scene::draw::display_list::{Dash, DrawItem, Fill};
+use orrery::scene::draw::theme::Tone;
+use orrery_scene::internal::{Magnification, RunOptions, RunPicture, TimelineTools, timeline_view};
 
 use super::watched::{LAPTOP, PHONE, Watched, texts};
 use crate::support::run_view::{Word, words};
@@ -95,4 +96,59 @@ fn a_lane_is_dotted_after_a_crash_that_a_program_models_itself() {
         })
     };
     assert_eq!([1, 2].map(is_dotted), [false, true]);
+}
+
+#[test]
+fn headings_below_a_row_do_not_start_beside_its_disc() {
+    for (algorithm, scenario, heading) in
+        [("percolator", "transfer", "lock"), ("write-once-registers", "adopted", "R1")]
+    {
+        for height in [420.0, 450.0, 480.0, 520.0] {
+            let picture = Watched::new(algorithm, scenario).at(6, (LAPTOP.0, (1366.0, height)));
+            let top = word(&picture, heading).area.y;
+            assert!(picture.geometry.lanes.iter().all(|(_, y)| !(0.0..24.0).contains(&(top - y))), "{algorithm}");
+        }
+    }
+}
+
+#[test]
+fn values_that_belong_to_no_column_are_in_a_box_of_their_own() {
+    let picture = Watched::new("isolation-levels", "audit-waits").at(7, LAPTOP);
+    let value = word(&picture, "exclusive").area;
+    assert!(picture.list.items.iter().any(|item| {
+        matches!(item, DrawItem::Rect { rect, stroke: Some(_), .. } if rect.intersects(&value) && rect.w > 2.0 * value.w)
+    }));
+}
+
+#[test]
+fn a_highlight_does_not_cover_the_border_of_the_next_box() {
+    let picture = Watched::new("suzuki-kasami", "ask-for-the-token").at(5, LAPTOP);
+    let mut boxes = Vec::new();
+    for item in &picture.list.items {
+        match item {
+            DrawItem::Rect { rect, stroke: Some(_), .. } if rect.x > picture.geometry.now => boxes.push(*rect),
+            DrawItem::Rect { rect, fill: Some(Fill::Solid(Tone::Selection)), .. } => {
+                assert!(!boxes.iter().any(|it| it.intersects(rect)));
+            }
+            _ => {}
+        }
+    }
+}
+
+#[test]
+fn the_legend_does_not_list_reply_twice() {
+    let legend = Watched::new("cascading-failure", "domino").at(18, LAPTOP).legend;
+    assert_eq!(legend.iter().filter(|entry| entry.eq_ignore_ascii_case("reply")).count(), 1, "{legend:?}");
+}
+
+#[test]
+fn such_a_lane_is_also_dotted_when_zoomed_out() {
+    let run = Watched::new("cascading-failure", "domino");
+    let tools = TimelineTools { zoom: Magnification::At(0.5), ..TimelineTools::default() };
+    let picture = timeline_view(&run.input(37.0), &run.outline, &RunOptions::default(), &tools, LAPTOP.1);
+    assert!(picture.legend.contains(&"number of events".to_owned()));
+    let lane = picture.geometry.lane(ProcessId(2)).expect("it has a lane");
+    assert!(picture.list.items.iter().any(|item| {
+        matches!(item, DrawItem::Line { from, stroke, .. } if from.y == lane && stroke.dash == Dash::Dots)
+    }));
 }

@@ -265,6 +265,13 @@ pub fn draw(
     add_new(&mut symbols, unexplained_violation(list).into_iter().collect());
     add_new(&mut symbols, table_symbols(table, plan, geometry.screen));
     symbols.retain(|symbol| !geometry.is_live || *symbol != Symbol::ThisStep);
+    // Next to a message that is called REPLY, the usual entry would read as a duplicate.
+    let is_called_reply = |name: &String| name.eq_ignore_ascii_case("reply");
+    if symbols.iter().any(|symbol| matches!(symbol, Symbol::Messages(_, names) if names.iter().any(is_called_reply)))
+        && let Some(reply) = symbols.iter_mut().find(|symbol| **symbol == Symbol::Reply)
+    {
+        *reply = Symbol::Note("Replies have hollow arrowheads.".to_owned());
+    }
     let sizes = geometry.sizes;
     let area = Rect::new(0.0, geometry.height - sizes.legend, geometry.width, sizes.legend);
     if list.height < geometry.height {

@@ -82,10 +82,10 @@ fn draw_cells(
             list.place(picture.list, at);
             continue;
         }
-        let width = (geometry.pitch - 10.0).min(120.0);
+        let (width, under) = ((geometry.pitch - 10.0).min(120.0), list.items.len());
         for (slot, position) in slots.iter().zip(0u16..) {
             let area = Rect::new(middle - 0.5 * width + 2.0, slot_top(position), width, ENTRY_HEIGHT - 2.0);
-            draw_slot(list, cell, *slot, (area, ItemForm::OneLine), sizes);
+            draw_slot(list, cell, *slot, (area, ItemForm::OneLine), under, sizes);
             if is_committed(&cell.content, last_index(*slot)) {
                 draw_committed_bar(list, cell, Rect::new(area.x - 5.0, area.y - 1.0, 3.0, ENTRY_HEIGHT));
             }

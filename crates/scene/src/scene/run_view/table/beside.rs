@@ -33,8 +33,9 @@ fn rows_above_headings(table: &StateTable, frame: &TableFrame<'_>) -> (usize, f3
     let has_notes = table.columns.iter().any(|it| !it.note.is_empty() || !it.column.counted_kinds.is_empty());
     let height = frame.sizes.header * if has_numbers || has_notes { 0.9 } else { 0.5 };
     let count = table.rows.iter().position(|row| !row.is_outside_columns).filter(|count| *count < frame.rows.len());
-    // Those rows move up to make room, and each must still be beside its lane.
-    (count.filter(|_| frame.pitch >= 2.0 * height && !table.columns.is_empty()).unwrap_or(0), height)
+    // The headings need a space of their own between the last of those discs and the next row.
+    let has_room = 0.5 * frame.pitch >= height + frame.sizes.disc_radius;
+    (count.filter(|_| has_room && !table.columns.is_empty()).unwrap_or(0), height)
 }
 
 /// Draws the table, and returns whether anything had to be cut.
@@ -43,20 +44,17 @@ pub fn draw(list: &mut DisplayList, table: &StateTable, plan: &TablePlan, frame:
     let (raised, heading_height) = rows_above_headings(table, frame);
     let top_of =
         |index: usize| frame.rows[index] - 0.5 * frame.pitch - if index < raised { heading_height } else { 0.0 };
-    let divider = Stroke::new(Tone::Ink2, 1.0);
     let heading_top = if raised > 0 { top_of(raised) - heading_height } else { area.y };
     for (index, row) in table.rows.iter().enumerate().take(frame.rows.len()) {
         let band = Rect::new(area.x, top_of(index), area.w, frame.pitch);
         if row.is_acting {
             list.fill_rect(band, Fill::Solid(Tone::Canvas));
         }
-        let is_border = index > raised && row.is_outside_columns != table.rows[index - 1].is_outside_columns;
-        let stroke = if is_border { divider } else { Stroke::new(Tone::Hairline, 0.75) };
-        list.line(pt(band.x, band.y), pt(band.right(), band.y), stroke);
+        list.line(pt(band.x, band.y), pt(band.right(), band.y), Stroke::new(Tone::Hairline, 0.75));
         list.hit(HitShape::Rect(band), HitTarget::Cell(row.process.0, 0), format!("the state of {}", row.process));
     }
     if raised > 0 {
-        list.line(pt(area.x, heading_top), pt(area.right(), heading_top), divider);
+        list.line(pt(area.x, heading_top), pt(area.right(), heading_top), Stroke::new(Tone::Ink2, 1.0));
     }
     let (mut x, y) = (frame.left, heading_top - if raised > 0 { 0.06 * sizes.header } else { 0.0 });
     for (index, (column, planned)) in table.columns.iter().zip(&plan.columns).enumerate() {
@@ -87,6 +85,11 @@ pub fn draw(list: &mut DisplayList, table: &StateTable, plan: &TablePlan, frame:
         let spare = frame.pitch - picture.list.height;
         let lowest = if index < raised { top_of(index) + (spare - 12.0).max(0.5 * spare) } else { f32::MAX };
         let at = pt(frame.left, lowest.min(middle - 0.5 * picture.list.height));
+        // A box across the columns shows that their headings don't apply to these values.
+        if index >= raised && !table.columns.is_empty() {
+            let across = Rect::new(at.x, at.y, area.right() - at.x - 4.0, picture.list.height);
+            list.rect(across.inflate(1.0), 6.0, None, Some(Stroke::new(Tone::Ink2, 0.75)));
+        }
         is_cut |= picture.is_cut;
         list.place(picture.list, at);
     }
@@ -160,8 +163,9 @@ fn draw_strip(
     let boxes = slots.iter().zip(0u16..).map(|(slot, position)| {
         (*slot, Rect::new(left.x + PADDING.x + f32::from(position) * width + 1.0, top, width - 2.0, height))
     });
+    let under = list.items.len();
     for (slot, area) in boxes.clone() {
-        draw_slot(list, &shown, slot, (area, form), sizes);
+        draw_slot(list, &shown, slot, (area, form), under, sizes);
     }
     if let Some((_, last)) = boxes.take_while(|(slot, _)| is_committed(&cell.content, last_index(*slot))).last() {
         let (y, x) = (top + height + 4.0, left.x + PADDING.x + 1.0);

@@ -136,8 +136,15 @@ pub fn item_text(item: &CellItem, form: ItemForm, sizes: &Sizes) -> TextBlock {
     }
 }
 
-/// Draws one position of a strip in this box.
-pub fn draw_slot(list: &mut DisplayList, cell: &TableCell, slot: Slot, (area, form): (Rect, ItemForm), sizes: &Sizes) {
+/// Draws one position of a strip in this box. Its highlight goes under the strip, which starts at the item `under`.
+pub fn draw_slot(
+    list: &mut DisplayList,
+    cell: &TableCell,
+    slot: Slot,
+    (area, form): (Rect, ItemForm),
+    under: usize,
+    sizes: &Sizes,
+) {
     let (first, last) = index_range(&cell.content);
     let (indexes, placeholder) = match slot {
         Slot::Entry(index) => (index..=index, (index < first).then(|| "·".to_owned())),
@@ -152,6 +159,9 @@ pub fn draw_slot(list: &mut DisplayList, cell: &TableCell, slot: Slot, (area, fo
     let tint = item.and_then(|item| tint_of(item.tint));
     if is_changed || is_compared {
         list.rect(area.inflate(3.0), 5.0, Some(Fill::Solid(Tone::Selection)), None);
+        if let Some(highlight) = list.items.pop() {
+            list.items.insert(under, highlight);
+        }
     }
     let fill = match (tint, item) {
         (Some(hue), _) => Some(Tone::Tint(hue)),
