@@ -17,7 +17,7 @@ impl Appearance for Abd {
         ])
         .messages(&[
             MessageLabel::new("READ", "request ID {rid}").phase(words::QUERYING),
-            MessageLabel::new("VALUE", "{val} · timestamp {ts} · request ID {rid}").phase(words::QUERYING).reply(),
+            MessageLabel::new("VALUE", "{val} · timestamp {ts} · ID {rid}").phase(words::QUERYING).reply(),
             MessageLabel::new("WRITE", "{val} · timestamp {ts}").phase(words::WRITING),
             MessageLabel::new("ACK", "").phase(words::WRITING).reply(),
         ])

@@ -137,6 +137,7 @@ fn begin(step: &Step<'_>, request: Request) -> Option<Narration> {
             "The writer needs to learn the highest timestamp in a quorum so that it can give its own write a higher \
              timestamp.",
         )
+        .key(format!("Write {value}"))
         .caption(format!("queries before writing {value}")),
         (Request::Read, Some(pair)) => Narration::new(
             format!("{me} finds the value {} in its own replica and writes it back in a WRITE message.", pair.value),
