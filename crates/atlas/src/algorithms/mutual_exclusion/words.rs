@@ -11,6 +11,12 @@ pub(super) const RELEASING: &str = "Release";
 pub(super) const PASSING_TOKEN: &str = "Pass token";
 pub(super) const KEEPING_TOKEN: &str = "Keep token";
 
+/// Marks a message that carries no verdict because it always refuses.
+pub(super) const fn rejection(mut label: MessageLabel) -> MessageLabel {
+    label.is_rejection = true;
+    label
+}
+
 /// The row of a process in an algorithm that collects permissions.
 pub(super) fn permission_row(state: State, idle_role: &str) -> StateRow {
     StateRow::new(match state {

@@ -20,7 +20,7 @@ impl Appearance for Isis {
         ])
         .messages(&[
             MessageLabel::new("DATA", "{message}").phase(MULTICASTING),
-            MessageLabel::new("PROPOSE", "{message} · number {number}").phase(PROPOSING).reply(),
+            MessageLabel::new("PROPOSE", "{message} · number {number}").phase(PROPOSING).reply().like("PROPOSE"),
             MessageLabel::new("FINAL", "{message} · {number}").phase(AGREEING),
         ])
         .phases(&[&[MULTICASTING, PROPOSING, AGREEING, DELIVERING]])

@@ -194,8 +194,8 @@ fn discovery(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narr
                     "{me} answers {from}’s late ACK-E by sending its history in a NEWLEADER message."
                 )),
                 format!(
-                    "ACK-E means that {from} has accepted epoch {epoch}. {me} already had a quorum, but every \
-                     follower has to copy the leader’s history."
+                    "{me} already had ACK-Es from a quorum, but every follower has to copy the leader’s history. \
+                     {from} won’t count as synced until it replies with ACK-LD."
                 ),
             ),
         },

@@ -49,7 +49,7 @@ impl Appearance for Merkle {
         ])
         .scenarios(&[
             ScenarioView::of(&["one-key-differs", "no-difference", "no-versions"]).starts_at(17),
-            ScenarioView::of(&["one-key-differs"]).columns(&["root", "store", LEVELS[1], LEVELS[2]]),
+            ScenarioView::of(&["one-key-differs"]).columns(&["root", LEVELS[1], LEVELS[2], LEVELS[3]]),
             ScenarioView::of(&["lost-answer"]).columns(&["root", "store", LEVELS[1]]),
         ]);
 

@@ -65,7 +65,7 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
     Some(match message {
         Message::Gossip { data, .. } if step.ran_line(label::PRUNE) => Narration::new(
             format!("{me} receives a duplicate of message {} from {from} and replies with PRUNE.", broadcast_name(data.key)),
-            format!("{me} already has the message, so this link isn’t needed in the spanning tree. {me} makes {from} a lazy peer."),
+            format!("{me} already has the message, so this link isn’t needed in the spanning tree. {me} makes {from} a lazy peer, and the PRUNE asks {from} to stop pushing over this link too."),
         )
         .phase(PRUNING)
         .caption("prunes"),

@@ -13,7 +13,7 @@ impl Appearance for PhiAccrual {
         .settings(include_str!("settings.tsv"))
         .columns(&[
             StateColumn::new("φ").shown_as("suspicion φ").short("φ").note("highest"),
-            StateColumn::new("Silence").shown_as("silence").note("since heartbeat"),
+            StateColumn::new("Silence").shown_as("silence (ms)").short("silence").slots(),
             StateColumn::new("mean interval").shown_as("mean interval (ms)").short("mean").slots(),
             StateColumn::new("deviation").shown_as("deviation (ms)").short("σ").slots(),
         ])
@@ -33,18 +33,23 @@ impl Appearance for PhiAccrual {
         let levels = self.others.iter().map(|(peer, watched)| {
             (watched.phi(silence(watched), options), silence(watched), std::cmp::Reverse(*peer))
         });
-        let slots = |value: &dyn Fn(&Window) -> Option<u64>| {
-            let millis = |peer| Some((value(&self.others.get(&peer)?.window)? + MILLISECOND / 2) / MILLISECOND);
+        let slots = |value: &dyn Fn(&Watched) -> Option<u64>| {
+            let millis = |peer| Some((value(self.others.get(&peer)?)? + MILLISECOND / 2) / MILLISECOND);
             StateCell::slots(
                 ProcessId::all(env.process_count)
                     .map(|peer| millis(peer).map_or("–".to_owned(), |ms| ms.to_string())),
             )
         };
-        let row = StateRow::new("process").cell("mean interval", slots(&Window::mean)).cell(
-            "deviation",
-            slots(&|window: &Window| window.mean().map(|_| window.variance().isqrt().max(options.deviation))),
-        );
-        let Some((phi, silence, std::cmp::Reverse(peer))) = levels.max() else { return row };
+        let row = StateRow::new("process")
+            .cell("Silence", slots(&silence))
+            .cell("mean interval", slots(&|watched| watched.window.mean()))
+            .cell(
+                "deviation",
+                slots(&|Watched { window, .. }| {
+                    window.mean().map(|_| window.variance().isqrt().max(options.deviation))
+                }),
+            );
+        let Some((phi, _, std::cmp::Reverse(peer))) = levels.max() else { return row };
         let value = match phi {
             0 => "< 1".to_owned(),
             _ if phi >= options.threshold => format!("≥ {phi}"),
@@ -53,9 +58,7 @@ impl Appearance for PhiAccrual {
         let is_suspected = self.suspected(options).any(|suspect| suspect == peer);
         let gauge =
             StateCell::Gauge(CellItem::new(value).note(format!("for {peer}")), (100 * phi / options.threshold) as u8);
-        row.note(if is_suspected { format!("suspects {peer}") } else { String::new() })
-            .cell("φ", gauge)
-            .cell("Silence", silence.map(|micros| StateCell::noted(Time(micros), format!("from {peer}"))))
+        row.note(if is_suspected { format!("suspects {peer}") } else { String::new() }).cell("φ", gauge)
     }
 
     fn settings_note(settings: &PlanSettings<'_>) -> Option<String> {

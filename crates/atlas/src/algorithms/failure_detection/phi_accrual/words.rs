@@ -1,6 +1,7 @@
 //! Narration of the steps of the φ-accrual failure detector.
 
 use super::*;
+use crate::algorithms::words::with_reason;
 
 pub const SAMPLE: &str = "Sample intervals";
 pub const COMPUTE: &str = "Compute φ";
@@ -124,6 +125,11 @@ fn heartbeat(step: &Step<'_>, from: ProcessId) -> Option<Narration> {
             ),
         )
     } else {
-        Narration::routine(headline)
+        with_reason(
+            Narration::routine(headline),
+            format!(
+                "{from}’s silence starts again from 0. {me} keeps a separate φ for each process, which grows with that process’s silence."
+            ),
+        )
     })
 }

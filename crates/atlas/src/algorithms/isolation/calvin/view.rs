@@ -15,7 +15,7 @@ pub const VIEW: ViewSpec = ViewSpec::new()
     .columns(&[
         StateColumn::new("balance"),
         StateColumn::new("lock queue").short("queue").note("the first holds the lock"),
-        StateColumn::new("input log").short("log").note("its own batches").on_disk(),
+        StateColumn::new("input log").short("log").note("a batch per epoch").on_disk(),
         StateColumn::new("collected").shown_as("open batch").short("batch"),
     ])
     .messages(&[
@@ -62,14 +62,14 @@ pub fn state_row(node: &Calvin) -> StateRow {
         .batches
         .iter()
         .rev()
-        .map(|batch| CellItem::new(contents(batch)).note(format!("epoch {}", batch.epoch)));
+        .map(|batch| CellItem::new(contents(batch)).note(format!("(epoch {})", batch.epoch)));
     StateRow::new(format!("partition {account}"))
         .note(replica)
         .cell("balance", StateCell::value(format!("{account}={}", node.balance)))
         .cell("lock queue", StateCell::list(&node.lock_queue))
         .cell(
             "input log",
-            if node.log.batches.is_empty() { StateCell::value("none") } else { StateCell::versions(log) },
+            if node.log.batches.is_empty() { StateCell::value("no batch") } else { StateCell::versions(log) },
         )
         .cell("collected", placement.is_master().then(|| StateCell::list(&node.collected)))
 }

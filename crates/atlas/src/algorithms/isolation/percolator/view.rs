@@ -102,9 +102,11 @@ fn client_row(client: &Client) -> StateRow {
         Phase::AwaitingCommitTs | Phase::Committing(_) => "committing",
     };
     let commit_ts = if let Phase::Committing(ts) = client.phase { Some(ts) } else { None };
+    let first_read = client.balances.iter().next().filter(|_| phase == "reading");
     // The amount has been written by the time of the commit, so the commit timestamp can have its place.
     row.pair("start time", (client.phase != Phase::Starting).then(|| StateCell::value(client.start)))
         .pair("amount", (client.amount > 0 && commit_ts.is_none()).then(|| StateCell::value(client.amount)))
         .pair("commit", commit_ts.map(StateCell::value))
-        .pair("phase", StateCell::value(phase))
+        .pair("read", first_read.map(|(account, balance)| StateCell::noted(balance, format!("from {account}"))))
+        .pair("phase", first_read.is_none().then(|| StateCell::value(phase)))
 }

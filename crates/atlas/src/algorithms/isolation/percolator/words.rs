@@ -304,7 +304,7 @@ fn value_received(step: &Step<'_>, before: &Client, from: ProcessId, value: u32)
         .phase(PREWRITING),
         None => Narration::new(
             format!("{me} receives a balance of {value} from {from} and waits for the other account’s balance."),
-            "",
+            format!("Both GETs carry {me}’s start timestamp, so the two balances come from the same snapshot."),
         ),
     }
 }

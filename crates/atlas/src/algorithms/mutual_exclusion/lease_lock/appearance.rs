@@ -3,6 +3,7 @@
 use orrery_core::internal::view_with_holder_label;
 
 use super::*;
+use crate::algorithms::mutual_exclusion::words::rejection;
 use crate::sim::StatePicture;
 use words::{ACQUIRING, READING, RELEASING, WRITING};
 
@@ -26,7 +27,7 @@ impl Appearance for LeaseLock {
         .messages(&[
             MessageLabel::new("ACQUIRE", "").phase(ACQUIRING),
             MessageLabel::new("GRANT", "token {token}").phase(ACQUIRING).reply(),
-            MessageLabel::new("BUSY", "").phase(ACQUIRING).reply(),
+            rejection(MessageLabel::new("BUSY", "").phase(ACQUIRING).reply()),
             MessageLabel::new("READ", "token {token}").phase(READING),
             MessageLabel::new("VALUE", "{value}").phase(READING).reply(),
             MessageLabel::new("WRITE", "token {token} · value {value}").phase(WRITING),

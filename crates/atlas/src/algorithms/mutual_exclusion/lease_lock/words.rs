@@ -180,9 +180,11 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
         _ if step.ran_line(label::AGAIN) => {
             Narration::routine(format!("{me} times out and resends its WRITE request."))
         }
-        _ if step.ran_line(label::WAIT) => {
-            Narration::routine(format!("{me} receives a BUSY reply and will request the lock again later."))
-        }
+        _ if step.ran_line(label::WAIT) => Narration::new(
+            format!("{me} receives a BUSY reply and will request the lock again later."),
+            "The lock service doesn’t queue requests, so a client has to keep asking until the lock is free.",
+        )
+        .phase(ACQUIRING),
         _ if step.ran_line(label::TOO_LATE) => Narration::new(
             format!("{me} sees that its lease has expired, so it sends a new ACQUIRE request."),
             format!(

@@ -1,15 +1,8 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::words::{CRITICAL_SECTION, RELEASING, REQUESTING, permission_row};
+use crate::algorithms::mutual_exclusion::words::{CRITICAL_SECTION, RELEASING, REQUESTING, permission_row, rejection};
 use crate::sim::StatePicture;
-
-/// FAILED carries no verdict, but it always refuses a vote.
-const FAILED_LABEL: MessageLabel = {
-    let mut label = MessageLabel::new("FAILED", "{r}").phase(words::VOTING).reply();
-    label.is_rejection = true;
-    label
-};
 
 impl Appearance for Maekawa {
     const TAKEAWAY: &'static str = "Any two voting sets intersect, so about √N votes are enough for mutual exclusion.";
@@ -30,7 +23,7 @@ impl Appearance for Maekawa {
         .messages(&[
             MessageLabel::new("REQUEST", "{r}").phase(REQUESTING),
             MessageLabel::new("LOCKED", "{r}").phase(words::VOTING).reply(),
-            FAILED_LABEL,
+            rejection(MessageLabel::new("FAILED", "{r}").phase(words::VOTING).reply()),
             MessageLabel::new("INQUIRE", "{r}").phase(words::VOTING),
             MessageLabel::new("YIELD", "{r}").phase(words::VOTING).reply().like("INQUIRE"),
             MessageLabel::new("RELEASE", "{r}").phase(RELEASING),

@@ -2,7 +2,7 @@
 
 use super::versions::{TOMBSTONE, clock_value};
 use super::*;
-use crate::algorithms::words::{join_with_and, names};
+use crate::algorithms::words::{join_with_and, names, with_reason};
 
 /// How a sentence names an empty list of versions.
 const NOTHING: &str = "nothing";
@@ -361,7 +361,12 @@ fn count_reply(step: &Step<'_>, from: ProcessId, operation: &Operation) -> Narra
     let count = operation.answers.len() + usize::from(!operation.answers.contains_key(&from));
     let (name, quorum) = if operation.task == Task::Get { ("VERSIONS", "R") } else { ("ACK", "W") };
     if operation.has_replied {
-        let late = Narration::routine(format!("{me} receives {from}’s {name} message, but it already has a quorum."));
+        let late = with_reason(
+            Narration::routine(format!("{me} receives {from}’s {name} message, but it already has a quorum.")),
+            format!(
+                "{me} needed only {quorum} = {needed} of the replies, so it finished the operation without waiting for this one."
+            ),
+        );
         return repair(step, operation).unwrap_or(late);
     }
     if count < usize::from(needed) {

@@ -16,7 +16,7 @@ impl Appearance for NtpOffset {
         .tiers(&[&["client without the time"], &["server"]])
         .playground(PlaygroundSpec::new().manual().clocks(&[(40_000, 50)]).parameters(&[("period", 200)]))
         .columns(&[
-            StateColumn::new("Sample").shown_as("latest offset measurement").short("sample").note("kept by A"),
+            StateColumn::new("Sample").shown_as("latest offset of this server").short("sample").note("kept by A"),
             StateColumn::new("Filtered").shown_as("filtered offset").short("in use").note("kept by A").optional(),
             StateColumn::new("θ").shown_as("offset").note("selected"),
             StateColumn::new("Clock").shown_as("clock"),
