@@ -1,12 +1,12 @@
 //! The messages of the current step stand out, and their labels can't be taken for those of other messages.
 
-use orrery::scene::draw::display_list::{Dash, DrawItem, HitShape, HitTarget};
+use orrery::scene::draw::display_list::{Dash, DisplayList, DrawItem, HitShape, HitTarget, ItemGroup};
 use orrery::scene::draw::path::{PathSegment, Point, Rect, segment_distance};
 use orrery::scene::draw::theme::Tone;
-use orrery_scene::internal::RunPicture;
+use orrery_scene::internal::{RunOptions, RunPicture, Screen, run_view};
 
 use super::landmarks::Told;
-use super::watched::texts;
+use super::watched::{LAPTOP, Watched, texts};
 use crate::support::run_view::words;
 
 /// In each of these steps, the messages that it receives and sends have several other arrows around them.
@@ -36,6 +36,15 @@ fn pieces(told: &Told, serial: u32) -> Vec<(Point, Point)> {
     told.shapes(HitTarget::Message(serial)).filter_map(piece).collect()
 }
 
+/// Each head is where a dotted line begins.
+fn heads_in_flight(list: &DisplayList) -> Vec<Point> {
+    let head = |item: &DrawItem| match item {
+        DrawItem::Line { from, stroke, .. } if stroke.dash == Dash::Of(1.5, 3.0) => Some(*from),
+        _ => None,
+    };
+    list.items.iter().filter_map(head).collect()
+}
+
 #[test]
 fn the_labels_of_a_step_stay_off_the_strong_arrows_of_other_messages() {
     for (algorithm, scenario, step) in CROWDED {
@@ -45,7 +54,7 @@ fn the_labels_of_a_step_stay_off_the_strong_arrows_of_other_messages() {
         for (own, area) in labels {
             for other in told.run.recording.sent_between(0, step).filter(|other| *other != own) {
                 let is_covered = pieces(&told, other).iter().any(|(from, to)| area.is_crossed(*from, *to));
-                assert!(!is_covered || told.arrow_opacity(other) < Some(0.8), "{algorithm}: {own} covers {other}");
+                assert!(!is_covered || told.arrow_opacity(other).unwrap() < 0.8, "{algorithm}: {own} covers {other}");
             }
         }
     }
@@ -104,7 +113,7 @@ fn the_broadcasts_of_other_processes_fade_behind_that_of_the_step() {
             .sent_between(step - 3, step - 1)
             .filter(|serial| recording.message(*serial).is_some_and(|row| row.ended > step && row.id.to != actor));
         assert!(others.clone().count() > 2);
-        assert!(others.all(|serial| told.arrow_opacity(serial) < Some(0.5)), "{algorithm}");
+        assert!(others.all(|serial| told.arrow_opacity(serial).unwrap() < 0.5), "{algorithm}");
     }
 }
 
@@ -141,11 +150,7 @@ fn a_concurrent_operation_fades_behind_the_one_that_the_step_belongs_to() {
 fn the_heads_of_messages_in_flight_stay_apart() {
     for (algorithm, scenario, step) in [("hyparview", "join", 7), ("reliable-broadcast", "eager", 5)] {
         let list = Told::at(algorithm, scenario, step).picture.list;
-        let heads = list.items.iter().filter_map(|item| match item {
-            DrawItem::Line { from, stroke, .. } if stroke.dash == Dash::Of(1.5, 3.0) => Some(*from),
-            _ => None,
-        });
-        let heads: Vec<Point> = heads.collect();
+        let heads = heads_in_flight(&list);
         assert!(heads.len() > 1);
         for (index, head) in heads.iter().enumerate() {
             assert!(heads[..index].iter().all(|other| other.distance(*head) > 12.0), "{algorithm}: {head:?}");
@@ -165,13 +170,41 @@ fn a_new_message_without_fields_has_a_box_too() {
 fn a_callout_stays_off_the_arrows_of_its_own_event() {
     let told = Told::at("nakamoto", "fork", 7);
     let callout = words(&told.picture.list).into_iter().find(|word| word.text.starts_with("finds a1")).unwrap();
-    for serial in told.run.recording.sent_between(4, 4) {
-        assert!(pieces(&told, serial).iter().all(|(from, to)| !callout.area.is_crossed(*from, *to)), "{serial}");
-    }
+    let lines: Vec<_> = told.run.recording.sent_between(4, 4).flat_map(|serial| pieces(&told, serial)).collect();
+    assert!(lines.len() >= 3 && lines.iter().all(|(from, to)| !callout.area.is_crossed(*from, *to)), "{lines:?}");
 }
 
 #[test]
 fn equal_votes_have_equal_labels() {
     let shown = texts(&Told::at("three-phase-commit", "after-pre-commit", 5).picture.list).replace(' ', "");
     assert_eq!(shown.matches("VOTEyes").count(), 3, "{shown}");
+}
+
+#[test]
+fn a_bare_diagram_shows_all_of_its_operations() {
+    let (run, options) =
+        (Watched::new("epaxos", "two-keys"), RunOptions { hides_table: true, ..RunOptions::default() });
+    let list = run_view(&run.input(12.0), &run.outline, &options, LAPTOP.1).list;
+    assert!(!list.items.iter().any(|item| matches!(item, DrawItem::Push(ItemGroup::Opacity(..0.25)))));
+}
+
+#[test]
+fn no_head_jumps_while_another_message_travels_past_it() {
+    let run = Watched::new("pbft", "three-phases");
+    for event in 5..12_u8 {
+        let frame = |part: u8| {
+            let input = run.input(f32::from(event) + f32::from(part) / 100.0);
+            heads_in_flight(&run_view(&input, &run.outline, &RunOptions::default(), LAPTOP.1).list)
+        };
+        for frames in (0..100).map(frame).collect::<Vec<_>>().windows(2) {
+            assert!(frames[0].len() > 1);
+            assert!(frames[0].iter().zip(&frames[1]).all(|(one, next)| one.distance(*next) < 8.0), "step {event}");
+        }
+    }
+}
+
+#[test]
+fn on_a_phone_a_reply_keeps_the_fields_that_the_step_is_about() {
+    let list = Watched::new("raft", "cold-start").at(2, (Screen::Phone, (390.0, 660.0))).list;
+    assert!(texts(&list).contains("voteGranted"), "{}", texts(&list));
 }

@@ -1,7 +1,6 @@
 //! Draws the now line, the process at the end of each lane, and each lane's name and role.
 
-use orrery_core::internal::LoadName;
-
+use super::diagram::lanes::shown_status;
 use super::geometry::Geometry;
 use super::options::RunOptions;
 use super::rich_text::{Span, TextBlock};
@@ -252,10 +251,7 @@ pub fn draw_disc(
     let Some(host) = input.world.host(process) else { return };
     let question = options.open_question().filter(|question| question.stop <= input.event);
     let (is_highlighted, sizes) = (question.is_some_and(|it| it.about == Some(process)), Sizes::of(options.screen));
-    // An algorithm that models crashes itself shows a process that is down as retired.
-    let is_modeled_down = input.world.style(process) == RoleStyle::Retired
-        && LoadName::Crash.of(&**input.recording.algorithm()).is_some();
-    let status = if is_modeled_down { ProcessStatus::Crashed } else { host.status() };
+    let status = shown_status(input, host.status(), input.world.style(process));
     let is_down = status == ProcessStatus::Crashed;
     let (fill, edge) = match input.world.style(process) {
         _ if is_down => (Tone::Raised, Stroke::new(Tone::Ink2, 1.75).dash(Dash::Of(3.0, 3.0))),

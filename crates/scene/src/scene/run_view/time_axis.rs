@@ -232,7 +232,7 @@ impl AxisPlanner<'_> {
     fn showing(&self, event: u32, events: &[(u32, &EventRow)], now: u32, factors: &[f32]) -> Option<TimeAxis> {
         let needed = events.iter().map(|(drawn, _)| *drawn).find(|drawn| *drawn >= event).unwrap_or(now);
         let attempt = |factor: &f32| Some(self.lay_out(events, now, *factor)).filter(|axis| self.reaches(axis, needed));
-        // The factors shrink, and a long run doesn't fit even with the last one.
+        // A long run doesn't fit even with the last factor, which is the smallest, so the others aren't worth trying.
         let (least, others) = factors.split_last()?;
         let tightest = attempt(least)?;
         Some(others.iter().find_map(attempt).unwrap_or(tightest))

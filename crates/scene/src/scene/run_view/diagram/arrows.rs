@@ -324,7 +324,7 @@ fn clear_of_lanes(geometry: &Geometry, row: &MessageRow, tip: Point, end: Point)
     }
 }
 
-/// Bends a message in flight away from a third process's current event or landmark, which would seem to pass it on.
+/// Bends a message in flight away from an important event of a third process, which would seem to pass it on.
 fn clear_of_events(
     input: &SceneInput<'_>,
     options: &RunOptions,
@@ -337,8 +337,10 @@ fn clear_of_events(
         let at = lane.map(|lane| geometry.point(geometry.position(event), lane));
         at.is_some_and(|at| segment_distance(at, from, end) < 14.0 * geometry.sizes.scale)
     };
+    let sending = input.recording.row(input.event).and_then(|row| input.recording.message(row.message));
+    let mut earlier = options.landmarks.kept_at(input.event).chain(sending.map(|message| message.sent));
     let is_in_the_way = is_near(input.event, input.acting_process())
-        || options.landmarks.kept_at(input.event).any(|it| is_near(it, input.recording.row(it).map(|row| row.process)));
+        || earlier.any(|it| is_near(it, input.recording.row(it).map(|row| row.process)));
     if geometry.time.is_some() || !is_in_the_way {
         return tip;
     }

@@ -1,6 +1,7 @@
 //! Places and draws the callouts of a scenario's landmarks.
 
 use super::arrows::Arrow;
+use super::crowding::is_at_rest;
 use super::events::Mark;
 use super::label_places::covering_cost;
 use super::placer::Placer;
@@ -56,7 +57,8 @@ pub fn place(
     let current = input.recording.row(input.event).map(|row| row.message);
     let current = arrows.iter().find(|arrow| Some(arrow.serial) == current);
     let step = marks.last().filter(|mark| mark.event == input.event);
-    let covered_arrows = |area: Rect| arrows.iter().map(|arrow| covering_cost(arrow, area)).sum();
+    let avoided = if is_at_rest(input, options, geometry) { arrows } else { &[] };
+    let covered_arrows = |area: Rect| avoided.iter().map(|arrow| covering_cost(arrow, area)).sum();
     let callout = |(event, words): (u32, &str)| {
         let (row, mark) = (input.recording.row(event)?, marks.iter().find(|mark| mark.event == event));
         let style = Style { is_current: event == input.event, is_violation: row.has(flags::VIOLATION) };

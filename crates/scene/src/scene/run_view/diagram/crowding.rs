@@ -3,7 +3,7 @@
 use super::arrows::{Arrow, Ending, Relevance};
 use super::events::Mark;
 use crate::model::Set;
-use crate::scene::draw::path::{Point, segment_distance};
+use crate::scene::draw::path::segment_distance;
 use crate::scene::draw::theme::Hue;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::run_view::geometry::Geometry;
@@ -25,9 +25,6 @@ pub const MAX_SPARSE_ARROWS: usize = 8;
 const MIN_ARROWS_IN_OVERLAP: usize = 7;
 /// Among this many, the other operations are only faint lines.
 const MIN_ARROWS_IN_THICK_OVERLAP: usize = 12;
-/// The heads of this many of the most relevant messages in flight keep this far apart.
-const MAX_PARTED_HEADS: usize = 24;
-const HEAD_REACH: f32 = 22.0;
 /// Only this many of the most relevant arrows avoid other events.
 const MAX_DETOURS: usize = 12;
 /// A detour that is longer than this would be a sharp corner.
@@ -76,16 +73,24 @@ pub fn is_watched(input: &SceneInput<'_>, options: &RunOptions, geometry: &Geome
         && !geometry.axis.is_magnified
 }
 
+/// Whether the diagram is about the current step, and stays there long enough to be studied.
+pub fn is_at_rest(input: &SceneInput<'_>, options: &RunOptions, geometry: &Geometry) -> bool {
+    is_watched(input, options, geometry) && !geometry.is_live
+}
+
 /// Arrows that are at least this relevant are drawn on yellow. In a playground, new messages would only flash.
 pub fn least_highlighted(input: &SceneInput<'_>, options: &RunOptions, geometry: &Geometry) -> Relevance {
-    if is_watched(input, options, geometry) && !geometry.is_live { Relevance::New } else { Relevance::Current }
+    if is_at_rest(input, options, geometry) { Relevance::New } else { Relevance::Current }
 }
 
 /// Whether the diagram holds so much that it leaves out the details of the past.
 pub fn is_busy(arrows: &[Arrow], input: &SceneInput<'_>, options: &RunOptions, geometry: &Geometry) -> bool {
-    arrows.len() > MAX_SPARSE_ARROWS
-        && is_watched(input, options, geometry)
-        && !(geometry.is_live || options.hides_table)
+    arrows.len() > MAX_SPARSE_ARROWS && may_omit_details(input, options, geometry)
+}
+
+fn may_omit_details(input: &SceneInput<'_>, options: &RunOptions, geometry: &Geometry) -> bool {
+    is_at_rest(input, options, geometry)
+        && !options.hides_table
         && options.cuts.is_empty()
         && input.recording.algorithm().recorded().is_none()
 }
@@ -146,17 +151,23 @@ pub fn fade_other_operations(
     options: &RunOptions,
     geometry: &Geometry,
 ) -> Option<()> {
-    let scope = |event: u32| outline.step(event).map(|step| &*step.phases.scope).filter(|scope| !scope.is_empty());
-    let is_about_step = is_watched(input, options, geometry) && !geometry.is_live && options.cuts.is_empty();
-    let own = scope(input.event).filter(|_| is_about_step && arrows.len() >= MIN_ARROWS_IN_OVERLAP)?;
+    if arrows.len() < MIN_ARROWS_IN_OVERLAP || !may_omit_details(input, options, geometry) {
+        return None;
+    }
+    // A routine step only inherits the operation of the step before it.
+    let scope = |event: u32| {
+        outline.step(event).filter(|step| !step.is_routine).map(|step| &*step.phases.scope).filter(|it| !it.is_empty())
+    };
+    let own = &*outline.drawn_phases(input.event).scope;
     let rows = arrows.iter().filter_map(|arrow| input.recording.message(arrow.serial));
     let start = rows.map(|row| row.sent).filter(|sent| scope(*sent) == Some(own)).min()?;
     let faded = if arrows.len() >= MIN_ARROWS_IN_THICK_OVERLAP { Relevance::Background } else { Relevance::Idle };
     for arrow in arrows.iter_mut().filter(|arrow| arrow.relevance <= Relevance::Recent && is_uneventful(arrow)) {
         let row = input.recording.message(arrow.serial)?;
-        match scope(row.sent) {
-            Some(other) if other != own && row.ended > start => arrow.relevance = arrow.relevance.min(faded),
-            _ => {}
+        // A message that its link has lost has ended already, but that mustn't show yet.
+        let overlaps = matches!(arrow.ending, Ending::InFlight(_)) || row.ended > start;
+        if overlaps && scope(row.sent).is_some_and(|other| other != own) && !options.landmarks.has_event(row.sent) {
+            arrow.relevance = arrow.relevance.min(faded);
         }
     }
     arrows.sort_by_key(|arrow| (arrow.relevance, arrow.serial));
@@ -166,25 +177,6 @@ pub fn fade_other_operations(
 /// Whether a message is neither lost, forged, nor a rejection.
 fn is_uneventful(arrow: &Arrow) -> bool {
     matches!(arrow.ending, Ending::Head | Ending::InFlight(_)) && arrow.hue != Hue::Red && !arrow.is_rejection
-}
-
-/// Draws a message in flight a little further back if its head would touch that of a more relevant one. Two heads that
-/// meet read as a single path.
-pub fn part_heads(arrows: &mut [Arrow], geometry: &Geometry) {
-    // In a playground, a head shows how far its message has really come.
-    let (reach, count) = (HEAD_REACH * geometry.sizes.scale, if geometry.is_live { 0 } else { MAX_PARTED_HEADS });
-    let has_head =
-        |arrow: &&mut Arrow| matches!(arrow.ending, Ending::InFlight(_)) && arrow.relevance > Relevance::Background;
-    let mut heads: Vec<(Point, Point)> = Vec::new();
-    for arrow in arrows.iter_mut().rev().filter(has_head).take(count) {
-        let (from, back) = (arrow.from, (arrow.from - arrow.tip).unit() * reach);
-        // Messages that leave together are lined up already.
-        let is_free = |tip: &Point| heads.iter().all(|(start, head)| *start == from || head.distance(*tip) > reach);
-        let tips = [0.0, 1.2, 2.4].map(|share| arrow.tip + back * share);
-        let has_room = from.distance(arrow.tip) > 4.0 * reach;
-        arrow.tip = tips.into_iter().find(is_free).filter(|_| has_room).unwrap_or(arrow.tip);
-        heads.push((from, arrow.tip));
-    }
 }
 
 /// Whether routine messages and labels would distract from a landmark that is in view.

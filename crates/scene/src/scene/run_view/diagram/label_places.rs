@@ -46,6 +46,15 @@ pub fn covering_cost(arrow: &Arrow, area: Rect) -> f32 {
     }
 }
 
+/// Whether two line segments cross.
+fn meet(one: (Point, Point), other: (Point, Point)) -> bool {
+    let separates = |(from, to): (Point, Point), ends: (Point, Point)| {
+        let is_left = |at: Point| (to.x - from.x) * (at.y - from.y) > (to.y - from.y) * (at.x - from.x);
+        is_left(ends.0) != is_left(ends.1)
+    };
+    separates(one, other) && separates(other, one)
+}
+
 impl Labeler<'_> {
     /// The best place for a box of this size. One that `may_point` can also go beside its arrow.
     pub fn box_place(&self, arrow: &Arrow, size: (f32, f32), may_point: bool, max_cost: f32) -> Option<Rect> {
@@ -56,9 +65,9 @@ impl Labeler<'_> {
         let along = |at: Point| self.geometry.along(at);
         let is_out_of_order = |area: Rect| match arrow.ending {
             Ending::InFlight(_) => along(area.centre()) < along(arrow.from.lerp(arrow.tip, 0.2)),
-            _ => along(area.centre()) > along(arrow.tip),
+            _ => !(along(arrow.from)..along(arrow.tip)).contains(&along(area.centre())),
         };
-        let extra_cost = |area| self.mix_up_cost(arrow, area) + 4.0 * f32::from(may_point && is_out_of_order(area));
+        let extra_cost = |area| self.mix_up_cost(arrow, area) + 6.0 * f32::from(may_point && is_out_of_order(area));
         self.placer.best_with(places, max_cost, &extra_cost)
     }
 
@@ -81,22 +90,29 @@ impl Labeler<'_> {
             let is_rival = |other: &Arrow| {
                 (other.from, other.relevance) != (arrow.from, arrow.relevance)
                     && other.relevance > Relevance::Background
-                    && segment_distance(tip, other.from, other.tip) < reach
+                    && other.crosses(Rect::centred(tip, 1.5 * reach, 1.5 * reach))
             };
-            let is_hidden = self.geometry.plot.distance(tip) > 0.0 || self.is_behind_a_text(area, tip);
             let is_at_event = tip.distance(arrow.from) < 3.0 * reach;
             // A very short pointer would hide behind its box.
             (area.distance(tip) - reach).abs()
                 + 2.0 * reach * f32::from(is_at_event || self.arrows.iter().any(is_rival))
-                + 1_000.0 * f32::from(is_hidden)
         };
         let is_on_arrow = arrow.crosses(area.inflate(-2.0));
-        let shares = SHARES.iter().chain(&POINTER_SHARES[3..]).filter(|_| !is_on_arrow);
+        let shares = SHARES.iter().chain(&POINTER_SHARES[3..]);
+        let shares = shares.filter(|share| !is_on_arrow && self.can_point(arrow, area, arrow.point_at(**share)));
         shares.map(|share| (*share, cost(*share))).min_by(|one, other| one.1.total_cmp(&other.1)).map(|best| best.0)
     }
 
-    fn is_behind_a_text(&self, area: Rect, tip: Point) -> bool {
-        self.placer.texts().iter().any(|text| text.is_crossed(nearest_point(area, tip), tip))
+    /// Whether a pointer from the area to `tip` would be in view, and clear of texts and of the rest of the step.
+    fn can_point(&self, arrow: &Arrow, area: Rect, tip: Point) -> bool {
+        let base = nearest_point(area, tip);
+        let event = if matches!(arrow.ending, Ending::InFlight(_)) { arrow.from } else { arrow.tip };
+        let mut of_step = self.arrows.iter().rev().take_while(|other| other.relevance >= Relevance::New);
+        let is_between = |other: &Arrow| other.from != arrow.from && meet((base, tip), (other.from, other.tip));
+        self.geometry.plot.distance(tip) == 0.0
+            && segment_distance(event, base, tip) > MISTAKABLE_DISTANCE * 1.5 * self.geometry.sizes.scale
+            && !self.placer.texts().iter().any(|text| text.is_crossed(base, tip))
+            && !of_step.any(is_between)
     }
 
     fn places_on(
@@ -109,14 +125,17 @@ impl Labeler<'_> {
         let (first, last) = self.geometry.plot.clip_segment(start, end).unwrap_or((0.0, 1.0));
         let (from, to) = (start.lerp(end, first), start.lerp(end, last));
         // A label shouldn't hide most of its own arrow, and even less of one that the step is about.
-        let spare = if arrow.relevance >= Relevance::New && self.is_watched() { 0.15 } else { 0.35 };
+        let is_of_step = arrow.relevance >= Relevance::New && self.is_watched();
+        let (spare, hiding_cost) = if is_of_step { (0.15, 20.0) } else { (0.35, 12.0) };
         let place = move |share: f32, (x, y): (f32, f32)| {
             let area =
                 self.placer.inside(Rect::centred(from.lerp(to, share) + pt(x * width, y * height), width, height));
             let (enters, leaves) = area.inflate(7.0).clip_segment(from, to)?;
             let hidden = area.clip_segment(from, to).map_or(0.0, |(enters, leaves)| (leaves - enters - spare).max(0.0));
-            (enters < leaves)
-                .then_some((area, 2.0 * (share - 0.5).abs() + 3.5 * (x.abs() + y.abs()).min(0.8) + 12.0 * hidden))
+            (enters < leaves).then_some((
+                area,
+                2.0 * (share - 0.5).abs() + 3.5 * (x.abs() + y.abs()).min(0.8) + hiding_cost * hidden,
+            ))
         };
         SHARES.into_iter().flat_map(move |share| shifts.iter().filter_map(move |shift| place(share, *shift)))
     }
@@ -132,7 +151,7 @@ impl Labeler<'_> {
         let place = move |length: f32, (x, y): (f32, f32)| {
             let offset = pt(0.5 * x * width, 0.5 * y * height) + pt(x, y).unit() * (length * scale);
             let area = self.placer.inside(Rect::centred(tip + offset, width, height));
-            let is_free = !arrow.crosses(area.inflate(5.0)) && !self.is_behind_a_text(area, tip);
+            let is_free = !arrow.crosses(area.inflate(5.0)) && self.can_point(arrow, area, tip);
             is_free.then(|| (area, 2.2 + 3.0 * (share - 0.5).abs() + 0.07 * area.distance(tip) / scale))
         };
         POINTER_LENGTHS

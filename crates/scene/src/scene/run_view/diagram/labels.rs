@@ -93,11 +93,12 @@ impl Label {
         Some(area)
     }
 
-    pub fn draw(&self, list: &mut DisplayList, area: Rect, arrows: &[Arrow]) {
+    pub fn draw(&self, list: &mut DisplayList, area: Rect, arrows: &[Arrow], plot: Rect) {
         if let Frame::Highlighted(hue) = self.frame {
             list.rect(area.inflate(2.5), 7.0, Some(Fill::Solid(Tone::Selection)), None);
             let arrow = arrows.iter().find(|arrow| HitTarget::Message(arrow.serial) == self.target);
-            if let Some(tip) = arrow.zip(self.pointer).map(|(arrow, share)| arrow.point_at(share)) {
+            let tip = arrow.zip(self.pointer).map(|(arrow, share)| arrow.point_at(share));
+            if let Some(tip) = tip.filter(|tip| plot.distance(*tip) == 0.0) {
                 let base = callouts::nearest_point(area, tip);
                 let side = (tip - base).unit().perp() * POINTER_HALF_WIDTH;
                 let edge = Stroke::new(Tone::Hue(hue), 1.0).round();
@@ -244,9 +245,8 @@ impl<'a> Labeler<'a> {
         crowding::is_watched(self.input, self.options, self.geometry)
     }
 
-    /// Whether the diagram is about the current step, and stays there long enough to be studied.
     pub fn is_at_rest(&self) -> bool {
-        self.is_watched() && !self.geometry.is_live
+        crowding::is_at_rest(self.input, self.options, self.geometry)
     }
 
     pub fn is_sparse(&self) -> bool {

@@ -35,10 +35,9 @@ impl<'a> Labeler<'a> {
         let name = message_name(&**recording.algorithm(), row.kind);
         let tag_of = |serial| short_tag(recording, self.outline, serial, self.input.event);
         let tag = tag_of(arrow.serial);
+        let has_sibling = labeled.iter().any(|(_, other)| (other.sent, other.kind) == (row.sent, row.kind));
         // The yellow already says that the step's box is about all of the messages that it sends.
-        let has_box = arrow.relevance == Relevance::New
-            && tag.is_some()
-            && labeled.iter().any(|(_, other)| (other.sent, other.kind) == (row.sent, row.kind));
+        let has_box = arrow.relevance == Relevance::New && tag.is_some() && has_sibling;
         let is_named = arrow.relevance <= Relevance::Idle && labeled.iter().any(|(_, other)| other.kind == row.kind);
         if has_box || is_named {
             return None;
@@ -46,8 +45,8 @@ impl<'a> Labeler<'a> {
         let is_namesake = |other: &Arrow| {
             recording.message(other.serial).is_some_and(|it| it.kind == row.kind) && tag_of(other.serial) != tag
         };
-        let needed =
-            tag.as_ref().filter(|tag| tag.len() <= MAX_REPEATED_TAG_BYTES || self.arrows.iter().any(is_namesake));
+        let is_cheap = |tag: &str| tag.len() <= MAX_REPEATED_TAG_BYTES && !has_sibling;
+        let needed = tag.as_ref().filter(|tag| is_cheap(tag) || self.arrows.iter().any(is_namesake));
         let tagged = needed.and_then(|tag| self.name_within(arrow, &format!("{name} {tag}"), CLEAR_COST, true));
         let label = tagged.or_else(|| self.name_within(arrow, name, CLEAR_COST, true))?;
         self.placer.block(label.area);
@@ -194,7 +193,9 @@ impl<'a> Labeler<'a> {
             // A pointer has a cost of its own.
             false => CLEAR_COST + 3.0 * f32::from(may_point),
         };
-        let on_arrow = place(with_fields, clear_cost).or_else(|| place(&texts, max_cost));
+        let on_arrow = place(with_fields, clear_cost)
+            .or_else(|| place(if may_point { with_fields } else { &[] }, 2.5 * CLEAR_COST))
+            .or_else(|| place(&texts, max_cost));
         let (area, text) = match on_arrow {
             Some((area, index)) => (area, &texts[index]),
             None if must_stay => texts.last().map(|text| (self.placer.anywhere(middle(arrow), size_of(text)), text))?,

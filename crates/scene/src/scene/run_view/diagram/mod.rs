@@ -14,6 +14,8 @@ pub mod arrows;
 
 mod crowding;
 
+mod heads;
+
 pub(super) mod events;
 
 pub(super) mod callouts;
@@ -96,15 +98,20 @@ pub(super) fn draw_layered(
     let first = geometry.axis.events().first().map_or(input.event, |(event, _)| event.saturating_sub(1));
     let worlds = if geometry.axis.is_dense { Vec::new() } else { worlds_at_changes(input, first, input.event) };
     let story = story::messages(input, outline, options, palette);
-    let lay_out = |geometry: &Geometry, step_progress: f32| {
+    let lay_out = |geometry: &Geometry, step_progress: f32, setbacks: Option<Vec<heads::Setback>>| {
         let mut arrows = arrows::lay_out(input, options, geometry, palette, &worlds, &story, step_progress);
         crowding::fade_other_operations(&mut arrows, input, outline, options, geometry);
-        crowding::part_heads(&mut arrows, geometry);
+        let setbacks = setbacks.unwrap_or_else(|| heads::setbacks(&arrows, geometry));
+        heads::set_back(&mut arrows, &setbacks, input, step_progress);
         let marks = events::lay_out(input, outline, options, geometry, palette, &worlds, &arrows);
         crowding::bend_around_events(&mut arrows, &marks, input, geometry);
-        (arrows, marks)
+        (arrows, marks, setbacks)
     };
-    let (arrows, marks) = lay_out(&geometry, input.moment.fract());
+    // Heads and labels are placed for the picture at rest and then move with it, so that they don't jump during a step.
+    let is_moving = options.scroll_lag > 0.0 || input.moment.fract() > 0.0 || geometry.time.is_some();
+    let resting = is_moving.then(|| lay_out(at_rest, 0.0, None));
+    let setbacks = resting.as_ref().map(|(.., setbacks)| setbacks.clone());
+    let (arrows, marks, _) = lay_out(&geometry, input.moment.fract(), setbacks);
     let snapshot = cuts::of_snapshot(input, options, &geometry);
     let is_snapshot = snapshot.is_some();
     let cuts = cuts::Cuts { all: if is_snapshot { snapshot.as_slice() } else { &options.cuts }, is_snapshot };
@@ -148,10 +155,8 @@ pub(super) fn draw_layered(
     added.extend(overlay.map(|overlay| overlay.draw_over(list, &geometry, &marks, &mut placer)).unwrap_or_default());
     let mut timestamps = placer.texts()[earlier_texts..].to_vec();
     choices::draw(list, options, (&arrows, &marks), &geometry, &mut placer);
-    // Labels are placed for the picture at rest and then move with it, so that they don't jump during a step.
-    let is_moving = options.scroll_lag > 0.0 || input.moment.fract() > 0.0 || geometry.time.is_some();
-    let resting = is_moving.then(|| lay_out(at_rest, 0.0));
-    let (resting_arrows, resting_marks) = resting.as_ref().map_or((&arrows, &marks), |(arrows, marks)| (arrows, marks));
+    let (resting_arrows, resting_marks) =
+        resting.as_ref().map_or((&arrows, &marks), |(arrows, marks, _)| (arrows, marks));
     let (placed, callouts) =
         labels::Labeler { input, outline, options, geometry: at_rest, arrows: resting_arrows, placer }
             .place(resting_marks);
@@ -168,7 +173,7 @@ pub(super) fn draw_layered(
         let Some(area) = area_of(label) else { continue };
         // A label that has moved onto a timestamp gives way to it.
         if !is_moving || is_timestamp(&label) || !timestamps.iter().any(|other| other.intersects(&area)) {
-            label.draw(list, area, &arrows);
+            label.draw(list, area, &arrows, geometry.plot);
         }
     }
     let uncaptioned =

@@ -88,7 +88,12 @@ pub fn draw(list: &mut DisplayList, table: &StateTable, plan: &TablePlan, frame:
         // A box across the columns shows that their headings don't apply to these values.
         if index >= raised && !table.columns.is_empty() {
             let across = Rect::new(at.x, at.y, area.right() - at.x - 4.0, picture.list.height);
-            list.rect(across.inflate(1.0), 6.0, None, Some(Stroke::new(Tone::Ink2, 0.75)));
+            list.rect(
+                across.inflate(1.0),
+                3.0,
+                Some(Fill::Solid(Tone::Raised)),
+                Some(Stroke::new(Tone::Hairline, 0.75)),
+            );
         }
         is_cut |= picture.is_cut;
         list.place(picture.list, at);
