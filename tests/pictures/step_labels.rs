@@ -208,3 +208,34 @@ fn on_a_phone_a_reply_keeps_the_fields_that_the_step_is_about() {
     let list = Watched::new("raft", "cold-start").at(2, (Screen::Phone, (390.0, 660.0))).list;
     assert!(texts(&list).contains("voteGranted"), "{}", texts(&list));
 }
+
+#[test]
+fn an_earlier_name_lies_on_its_arrow_rather_than_beside_it() {
+    for (algorithm, scenario) in [("write-skew", "one-after-the-other"), ("kafka-replication", "one-record")] {
+        let told = Told::at(algorithm, scenario, 6);
+        for serial in told.run.recording.sent_between(0, 4) {
+            let area = label(&told, serial).unwrap().inflate(-2.0);
+            assert!(
+                pieces(&told, serial).iter().any(|(from, to)| area.is_crossed(*from, *to)),
+                "{algorithm}: {serial}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_box_leaves_the_end_of_its_arrow_visible() {
+    for (algorithm, scenario, step) in [("chandra-toueg", "one-round", 7), ("raft", "two-crowns", 11)] {
+        let told = Told::at(algorithm, scenario, step);
+        let serial = told.run.recording.row(step).unwrap().message;
+        let (_, tip) = pieces(&told, serial).pop().unwrap();
+        assert!(label(&told, serial).unwrap().distance(tip) > 25.0, "{algorithm}");
+    }
+}
+
+#[test]
+fn a_message_that_passes_a_cut_link_does_not_stop_at_its_zigzag() {
+    let RunPicture { list, geometry, .. } = Told::at("timeout-free-heartbeat", "broken-link", 6).picture;
+    let (zigzag, heads) = (f32::midpoint(geometry.lanes[0].1, geometry.lanes[1].1), heads_in_flight(&list));
+    assert!(!heads.is_empty() && heads.iter().all(|head| (head.y - zigzag).abs() > 15.0), "{heads:?} at {zigzag}");
+}

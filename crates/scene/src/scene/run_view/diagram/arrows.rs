@@ -277,7 +277,10 @@ fn route(
             let end = disc - (disc - from).unit() * (geometry.disc_radius() + 3.0 * scale);
             let hidden = ((geometry.start() - start) / (geometry.along(end) - start).max(1.0)).clamp(0.0, 1.0);
             let tip = from.lerp(end, hidden).lerp(end, drawn_progress(input, geometry, (serial, row)));
-            let tip = clear_of_lanes(geometry, row, tip, end);
+            let others = geometry.lanes.iter().filter(|(process, _)| ![row.id.from, row.id.to].contains(process));
+            let tip = clear_of_lines(geometry, &others.map(|(_, lane)| *lane).collect::<Vec<_>>(), 0.35, tip, end);
+            let open = conditions_at(worlds, input.event).filter(|world| !world.is_cut(row.id.from, row.id.to));
+            let tip = clear_of_lines(geometry, &seams(geometry, open), 0.18, tip, end);
             let tip = clear_of_events(input, options, geometry, row, [from, tip, end]);
             let is_arriving = geometry.time.is_none() && row.ended == input.event + 1;
             (if is_arriving { tip.lerp(end, step_progress) } else { tip }, Ending::InFlight(end))
@@ -308,16 +311,16 @@ fn route(
     (geometry.along(tip) > geometry.start() + 4.0).then_some((from, tip, ending))
 }
 
-/// Moves the tip of a message in flight past a lane that it's crossing, where it would seem to arrive.
-fn clear_of_lanes(geometry: &Geometry, row: &MessageRow, tip: Point, end: Point) -> Point {
+/// Moves the tip of a message in flight past a lane or a zigzag that it's crossing, where it would seem to end.
+/// `margin` is a share of the distance between two lanes.
+fn clear_of_lines(geometry: &Geometry, lines: &[f32], margin: f32, tip: Point, end: Point) -> Point {
     let across = |at: Point| if geometry.is_vertical() { at.x } else { at.y };
-    let (margin, rest) = (0.35 * geometry.pitch, across(end) - across(tip));
-    let mut others = geometry.lanes.iter().filter(|(process, _)| ![row.id.from, row.id.to].contains(process));
-    match others.find(|(_, lane)| (lane - across(tip)).abs() < margin) {
+    let (margin, rest) = (margin * geometry.pitch, across(end) - across(tip));
+    match lines.iter().find(|line| (*line - across(tip)).abs() < margin) {
         // In a playground, the tip keeps moving anyway.
-        Some((_, lane)) if geometry.time.is_none() && rest != 0.0 => {
+        Some(line) if geometry.time.is_none() && rest != 0.0 => {
             // Some of the distance remains, so that two messages on one link stay apart.
-            let target = lane + 1.4 * margin * rest.signum() + 0.4 * (across(tip) - lane);
+            let target = line + 1.4 * margin * rest.signum() + 0.4 * (across(tip) - line);
             tip.lerp(end, ((target - across(tip)) / rest).clamp(0.0, 1.0))
         }
         _ => tip,

@@ -67,7 +67,9 @@ impl Labeler<'_> {
             Ending::InFlight(_) => along(area.centre()) < along(arrow.from.lerp(arrow.tip, 0.2)),
             _ => !(along(arrow.from)..along(arrow.tip)).contains(&along(area.centre())),
         };
-        let extra_cost = |area| self.mix_up_cost(arrow, area) + 6.0 * f32::from(may_point && is_out_of_order(area));
+        let hides_end = |area: Rect| area.distance(arrow.tip) < 26.0 * self.geometry.sizes.scale && arrow.crosses(area);
+        let is_misplaced = |area: Rect| may_point && (is_out_of_order(area) || hides_end(area));
+        let extra_cost = |area| self.mix_up_cost(arrow, area) + 6.0 * f32::from(is_misplaced(area));
         self.placer.best_with(places, max_cost, &extra_cost)
     }
 
@@ -76,8 +78,16 @@ impl Labeler<'_> {
         self.places_on(arrow, size, if may_touch { &SHIFTS } else { &SHIFTS_OF_A_MINOR_NAME })
     }
 
+    /// The cost of doubt about which arrow a name belongs to. Beside its own, it mustn't even come near another.
+    pub fn name_cost(&self, arrow: &Arrow, area: Rect) -> f32 {
+        match arrow.crosses(area.inflate(-2.0)) {
+            false if self.is_at_rest() => 2.0 + self.mix_up_cost(arrow, area.inflate(8.0)),
+            _ => PLAIN_TEXT_SHARE * self.mix_up_cost(arrow, area),
+        }
+    }
+
     /// The cost of covering other arrows, which the label would then seem to name.
-    pub fn mix_up_cost(&self, arrow: &Arrow, area: Rect) -> f32 {
+    fn mix_up_cost(&self, arrow: &Arrow, area: Rect) -> f32 {
         let others = self.arrows.iter().filter(|other| other.serial != arrow.serial);
         if self.is_at_rest() { others.map(|other| covering_cost(other, area)).sum() } else { 0.0 }
     }

@@ -3,7 +3,6 @@
 use super::arrows::{Arrow, Ending, Relevance};
 use super::callouts::nearest_point;
 use super::crowding;
-use super::label_places::PLAIN_TEXT_SHARE;
 use super::labels::{BOX_PADDING, Frame, Label, Labeler, is_in_flight, middle};
 use super::message_text::{LabelPart, key_fields, landmark_tags, receiver_tag, short_tag};
 use crate::scene::draw::display_list::HitTarget;
@@ -71,7 +70,7 @@ impl<'a> Labeler<'a> {
         let row = recording.message(arrow.serial)?;
         let fields = |serial: u32| key_fields(recording, self.outline, serial, self.input.event);
         let is_cause = arrow.relevance == Relevance::Related && self.is_watched();
-        let is_decisive = is_cause || self.is_of_landmark(arrow) || self.is_from_landmark(arrow);
+        let is_decisive = is_cause && !self.is_busy() || self.is_of_landmark(arrow) || self.is_from_landmark(arrow);
         let has_values = is_full || is_decisive || self.input.incident().is_some();
         let has_tags = (is_program(&self.input.world) || self.is_sparse()) && arrow.relevance > Relevance::Idle;
         let tag =
@@ -79,7 +78,7 @@ impl<'a> Labeler<'a> {
         let is_alike = |(serial, other): &(u32, &MessageRow)| {
             let is_near = (self.geometry.position(other.sent) - self.geometry.position(row.sent)).abs()
                 < 1.2 * self.geometry.axis.hop;
-            let is_same_wave = if has_values && self.options.figure_steps.is_empty() {
+            let is_same_wave = if is_cause || has_values && self.options.figure_steps.is_empty() {
                 other.sent == row.sent
             } else {
                 is_near || arrow.relevance <= Relevance::Idle
@@ -247,7 +246,7 @@ impl<'a> Labeler<'a> {
             };
             let size = (text.width() + 6.0, text.height());
             let places = self.places(arrow, size, may_touch).filter(is_clear);
-            self.placer.best_with(places, max_cost, &|area| PLAIN_TEXT_SHARE * self.mix_up_cost(arrow, area))
+            self.placer.best_with(places, max_cost, &|area| self.name_cost(arrow, area))
         };
         let rivals = self.rivals(arrow, name);
         let is_minor = arrow.relevance < Relevance::Landmark && arrow.ending == Ending::Head && self.is_busy();
