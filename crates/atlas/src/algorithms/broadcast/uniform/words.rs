@@ -95,8 +95,10 @@ fn why_waiting(step: &Step<'_>, key: BroadcastId) -> String {
             "In all-ack mode, {me} waits until every process that it doesn’t suspect has relayed {m}. It is still waiting for {missing}."
         )
     } else {
+        let holders = step.after.ack.get(&key).filter(|acks| !acks.is_empty());
+        let holders = holders.map_or(String::new(), |acks| format!(" ({})", names(acks.iter().copied())));
         format!(
-            "As far as {me} knows, {m} has reached only {} of the {total} processes. That isn’t a majority, so \
+            "As far as {me} knows, {m} has reached only {} of the {total} processes{holders}. That isn’t a majority, so \
              {me} waits for more of them to relay it.",
             ack_count(step, key)
         )

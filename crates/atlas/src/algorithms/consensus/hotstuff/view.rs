@@ -61,6 +61,9 @@ pub(super) fn state_row(replica: &HotStuff, env: &LocalEnv, options: &Options) -
         ReplicaRole::Gone => return StateRow::new("faulty").pair("", StateCell::value("state lost")),
         ReplicaRole::Replica if has_just_led => StateRow::new("replica").note(format!("led view {voted}")),
         ReplicaRole::Replica => StateRow::new("replica").note(format!("in view {}", replica.view)),
+        ReplicaRole::Collecting if has_just_led => {
+            StateRow::new("leader").note(format!("of views {voted}–{}", replica.view))
+        }
         ReplicaRole::Collecting | ReplicaRole::Leader => {
             StateRow::new("leader").note(format!("of view {}", replica.view))
         }

@@ -187,15 +187,16 @@ fn discovery(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narr
                     },
                 )
                 .counts("Quorum", StateCell::quorum(senders.iter(), (quorum, step.process_count), "ACK-E"))
+                .caption("has a quorum")
                 .phase(SYNCHRONIZATION)
             }
             _ => with_reason(
                 Narration::routine(format!(
-                    "{me} answers {from}’s late ACK-E by sending its history in a NEWLEADER message."
+                    "{me} answers {from}’s late epoch acknowledgment (ACK-E) with a NEWLEADER message."
                 )),
                 format!(
-                    "{me} already had ACK-Es from a quorum, but every follower has to copy the leader’s history. \
-                     {from} won’t count as synced until it replies with ACK-LD."
+                    "{me} already had ACK-Es from a quorum, but {from} still has to copy the leader’s history, which \
+                     NEWLEADER carries."
                 ),
             ),
         },

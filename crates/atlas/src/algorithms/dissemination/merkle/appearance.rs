@@ -120,7 +120,11 @@ fn entries_text(entries: &Store) -> String {
 }
 
 fn sent_entries_value(entries: &Store) -> Value {
-    Value::text(if entries.is_empty() { "no keys".to_owned() } else { entries_text(entries) })
+    Value::text(match entries.iter().next() {
+        None => "no keys".to_owned(),
+        Some((key, (number, _))) if entries.len() == 1 => format!("key {key}, v{number}"),
+        Some(_) => entries_text(entries),
+    })
 }
 
 /// First four hexadecimal digits of a hash, for display.

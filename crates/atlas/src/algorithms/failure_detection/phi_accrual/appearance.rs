@@ -11,6 +11,7 @@ impl Appearance for PhiAccrual {
     const VIEW: ViewSpec = ViewSpec::new()
         .picture("φ curve")
         .settings(include_str!("settings.tsv"))
+        .scenarios(&[ScenarioView::of(&["crash"]).columns(&["φ", "Silence", "mean interval"])])
         .columns(&[
             StateColumn::new("φ").shown_as("suspicion φ").short("φ").note("highest"),
             StateColumn::new("Silence").shown_as("silence (ms)").short("silence").slots(),

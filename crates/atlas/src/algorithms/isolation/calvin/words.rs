@@ -88,7 +88,8 @@ fn progress(step: &Step<'_>, before: &Calvin) -> Option<Narration> {
             (format!("{me} receives {from}’s READS message"), after.scheduled_epoch)
         }
         StepCause::Message { from, message: Message::Batch { batch } } => {
-            (format!("{me} receives {from}’s batch"), batch.epoch)
+            let contents = if batch.transactions.is_empty() { "empty batch" } else { "batch" };
+            (format!("{me} receives {from}’s {contents}"), batch.epoch)
         }
         StepCause::Message { from, message: Message::Replicate { batch } } => {
             (format!("{me} logs {from}’s replicated batch"), batch.epoch)

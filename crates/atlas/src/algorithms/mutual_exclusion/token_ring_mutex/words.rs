@@ -77,6 +77,9 @@ fn regeneration(step: &Step<'_>, next: Option<ProcessId>) -> Narration {
     .caption("new token")
 }
 
+/// The scope of the steps in which an idle process forwards the token.
+const CIRCULATION: &str = "Circulation";
+
 fn arrival(step: &Step<'_>, next: Option<ProcessId>) -> Narration {
     let me = step.me;
     match (step.ran_line(label::ENTER), next) {
@@ -109,10 +112,14 @@ fn arrival(step: &Step<'_>, next: Option<ProcessId>) -> Narration {
                      case another process does."
             ),
         )
+        .scope(CIRCULATION)
+        .phase(PASSING_TOKEN)
         .key(format!("Token back at {me}")),
         (false, Some(next)) => Narration::new(
             format!("{me} doesn’t want to enter the critical section, so it passes the TOKEN to {next}."),
             "An idle process forwards the token immediately, because a process farther along the ring may be waiting.",
-        ),
+        )
+        .scope(CIRCULATION)
+        .phase(PASSING_TOKEN),
     }
 }

@@ -22,7 +22,7 @@ impl Appearance for Berkeley {
         .plain_role("member")
         .columns(&[
             StateColumn::new("Clock").shown_as("clock").note("minutes:seconds"),
-            StateColumn::new("ahead").shown_as("offset").note("measured by A"),
+            StateColumn::new("ahead").shown_as("offset when polled").short("offset").note("measured by A"),
             StateColumn::new("adjusted").shown_as("adjustment").short("adjusted").note("last applied"),
         ])
         .messages(&[

@@ -1,7 +1,7 @@
 //! The narration of the steps that decide who the leader is: votes, pre-votes, leases, and the quorum check.
 
 use super::*;
-use crate::algorithms::words::names;
+use crate::algorithms::words::{names, with_reason};
 
 pub(super) fn narrate(step: &Step<'_>) -> Option<Narration> {
     let (me, after, before) = (step.me, step.after, before(step));
@@ -67,9 +67,10 @@ pub(super) fn narrate(step: &Step<'_>) -> Option<Narration> {
         _ if step.ran_line(label::COUNT) && before.votes.contains(&from) => {
             Narration::routine(format!("{me} receives {from}’s {name} again but counts the vote only once."))
         }
-        _ if step.ran_line(label::COUNT) && before.role == ServerRole::Leader => {
-            Narration::routine(format!("{from}’s {name} arrives after {me} has already won the election."))
-        }
+        _ if step.ran_line(label::COUNT) && before.role == ServerRole::Leader => with_reason(
+            Narration::routine(format!("{from}’s {name} arrives after {me} has already won the election.")),
+            format!("{me} didn’t need this vote to become the leader of term {term}, so nothing changes."),
+        ),
         _ if step.ran_line(label::COUNT) => Narration::new(
             format!("{me} receives {from}’s {name} and now has {} votes.", votes(step)),
             match after.members.groups().count() {
