@@ -173,9 +173,8 @@ fn appended(step: &Step<'_>, from: ProcessId, (prev_index, prev_term): (u32, u32
                 "{me} learns from an AppendEntries message that {from} is the leader of term {}.",
                 after.current_term
             ),
-            format!("{me} follows {from} and resets its election timer, as it will on every message from the leader. It replies with an AppendEntriesResponse."),
+            format!("{me} follows {from} and resets its election timer, as it will on every message from the leader."),
         )
-        .caption(format!("follows {from}"))
         .phase(ELECTION),
         None => Narration::routine(format!(
             "{me} receives {from}’s AppendEntries, finds no new entries, and resets its \
