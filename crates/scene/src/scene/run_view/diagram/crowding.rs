@@ -165,7 +165,10 @@ pub fn fade_other_operations(
     for arrow in arrows.iter_mut().filter(|arrow| arrow.relevance <= Relevance::Recent && is_uneventful(arrow)) {
         let row = input.recording.message(arrow.serial)?;
         // A message that its link has lost has ended already, but that mustn't show yet.
-        let overlaps = matches!(arrow.ending, Ending::InFlight(_)) || row.ended > start;
+        let is_in_flight = matches!(arrow.ending, Ending::InFlight(_));
+        let overlaps = is_in_flight || row.ended > start;
+        // One that is about to reach the acting process, such as a rival's ACCEPT, keeps its head.
+        let faded = if is_in_flight && Some(row.id.to) == input.acting_process() { Relevance::Idle } else { faded };
         if overlaps && scope(row.sent).is_some_and(|other| other != own) && !options.landmarks.has_event(row.sent) {
             arrow.relevance = arrow.relevance.min(faded);
         }

@@ -229,6 +229,7 @@ impl<'a> Labeler<'a> {
     fn name_label(&self, arrow: &Arrow, name: &str) -> Option<Label> {
         let (max_cost, may_touch) = match arrow.relevance {
             _ if self.is_of_landmark(arrow) => (24.0, true),
+            Relevance::New if self.is_at_rest() => (2.0 * CLEAR_COST, true),
             _ if self.is_from_landmark(arrow) => (CLEAR_COST, true),
             relevance if relevance >= Relevance::Recent => (7.0, false),
             Relevance::Old if is_in_flight(arrow) => (7.0, false),
