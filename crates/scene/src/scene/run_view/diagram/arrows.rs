@@ -279,7 +279,9 @@ fn route(
             let tip = from.lerp(end, hidden).lerp(end, drawn_progress(input, geometry, (serial, row)));
             let others = geometry.lanes.iter().filter(|(process, _)| ![row.id.from, row.id.to].contains(process));
             let tip = clear_of_lines(geometry, &others.map(|(_, lane)| *lane).collect::<Vec<_>>(), 0.35, tip, end);
-            let open = conditions_at(worlds, input.event).filter(|world| !world.is_cut(row.id.from, row.id.to));
+            // A process's view has no zigzags.
+            let is_open = |world: &&World| input.viewpoint().is_none() && !world.is_cut(row.id.from, row.id.to);
+            let open = conditions_at(worlds, input.event).filter(is_open);
             let tip = clear_of_lines(geometry, &seams(geometry, open), 0.18, tip, end);
             let tip = clear_of_events(input, options, geometry, row, [from, tip, end]);
             let is_arriving = geometry.time.is_none() && row.ended == input.event + 1;

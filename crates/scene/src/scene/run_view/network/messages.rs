@@ -84,7 +84,8 @@ impl Network<'_> {
     fn is_followed(&self, flight: &Flight) -> bool {
         let row = &flight.row;
         let is_on_its_way = flight.stage == Stage::Moving && !flight.is_held && row.id.from != row.id.to;
-        self.is_stepped() && is_on_its_way && self.is_just_sent(row) && self.needs_label(flight)
+        let is_cut_off = self.input.viewpoint().is_none() && self.input.world.is_cut(row.id.from, row.id.to);
+        self.is_stepped() && is_on_its_way && !is_cut_off && self.is_just_sent(row) && self.needs_label(flight)
     }
 
     /// Whether a message is pale because the current step has nothing to do with it.

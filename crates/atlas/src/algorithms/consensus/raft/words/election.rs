@@ -69,7 +69,7 @@ pub(super) fn narrate(step: &Step<'_>) -> Option<Narration> {
         }
         _ if step.ran_line(label::COUNT) && before.role == ServerRole::Leader => with_reason(
             Narration::routine(format!("{from}’s {name} arrives after {me} has already won the election.")),
-            format!("{me} didn’t need this vote to become the leader of term {term}, so nothing changes."),
+            format!("{me} records the vote, but it didn’t need it to become the leader of term {term}."),
         ),
         _ if step.ran_line(label::COUNT) => Narration::new(
             format!("{me} receives {from}’s {name} and now has {} votes.", votes(step)),
