@@ -229,8 +229,8 @@ pub struct RunArguments {
 /// Draw a run as an SVG, PNG, or PDF image.
 #[derive(Debug, clap::Args)]
 pub struct RenderArguments {
-    /// Draw the run as of this event. The default is the event where the scenario or file opens. If there is no
-    /// scenario, or if you pass --until, --events, or --from, the default is the last event.
+    /// Draw the run as of this event. The default is the event that you see when you open the scenario or file.
+    /// If there is no scenario, or if you pass --until, --events, or --from, the default is the last event.
     #[arg(long, value_name = "N", value_parser = number_parser::<u32>(EXPECTED_EVENT))]
     pub at: Option<u32>,
     /// Draw only the processes' state at each of these events, side by side. Separate the event numbers with commas.

@@ -16,7 +16,7 @@ pub fn narrate(step: &StepView<'_, ChangRoberts>) -> Option<Narration> {
         ),
         StepCause::Recovery => Narration::new(
             format!("{me} recovers as a non-participant."),
-            "It has forgotten any election and its result. The algorithm assumes that no process crashes.",
+            "It no longer remembers whether an election was in progress or who won. The algorithm assumes that no process crashes.",
         ),
         StepCause::Request(_) if step.ignore_reason().is_some() => {
             Narration::routine(format!("{me} doesn’t start an election because it is already a participant."))
