@@ -68,7 +68,7 @@ fn headings_go_under_the_rows_that_they_are_not_about() {
 fn messages_are_drawn_as_declared() {
     let plain = texts("", "9");
     let declared = texts("show messages: ORDER \"#{id} · {price} dollars\", TAKEN as reply, FULL as rejection", "9");
-    for text in ["ORDER #7", "ORDER #8", "dollars", "ORDER, TAKEN", "reply", "rejection"] {
+    for text in ["ORDER #7", "ORDER #8", "ORDER #9 · 30 dollars", "ORDER, TAKEN", "reply", "rejection"] {
         assert!(has(&declared, text) && !has(&plain, text), "{text}");
     }
     assert!(has(&texts("show messages: FULL like TAKEN", "9"), "TAKEN, FULL"));

@@ -69,7 +69,8 @@ fn two_forks_can_be_paired_and_overlaid() {
     assert_eq!((session.run.branch, session.comparison.compare.map(|compare| compare.other)), (1, Some(0)));
     session.update(PlaybackMessage::Newest);
     let events_of_both = |session: &Session| {
-        let list = picture(session, (1046.0, 544.0));
+        // The other fork's events are older, so they need a wide picture.
+        let list = picture(session, (1146.0, 544.0));
         let heights = |is_wanted: fn(HitTarget) -> bool| -> Vec<f32> {
             list.hits.iter().filter(|hit| is_wanted(hit.id)).map(|hit| hit.shape.bounds().centre().y).collect()
         };
