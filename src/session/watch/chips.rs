@@ -157,7 +157,7 @@ pub(crate) fn view_chips(shown: &Shown, picture: Picture) -> Vec<Chip> {
     }
     if looks.axis != TimeAxis::Step {
         let usual = ViewMessage::SetAxis(TimeAxis::Step);
-        add(format!("Axis: {}", axis_name(looks.axis)), "Use the usual axis", GlyphKind::IconDelay, usual.into());
+        add(format!("Axis: {}", axis_name(looks.axis)), "Use the default axis", GlyphKind::IconDelay, usual.into());
     }
     if looks.lanes != LaneOrder::default() {
         let show_all = ViewMessage::Lane(LaneMessage::ShowAll);

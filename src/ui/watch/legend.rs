@@ -90,7 +90,8 @@ fn network() -> Vec<Entry> {
             capsule(false),
             "Capsule",
             "This is a message in flight. It travels along the right-hand side of its link. Replies are hollow. \
-             At the step where it is sent, a dashed arrow shows its path. When it arrives, it becomes a solid arrow.",
+             A dashed arrow shows the path of a message that was just sent, and a solid one that of a message that has \
+             just arrived.",
         ),
         (capsule(true), "Small dot", "This is a heartbeat, or another message that is drawn small to save space."),
         (

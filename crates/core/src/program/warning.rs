@@ -44,7 +44,9 @@ pub enum Concern {
         "this line changes only “{name}”, which is a copy that is never used again; assign it back to keep the change"
     )]
     ChangesCopy { name: String },
-    #[error("this line sends nothing, because “send” leaves out the sender; write “to myself” to deliver the message")]
+    #[error(
+        "this line sends nothing, because “send” skips the sending process; write “to myself” to deliver the message"
+    )]
     SendsToMe,
     #[error("this handler never runs, because “on {event}” can't have a condition; add “language 2” to allow one")]
     GuardedStartup { event: String },

@@ -115,15 +115,15 @@ pub const CARD: Card = Card {
         ),
         Parameter::new(
             "promise-quorum",
-            "Flexible Paxos: the phase 1 quorum size, at most N; 0 means a majority, or the size that \
-             “vote-quorum” requires",
+            "Flexible Paxos: the phase 1 quorum size, at most N; 0 means a majority or, if “vote-quorum” is set, \
+             the smallest size that overlaps every phase 2 quorum",
             0,
             0..=12,
         ),
         Parameter::new(
             "vote-quorum",
-            "Flexible Paxos: the phase 2 quorum size, at most N; 0 means a majority, or the size that \
-             “promise-quorum” requires",
+            "Flexible Paxos: the phase 2 quorum size, at most N; 0 means a majority or, if “promise-quorum” is set, \
+             the smallest size that overlaps every phase 1 quorum",
             0,
             0..=12,
         ),
