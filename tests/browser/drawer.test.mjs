@@ -153,6 +153,7 @@ test("Steps marks a rejection in words, and shows a message's buttons under the 
   const row = page.locator(".tray li", { hasText: /RequestVoteResponse.*says “no”/ }).first();
   await row.waitFor();
   assert.equal(await page.locator(".row-verbs").count(), 0);
+  await page.getByText("Hover over a message to drop, delay, or hold it.").waitFor();
   await row.hover();
   await row.getByRole("button", { name: "Drop" }).click();
   await page.locator(".so-far [aria-current]", { hasText: /dropped|lost/ }).waitFor();

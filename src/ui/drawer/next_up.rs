@@ -33,6 +33,7 @@ pub fn next_up(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     });
     let (mut rows, blocked): (Vec<Row>, Vec<Row>) = rows.partition(|row| row.choice.possible);
     let later = rows.split_off(rows.len().min(OPEN_ROWS));
+    let has_message = rows.iter().any(|row| row.choice.message.is_some());
     let has_many_more =
         shown.lens.process.is_none() && shown.world().pending().len() > rows.len() + later.len() + blocked.len();
     let later_summary = format!("{} more{}", later.len(), if has_many_more { ", of many" } else { "" });
@@ -51,6 +52,7 @@ pub fn next_up(shown: &Shown, dispatch: &Callback<Input>) -> Html {
                 </p>
             }
             <Rows {rows} skipped=0 dispatch={dispatch.clone()} />
+            if has_message { <p class="hint hover-hint">{ "Hover over a message to drop, delay, or hold it." }</p> }
             if !later.is_empty() {
                 <Disclosure class="tool-fold" summary={html! { later_summary }}>
                     <Rows rows={later} skipped={OPEN_ROWS} dispatch={dispatch.clone()} />

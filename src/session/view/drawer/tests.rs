@@ -151,3 +151,16 @@ fn the_selection_is_announced_until_the_next_step() {
     session.update(PlaybackMessage::Step(1));
     assert!(!session.speaks_aside);
 }
+
+#[test]
+fn dropping_a_message_from_steps_announces_the_drop() {
+    let mut session = on_page();
+    session.update(PlaybackMessage::Seek(1));
+    let serial = session.choices().iter().find_map(|choice| choice.message).expect("a message is in flight");
+    session.update(SelectionMessage::Select(Selection::Message(serial)));
+    session.update(ActMessage::Quick(QuickAction::Kill));
+    let spoken = session.feedback.spoken.clone();
+    session.update(SelectionMessage::Select(Selection::Nothing));
+    assert!(spoken.contains("dropped") || spoken.contains("lost"), "{spoken}");
+    assert_eq!((&session.feedback.spoken, session.speaks_aside), (&spoken, false));
+}
