@@ -19,7 +19,7 @@ export const FEATURES = [
   "sign-ext",
 ];
 
-/** Links wait for these modules, so they are optimized a second time. That saves about half a percent. */
+/** The largest links wait for these modules, so they are optimized a second time. That saves about half a percent. */
 const OPTIMIZED_TWICE = ["main", "watch", "parser"];
 
 /** Each thread can need a gigabyte. */

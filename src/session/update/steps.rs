@@ -91,7 +91,8 @@ impl Session {
         }
         // Steps deselects a message right after a fault hits it, and that mustn't replace the news of the fault.
         let hit = self.recording().row(self.playback.event).filter(|row| row.kind.is_fault());
-        let is_done_with = self.selection.selection == Selection::Nothing
+        let is_done_with = !self.speaks_aside
+            && self.selection.selection == Selection::Nothing
             && hit.is_some_and(|row| before.selection == Selection::Message(row.message));
         if self.selection.selection != before.selection && self.feedback.spoken == before.spoken && !is_done_with {
             self.feedback.spoken = selection_sentence(self.visible());

@@ -90,8 +90,7 @@ fn network() -> Vec<Entry> {
             capsule(false),
             "Capsule",
             "This is a message in flight. It travels along the right-hand side of its link. Replies are hollow. \
-             A dashed arrow shows the path of a message that was just sent, and a solid one that of a message that has \
-             just arrived.",
+             A dashed arrow marks a message that was just sent, and a solid arrow marks one that has just arrived.",
         ),
         (capsule(true), "Small dot", "This is a heartbeat, or another message that is drawn small to save space."),
         (

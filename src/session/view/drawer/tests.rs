@@ -163,4 +163,7 @@ fn dropping_a_message_from_steps_announces_the_drop() {
     session.update(SelectionMessage::Select(Selection::Nothing));
     assert!(spoken.contains("dropped") || spoken.contains("lost"), "{spoken}");
     assert_eq!((&session.feedback.spoken, session.speaks_aside), (&spoken, false));
+    session.update(SelectionMessage::Select(Selection::Message(serial)));
+    session.update(SelectionMessage::Select(Selection::Nothing));
+    assert_eq!(session.feedback.spoken, "Nothing is selected.");
 }

@@ -13,7 +13,7 @@ impl Appearance for LamportClock {
         .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().requests(&["send to A", "send to A", "local event"]).every(2))
         .columns(&[StateColumn::new("L").shown_as("clock").note("last timestamp")])
-        .messages(&[MessageLabel::new("MESSAGE", "timestamp {ts}").phase(SEND)])
+        .messages(&[MessageLabel::new("MESSAGE", "clock {ts}").phase(SEND)])
         .phases(EVENT_PHASES)
         .unsaved(&[("volatile-clock", "L")])
         .meanings(&[
