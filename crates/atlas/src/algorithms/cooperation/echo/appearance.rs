@@ -108,10 +108,7 @@ impl Appearance for Echo {
 
     fn summary(&self, _: u16) -> ProcessSummary {
         let mut summary = ProcessSummary::default();
-        if let Some((initiator, wave)) =
-            self.latest_initiator.0.and_then(|id| self.waves.get(&id).map(|wave| (id, wave)))
-        {
-            summary.notes.extend((self.waves.len() > 1).then(|| ("wave of", initiator.to_value())));
+        if let Some((_, wave)) = self.shown_wave() {
             summary.notes.extend(wave.parent.map(|parent| ("parent", parent.to_value())));
             if !wave.missing.is_empty() {
                 summary.notes.push(("missing", wave.missing.to_value()));
