@@ -180,6 +180,9 @@ test("on a telephone: step, tap a message, drop it, deliver another", async () =
   }
   await bar.getByRole("button", { name: "Drop" }).click();
   assert.equal((await orrery(page, "forks")).length, 2, "a drop in the past forks");
+  // The run plays on after a drop, so the next message could arrive before it is tapped. Seeking pauses it.
+  await page.evaluate(() => globalThis.orrery.seek(globalThis.orrery.event()));
+  await page.getByRole("button", { name: /^Pause/ }).first().waitFor({ state: "detached" });
   const flying = async () => (await orrery(page, "enabled")).some(({ action, possible }) => possible && /eliver/.test(JSON.stringify(action)));
   for (let turn = 0; turn < 20 && !(await flying()); turn++) {
     const event = await orrery(page, "event");
