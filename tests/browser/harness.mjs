@@ -85,6 +85,8 @@ export async function serve(folder = DIST, { compressed = false, onRequest } = {
     }
   });
   await new Promise((listening) => server.listen(0, "127.0.0.1", listening));
+  // If a test's setup fails before it can close the server, the file should fail right away instead of timing out.
+  server.unref();
   const origin = `http://127.0.0.1:${server.address().port}`;
   const close = () => {
     server.closeAllConnections();
@@ -142,10 +144,17 @@ export const jsonLines = (text) => text.trim().split("\n").map((line) => JSON.pa
 export const HAS_GPU_PROCESS = process.env.ORRERY_GPU === "1";
 const GPU_FLAGS = ["--headless", "--no-sandbox", "--enable-gpu", "--use-angle=swiftshader", "--ignore-gpu-blocklist", "--enable-gpu-rasterization"];
 
-/** Starts Chromium: the one that CHROMIUM names, or Debian's. Its headless shell opens a page with half the work. */
+/**
+ * Starts Chromium: the one that CHROMIUM names, or Debian's. Its headless shell opens a page with half the work.
+ * On rare occasions, it crashes while it starts, before it has loaded any page, so it gets a second try.
+ */
 export function launch() {
   const installed = ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium"].find(existsSync);
-  return chromium.launch({ executablePath: process.env.CHROMIUM ?? installed, args: HAS_GPU_PROCESS ? GPU_FLAGS : FLAGS, timeout: PATIENCE });
+  const options = { executablePath: process.env.CHROMIUM ?? installed, args: HAS_GPU_PROCESS ? GPU_FLAGS : FLAGS, timeout: PATIENCE };
+  return chromium.launch(options).catch((error) => {
+    console.warn(`Chromium didn't start, so it gets a second try: ${error.message.split("\n")[0]}`);
+    return chromium.launch(options);
+  });
 }
 
 /** A server and a browser; `close` ends both. `base` is the address of the page, to which a test may add a query and a fragment. */

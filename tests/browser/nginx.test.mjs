@@ -18,10 +18,12 @@ const skip = existsSync(PROGRAM) && existsSync(TYPES) ? false : "nginx is not in
 
 let site;
 before(async () => {
-  if (!skip) site = { ...(await nginx()), browser: await launch() };
+  if (skip) return;
+  site = await nginx();
+  site.browser = await launch();
 });
 after(async () => {
-  await site?.browser.close();
+  await site?.browser?.close();
   await site?.close();
 });
 

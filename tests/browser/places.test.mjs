@@ -50,7 +50,24 @@ test("each place has its address, title, and focus, and passes axe in both theme
 
 test("a place opens in a new tab, and Escape doesn't lead from there to a run that was never shown", async (t) => {
   const page = await visit(t);
-  const [tab] = await Promise.all([page.context().waitForEvent("page"), link(page, "Teach").click({ button: "middle" })]);
+  // Chromium's headless shell crashes when a click opens a tab, on any page. So the test takes over from the browser:
+  // it notes the address of each click that the page has left alone, and then opens the tab itself.
+  const addresses = await page.evaluateHandle(() => {
+    const found = [];
+    for (const type of ["auxclick", "click"]) {
+      addEventListener(type, (event) => {
+        if (!event.defaultPrevented) found.push(event.target.closest("a").href);
+        event.preventDefault();
+      });
+    }
+    return found;
+  });
+  await link(page, "Teach").click({ button: "middle" });
+  await link(page, "Teach").click({ modifiers: ["ControlOrMeta"] });
+  const address = `${site.base}?page=teach`;
+  assert.deepEqual(await addresses.jsonValue(), [address, address]);
+  const tab = await page.context().newPage();
+  await tab.goto(address);
   await heading(tab, "Teach");
   await press(tab, "Escape", "/");
   await tab.getByRole("combobox", { name: "Search" }).waitFor();
