@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use super::crowding;
 use super::events::clearance;
 use super::lanes::seams;
 use crate::model::{ProcessId, Time};
@@ -134,7 +133,7 @@ pub fn drawn_progress(input: &SceneInput<'_>, geometry: &Geometry, (serial, row)
     }
 }
 
-/// The arrows of the messages that the diagram reaches, in the order in which they are drawn.
+/// The arrows of the messages that the diagram reaches.
 pub fn lay_out(
     input: &SceneInput<'_>,
     options: &RunOptions,
@@ -182,8 +181,11 @@ pub fn lay_out(
     let skipped = serials.len().saturating_sub(8 * MAX_ARROWS);
     let candidates =
         serials.into_iter().enumerate().filter(|(index, serial)| *index >= skipped || Some(*serial) == current);
-    let mut arrows: Vec<Arrow> = candidates.filter_map(|(_, serial)| arrow(serial)).collect();
-    crowding::fade(&mut arrows, input, options, geometry);
+    candidates.filter_map(|(_, serial)| arrow(serial)).collect()
+}
+
+/// The arrows that are drawn, in the order in which they are drawn.
+pub fn most_relevant(mut arrows: Vec<Arrow>) -> Vec<Arrow> {
     arrows.sort_by_key(|arrow| (arrow.relevance, arrow.serial));
     arrows.split_off(arrows.len().saturating_sub(MAX_ARROWS))
 }

@@ -30,7 +30,18 @@ const MAX_DETOURS: usize = 12;
 /// A detour that is longer than this would be a sharp corner.
 const MAX_DETOUR_FACTOR: f32 = 1.04;
 
-pub fn fade(arrows: &mut [Arrow], input: &SceneInput<'_>, options: &RunOptions, geometry: &Geometry) {
+pub fn fade(
+    arrows: &mut [Arrow],
+    input: &SceneInput<'_>,
+    outline: &Outline,
+    options: &RunOptions,
+    geometry: &Geometry,
+) {
+    fade_crowd(arrows, input, options, geometry);
+    fade_other_operations(arrows, input, outline, options, geometry);
+}
+
+fn fade_crowd(arrows: &mut [Arrow], input: &SceneInput<'_>, options: &RunOptions, geometry: &Geometry) {
     if options.clock.is_some() || options.screen == Screen::Card || input.incident().is_some() {
         return;
     }
@@ -144,7 +155,7 @@ fn make_way_for_new(arrows: &mut [Arrow], input: &SceneInput<'_>, options: &RunO
 }
 
 /// Fades the operations that overlap with the one that this step belongs to, because their arrows look the same.
-pub fn fade_other_operations(
+fn fade_other_operations(
     arrows: &mut [Arrow],
     input: &SceneInput<'_>,
     outline: &Outline,
@@ -173,7 +184,6 @@ pub fn fade_other_operations(
             arrow.relevance = arrow.relevance.min(faded);
         }
     }
-    arrows.sort_by_key(|arrow| (arrow.relevance, arrow.serial));
     Some(())
 }
 

@@ -100,7 +100,8 @@ pub(super) fn draw_layered(
     let story = story::messages(input, outline, options, palette);
     let lay_out = |geometry: &Geometry, step_progress: f32, setbacks: Option<Vec<heads::Setback>>| {
         let mut arrows = arrows::lay_out(input, options, geometry, palette, &worlds, &story, step_progress);
-        crowding::fade_other_operations(&mut arrows, input, outline, options, geometry);
+        crowding::fade(&mut arrows, input, outline, options, geometry);
+        let mut arrows = arrows::most_relevant(arrows);
         let setbacks = setbacks.unwrap_or_else(|| heads::setbacks(&arrows, geometry));
         heads::set_back(&mut arrows, &setbacks, input, step_progress);
         let marks = events::lay_out(input, outline, options, geometry, palette, &worlds, &arrows);
