@@ -2,8 +2,10 @@
 
 use orrery_scene::internal::message_name;
 
+use crate::faults::Fault;
 use crate::model::{MessageFamily, ProcessId, ReplyVerdict};
 use crate::scene::words::{recorded, sentence};
+use crate::session::interfere::quick_action::DELAY_STEP_US;
 use crate::session::shown::Shown;
 use crate::sim::{Action, NextAction, World};
 
@@ -28,6 +30,19 @@ pub struct NextUpRow {
     pub possible: bool,
     /// The message's serial, when it is one.
     pub message: Option<u32>,
+}
+
+impl NextUpRow {
+    /// The faults that the row offers for its message, each with the name of its button.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+    pub(crate) fn faults(&self) -> Vec<(&'static str, Action)> {
+        let Action::Deliver { message } = self.action else { return Vec::new() };
+        vec![
+            ("Drop", Action::Fault(Fault::Drop { message })),
+            ("Delay", Action::Fault(Fault::Delay { message, micros: DELAY_STEP_US })),
+            ("Hold", Action::Fault(Fault::Hold { message })),
+        ]
+    }
 }
 
 /// Most rows: a person reads no more, and hundreds of processes have thousands.

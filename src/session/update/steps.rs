@@ -89,12 +89,7 @@ impl Session {
         } else if has_moved && self.visible_past.is_some() {
             self.feedback.spoken = self.visible().playhead_sentence();
         }
-        // Steps deselects a message right after a fault hits it, and that mustn't replace the news of the fault.
-        let hit = self.recording().row(self.playback.event).filter(|row| row.kind.is_fault());
-        let is_done_with = !self.speaks_aside
-            && self.selection.selection == Selection::Nothing
-            && hit.is_some_and(|row| before.selection == Selection::Message(row.message));
-        if self.selection.selection != before.selection && self.feedback.spoken == before.spoken && !is_done_with {
+        if self.selection.selection != before.selection && self.feedback.spoken == before.spoken {
             self.feedback.spoken = selection_sentence(self.visible());
         }
         if self.playback.event != before.position.0 || self.playback.playing {

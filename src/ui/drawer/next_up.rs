@@ -7,7 +7,8 @@ use yew::virtual_dom::Key;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Hue;
 use crate::scene::input::scene_input::Selection;
-use crate::session::{ActMessage, Input, NextUpRow, QuickAction, SelectionMessage, Shown};
+use crate::session::{ActMessage, Input, NextUpRow, SelectionMessage, Shown};
+use crate::sim::Action;
 use crate::ui::browser::browser;
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::disclosure::Disclosure;
@@ -136,7 +137,7 @@ impl Rows {
                 <button type="button" class={classes!("what", hue_class(row.hue))}
                     onclick={on_click_send(dispatch, ActMessage::Action(choice.action.clone()))}>{ choice.text.clone() }</button>
                 <small>{ choice.note.clone() }</small>
-                if let Some(serial) = choice.message.filter(|_| has_buttons) { { message_buttons(serial, dispatch) } }
+                if let Some(serial) = choice.message.filter(|_| has_buttons) { { message_buttons(choice, serial, dispatch) } }
             </li>
         }
     }
@@ -162,21 +163,14 @@ fn select(serial: u32) -> SelectionMessage {
     SelectionMessage::Select(Selection::Message(serial))
 }
 
-fn message_buttons(serial: u32, dispatch: &Callback<Input>) -> Html {
-    let fault_button = |name: &'static str, fault: QuickAction| {
-        let dispatch = dispatch.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
-            dispatch.emit(select(serial).into());
-            dispatch.emit(ActMessage::Quick(fault).into());
-            dispatch.emit(SelectionMessage::Select(Selection::Nothing).into());
-        });
+fn message_buttons(choice: &NextUpRow, serial: u32, dispatch: &Callback<Input>) -> Html {
+    let fault_button = |(name, fault): (&'static str, Action)| {
+        let onclick = on_click_send(dispatch, ActMessage::Action(fault));
         html! { <button type="button" class="boxed" {onclick}>{ name }</button> }
     };
     html! {
         <span class="verbs row-verbs">
-            { fault_button("Drop", QuickAction::Kill) }
-            { fault_button("Delay", QuickAction::Slow) }
-            { fault_button("Hold", QuickAction::Hold) }
+            { for choice.faults().into_iter().map(fault_button) }
             <button type="button" class="boxed" onclick={on_click_send(dispatch, select(serial))}>{ "Inspect" }</button>
         </span>
     }

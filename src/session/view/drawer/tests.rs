@@ -153,17 +153,16 @@ fn the_selection_is_announced_until_the_next_step() {
 }
 
 #[test]
-fn dropping_a_message_from_steps_announces_the_drop() {
-    let mut session = on_page();
-    session.update(PlaybackMessage::Seek(1));
-    let serial = session.choices().iter().find_map(|choice| choice.message).expect("a message is in flight");
-    session.update(SelectionMessage::Select(Selection::Message(serial)));
-    session.update(ActMessage::Quick(QuickAction::Kill));
-    let spoken = session.feedback.spoken.clone();
-    session.update(SelectionMessage::Select(Selection::Nothing));
-    assert!(spoken.contains("dropped") || spoken.contains("lost"), "{spoken}");
-    assert_eq!((&session.feedback.spoken, session.speaks_aside), (&spoken, false));
-    session.update(SelectionMessage::Select(Selection::Message(serial)));
-    session.update(SelectionMessage::Select(Selection::Nothing));
-    assert_eq!(session.feedback.spoken, "Nothing is selected.");
+fn a_fault_from_steps_hits_the_message_of_its_row_and_is_announced() {
+    for (button, word) in [("Drop", "is dropped"), ("Delay", "is delayed"), ("Hold", "is held back")] {
+        let mut session = on_page();
+        session.update(PlaybackMessage::Seek(1));
+        let row = session.choices().into_iter().rfind(|row| row.message.is_some()).expect("a message is in flight");
+        let (_, fault) = row.faults().into_iter().find(|(name, _)| *name == button).unwrap();
+        session.update(ActMessage::Action(fault));
+        let hit = session.recording().row(session.playback.event).filter(|row| row.kind.is_fault());
+        assert_eq!(hit.map(|hit| hit.message), row.message, "{button}");
+        assert!(session.feedback.spoken.contains(word), "{}", session.feedback.spoken);
+        assert!(!session.speaks_aside, "{button}");
+    }
 }
