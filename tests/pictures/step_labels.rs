@@ -1,8 +1,15 @@
 //! The messages of the current step stand out, and their labels can't be taken for those of other messages.
 
+use std::rc::Rc;
+
+use orrery::catalog;
+use orrery::links::{CutPolicy, FlapSchedule, LinkOverride, Network};
+use orrery::model::ProcessId;
 use orrery::scene::draw::display_list::{Dash, DisplayList, DrawItem, HitShape, HitTarget, ItemGroup};
 use orrery::scene::draw::path::{PathSegment, Point, Rect, segment_distance};
 use orrery::scene::draw::theme::Tone;
+use orrery::session::{ExportOptions, LensMessage, Session};
+use orrery::trace::{BranchTree, Recording};
 use orrery_scene::internal::{RunOptions, RunPicture, Screen, run_view};
 
 use super::landmarks::Told;
@@ -238,4 +245,46 @@ fn a_message_that_passes_a_cut_link_does_not_stop_at_its_zigzag() {
     let RunPicture { list, geometry, .. } = Told::at("timeout-free-heartbeat", "broken-link", 6).picture;
     let (zigzag, heads) = (f32::midpoint(geometry.lanes[0].1, geometry.lanes[1].1), heads_in_flight(&list));
     assert!(!heads.is_empty() && heads.iter().all(|head| (head.y - zigzag).abs() > 15.0), "{heads:?} at {zigzag}");
+}
+
+#[test]
+fn in_the_view_of_a_process_no_head_gives_away_a_cut_that_it_cannot_know_about() {
+    let (entry, [b, c, d]) = (catalog::find("echo-pif").unwrap(), [1, 2, 3].map(ProcessId));
+    let down = FlapSchedule { period: 10_000_000, down: 999, phase: 5_000_000, in_transit: CutPolicy::Lose };
+    let [with_cut, without] = [Some(down), None].map(|flap| {
+        let plan = entry.scenario("grid").unwrap().plan;
+        let network = Some(Network { flap, ..plan.network });
+        let plan = plan.link(LinkOverride { from: c, to: d, both: true, network });
+        let mut recording = Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new());
+        recording.record_to(3);
+        assert_eq!(recording.world_at(2).is_cut(c, d), flap.is_some());
+        let mut session = Session::from_branches(entry, BranchTree::new(recording), 0, 2);
+        session.update(LensMessage::SeeAs(Some(b)));
+        heads_in_flight(&session.calm_figure(&ExportOptions { width: 1366, height: 657, ..ExportOptions::default() }))
+    });
+    assert!(without.len() > 2);
+    assert_eq!(with_cut, without);
+}
+
+#[test]
+fn a_rival_message_that_is_about_to_reach_the_acting_process_keeps_its_head() {
+    // B promises C's ballot while A's ACCEPT is on its way to B.
+    let (told, accept) = (Told::at("paxos", "two-proposers", 8), 6);
+    let (from, end) = (pieces(&told, accept)[0].0, pieces(&told, accept).pop().unwrap().1);
+    let heads = heads_in_flight(&told.picture.list);
+    assert!(heads.iter().any(|head| segment_distance(*head, from, end) < 1.0), "{heads:?}");
+    assert!(told.arrow_opacity(accept).unwrap() < 0.5, "it still fades");
+}
+
+#[test]
+fn a_new_message_without_room_for_a_box_still_has_its_name() {
+    for (algorithm, scenario, step, name) in
+        [("token-ring-mutex", "idle-ring", 8, "TOKEN"), ("chang-roberts", "furthest-start", 11, "ELECTED")]
+    {
+        let told = Told::at(algorithm, scenario, step);
+        let area = label(&told, told.run.recording.row(step).unwrap().first_sent);
+        let shown = words(&told.picture.list);
+        let is_named = |area: Rect| shown.iter().any(|word| word.text.starts_with(name) && word.area.intersects(&area));
+        assert!(area.is_some_and(is_named), "{algorithm}");
+    }
 }

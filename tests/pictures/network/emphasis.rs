@@ -1,5 +1,7 @@
 //! The messages of the current step stand out in the Network picture, and labels stay with what they name.
 
+use orrery::links::CutPolicy;
+use orrery::scene::draw::display_list::Dash;
 use orrery_scene::internal::Landmarks;
 
 use super::*;
@@ -53,4 +55,23 @@ fn a_callout_does_not_push_the_name_of_a_request_onto_its_answer() {
     let name = words(&list).into_iter().find(|word| word.text == "REQUEST").expect("it is labeled").area;
     let answer = lines(&list, |tone| tone == Tone::Hue(Hue::Green));
     assert!(!answer.is_empty() && answer.iter().all(|(from, to)| !name.inflate(6.0).is_crossed(*from, *to)));
+}
+
+#[test]
+fn no_dashed_path_leads_across_a_cut() {
+    // B asks everybody for a vote, and the partition holds back its requests to D and E.
+    let groups = vec![vec![A, B, C], vec![D, E]];
+    let partition = Action::Fault(Fault::Partition { groups, one_way: false, in_transit: CutPolicy::Wait });
+    let mut recording = Watched::new("raft", "cold-start").recording.fork(0, &partition).expect("it can happen");
+    recording.record_to(3);
+    let run = Watched { outline: Outline::of(&recording, &ColumnChoice::default(), 2), recording };
+    let list = network(&run, 2, LAPTOP).list;
+    let receivers = list.items.iter().filter_map(|item| match item {
+        DrawItem::Polyline { points, stroke } if stroke.dash == Dash::Gaps && matches!(stroke.tone, Tone::Hue(_)) => {
+            let end = *points.last()?;
+            discs(&list).into_iter().find(|(at, radius, _)| at.distance(end) < 2.0 * radius).map(|disc| disc.2)
+        }
+        _ => None,
+    });
+    assert_eq!(receivers.map(ProcessId).collect::<Vec<_>>(), [A, C]);
 }
