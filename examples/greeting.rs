@@ -56,27 +56,27 @@ fn other_processes(settings: &PlanSettings<'_>) -> u16 {
 pub const CARD: Card = Card {
     id: "greeting",
     name: "Greeting",
-    purpose: "Tells who is there.",
+    purpose: "Greets every process.",
     sources: &["Orrery's manual, Adding an algorithm"],
     timing: Synchrony::Asynchronous,
     failures: FailureModel::None,
     links: LinkGuarantee::FairLoss,
-    assumes: "Everybody knows the names of all others.",
-    roles: &[("greeting", "waits for answers"), ("acquainted", "has an answer from everybody")],
+    assumes: "Every process knows the names of all the others.",
+    roles: &[("greeting", "is waiting for answers"), ("acquainted", "has an answer from every other process")],
     costs: &[("messages without loss", "2n(n − 1)")],
-    simplified: &["An answer does not say which greeting it is for."],
+    simplified: &["A WELCOME doesn't say which HELLO it answers."],
     processes: ProcessRange { min: 2, default: 3, max: 9 },
     pseudocode: &[
         line("greet", "upon start, and upon GREET:  missing := others; send HELLO to them"),
         line("answer", "upon HELLO from j:  send WELCOME to j"),
         line("welcome", "upon WELCOME from j:  missing := missing ∖ {j}"),
-        line("again", "upon no answer for too long:  send HELLO to all in missing"),
+        line("again", "upon timeout:  send HELLO to every process in missing"),
     ],
     parameters: &[Parameter::new("patience", "how long to wait for an answer, in ms", 50, 1..=10_000)],
     variants: &[Variant {
         id: "greet-once",
-        rule: "Whoever has not answered is greeted again.",
-        instead: "Everybody is greeted once.",
+        rule: "A process resends HELLO to any process that hasn't answered.",
+        instead: "A process never resends HELLO.",
         breaks: "everybody meets",
     }],
 };
@@ -118,16 +118,16 @@ impl Algorithm for Greeting {
     }
 
     fn refusal(&self, Request::Greet: &Request) -> Option<&'static str> {
-        (!self.missing.is_empty()).then_some("it still waits for answers")
+        (!self.missing.is_empty()).then_some("it is still waiting for answers")
     }
 
     fn properties() -> &'static [Property<Self>] {
         const {
             &[
-                Property::eventually("everybody meets", "Everybody gets an answer from everybody.", everybody_meets)
-                    .with_label("all get an answer"),
+                Property::eventually("everybody meets", "Every process gets all of its answers.", everybody_meets)
+                    .with_label("every process gets its answers"),
                 Property::always("only others", "No process waits for its own answer.", only_others)
-                    .with_label("nobody waits for itself"),
+                    .with_label("no process waits for itself"),
             ]
         }
     }
@@ -149,7 +149,7 @@ impl Greeting {
 
     fn upon_welcome(&mut self, from: ProcessId, ctx: &mut Context<'_, Self>) {
         if !self.missing.remove(&from) {
-            return ctx.ignore("it has answered before");
+            return ctx.ignore("that process has already answered");
         }
         ctx.step("welcome");
         if self.missing.is_empty() {
@@ -170,7 +170,7 @@ fn everybody_meets(all: &GlobalState<'_, Greeting>) -> LivenessProgress {
 
 fn only_others(all: &GlobalState<'_, Greeting>) -> Option<Violation> {
     let (id, _) = all.touched().filter(|(id, process)| process.missing.contains(id))?;
-    Some(Violation { process: Some(id), variable: "missing", sentence: format!("{id} waits for itself") })
+    Some(Violation { process: Some(id), variable: "missing", sentence: format!("{id} is waiting for itself") })
 }
 
 impl Appearance for Greeting {
@@ -201,8 +201,8 @@ pub fn scenarios() -> Vec<BuiltinScenario> {
     vec![BuiltinScenario {
         id: "lost-hello",
         title: "A greeting is lost",
-        headline: "B never hears A's greeting: how does A notice?",
-        look: "It does not get an answer, and says HELLO once more.",
+        headline: "How does A notice that its HELLO was lost?",
+        look: "A gets no answer, so it times out and resends HELLO.",
         ..Plan::new(&CARD).at(ms(1)).drop(hello).shows(0..20, ExpectedOutcome::Holds { reached: &["everybody meets"] })
     }]
 }

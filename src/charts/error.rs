@@ -8,7 +8,7 @@ use crate::sim::PlanError;
 
 #[derive(Debug, Error)]
 pub enum ChartError {
-    #[error("This run has no measures to chart. A program reports them with “gauge”, “counter”, and “latency”.")]
+    #[error("This run has no measures to chart. To add some, use “gauge”, “counter”, or “latency” in a program.")]
     NoMeasures,
     #[error("The “{0}” part of the link is corrupted. Ask the sender for a new link.")]
     DamagedLink(String),

@@ -129,7 +129,7 @@ fn across_sweep(viewer: &Viewer) -> Vec<Table> {
             let mean = spread.map_or(NO_VALUE.to_owned(), |spread| plotted.text(Statistic::Total, spread.mean));
             vec![name.clone(), mean]
         };
-        let headings = vec!["Setting".to_owned(), "mean across the seeds".to_owned()];
+        let headings = vec!["Setting".to_owned(), "mean across seeds".to_owned()];
         let rows = [headings].into_iter().chain(names.iter().enumerate().map(row)).collect();
         Table { caption: plotted.title() + &warm_up(viewer.state.from), rows }
     });

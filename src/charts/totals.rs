@@ -49,7 +49,7 @@ pub fn totals(run: &Measurements, choices: &ChartChoices, until: Time) -> Vec<To
 /// The two most telling totals within a sentence. If the program plots one counter as a share of another, it is those.
 pub fn main_totals(run: &Measurements, choices: &ChartChoices, until: Time) -> String {
     match choices.ratios().find_map(|ratio| ratio.part_and_whole()) {
-        Some(counters) => counters.map(|counter| Total::of(run, choices, counter, until).phrase()).join(" among "),
+        Some(counters) => counters.map(|counter| Total::of(run, choices, counter, until).phrase()).join(" out of "),
         None => totals(run, choices, until).iter().take(2).map(Total::phrase).collect::<Vec<_>>().join(" and "),
     }
 }

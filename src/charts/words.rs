@@ -92,10 +92,12 @@ fn fact(viewer: &Viewer, results: &Results, series: &Series, at: Time) -> Option
     Some(match (series.measure.kind, counted) {
         (MeasureKind::Counter, _) if names_a_rate(&label) => format!("{label} is at {text} per second"),
         (MeasureKind::Counter, Some(counted)) => format!("there {} {counted} per second", is_or_are(value)),
-        (MeasureKind::Counter, None) => format!("“{label}” is at {text} per second"),
+        (MeasureKind::Counter, None) => format!("the rate of “{label}” is {text} per second"),
         (MeasureKind::Gauge, counted) if series.is_queue() => match (series.reporters().len() > 1, value.0) {
             (true, 0) => "the queues are empty".to_owned(),
             (false, 0) => "the queue is empty".to_owned(),
+            (true, _) if counted.is_none() => format!("the total queue length is {text}"),
+            (false, _) if counted.is_none() => format!("the queue length is {text}"),
             (true, _) => format!("the queues hold {}", counted.unwrap_or(text)),
             (false, _) => format!("the queue holds {}", counted.unwrap_or(text)),
         },
@@ -165,8 +167,8 @@ fn recovery_heading(viewer: &Viewer, results: &Results) -> Option<Heading> {
     Some(Heading {
         headline: format!("{subject} {state} {BECAUSE_OF_RETRIES}."),
         detail: format!(
-            "{ended}. Since then, the load has averaged {attempts} per second, including {retries} retries, but the \
-             capacity is only {capacity}."
+            "{ended}. Since then, the load has averaged {attempts} requests per second, including {retries} \
+             retries, but the capacity is only {capacity}."
         ),
     })
 }
@@ -213,7 +215,7 @@ fn over_time(viewer: &Viewer, results: &Results) -> Heading {
     let headline = match &verdict {
         Some(verdict) => verdict.clone(),
         None if is_job && queue.is_none() && lead.is_some_and(|series| series.measure.kind == MeasureKind::Counter) => {
-            format!("The first {} of the run had {}.", duration_text(now.0), main_totals(run, &viewer.choices, now))
+            format!("In the first {}, the run had {}.", duration_text(now.0), main_totals(run, &viewer.choices, now))
         }
         None if summary.is_some() => summary.unwrap_or_default(),
         None if facts.is_empty() => format!("{when}, there is nothing to measure."),

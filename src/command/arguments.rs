@@ -145,7 +145,7 @@ impl Command {
 
 /// Which run is meant, and what is changed in its plan. `None` and empty mean: as the scenario has it.
 #[derive(Debug, clap::Args)]
-#[command(next_help_heading = "Which run")]
+#[command(next_help_heading = "Run selection")]
 pub struct PlanArguments {
     /// The algorithm, program, file, or link to run. Use - to read a file from standard input.
     #[arg(value_name = SUBJECT_VALUE_NAME, value_parser = WithCompletions(values::algorithm_ids), hide_possible_values = true, help_heading = None::<&'static str>)]
@@ -153,12 +153,12 @@ pub struct PlanArguments {
     /// Read additional files from the same run, such as one log per process. Pass a folder to read every log in it.
     #[arg(value_name = "more files", value_hint = ValueHint::FilePath, help_heading = None::<&'static str>)]
     pub files: Vec<String>,
-    /// Read FIELD (process, event, time, sends, receives, or clock) from this key of a JSON log. Use dots for nested
-    /// keys, as in process=event.node. May be repeated (default: detected separately for each file).
+    /// Read FIELD (process, event, time, sends, receives, or clock) from this key in a JSON log. Use dots for nested
+    /// keys, as in process=event.node. May be repeated. By default, Orrery detects the keys separately for each file.
     #[arg(long = "field", value_name = "FIELD=NAME", value_parser = values::parse_field)]
     pub fields: Vec<(usize, String)>,
-    /// Select a scenario, which is a predefined run. Without one, a built-in algorithm gets no requests, and a
-    /// program's first request is sent to up to two processes at 1 ms.
+    /// Select a scenario, which is a predefined run. If you omit this option, a built-in algorithm runs without any
+    /// requests. In a program, up to two processes receive the first declared request at 1 ms.
     #[arg(long, value_name = "ID", value_parser = WithCompletions(values::scenario_ids), hide_possible_values = true)]
     pub scenario: Option<String>,
     /// Set the number of processes (default: taken from the scenario, file, or algorithm).
@@ -168,7 +168,8 @@ pub struct PlanArguments {
     #[arg(long = "variant", value_name = "V", value_parser = WithCompletions(values::variant_ids), hide_possible_values = true)]
     pub variants: Vec<String>,
     /// Set an algorithm parameter. May be repeated. The sweep and render commands can compare several values of a
-    /// parameter or of “processes”. Give a range (10..90), a range with a step (10..90:20), or a list (1,5,9).
+    /// parameter, or several process counts (NAME is “processes”). To compare values, give a range (10..90), a range
+    /// with a step (10..90:20), or a list (1,5,9).
     #[arg(long = "set", value_name = "NAME=VALUE", value_parser = values::parse_setting)]
     pub settings: Vec<Setting>,
     /// Add a fault or request to the run, such as “300ms crash A” or “1s write x=7 at E”, or pass a file with one entry
@@ -233,7 +234,7 @@ pub struct RenderArguments {
     /// If there is no scenario, or if you pass --until, --events, or --from, the default is the last event.
     #[arg(long, value_name = "N", value_parser = number_parser::<u32>(EXPECTED_EVENT))]
     pub at: Option<u32>,
-    /// Draw only the processes' state at each of these events, side by side. Separate the event numbers with commas.
+    /// Draw side-by-side snapshots of the processes at these events. Separate the event numbers with commas.
     #[arg(long, value_name = "N,…", value_delimiter = ',', conflicts_with_all = ["at", "from", "view", "height"],
         value_parser = number_parser::<u32>(EXPECTED_EVENT))]
     pub moments: Vec<u32>,
@@ -265,13 +266,14 @@ pub struct RenderArguments {
     #[arg(long, overrides_with = "transparent")]
     pub transparent: bool,
     /// Choose what the time axis shows: event order (step), simulated time (real), Lamport time (logical), or each
-    /// process's own clock (local). The default is the setting saved in the file or link; otherwise, it is “step”.
+    /// process's own clock (local). The default is the setting saved in the file or link, or “step” if there is none.
     #[arg(long, value_parser = one_of(TimeAxis::ALL.map(|axis| (axis.name(), axis))))]
     pub axis: Option<TimeAxis>,
     /// Set the direction of time in the diagram. Use “up” to match Lamport's 1978 paper.
     #[arg(long, value_name = "DIRECTION", value_enum, default_value_t)]
     pub time: TimeDirection,
-    /// Set the layout of the network view (default: the setting saved in the file or link; otherwise, automatic).
+    /// Set the layout of the network view (default: the layout saved in the file or link, or automatic if there is
+    /// none).
     #[arg(long, value_parser = one_of(values::layouts()))]
     pub layout: Option<ArenaLayout>,
     /// Write to this .svg, .png, or .pdf file (default: SVG on standard output).
@@ -286,8 +288,8 @@ pub struct RenderArguments {
 /// Print the share link for an algorithm or a file, or convert a share link to a file.
 #[derive(Debug, clap::Args)]
 pub struct LinkArguments {
-    /// Make the link open at this event (default: the event where the scenario or file opens, falling back to the
-    /// first violation or the last script entry).
+    /// Make the link open at this event. By default, it opens at the same event as the scenario or file. If that
+    /// doesn't specify an event, the link opens at the first violation or, failing that, at the last script entry.
     #[arg(long, value_name = "N", value_parser = number_parser::<u32>(EXPECTED_EVENT))]
     pub at: Option<u32>,
     /// Use this base URL for the link. It should be the address where you host Orrery.
@@ -371,11 +373,11 @@ pub struct SweepArguments {
     /// Start measuring at this time (default: 0s).
     #[arg(long, visible_alias = "warm-up", value_name = "TIME", value_parser = values::parse_time)]
     pub from: Option<Time>,
-    /// Print one JSON object per seed in order, followed by a summary.
+    /// Print one JSON object per seed, in seed order, followed by a summary.
     #[arg(long, overrides_with = "json")]
     pub json: bool,
-    /// Find the point where a violation became likely. Orrery continues the run from each earlier event,
-    /// trying every seed in turn.
+    /// Find the point where a violation became likely. Starting from each event before the violation, Orrery
+    /// continues the run once per seed and counts how often the violation happens.
     #[arg(long, overrides_with = "from_each")]
     pub from_each: bool,
     #[command(flatten)]
@@ -395,7 +397,7 @@ pub struct SweepArguments {
 /// unordered, or duplicating.
 #[derive(Debug, clap::Args)]
 pub struct CheckArguments {
-    /// Check only this property. May be repeated (default: all of the algorithm's properties).
+    /// Check only this property (default: all of the algorithm's properties). May be repeated.
     #[arg(long = "property", value_name = "NAME")]
     pub properties: Vec<String>,
     /// Search for a run that satisfies a liveness property, rather than a run that violates it.
@@ -403,12 +405,12 @@ pub struct CheckArguments {
     pub witness: bool,
     /// Choose how events are scheduled. With “free”, events can happen in any order, and time is ignored. With “clock”,
     /// events follow the run's delays, timers, and script, and the search deviates from that schedule only as far as
-    /// --budget allows (default: depends on the property).
+    /// --budget allows. The default depends on the property.
     #[arg(long, value_parser = one_of([("free", SchedulingMode::Free), ("clock", SchedulingMode::Clock)]))]
     pub pace: Option<SchedulingMode>,
     /// Limit the number of events of each kind: crashes, recoveries, drops, duplicates, timers, requests, partitions,
     /// forgeries (messages that a Byzantine process falsifies), or early (messages that arrive ahead of schedule). Each
-    /// limit is a number or “any”, and any kind that you omit is not allowed. For example, with crashes=1 and --pace
+    /// limit is a number or “any”, and any kind that you omit is limited to 0. For example, with crashes=1 and --pace
     /// free, no timers fire and no requests are made. By default, the search first tries runs without faults and then
     /// allows as many faults as the script contains.
     #[arg(long, value_name = "NAME=N,…", value_parser = values::parse_budget)]
@@ -430,13 +432,13 @@ pub struct CheckArguments {
     /// Stop at a depth of D steps (default: 1000).
     #[arg(long = "max-depth", value_name = "D", value_parser = number_parser::<u32>("a number of steps"))]
     pub depth: Option<u32>,
-    /// Stop after exploring M states (default: 20 million, or 1 GB of memory). If other options narrow the search,
-    /// the limit applies to each property separately.
-    #[arg(long = "max-states", value_name = "M", value_parser = number_parser::<u32>("a whole number no greater \
-        than 4294967295"))]
+    /// Stop after exploring M states (default: stop at 20 million states or 1 GB of memory). If other options narrow
+    /// the search, the limit applies to each property separately.
+    #[arg(long = "max-states", value_name = "M", value_parser = number_parser::<u32>("an integer from 0 \
+        to 4294967295"))]
     pub states: Option<u32>,
-    /// Stop after this much time (default: 5 s, or 60 s with --max-states or a narrower search). Progress is printed
-    /// to standard error.
+    /// Stop after this much time (default: 5 s, or 60 s if you pass --max-states or narrow the search). Progress is
+    /// printed to standard error.
     #[arg(long, value_name = "T", value_parser = values::parse_seconds)]
     pub seconds: Option<u64>,
     /// Search with N threads (default: one per core). The number of threads doesn't change the result, unless
@@ -548,7 +550,7 @@ pub fn parse(args: impl Iterator<Item = OsString>) -> Result<Request, CommandErr
             None if !matches!(arguments.command, Command::Sweep(_) | Command::Render(_))
                 && arguments.command.plan().is_some_and(PlanArguments::is_swept) =>
             {
-                let reason = format!("{command_name} takes a single value; use “orrery sweep” to try several");
+                let reason = format!("“orrery {command_name}” takes only one value; use “orrery sweep” to try several");
                 Err(CommandError::InvalidValue { option: "--set".to_owned(), reason })
             }
             None => Ok(Request::Command(Box::new(arguments.command))),

@@ -157,8 +157,9 @@ fn search_with_progress(
         timed_out = progress.elapsed() >= Duration::from_secs(max_seconds);
         let found = describe_found(staged_check);
         if found != announced {
-            progress
-                .announce(&format!("orrery: {found}; looking for a shorter run for up to {max_seconds} s (--seconds)"));
+            progress.announce(&format!(
+                "orrery: {found}; spending up to {max_seconds} s looking for a shorter run (see --seconds)"
+            ));
             announced = found;
         }
         progress.report_if_due(|| {
@@ -281,7 +282,7 @@ fn write_totals(
     let query = staged_check.query();
     if let Some(symmetric_processes) = &report.alike {
         let crash_caveat =
-            if query.budget.allows(Budgeted::Crashes) { ", once no more crashes are possible" } else { "" };
+            if query.budget.allows(Budgeted::Crashes) { " (once no more crashes were possible)" } else { "" };
         writeln!(
             out,
             "             states were merged if they differed only by swapping {}{crash_caveat}",

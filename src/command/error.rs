@@ -68,7 +68,7 @@ pub enum CommandError {
     UnknownScenario { algorithm: String, id: String, known: String },
     #[error("{path} has no scenarios; add one, such as: scenario crash \"A crashes\": 300 ms crash A")]
     NoScenarios { path: String },
-    #[error("--scenario can't be used with a saved run or a link because it would replace that run")]
+    #[error("--scenario can't be used with a saved run or a link; remove the option")]
     ScenarioWithFile,
     #[error("--field only applies to JSON Lines logs; remove the option")]
     FieldWithoutLog,
@@ -121,7 +121,7 @@ pub enum CommandError {
     NoPrograms { path: String },
     #[error("grade: there are more than {limit} programs; split them into smaller batches")]
     TooManyPrograms { limit: usize },
-    #[error("--save and --open don't apply to a table of grades; to see a run, grade one program without -o")]
+    #[error("--save and --open only work when you grade a single program without -o")]
     RunOfClass,
     #[error("{path}: no logs found in this folder; expected files ending in .jsonl, .json, .log, .txt, or .fressian")]
     NoLogs { path: String },
@@ -135,7 +135,7 @@ pub enum CommandError {
     EventBeyondLimit { option: &'static str, at: u32, last: u32 },
     #[error("{option}: event {at} is out of range (the last event is {last})")]
     EventBeyondRun { option: &'static str, at: u32, last: u32 },
-    #[error("{option} only applies to a single run; limit a search with --max-depth, --max-states, or --seconds")]
+    #[error("{option} only applies to a single run; to limit a search, use --max-depth, --max-states, or --seconds")]
     RunLimitInCheck { option: String },
     #[error("{0}")]
     Picture(String),

@@ -218,9 +218,7 @@ fn initial_value_note(value: &Datum) -> String {
     let is_word = matches!(value, Datum::Number(0..) | Datum::Truth(_));
     let option =
         if is_word { format!("--initial {json}") } else { format!("--initial='{}'", json.replace('\'', "'\\''")) };
-    format!(
-        "No operation on this object succeeded before this one. If the object starts with the value {json}, add {option}."
-    )
+    format!("No earlier operation on this object succeeded. If the object starts with the value {json}, add {option}.")
 }
 
 fn write_report(report: &Report<'_>, history: &History, path: &str, out: &mut impl Write) -> Result<(), CommandError> {
@@ -235,8 +233,8 @@ fn write_report(report: &Report<'_>, history: &History, path: &str, out: &mut im
     writeln!(out, "{consistency:<12} {verdict}, after {steps} steps")?;
     if let Some(RefusalReport { prefix, shortest, why, note, .. }) = &report.refused {
         writeln!(out, "violation    {why}")?;
-        let shortest = if *shortest { "the shortest prefix" } else { "a prefix" };
-        writeln!(out, "             {shortest} that fails consists of the first {prefix} calls and returns")?;
+        let shortest = if *shortest { "the shortest failing prefix" } else { "one failing prefix" };
+        writeln!(out, "             {shortest} has {prefix} events (calls and returns)")?;
         if let Some(note) = note {
             writeln!(out, "note         {note}")?;
         }

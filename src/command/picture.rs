@@ -69,7 +69,7 @@ impl FinishedPicture<'_> {
         let missing_letters = missing_letters(self.list);
         if format != Format::Svg && !missing_letters.is_empty() {
             let listed_letters: Vec<String> = missing_letters.iter().take(5).map(char::to_string).collect();
-            let more = if missing_letters.len() > listed_letters.len() { " and others" } else { "" };
+            let more = if missing_letters.len() > listed_letters.len() { " and other characters" } else { "" };
             let listed_letters = listed_letters.join(", ");
             print_stderr(&format!(
                 "orrery: the PNG and PDF fonts don't include {listed_letters}{more}, which will appear as boxes; use \

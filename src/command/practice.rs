@@ -17,7 +17,7 @@ use crate::recorded::CountingRule;
 
 /// The longest list of students, in bytes.
 const MAX_LIST_BYTES: usize = 1 << 20;
-const CONVENTIONS: &str = "Conventions for timestamps";
+const CONVENTIONS: &str = "Timestamp conventions";
 
 /// Generate a printable sheet of exam problems and its answer key.
 #[derive(Debug, Args)]

@@ -80,7 +80,7 @@ fn test_question(
     if right != meant {
         let found = if right.is_empty() { "none of the answers".to_owned() } else { right.join(" and ") };
         return Err(format!(
-            "the answer marked as correct (it has no “why” line) is {}, but the run matches {found}",
+            "the answer marked as correct (the one without a “why” line) is {}, but the run's outcome matches {found}",
             meant.concat()
         ));
     }

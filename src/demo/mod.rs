@@ -103,7 +103,7 @@ impl Demo {
         self.session.handle(Input::Play(PlayMessage::Press(pressed)));
         let headline = match action {
             Action::Fault(Fault::Crash { process }) => format!("The leader, {process}, crashes."),
-            Action::Fault(Fault::Recover { process }) => format!("{process} restarts with the log on its disk."),
+            Action::Fault(Fault::Recover { process }) => format!("{process} restarts and reloads its log from disk."),
             _ => "The leader receives a write and sends it to the other servers.".to_owned(),
         };
         if let Some(live) = &mut self.session.live {

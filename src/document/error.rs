@@ -33,13 +33,13 @@ pub enum DocumentError {
     NoVersion,
     #[error("the {what} is invalid: {problem}")]
     Json { what: &'static str, problem: String },
-    #[error("the link doesn't name a scenario and is missing {what}; create a new link")]
+    #[error("the link is incomplete because it doesn't specify a scenario or {what}; create a new link")]
     Incomplete { what: &'static str },
     #[error("the program has an error: {first}{}", more_mistakes_suffix(*more))]
     Program { first: String, more: usize },
     #[error("the recorded run is invalid: {0}")]
     Recorded(#[from] RecordedError),
-    #[error("algorithm: unknown algorithm “{id}”")]
+    #[error("unknown algorithm “{id}”")]
     UnknownAlgorithm { id: String },
     #[error("origin: {algorithm} has no scenario “{id}”")]
     UnknownScenario { algorithm: &'static str, id: String },
@@ -49,13 +49,13 @@ pub enum DocumentError {
     LongScript { given: usize },
     #[error("{place}: too long ({given} characters; the limit is {limit})")]
     LongText { place: String, given: usize, limit: usize },
-    #[error("{place}: “{text}” may contain only lowercase letters, digits, and hyphens")]
+    #[error("{place}: “{text}” is invalid; use only lowercase letters, digits, and hyphens")]
     NotAWord { place: &'static str, text: String },
     #[error("{place}: line breaks and control characters are not allowed")]
     Control { place: String },
     #[error("branches: expected at least one branch")]
     NoBranches,
-    #[error("branches: there are {given} branches, but the limit is {MAX_BRANCHES}")]
+    #[error("too many branches (found {given}, but the limit is {MAX_BRANCHES})")]
     ManyBranches { given: usize },
     #[error("branches: there are {given} decisions, but the limit is {MAX_DECISIONS}")]
     ManyDecisions { given: usize },
@@ -76,17 +76,17 @@ pub enum DocumentError {
     #[error("plan, script, entry {entry}: the group lists {given} processes, which is more than the run has")]
     LargeGroupInScript { entry: usize, given: usize },
     #[error(
-        "view, moved, entry {entry}: expected the run's processes in order, each moved by -1000 to 1000 \
-         thousandths"
+        "view, moved, entry {entry}: expected valid process numbers in ascending order, with offsets between -1000 \
+         and 1000"
     )]
     BadMove { entry: usize },
     #[error("view: there is no branch {given}")]
     NoSuchBranch { given: u32 },
-    #[error("view, zoom: {given} exceeds the limit of {MAX_ZOOM} millionths of a pixel")]
+    #[error("view, zoom: {given} exceeds the limit of {MAX_ZOOM}")]
     LargeZoom { given: u32 },
     #[error("view, lanes: {given} isn't a process or is listed twice")]
     NoSuchLane { given: u16 },
-    #[error("branches: opening them would replay {given} events, but the limit is {MAX_REPLAY_EVENTS}")]
+    #[error("opening all the branches would replay {given} events, but the limit is {MAX_REPLAY_EVENTS}")]
     LongReplay { given: u64 },
     #[error(
         "replaying the run took more than {} seconds, so the replay was stopped after {done} of {all} events",
@@ -100,7 +100,7 @@ pub enum DocumentError {
     LargeReplay { done: u64, all: u64 },
     #[error("question {question}: {fault}")]
     Question { question: usize, fault: InvalidQuestion },
-    #[error("{place}: too many (found {given}, but the limit is {limit})")]
+    #[error("{place}: too many entries (found {given}, but the limit is {limit})")]
     Many { place: &'static str, given: usize, limit: usize },
 }
 
@@ -112,7 +112,7 @@ pub enum Warning {
          shared"
     )]
     ScenarioChanged { title: &'static str },
-    #[error("this run uses the rules it was created with, which have since been corrected: {corrections}")]
+    #[error("this run uses an older version of the rules, without these later corrections: {corrections}")]
     EarlierRules { corrections: String },
     /// The remarks of one kind about a recorded run: how many there are, and the first of them.
     #[error("{first}{}", similar_remarks_suffix(*count))]
@@ -123,7 +123,7 @@ pub enum Warning {
     Refused { branch: String, after: u32, why: String },
     #[error("fork “{branch}”: the run ends before event {after}, so the action after that event was skipped")]
     Unreached { branch: String, after: u32 },
-    #[error("the run ends before event {event}, where it was supposed to open")]
+    #[error("can't open the run at event {event} because the run ends earlier")]
     ViewUnreached { event: u32 },
 }
 
@@ -143,12 +143,12 @@ fn similar_remarks_suffix(count: usize) -> String {
     }
 }
 
-/// “, and 2 mistakes more”, if there are any.
+/// “ (and 2 more errors)”, if there are any.
 fn more_mistakes_suffix(more: usize) -> String {
     match more {
         0 => String::new(),
-        1 => ", and one more error".to_owned(),
-        more => format!(", and {more} more errors"),
+        1 => " (and 1 more error)".to_owned(),
+        more => format!(" (and {more} more errors)"),
     }
 }
 

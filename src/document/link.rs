@@ -356,7 +356,7 @@ fn document_from_body(
     } else if let Some(text) = &body.recorded_text {
         plan = (readers.recorded_run)(text)?;
     } else {
-        let missing = [("the processes", body.process_count.is_none()), ("the seed", body.seed.is_none())];
+        let missing = [("the process count", body.process_count.is_none()), ("the seed", body.seed.is_none())];
         let network = ("the network", body.network_preset.is_none() && body.network.is_none());
         if let Some((what, _)) = missing.into_iter().chain([network]).find(|(_, missing)| *missing) {
             return Err(DocumentError::Incomplete { what });

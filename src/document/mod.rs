@@ -132,7 +132,8 @@ fn remark_warnings(runs: &[RecordedRun]) -> Vec<Warning> {
         shown.iter().map(|kind| warning(kind.first.to_string(), kind.others.len())).collect();
     if !hidden.is_empty() {
         let count: usize = hidden.iter().map(|kind| 1 + kind.others.len()).sum();
-        warnings.push(warning(format!("Only {MAX_KINDS} kinds of notes are shown ({count} omitted)."), 0));
+        let text = format!("Only the first {MAX_KINDS} kinds of warnings are shown (warnings omitted: {count}).");
+        warnings.push(warning(text, 0));
     }
     warnings
 }

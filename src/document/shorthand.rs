@@ -36,7 +36,7 @@ pub fn read_script(text: &str, algorithm: &dyn DynAlgorithm, plan: &Plan) -> Res
         None => value.get_mut("script").map(Value::take).unwrap_or(value),
     };
     let Value::Array(mut script) = script else {
-        return Err("the file has no list named “script”".to_owned());
+        return Err("the file is missing a “script” list".to_owned());
     };
     for (number, entry) in (1..).zip(&mut script) {
         expand_entry(entry, "act", algorithm, plan, &format!("entry {number}")).map_err(problem)?;

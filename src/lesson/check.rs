@@ -62,8 +62,8 @@ impl Beat {
                 check_sentences([&blanks.situation, &blanks.ask, &blanks.hint, &blanks.told])?;
                 check_count("blanks", blanks.blanks.len(), MAX_BLANKS)?;
                 blanks.blanks.iter().try_for_each(|blank| {
-                    check_text("the label of a blank", &blank.label, MAX_LABEL_CHARS)?;
-                    check_text("the rule of a blank", &blank.rule, MAX_SENTENCE_CHARS)
+                    check_text("a blank's “label”", &blank.label, MAX_LABEL_CHARS)?;
+                    check_text("a blank's “rule”", &blank.rule, MAX_SENTENCE_CHARS)
                 })
             }
         }

@@ -11,13 +11,13 @@ pub enum LessonError {
     LongFile { limit: usize },
     #[error("the lesson is invalid: {problem}")]
     Json { problem: String },
-    #[error("the file for the lesson “{wanted}” has the ID “{found}” instead")]
+    #[error("expected the lesson “{wanted}”, but the file has the ID “{found}”")]
     OtherId { wanted: String, found: String },
-    #[error("the lesson has {given} beats, but it must have between 1 and {limit}")]
+    #[error("the lesson has {given} parts in “beats”, but it must have between 1 and {limit}")]
     Beats { given: usize, limit: usize },
     #[error("{0}")]
     Head(InvalidLesson),
-    #[error("beat {beat}: {fault}")]
+    #[error("part {beat}: {fault}")]
     Beat { beat: usize, fault: InvalidLesson },
     #[error("challenge {challenge}: {fault}")]
     Challenge { challenge: usize, fault: InvalidLesson },
@@ -35,7 +35,7 @@ pub enum InvalidLesson {
     Exercise,
     #[error("ask: the question's algorithm is missing")]
     NoAlgorithm,
-    #[error("do: list the allowed moves in “allow”")]
+    #[error("do: no moves are allowed; list at least one in “allow”")]
     NoActs,
     #[error("run: {problem}")]
     Run { problem: String },

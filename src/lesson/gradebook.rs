@@ -150,7 +150,7 @@ impl Gradebook {
         // The id comes from the content, so a link with changed questions can't pass for the original.
         hand_in.lesson = source.lesson_id();
         if self.homework.homework(&hand_in.lesson).is_none() {
-            let homework = Homework::new(source).map_err(|error| format!("its homework can't be read: {error}"))?;
+            let homework = Homework::new(source).map_err(|error| format!("the homework can't be read: {error}"))?;
             self.homework.add_homework(homework);
         }
         Ok(hand_in)
@@ -180,7 +180,7 @@ impl Gradebook {
             row.state = match lesson.filter(is_complete) {
                 Some(lesson) => RowState::Graded(grade(hand_in, lesson, homework, questions, &mut known)),
                 None if lesson.is_none() && is_loading(&hand_in.lesson) => continue,
-                None => RowState::Problem("couldn't load its lesson or one of the lesson's questions".to_owned()),
+                None => RowState::Problem("couldn't load the lesson or one of its questions".to_owned()),
             };
         }
     }

@@ -68,7 +68,7 @@ pub enum HomeworkError {
     Unreached(usize),
     #[error("question {0} has no correct answer in this run; remove it, or go back to the fork it was written for")]
     Undecided(usize),
-    #[error("beat {0} refers to an unknown algorithm; run “orrery list” to see the valid IDs")]
+    #[error("part {0} refers to an unknown algorithm; run “orrery list” to see the valid IDs")]
     UnknownAlgorithm(usize),
     #[error("the link would exceed {MAX_LINK_CHARS} characters; split the homework in two")]
     Long,

@@ -36,7 +36,7 @@ impl TryFrom<WrittenBeat> for Beat {
         let beat = Beat { ask, run, predict, task, fill, notes };
         match problem {
             None => Ok(beat),
-            Some(_) if beat != Beat::default() => Err("a beat with “problem” can't have other fields".to_owned()),
+            Some(_) if beat != Beat::default() => Err("a part with “problem” can't have any other fields".to_owned()),
             Some(name) => ProblemRef::parse(&name).map(Beat::of_problem).map_err(|error| error.to_string()),
         }
     }

@@ -62,7 +62,7 @@ impl ProgramWork {
 
     fn read_assignment(&self) -> Result<Assignment, String> {
         let text = self.assignment.text().ok_or("there is no such assignment")?;
-        Assignment::read(text).map_err(|errors| format!("its assignment can't be read: {}", errors[0]))
+        Assignment::read(text).map_err(|errors| format!("the assignment can't be read: {}", errors[0]))
     }
 
     /// Grades the stages on this thread. A program that the gradebook wouldn't let wait has no outcomes.

@@ -24,11 +24,11 @@ pub enum InvalidQuestion {
     LongText { place: &'static str, given: usize, limit: usize },
     #[error("{place}: line breaks and control characters are not allowed")]
     Control { place: &'static str },
-    #[error("{place}: too many (found {given}, but the limit is {limit})")]
+    #[error("{place}: found {given}, but the limit is {limit}")]
     Many { place: &'static str, given: usize, limit: usize },
     #[error("the question is {given} bytes long, but the limit is {limit}; remove some conditions or events")]
     Long { given: usize, limit: usize },
-    #[error("answers: expected at least two answers")]
+    #[error("a question needs at least two answers")]
     FewAnswers,
     #[error("answer {answer}: {problem}")]
     Answer { answer: usize, problem: &'static str },

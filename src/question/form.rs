@@ -141,8 +141,8 @@ impl Question {
             return Err(InvalidQuestion::Answer { answer: index + 1, problem });
         }
         if let Some(turn) = &self.turn {
-            check_text("the label of the turn", &turn.label, MAX_ANSWER_CHARS)?;
-            check_text("the outcome of the turn", &turn.then, MAX_SENTENCE_CHARS)?;
+            check_text("“label” in “turn”", &turn.label, MAX_ANSWER_CHARS)?;
+            check_text("“then” in “turn”", &turn.then, MAX_SENTENCE_CHARS)?;
             check_count("acts", turn.change.acts.len(), MAX_LIST_ITEMS)?;
         }
         check_count("notes", self.notes.len(), MAX_LIST_ITEMS)?;

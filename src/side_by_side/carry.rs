@@ -22,7 +22,8 @@ pub(super) fn carry_over(first: &Setup, second: &mut Setup, requests: &[(String,
     for (at, action) in second.pin_to_clock(&recording, last_shared) {
         let action = describe(&action);
         notes.push(format!(
-            "In the first run, “{action}” comes between two steps at {at}. In the second run, it comes after both."
+            "In the first run, “{action}” comes between two steps that both occur at {at}. In the second run, it \
+             comes after them."
         ));
     }
     let translator =
@@ -47,8 +48,8 @@ pub(super) fn carry_over(first: &Setup, second: &mut Setup, requests: &[(String,
     };
     if !is_same_algorithm && second.plan.script.iter().any(names_message) {
         notes.push(
-            "An action identifies its message by link and sequence number, so it may affect a different kind of \
-             message in the second run."
+            "Actions refer to messages by link and sequence number, so they may affect different kinds of \
+             messages in the second run."
                 .to_owned(),
         );
     }
@@ -148,7 +149,7 @@ impl Translator<'_> {
 
     fn require_processes(&self, processes: &[ProcessId]) -> Result<(), String> {
         match processes.iter().find(|process| process.0 >= self.process_count) {
-            Some(missing) => Err(format!("it doesn’t have a process {missing}")),
+            Some(missing) => Err(format!("process {missing} doesn’t exist in that run")),
             None => Ok(()),
         }
     }

@@ -68,7 +68,7 @@ impl Change {
                 let meaning = choice.meaning.trim_end_matches('.');
                 (
                     format!("{name}: two values of “{parameter}”"),
-                    format!("The runs differ in “{parameter}”: {meaning}."),
+                    format!("The runs use different values for “{parameter}”: {meaning}."),
                 )
             }
             Change::Rule(id) => {
@@ -80,7 +80,7 @@ impl Change {
                     names.reverse();
                 }
                 [first.name, second.name] = names.map(str::to_owned);
-                (format!("{name} with and without a rule"), format!("The runs differ in this rule: {rule}"))
+                (format!("{name} with and without a rule"), format!("Only one run follows this rule: {rule}"))
             }
         };
         let requests = match self {
@@ -111,7 +111,7 @@ fn with_algorithm(first: &Setup, id: &str, notes: &mut Vec<String>) -> Result<Se
         notes.push(format!("{} uses its default parameters. Only the first run uses {settings}.", card.name));
     }
     if first.plan.broken_rules().next().is_some() {
-        notes.push(format!("The first run has a rule disabled, but {} follows all of its rules.", card.name));
+        notes.push(format!("A rule is disabled in the first run, but {} runs with all rules enabled.", card.name));
     }
     let count = first.plan.processes.clamp(card.processes.min, card.processes.max);
     if count != first.plan.processes {

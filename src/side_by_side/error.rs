@@ -13,8 +13,8 @@ pub enum ComparisonError {
     #[error("There is no built-in comparison called “{0}.” Choose one from the list below.")]
     UnknownComparison(String),
     #[error(
-        "The “{0}” part of this link is missing or corrupted. Ask for the link again, and be sure to copy all \
-             of it."
+        "The “{0}” part of this link is missing or corrupted. Copy the whole link again, or ask the sender for a \
+             new one."
     )]
     DamagedLink(String),
     #[error("A link can have at most {MAX_LINK} characters, but this one has {0}.")]
@@ -37,15 +37,13 @@ pub enum ComparisonError {
     ManyFaults,
     #[error("Enter the time as a number of milliseconds from 0 to 3,600,000, such as 25.")]
     Time,
-    #[error(
-        "A comparison shows at most {MAX_EVENTS} steps of each run, so this one ends at {0}. Choose an earlier time."
-    )]
+    #[error("This comparison ends at {0} because it’s limited to {MAX_EVENTS} steps per run. Choose an earlier time.")]
     TooLate(Time),
     #[error("Choose two different processes.")]
     SameProcess,
     #[error("Put at least one process on each side of the partition.")]
     EmptySide,
-    #[error("This fault can’t happen in either run at {at} because {reason}.")]
+    #[error("This fault can’t be added to either run at {at} because {reason}.")]
     Refused { at: Time, reason: String },
 }
 

@@ -66,7 +66,7 @@ fn use_fetched_scenarios() -> Result<(), JsValue> {
         let id = entry.card.id;
         // The build has checked the programs that it compiled in, and parsing them all would delay every reload.
         let unchecked = listing(id).filter(|it| it.program.is_none() || text_of(id) != Some(it.text))?;
-        Some(format!("The scenarios of {id} have an error on {}.", unchecked.scenarios().errors.first()?))
+        Some(format!("The scenario file for {id} has an error on {}.", unchecked.scenarios().errors.first()?))
     });
     first.map_or(Ok(()), |message| Err(js_sys::Error::new(&message).into()))
 }

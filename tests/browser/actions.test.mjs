@@ -125,7 +125,7 @@ test("zooming changes the labels and brings bars, and More opens the whole legen
   await orrery(page, "record", 1_000);
   await orrery(page, "seek", 1_000);
   assert.ok((await paintedBy(page, () => click(page, "Fit"))).includes("number of events"));
-  const usual = await paintedBy(page, () => click(page, /Go back to the usual zoom/));
+  const usual = await paintedBy(page, () => click(page, /Reset the zoom/));
   assert.ok(!usual.includes("number of events"));
   const magnified = await paintedBy(page, async () => {
     for (let level = 0; level < 4; level++) await click(page, "Zoom in");

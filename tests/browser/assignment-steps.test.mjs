@@ -54,15 +54,15 @@ async function story(page, program, steps) {
 test("a run that never finishes says what a crash cut off, what repeats, and what is missing", async (t) => {
   const page = await visit(t, "atomic-commit");
   const text = await story(page, COMMIT, 8);
-  assert.match(text, /“everyone decides” is violated because it never comes true\.\s+The requirement .* Steps 7 and 8 repeat forever\./);
+  assert.match(text, /“everyone decides” is violated because it never becomes true\.\s+The requirement .* Steps 7 and 8 repeat forever\./);
   assert.match(text, /Participant \d to crash in the middle of its handler in step \d/);
   assert.match(text, /is asked to vote\(0\)\. It saves to disk, but then crashes before it can send VOTE\(0\) to Coordinator.* mine = 0 on its disk/);
-  assert.match(text, /No handler matches \(its handler runs only when p not in votes\)/);
-  assert.match(text, /same state as at step 6, except for “tries”/);
+  assert.match(text, /It ignores this event because the handler runs only when p not in votes\./);
+  assert.match(text, /same state as at step 6, except for changes to “tries”/);
   assert.match(text, /then restarts, and never indicates decide\./);
   await button(page, "Back one step").press("End");
   await button(page, "Open in the full view").click();
-  await page.getByRole("heading", { name: "“Everyone decides” never comes true." }).waitFor();
+  await page.getByRole("heading", { name: "“Everyone decides” never becomes true." }).waitFor();
 });
 
 test("a step lists what it sends and indicates, and a runtime error names its line", async (t) => {

@@ -102,7 +102,7 @@ test("a cheat is refused at its line, a check can be canceled, and the last keys
   const page = await visit(t, "/?page=create", { prepare });
   await find(page, "reliable broadcast assignment");
   await write(page, NO_RELAY.replace("language 2", "language 2\nassumes no failures"));
-  assert.match(await page.locator(".script-strip").textContent(), /^Line 3The assignment sets the assumptions/);
+  assert.match(await page.locator(".script-strip").textContent(), /^Line 3The assignment already specifies the assumptions/);
   await button(page, "Check all stages").click();
   assert.match(await notice(page), /line 3/);
   await write(page, RELAY);

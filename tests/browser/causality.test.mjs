@@ -52,7 +52,7 @@ async function drag(page, from, by) {
 
 /** "A6 B4 …" as numbers by process. */
 async function frontier(page) {
-  const text = (await said(page)).match(/inside the cut: ((?:[A-Z]\d+ ?)+)/)?.[1] ?? "";
+  const text = (await said(page)).match(/inside the cut, per process: ((?:[A-Z]\d+ ?)+)/)?.[1] ?? "";
   return Object.fromEntries(text.trim().split(" ").map((part) => [part[0], Number(part.slice(1))]));
 }
 

@@ -16,7 +16,7 @@ const linkTo = (scenario) => `/#s=${command()("link", STORM, "--scenario", scena
 test("a large scenario opens as charts, which are scrubbed, changed, reloaded, compared, and watched", async () => {
   const { page, context, faults } = await open(site, { path: linkTo("storm"), height: 657, view: null });
   await hasHeadline(page, /^The pause ended 27 s ago, but goodput is still zero\.$/);
-  await page.getByText(/Now goodput is at 0 per second and the queue holds [\d,]+\.$/).waitFor();
+  await page.getByText(/Now goodput is at 0 per second and the queue length is [\d,]+\.$/).waitFor();
   await page.getByRole("img", { name: /^Server: \d+ waiting, \d+ still wanted, \d+ timed out\.$/ }).waitFor();
   assert.deepEqual(await axe(page), []);
   await page.getByRole("img", { name: /^Charts from 0 to 40 s/ }).click({ position: { x: 285, y: 200 } });

@@ -65,8 +65,8 @@ test("a worker finds a shortest way to two leaders, and it opens as a fork at th
   await result.getByRole("button", { name: "Search" }).click();
   await done(result);
   const answer = result.locator(".search-answer");
-  assert.match(await answer.textContent(), /election safety: violated in 6 steps without faults, in any order \(there is no shorter run/);
-  assert.match(await answer.textContent(), /This is the property “At most one leader per term\.”/);
+  assert.match(await answer.textContent(), /election safety: violated in 6 steps without faults, under any-order scheduling \(there is no shorter run/);
+  assert.match(await answer.textContent(), /This property is listed as “At most one leader per term\.”/);
   assert.equal(await answer.locator("li").count(), 6);
   assert.deepEqual(await axe(page), []);
   assert.ok((await overflow(page)) <= 0);
@@ -79,7 +79,7 @@ test("a worker finds a shortest way to two leaders, and it opens as a fork at th
   assert.ok(violations.some(({ property }) => property === "election safety"), JSON.stringify(violations));
   // The results are still there, and the rule can be restored.
   await press(page, "Shift+W");
-  await result.getByRole("button", { name: "Enable the rule and replay it" }).click();
+  await result.getByRole("button", { name: "Replay with the rule enabled" }).click();
   await result.waitFor({ state: "detached" });
   assert.deepEqual((await orrery(page, "summary")).violations, []);
   assert.deepEqual(await faults(), []);
@@ -102,7 +102,7 @@ test("a run that got stuck without a proof opens from the panel, by keyboard", a
   await (await openTool(page, "Check")).getByRole("button", { name: "Find a bug" }).click();
   const result = page.getByRole("region", { name: "Find a bug (model checking)" });
   await done(result);
-  assert.match(await result.innerText(), /it gives up\s*: undecided.* may be a livelock/s);
+  assert.match(await result.innerText(), /it gives up\s*: undecided.* may indicate a livelock/s);
   await result.getByRole("button", { name: "Open the stuck run" }).focus();
   await page.keyboard.press("Enter");
   await result.waitFor({ state: "detached" });
@@ -164,7 +164,7 @@ test("states that differ only by renaming count once where that is chosen, and i
     await result.getByRole("button", { name: "Search" }).click();
     await done(result);
     const verdict = await result.locator(".search-answer").textContent();
-    const [, count] = verdict.match(/no violation in any order with at most timers=1, where no request is made: this bounded search explored all ([\d,]+) states/) ?? [0, verdict];
+    const [, count] = verdict.match(/no violation under any-order scheduling with at most 1 timeout, where no request is made: this bounded search explored all ([\d,]+) states/) ?? [0, verdict];
     return Number(count.replace(",", ""));
   };
   const each = await states();

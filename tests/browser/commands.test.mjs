@@ -38,7 +38,7 @@ const FIRST = {
   "Move the cut later at this process": ["c", "<"],
   "Compare two forks, stacked": ["ArrowDown", "x"],
   "Compare two forks, overlaid": ["ArrowDown", "x"],
-  "Show the future that your last change replaced": ["ArrowDown", "x"],
+  "Show how the run went before your last change": ["ArrowDown", "x"],
   "Show the list of steps": [":"],
   "Undo the last change": ["ArrowDown", "x"],
   "Redo the last change": ["ArrowDown", "x", "Control+z"],

@@ -116,7 +116,7 @@ test("a frame on the scrubber marks the part of the run that the Timeline shows"
     const usual = await frame();
     await clickButton(page, /^Fit$/);
     assert.ok(usual > 0 && usual < 0.7 && (await frame()) > 0.9, `${usual}, and then ${await frame()}`);
-    await clickButton(page, /Go back to the usual zoom/);
+    await clickButton(page, /Reset the zoom/);
     await clickButton(page, /^Network$/);
     assert.equal(await frame(), NaN);
     await clickButton(page, "Close the tools");

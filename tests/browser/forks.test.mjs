@@ -138,11 +138,11 @@ test("there may be many forks, and too many are refused with a sentence", async 
     }
     return "";
   });
-  assert.match(said, /too many forks/);
+  assert.match(said, /can't have any more forks/);
   await painted(page);
   const { forks, digest } = await where(page);
   assert.ok(forks >= 32, `${forks} forks`);
-  assert.match(await page.getByRole("alert").textContent(), /too many forks/);
+  assert.match(await page.getByRole("alert").textContent(), /can't have any more forks/);
   // The page is still in order, and its address still opens this run.
   await reload(page);
   assert.equal((await where(page)).digest, digest);

@@ -54,7 +54,7 @@ test("a point is dragged along its bar: the order fails, and the witness can be 
   await drag(page, [canvas.x + canvas.width * 0.2, y], [canvas.x + 2, y]);
   assert.deepEqual(await order(result), ["write 5 of B", "read → 0 of E", "read → 5 of D"]);
   assert.match(await judged(result), /read → 0 of E isn't possible with these points, because the register holds 5/);
-  await result.getByRole("button", { name: "Back to the order that was found" }).click();
+  await result.getByRole("button", { name: "Restore the checker's order" }).click();
   assert.deepEqual(await order(result), first);
   assert.match(await judged(result), /points explain every result/);
   assert.deepEqual(await faults(), []);

@@ -138,7 +138,7 @@ test("a lesson opens with its idea, which can be read again", async () => {
   await page.waitForFunction(() => /^#lesson=paxos\/\d+$/.test(location.hash));
 
   await page.locator(".lesson-menu summary").click();
-  await page.getByRole("button", { name: "Show the idea" }).click();
+  await page.getByRole("button", { name: "Show the intro" }).click();
   await idea.getByRole("button", { name: "Back to the lesson" }).waitFor();
   await press(page, "Escape");
   await idea.waitFor({ state: "detached" });

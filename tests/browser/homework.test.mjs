@@ -83,12 +83,12 @@ test("a teacher's own question is set, answered, handed in, and graded with its 
   await button(page, "Zoë Meier").click();
   await page.getByText("2 tries. The first was wrong: Abort").waitFor();
   assert.deepEqual(await axe(page), []);
-  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save as a table").click()]);
+  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save as CSV").click()]);
   assert.match(readFileSync(await download.path(), "utf8"), /^\ufeff"name",.*\r\n"Zoë Meier",/);
   await page.setViewportSize({ width: 390, height: 844 });
   assert.equal(await overflow(page), 0);
   await button(page, "Grade other submissions").click();
-  await button(page, "Show the last grades").click();
+  await button(page, "Show the latest grades").click();
   await button(page, "Zoë Meier").waitFor();
   assert.deepEqual(await teacher.faults(), []);
   await teacher.context.close();

@@ -72,7 +72,7 @@ test("a lesson is done from the list to its end by the keyboard alone", async ()
     await page.keyboard.type(text);
   }
   await page.keyboard.press("Enter");
-  await lesson(page).getByText("All four numbers must total 300").waitFor();
+  await lesson(page).getByText("The four numbers must sum to 300").waitFor();
   await page.keyboard.type("0");
   await page.keyboard.press("Enter");
   await told(page);

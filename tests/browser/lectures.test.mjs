@@ -45,8 +45,8 @@ test("a lecture of one's own is kept, and goes through its link", async () => {
   const { page, context, faults } = await open(site, { path: `/#question=${QUESTION}`, view: null });
   await page.locator("button.answer").first().waitFor();
   await press(page, "F4");
-  await page.getByLabel("Title").fill("Monday");
-  await page.getByLabel("Title").press("Tab");
+  await page.getByLabel("Title", { exact: true }).fill("Monday");
+  await page.getByLabel("Title", { exact: true }).press("Tab");
   await page.getByLabel("Speaker notes (hidden from the audience)").fill("Let them vote first.");
   await page.getByLabel("Speaker notes (hidden from the audience)").press("Tab");
   await painted(page);

@@ -94,7 +94,7 @@ test("a worksheet's link has its clock and its blanks, but not the answers", asy
   await press(page, "@");
   await text(page).fill(DRAWING);
   await page.getByLabel(/^Timestamps/).selectOption({ label: "Lamport" });
-  await page.getByLabel("Worksheet timestamps").selectOption({ label: "blank except each process's first" });
+  await page.getByLabel("Worksheet timestamps").selectOption({ label: "blank except the first in each lane" });
   await painted(page);
   await page.locator(".draw-main input").fill("2");
   await press(page, "Enter");

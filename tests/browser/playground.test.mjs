@@ -42,7 +42,7 @@ test("the status names the assumption that a move breaks, until the presenter sl
     await untilHeadline(page, /INSERT of “.”, so its text is now “/);
     await clickButton(page, "Partition");
     await clickButton(page, "Heal");
-    assert.equal(await status(), "Assumption “reliable links” is broken");
+    assert.equal(await status(), "Assumption “reliable links” doesn’t hold");
     await page.getByRole("slider", { name: "Time" }).fill("0");
     await painted(page);
     assert.equal(await status(), "No violations");
@@ -112,7 +112,7 @@ test("the class partitions Raft, writes to the old leader, heals the network, an
     await runUntil(page, async () => (await withRole(page, /^leader/)).some((leader) => leader !== old));
 
     await chooseAt(page, old, /^Write x=1/);
-    await untilHeadline(page, new RegExp(`^${old} can’t commit x=1, because it reaches only 2 of 5 servers`));
+    await untilHeadline(page, new RegExp(`^${old} can’t commit x=1, because it can reach only 2 of 5 servers`));
     assert.match((await stateTable(page))[old].log, /x=1/);
     await clickButton(page, "Write x=2");
     await untilHeadline(page, /commit.* x=2|x=2 .*commit/);

@@ -52,7 +52,7 @@ test("a misconception is named, can be stepped through, and is remembered after 
   await page.getByRole("textbox", { name: /b3.*follows from b2/ }).waitFor();
   await page.getByRole("row", { name: "Add 1 to B's entry ? ? ?" }).waitFor();
   assert.deepEqual(await axe(page), []);
-  await choose(page, "Step through your rule");
+  await choose(page, "Step through your mistake");
   await headline(page, "Your rule, step 1 of 11");
   await page.keyboard.press("Escape");
   await choose(page, "Step through the solution");
@@ -65,7 +65,7 @@ test("a misconception is named, can be stepped through, and is remembered after 
   await ready(page);
   assert.equal(await page.locator("[name=b2]").inputValue(), "210");
   await typeAnswers(page, "100 010 001 200 210 101 220 002 221 012");
-  await headline(page, "Not quite. At b2, you lost what the receiver already knew.");
+  await headline(page, "Not quite. At b2, you overwrote what the receiver already knew.");
   await typeAnswers(page, "100 010 001 200 220 301 230 002 233 242");
   await headline(page, "Correct.");
   await choose(page, "New problem");
@@ -103,7 +103,7 @@ test("cuts, graphs, orders, and logs are clicked on a phone, and a run leads bac
   await page.getByText("1 vote", { exact: true }).waitFor();
 
   await go(page, "#practice=vector/2/1");
-  await page.getByText("this release has no version 2 of “vector”").first().waitFor();
+  await page.getByText("this release doesn't include version 2 of “vector”").first().waitFor();
 });
 
 test("moves that don't break the algorithm are explained, and the solution's run fits the window", async (t) => {
@@ -118,7 +118,7 @@ test("moves that don't break the algorithm are explained, and the solution's run
   const bar = await page.locator(".foot").boundingBox();
   assert.ok(bar.y + bar.height <= 657, "the playback bar is cut off");
   await choose(page, "Back to the problem");
-  await page.getByText("The solution in words").click();
+  await page.getByText("Written solution").click();
   await page.getByText("The property is violated at 110 ms.").waitFor();
   await choose(page, "Restore the rule");
   await button(page, "Back to the problem").waitFor();
@@ -157,7 +157,7 @@ test("an algorithm's tab shows what is due, the search opens a type, and a lesso
   await page.keyboard.press("/");
   await page.locator("#panel-field").fill("who enters next");
   await page.getByRole("option", { name: /^Who enters next/ }).click();
-  await headline(page, "When does each process enter?");
+  await headline(page, "When does each process enter the critical section?");
 
   await go(page, "#lesson=clocks/3");
   await headline(page, /Lamport timestamp of each event/);

@@ -240,15 +240,15 @@ test("settings that contradict each other are explained, and nothing changes", a
   const bound = number(page, "Delay bound");
   const own = await bound.inputValue();
   await change(page, bound, 0.001);
-  assert.match(await notice(page), /Δ is .* takes at least .*; increase Δ/);
+  assert.match(await notice(page), /Δ is .* messages on .* take at least .*; increase Δ/);
   assert.equal(await bound.inputValue(), own, "the field shows what holds");
   await unfold(page, "Behavior of all links");
   await tool.getByRole("switch", { name: "Flapping" }).click();
   await painted(page);
-  await tool.getByLabel(/^While down/).selectOption("2");
+  await tool.getByLabel(/^During downtime/).selectOption("2");
   await painted(page);
   assert.match(await notice(page), /while the network is down, messages wait/);
-  assert.equal(await tool.getByLabel(/^While down/).inputValue(), "0", "a refused choice falls back");
+  assert.equal(await tool.getByLabel(/^During downtime/).inputValue(), "0", "a refused choice falls back");
   await tool.getByRole("switch", { name: "Flapping" }).click();
   await painted(page);
   assert.equal((await where(page)).digest, before.digest);
@@ -262,7 +262,7 @@ test("what the algorithm assumes and the run lacks is said in Settings, on the c
   await press(page, "s");
   assert.equal(await page.locator(".shortfalls").count(), 0);
   await settings(page).getByLabel(/^Network/).selectOption("bad-wifi");
-  const sentence = /assumes that no message is lost, but the network loses 100 in every 1,000/;
+  const sentence = /assumes that no message is lost, but the network loses 10% of messages/;
   await settings(page).getByText(sentence).waitFor();
   await page.evaluate(() => document.activeElement.blur());
   await press(page, "a");

@@ -39,7 +39,7 @@ test("a sheet is found by search, and prints the command's problems with the key
   await page.getByText("the seed must be a whole number").waitFor();
   await page.getByLabel("Seed").fill("7");
   await page.getByLabel("Title").fill("<i>Quiz");
-  await page.getByText("Conventions for timestamps").click();
+  await page.getByText("Timestamp conventions").click();
   await page.getByLabel("Increment").selectOption({ label: "2" });
   await page.getByRole("switch").press("Space");
   await page.getByLabel("Student IDs").fill("ann\nAnn");

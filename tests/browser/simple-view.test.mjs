@@ -166,7 +166,7 @@ test("“What if…?” crashes a process, adds one, and disables a rule", async
   assert.match(await story(page), /^Crash C/m);
   await choose("there is one more process");
   assert.equal((await orrery(page, "scenario")).plan.processes, 6);
-  await choose(/^without “/);
+  await choose(/^without the rule “/);
   assert.equal((await orrery(page, "scenario")).plan.variants.length, 1);
   assert.match(await page.locator(".title-line").textContent(), /without the rule “/);
   assert.deepEqual(await faults(), []);

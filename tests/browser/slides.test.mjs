@@ -41,7 +41,7 @@ test("a step keeps the name that it was given, and a link with present=1 opens o
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await press(page, "F4");
   await page.getByLabel("Title", { exact: true }).fill("Week 3");
-  await page.getByLabel("Your own name for this slide").fill("Why B wins");
+  await page.getByLabel("Custom slide title").fill("Why B wins");
   await page.getByLabel("Speaker notes").fill("Only for me");
   await painted(page);
   assert.equal(await page.locator(".lecture li > b").textContent(), "Why B wins");
@@ -90,7 +90,7 @@ test("comparisons and charts are lecture steps like any other", async () => {
   const { page, context, faults } = await open(site, { path: "/?compare=commit-no-failure", view: null });
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await press(page, "Home", "ArrowRight", "F4");
-  await page.getByLabel("Your own name for this slide").fill("Two or three phases");
+  await page.getByLabel("Custom slide title").fill("Two or three phases");
   await page.goto(`${site.base}?algorithm=retry-storm&scenario=storm`);
   await button(page, "Add to lecture").click();
   await page.getByText(/^Slide 2 of “My lecture”: Charts/).waitFor();

@@ -240,7 +240,7 @@ test("a damaged entry is reported, and costs neither itself nor the good ones", 
   await edit(page, (text) => `${text}# more\n`);
   const names = () => page.evaluate(() => JSON.parse(localStorage.getItem("orrery.programs")).map(({ name }) => name));
   assert.deepEqual(await names(), ["Good", 7]);
-  await click(page, "Show your work");
+  await click(page, "Go to your work");
   assert.deepEqual([await axe(page), await overflow(page)], [[], 0]);
   await click(page, "Delete unreadable data");
   assert.deepEqual([await names(), await notice(page), await page.locator(".work-problem").count()], [["Good"], "", 0]);

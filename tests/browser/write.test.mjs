@@ -51,7 +51,7 @@ test("an example is opened, changed, and kept by its name", async () => {
   await button(page, "Programs");
   assert.deepEqual(await page.locator(".programs ul").first().locator("b").allInnerTexts(), ["Mine"]);
   const other = await open(site, { path: `/${link}` });
-  assert.match(await other.page.locator(".script-foot").innerText(), /This program was loaded from the link\./);
+  assert.match(await other.page.locator(".script-foot").innerText(), /This program was loaded from a link\./);
   assert.deepEqual([...(await faults()), ...(await other.faults())], []);
 });
 
@@ -65,7 +65,7 @@ test("a step lights its lines, and a line marks its events", async () => {
   assert.deepEqual(await lit(page), expected.map(number));
   await page.getByRole("button", { name: `Events for line ${number("send REPLY to q")}`, exact: true }).click();
   await painted(page);
-  assert.equal(await heading(page), "This line has run 3 times: at B, and twice at C.");
+  assert.equal(await heading(page), "This line has run 3 times: once at B and twice at C.");
   await page.keyboard.press("Escape");
   await painted(page);
   assert.equal((await lit(page)).length, 6);
@@ -77,7 +77,7 @@ test("a mistake leaves the run, and is mended with a button", async () => {
   await step(page, 6);
   const before = await heading(page);
   await type(page, "if phase == held", "if phase == hold");
-  assert.match(await page.locator(".script-strip").innerText(), /Line \d+\s*There is no variable or word “hold”; did you mean “held”\?/);
+  assert.match(await page.locator(".script-strip").innerText(), /Line \d+\s*“hold” isn't defined; did you mean “held”\?/);
   assert.equal(await heading(page), before);
   await button(page, "Change to “held”");
   assert.equal(await page.locator(".script-strip").innerText(), "");
@@ -176,7 +176,7 @@ test("a run that gets stuck without a proof is opened, and called neither a bug 
   await painted(page);
   await button(page, "Find a bug");
   await page.getByRole("button", { name: "Back to your run" }).waitFor();
-  assert.match(await page.locator(".bug-search").innerText(), /“it gives up” is undecided: .* may be a livelock/);
+  assert.match(await page.locator(".bug-search").innerText(), /“it gives up” is undecided: .* may indicate a livelock/);
   assert.match(await page.locator(".title-line").innerText(), /the first steps of a run that got stuck/);
   assert.doesNotMatch(await heading(page), /no longer/);
   assert.deepEqual(await faults(), []);

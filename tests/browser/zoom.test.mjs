@@ -66,7 +66,7 @@ test("the zoom control zooms and fits, and the keys scroll", async () => {
   assert.ok((await shown(page)) < wider);
   await click("Fit");
   assert.equal(await shown(page), 1_000);
-  await click("Go back to the usual zoom");
+  await click("Reset the zoom");
   assert.equal(await shown(page), usual);
   await press(page, "Shift+K");
   const earlier = await orrery(page, "event");

@@ -154,9 +154,9 @@ fn who_may_wait_for_ever_is_told_where_nothing_is_violated() {
     let words = ["check", "two-phase-commit", "--scenario", "commit-then-abort", "--property", "everyone decides"];
     let words = [&words[..], &["--budget", "crashes=1,requests=1", "--max-depth", "60"]].concat();
     let said = answer(&words);
-    assert!(said.contains("still allow runs in which the property never comes true: A is down"), "{said}");
+    assert!(said.contains("still allow runs in which the property never becomes true: A is down"), "{said}");
     let record = json(&[&words[..], &["--json"]].concat(), 0).pop().expect("a verdict");
     assert!(record["properties"][0]["waits"].as_str().is_some_and(|why| why.starts_with("A is down")), "{record}");
     let said = answer(&["check", "two-phase-commit", "--budget", "requests=1"]);
-    assert!(!said.contains("runs in which the property never comes true"), "{said}");
+    assert!(!said.contains("runs in which the property never becomes true"), "{said}");
 }

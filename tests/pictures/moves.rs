@@ -135,7 +135,7 @@ fn a_write_to_a_stale_leader_is_told_until_it_is_overwritten() {
     assert_eq!(table.rows[0].cells.iter().find(is_tally), None, "a deposed leader keeps no tally");
 }
 
-const STUCK: &str = "B can’t commit x=3, because it reaches only 2 of 5 servers.";
+const STUCK: &str = "B can’t commit x=3, because it can reach only 2 of 5 servers.";
 
 #[test]
 fn a_write_is_never_folded_away_and_its_column_appears_beside_the_timers() {

@@ -57,7 +57,7 @@ fn judge(headline: &str, session: &Session, moved: u32) -> (&'static str, bool) 
             |to| says(&format!(" {to}, ")) && world.host(to).is_some_and(|it| it.status() == ProcessStatus::Paused);
         let on_the_way = world.pending().iter().filter(|pending| is_paused(pending.process())).count();
         ("backlog", count.parse().is_ok_and(|count: usize| count <= on_the_way))
-    } else if let Some((_, counts)) = headline.split_once("because it reaches only ") {
+    } else if let Some((_, counts)) = headline.split_once("because it can reach only ") {
         let numbers: Vec<usize> = counts.split(' ').filter_map(|word| word.parse().ok()).collect();
         let others = all().count() - numbers[1];
         ("quorum", comes_true() && reached.is_some_and(|reached| (numbers[0]..=numbers[0] + others).contains(&reached)))
@@ -96,7 +96,7 @@ fn is_true_of_properties(line: &str, world: &World) -> bool {
     let denies = |name: &String| ["never", "isn’t"].iter().any(|not| line.contains(&format!("“{name}” {not}")));
     violated.iter().any(|name| line.contains(&format!("“{name}” was violated"))) != violated.is_empty()
         && (violated.is_empty() || !line.contains("been violated"))
-        && (!line.contains("never comes true") || !world.clone().advance(&mut Step::default()))
+        && (!line.contains("never becomes true") || !world.clone().advance(&mut Step::default()))
         && !reached.iter().any(denies)
 }
 
@@ -237,7 +237,7 @@ fn a_write_to_a_stale_leader_is_followed_until_it_is_overwritten() {
     let mut others = (2..5).map(ProcessId);
     let leader = others.find(|it| session.world().style(*it) == RoleStyle::Leader).expect("the majority has one");
     change_and_play(&mut session, write(b, 3));
-    assert_eq!(headline(&session), "B can’t commit x=3, because it reaches only 2 of 5 servers.");
+    assert_eq!(headline(&session), "B can’t commit x=3, because it can reach only 2 of 5 servers.");
     let context = session.watch_view().expect("the run is watched").context_line;
     assert_eq!(context, "B appends x=3 to its log as entry 2 and sends AppendEntries.");
     change_and_play(&mut session, write(leader, 4));
@@ -294,7 +294,7 @@ fn a_run_that_keeps_trying_is_not_said_to_fail_forever() {
     }
     change_and_play(&mut session, ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(3) })));
     let (headline, second_line) = outcome(&session);
-    assert!(headline.ends_with(" can’t win the election, because it reaches only 2 of 5 servers."), "{headline}");
+    assert!(headline.ends_with(" can’t win the election, because it can reach only 2 of 5 servers."), "{headline}");
     assert!(second_line.ends_with("” isn’t true yet."), "{second_line}");
 }
 

@@ -34,7 +34,7 @@ mod greeting {
         type Options = ();
         type Ghost = ();
 
-        const CARD: Card = Card { id: "greeting", name: "Greeting", purpose: "Tells who is there.", ..Card::BLANK };
+        const CARD: Card = Card { id: "greeting", name: "Greeting", purpose: "Greets every process.", ..Card::BLANK };
 
         fn on_start(ctx: &mut Context<'_, Self>) -> Self {
             ctx.send_all(ctx.others(), &Message::Hello);

@@ -7,7 +7,7 @@ pub const CARD: Card = Card {
     id: "new-algorithm",
     name: "New algorithm",
     // One sentence: what it achieves.
-    purpose: "Tells who is there.",
+    purpose: "Greets every process.",
     // Author, title, year, section.
     sources: &[],
     // The weakest model in which it is right.
@@ -17,7 +17,7 @@ pub const CARD: Card = Card {
     // Further assumptions in words.
     assumes: "",
     // Each role that `Appearance::role` names, and what it means.
-    roles: &[("greeting", "waits for answers"), ("acquainted", "has an answer from everybody")],
+    roles: &[("greeting", "is waiting for answers"), ("acquainted", "has an answer from every other process")],
     // What is counted, and how much of it there is.
     costs: &[],
     // The text of the source. The labels are those of `ctx.step`.
@@ -25,7 +25,7 @@ pub const CARD: Card = Card {
         line(label::GREET, "upon start, and upon GREET:  missing := others; send HELLO to them"),
         line(label::ANSWER, "upon HELLO from j:  send WELCOME to j"),
         line(label::WELCOME, "upon WELCOME from j:  missing := missing ∖ {j}"),
-        line(label::AGAIN, "upon no answer for too long:  send HELLO to all in missing"),
+        line(label::AGAIN, "upon timeout:  send HELLO to every process in missing"),
     ],
     // Where this differs from the source, and what it leaves out.
     simplified: &[],

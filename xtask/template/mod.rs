@@ -156,9 +156,9 @@ impl Appearance for NewAlgorithm {
         } else if step.ran_line(label::ANSWER) {
             Narration::new(format!("{me} answers {from}’s HELLO with WELCOME."), "Every greeting gets an answer.")
         } else if step.ran_line(label::WELCOME) && step.after.missing.is_empty() {
-            Narration::new(format!("{from}’s WELCOME is the last one that {me} needs."), "").key("All have met")
+            Narration::new(format!("{from}’s WELCOME is the last one that {me} needs."), "").key("All answered")
         } else if step.ran_line(label::WELCOME) {
-            Narration::new(format!("{me} receives WELCOME from {from}."), "It still waits for other answers.")
+            Narration::new(format!("{me} receives WELCOME from {from}."), "It is still waiting for other answers.")
         } else {
             return None;
         })

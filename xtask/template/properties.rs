@@ -9,7 +9,7 @@ pub fn all() -> &'static [Property<NewAlgorithm>] {
             // Safety: `Some` is a violation.
             Property::always("nobody misses itself", "A process never waits for its own answer.", no_answer_to_itself),
             // Liveness: how far it has come.
-            Property::eventually("everybody meets", "Everybody gets an answer from everybody.", everybody_meets),
+            Property::eventually("everybody meets", "Every process gets all of its answers.", everybody_meets),
         ]
     }
 }
@@ -19,7 +19,7 @@ type Processes<'a> = GlobalState<'a, NewAlgorithm>;
 /// Only the process that just moved can have changed.
 fn no_answer_to_itself(all: &Processes<'_>) -> Option<Violation> {
     let (id, process) = all.touched()?;
-    let sentence = format!("{id} waits for its own answer");
+    let sentence = format!("{id} is waiting for its own answer");
     process.missing.contains(&id).then_some(Violation { process: Some(id), variable: "missing", sentence })
 }
 

@@ -1,4 +1,4 @@
 //! The reasons why a process ignores an event or refuses a request.
 
-pub const ALREADY_ANSWERED: &str = "it has answered before";
-pub const STILL_WAITING: &str = "it still waits for answers";
+pub const ALREADY_ANSWERED: &str = "that process has already answered";
+pub const STILL_WAITING: &str = "it is still waiting for answers";

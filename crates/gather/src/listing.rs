@@ -70,7 +70,7 @@ fn add_to_chapter(chapters: &mut [Chapter], algorithm: Algorithm) -> Result<(), 
     }
     let Some(chapter) = chapters.iter_mut().find(|chapter| chapter.title == title) else {
         let problem = unknown("chapter", &title, chapters.iter().map(|chapter| format!("{:?}", chapter.title)));
-        return Err(Error::new(file, format!("{problem}; or add it to {CHAPTERS}")));
+        return Err(Error::new(file, format!("{problem}; to create a chapter, add it to {CHAPTERS}")));
     };
     chapter.algorithms.push(algorithm);
     Ok(())

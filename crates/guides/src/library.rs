@@ -110,7 +110,7 @@ impl Library {
         }
         let mut questions = Questions::default();
         for (algorithm, text) in atlas.questions()? {
-            questions.add(&algorithm, &text).map_err(|error| format!("the questions of {algorithm}: {error}"))?;
+            questions.add(&algorithm, &text).map_err(|error| format!("invalid questions for {algorithm}: {error}"))?;
         }
         let terms = Glossary::shipped().concepts().map(|concept| concept.name.to_lowercase());
         let challenge_file = atlas.challenges()?;

@@ -115,7 +115,7 @@ impl Run {
         let words = words_of(&self.recording, event);
         match words.contains(&word) {
             true => Ok(event),
-            false => Err(format!("event {event} isn't \"{word}\"; it is: {}", words.join(", "))),
+            false => Err(format!("event {event} doesn't match \"{word}\"; expected one of: {}", words.join(", "))),
         }
     }
 }

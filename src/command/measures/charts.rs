@@ -29,7 +29,7 @@ const DEFAULT_SIZE: (u32, u32) = (1000, 560);
 const TITLE_HEIGHT: f32 = 44.0;
 
 #[derive(Debug, clap::Args)]
-#[command(next_help_heading = "Charts of measures")]
+#[command(next_help_heading = "Charts")]
 pub struct ChartArguments {
     /// Plot only this measure (a quantity that the program records, such as latency). May be repeated for charts over
     /// time. In a sweep, where --set gives several values, you can add a statistic, as in goodput.per_second, or divide

@@ -80,7 +80,7 @@ impl<'a> SettingSweep<'a> {
         let mut plans = vec![(Vec::new(), base.clone())];
         for setting in &settings {
             if options.settings.iter().filter(|other| other.name == setting.name).count() > 1 {
-                return Err(refuse(format!("{} is set more than once; remove one", setting.name)));
+                return Err(refuse(format!("{} is set more than once; remove the duplicate", setting.name)));
             }
             let (swept, earlier) = (SweptSetting::named(&setting.name), std::mem::take(&mut plans));
             for value in &setting.values {

@@ -23,9 +23,7 @@ pub enum ServeError {
     InvalidHost(String),
     #[error("--host: this computer has no network address; connect to a network, or pass an address to --host")]
     NoNetwork,
-    #[error(
-        "--host: this computer has several addresses; specify the one that is on the same network as your class: {0}"
-    )]
+    #[error("--host: this computer has several addresses; choose the one that your students can reach: {0}")]
     SeveralNetworks(String),
     #[error("can't start the server: {0}")]
     Start(io::Error),
@@ -48,13 +46,11 @@ pub enum ServeError {
     NoCargo(io::Error),
     #[error("failed to build the web app; fix the problem above and try again, or install a prebuilt release")]
     BuildFailed,
-    #[error(
-        "orrery.html is missing from this copy of the web app or can't embed a run; rebuild the app with “cargo xtask build”"
-    )]
+    #[error("the web app's orrery.html is missing or invalid; rebuild the app with “cargo xtask build”")]
     NoSingleFile,
     #[error("export: specify an output file ending in .html, as in -o run.html")]
     NoExportFile,
-    #[error("this argument isn't a run, so options such as --seed don't apply; remove those options")]
+    #[error("options such as --seed only apply to runs, not to teaching material; remove them")]
     OptionsWithoutRun,
     /// A lecture or a lesson that can't be read.
     #[error("{name}: {problem}")]

@@ -95,7 +95,7 @@ impl Field {
             return None;
         }
         Some(match self.entry {
-            Entry::Number(_) => format!("Enter a whole number for “{}.”", self.label),
+            Entry::Number(_) => format!("Enter a whole number in the “{}” box.", self.label),
             Entry::Vector(length) => {
                 format!("Enter {length} numbers for {}, separated by commas or spaces.", self.label)
             }

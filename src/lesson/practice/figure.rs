@@ -85,7 +85,7 @@ fn describe(run: &RecordedRun) -> String {
         let event = |event: &u32| run.label(*event) + &remark(&run.events[*event as usize].words);
         sentences.push(match run.lane(process) {
             [] => format!("{} has no events.", run.name_of(process)),
-            lane => format!("{} has the events {}.", run.name_of(process), list(lane.iter().map(event))),
+            lane => format!("Events at {}: {}.", run.name_of(process), list(lane.iter().map(event))),
         });
     }
     for message in &run.messages {
@@ -98,7 +98,7 @@ fn describe(run: &RecordedRun) -> String {
         sentences.push(format!("{} sends a message{} {target}.", run.label(sent), remark(&message.text)));
     }
     for span in &run.spans {
-        sentences.push(format!("After {} of its events, {} is {}.", span.from, run.name_of(span.process), span.words));
+        sentences.push(format!("{} is {} after {} of its events.", run.name_of(span.process), span.words, span.from));
     }
     sentences.join(" ")
 }

@@ -35,14 +35,14 @@ pub struct ProblemRef {
 /// A reason why a text names no problem.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum ProblemError {
-    #[error("there is no problem type “{0}”; expected one of: {known}", known = list(KINDS.iter().map(|kind| kind.id)))]
+    #[error("unknown problem type “{0}”; expected one of: {known}", known = list(KINDS.iter().map(|kind| kind.id)))]
     Kind(String),
     #[error("expected a type, a version, and a seed, such as “vector/1/4711”")]
     Form,
-    #[error("this release has no version {1} of “{0}”; check the number, or update Orrery")]
+    #[error("this release doesn't include version {1} of “{0}”; check the number, or update Orrery")]
     Version(&'static str, u16),
     #[error(
-        "there is no convention “{0}”; expected every, fidge, no-receipts, sendings, start-0 to start-9, step-1 to \
+        "unknown convention “{0}”; expected every, fidge, no-receipts, sendings, start-0 to start-9, step-1 to \
          step-9, or reversed"
     )]
     Convention(String),

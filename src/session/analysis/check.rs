@@ -19,7 +19,7 @@ use crate::session::message::{CheckMessage, CheckProgress, CoverageReply, Proper
 use crate::sim::{Action, PropertyStatus, ScriptEntry, Step, World};
 
 /// Beginning of a sentence for a property that is not violated but may never be reached; the reason follows.
-pub const MAY_WAIT: &str = "The assumptions still allow runs in which the property never comes true";
+pub const MAY_WAIT: &str = "The assumptions still allow runs in which the property never becomes true";
 
 /// Reasons why the algorithm does not promise this property in the counterexample, each as a sentence without its full
 /// stop. The faults that the search has chosen count towards the number that the algorithm tolerates.
@@ -341,7 +341,7 @@ impl CheckJob {
         let verdict = match world.property_statuses().get(property)? {
             PropertyStatus::Broken { .. } => "is violated",
             PropertyStatus::Holds | PropertyStatus::Reached => "holds",
-            PropertyStatus::Open(_) => "hasn't come true yet",
+            PropertyStatus::Open(_) => "isn't true yet",
             PropertyStatus::Blocked(_) => "isn't guaranteed in this run",
         };
         let sentence = match events - applied_count {

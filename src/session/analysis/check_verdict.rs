@@ -1,6 +1,6 @@
 //! The sentences in which the page and the command report the result of a check.
 
-use orrery_core::internal::{Coverage, with_commas};
+use orrery_core::internal::{Coverage, listed, with_commas};
 
 use crate::session::message::{CoverageReply, PropertyReply};
 
@@ -58,7 +58,7 @@ impl<'a> Verdict<'a> {
             PropertyReply::Found { steps: 0, .. } => format!("{name} before the search starts"),
             PropertyReply::Found { events, faults, shortest, minimal, free, .. } => {
                 let length = match shortest {
-                    Some(budget) => format!("there is no shorter run{}", clause(" with at most ", budget)),
+                    Some(budget) => format!("there is no shorter run{}", clause(" with ", &describe_budget(budget))),
                     None if *minimal => "every step is needed, but a different run may be shorter".to_owned(),
                     None => "there may be shorter runs".to_owned(),
                 };
@@ -67,7 +67,7 @@ impl<'a> Verdict<'a> {
                 format!("{name} in {events} {unit} {faults}, {} ({length})", describe_order(*free))
             }
             PropertyReply::Nothing(_) if self.is_plain => "no violation found".to_owned(),
-            PropertyReply::Unknown(_) if self.is_plain => "no violation found in the part that was explored".to_owned(),
+            PropertyReply::Unknown(_) if self.is_plain => "no violation found in the explored states".to_owned(),
             PropertyReply::Unknown(None) => format!("not searched{timeout}"),
             PropertyReply::Nothing(coverage) | PropertyReply::Unknown(Some(coverage)) => {
                 self.describe_search(coverage, timeout)
@@ -77,7 +77,8 @@ impl<'a> Verdict<'a> {
 
     fn describe_search(&self, coverage: &CoverageReply, timeout: &str) -> String {
         let CoverageReply { free, budget, states, depth, whole, limit, silent, .. } = coverage;
-        let bounds = [describe_order(*free), &clause(" with at most ", budget), &clause(", where ", silent)].concat();
+        let budget = clause(" with ", &describe_budget(budget));
+        let bounds = [describe_order(*free), &budget, &clause(", where ", silent)].concat();
         let (states, disclaimer) = (with_commas(u64::from(*states)), "This is a bounded search, not a proof.");
         let result = match self.reply {
             PropertyReply::Nothing(_) if self.is_witness => "never satisfied",
@@ -90,11 +91,12 @@ impl<'a> Verdict<'a> {
                  holds only within these bounds."
             ),
             _ if *whole => format!(
-                "{result} {bounds}: all {states} states were explored, to depth {depth}, but nothing beyond them was \
-                 searched{timeout}. {disclaimer}"
+                "{result} {bounds}: all {states} states within these bounds were explored, to depth {depth}, but \
+                 the search went no further{timeout}. {disclaimer}"
             ),
             _ => {
-                let limit = limit.as_ref().map_or(timeout.to_owned(), |it| format!("; the limit of {it} was reached"));
+                let name = limit.as_ref().map(|it| it.trim_end_matches('s'));
+                let limit = name.map_or(timeout.to_owned(), |it| format!("; the {it} limit was reached"));
                 format!("{result} in {states} states to depth {depth} {bounds}{limit}. {disclaimer}")
             }
         }
@@ -106,8 +108,33 @@ fn clause(introduction: &str, text: &str) -> String {
     if text.is_empty() { String::new() } else { format!("{introduction}{text}") }
 }
 
+/// A budget such as `crashes=1,timers=2` in words: "at most 1 crash and 2 timeouts". It's empty if the budget is.
+pub(crate) fn describe_budget(budget: &str) -> String {
+    let mut entries: Vec<(&str, &str)> = budget.split(',').filter_map(|entry| entry.split_once('=')).collect();
+    // Unlimited entries go last, so that "at most" is followed by a number.
+    entries.sort_by_key(|(_, max)| *max == "any");
+    let phrase = |(index, (name, max)): (usize, (&str, &str))| {
+        let (one, many) = match name {
+            "crashes" => ("crash", name),
+            "recoveries" => ("recovery", name),
+            "drops" => ("lost message", "lost messages"),
+            "timers" => ("timeout", "timeouts"),
+            "forgeries" => ("forgery", name),
+            "early" => ("early message", "early messages"),
+            _ => (name.trim_end_matches('s'), name),
+        };
+        let bound = if index == 0 { "at most " } else { "" };
+        match max {
+            "any" => format!("any number of {many}"),
+            "1" => format!("{bound}1 {one}"),
+            _ => format!("{bound}{max} {many}"),
+        }
+    };
+    listed(&entries.into_iter().enumerate().map(phrase).collect::<Vec<_>>())
+}
+
 pub(crate) fn describe_order(is_free: bool) -> &'static str {
-    if is_free { "in any order" } else { "by the clock" }
+    if is_free { "under any-order scheduling" } else { "under clock-based scheduling" }
 }
 
 /// The faults of a counterexample that the search chose, and those that come from the script.

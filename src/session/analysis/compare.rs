@@ -155,8 +155,8 @@ fn knowledge_view(shown: &Shown, process: ProcessId, comparison: &RunComparison,
         [Some(one), Some(two)] => {
             format!("{process} can tell the runs apart. In {} In {}", event(0, one), event(1, two))
         }
-        [Some(one), None] => format!("{process} has seen more events in {}", event(0, one)),
-        [None, Some(two)] => format!("{process} has seen more events in {}", event(1, two)),
+        [Some(one), None] => format!("{process} has seen extra events, starting in {}", event(0, one)),
+        [None, Some(two)] => format!("{process} has seen extra events, starting in {}", event(1, two)),
     };
     let chosen = shown.comparison.compare.is_some_and(|compare| compare.twin == Some(process));
     KnowledgeView { process, twin: history_match.is_indistinguishable(), sentence, chosen }

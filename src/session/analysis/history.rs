@@ -254,7 +254,7 @@ impl JudgedHistory {
             entries => format!(" Orrery skipped {} on {}.", left_out(*entries), describe_lines(&self.skipped_lines)),
         };
         let truncation_note =
-            if self.cut { " The run is long, so operations that returned later aren't included." } else { "" };
+            if self.cut { " The run is too long, so its last operations aren't included." } else { "" };
         let operations = counted(operations.len(), "operation", "operations");
         let clients = counted(clients.len(), "client", "clients");
         format!("{operations} by {clients} on a {}.{skipped}{truncation_note}", self.model.name())
@@ -268,11 +268,11 @@ impl JudgedHistory {
                 (JudgementStatus::Fits, format!("{name}: there is a valid order that explains every result."))
             }
             HistoryVerdict::Refused(refusal) => {
-                let shortest = if refusal.shortest { "The shortest" } else { "A" };
+                let shortest = if refusal.shortest { ", and that's the shortest such prefix" } else { "" };
                 let (why, prefix) = (&refusal.why, refusal.prefix);
                 let mut text = format!(
-                    "not {name}: {why} {shortest} prefix with no valid order consists of the first {prefix} calls and \
-                     responses."
+                    "not {name}: {why} There's no valid order for the first {prefix} calls and \
+                     responses{shortest}."
                 );
                 for set in &self.broken_guarantees {
                     text.push_str(&format!(" Violated: {}.", set.names().join(" together with ")));

@@ -49,7 +49,7 @@ impl GradedStep<'_> {
                 self.handling(format!("{me} receives {message} from {}.", self.name(from)))
             }
             (EventKind::Fire, _) => self.handling(match self.timer(row.timer) {
-                Some(timer) => format!("The timer {timer} expires at {me}."),
+                Some(timer) => format!("{me} sees its timer {timer} expire."),
                 None => format!("{me} finishes its work."),
             }),
             (EventKind::Recover, _) => self
@@ -70,7 +70,7 @@ impl GradedStep<'_> {
             }
             (EventKind::LostAtCrashed, _) => {
                 let (message, from, to) = self.message()?;
-                format!("{message} from {from} to {to} is lost because its receiver is down.")
+                format!("{message} from {from} to {to} is lost because {to} is down.")
             }
             _ => return None,
         })
@@ -97,7 +97,7 @@ impl GradedStep<'_> {
         match (step.effects.ignored, step.effects.steps.first()) {
             _ if !deeds.is_empty() => format!("{trigger} It {deeds}."),
             _ if step.effects.buffered => format!("{trigger} It is still busy, so this event has to wait."),
-            (Some(ignored), _) => format!("{trigger} No handler matches ({}), so nothing happens.", ignored.reason),
+            (Some(ignored), _) => format!("{trigger} It ignores this event because {}.", ignored.reason),
             (None, Some(line)) => {
                 format!("{trigger} The handler on line {} runs, but it doesn't change or send anything.", line.label)
             }
@@ -149,7 +149,7 @@ impl GradedStep<'_> {
         }
         let exception = match listed(&names.iter().cloned().collect::<Vec<_>>()).as_str() {
             "" => String::new(),
-            names => format!(", except for {names}, which can't end the loop"),
+            names => format!(", except for changes to {names} that don't affect the loop"),
         };
         Some(format!("The system is in the same state as at step {start}{exception}. {}", self.run.loop_sentence()?))
     }

@@ -47,7 +47,7 @@ fn neutral(headline: impl Into<String>, detail: &str) -> Verdict {
 fn failure_headline(failure: &StageFailure) -> Option<String> {
     match (failure.line, &failure.property, &failure.dead_end) {
         (Some(line), ..) => Some(format!("Line {line} fails.")),
-        (None, Some(property), Some(_)) => Some(format!("“{property}” is violated because it never comes true.")),
+        (None, Some(property), Some(_)) => Some(format!("“{property}” is violated because it never becomes true.")),
         _ => None,
     }
 }
@@ -123,7 +123,7 @@ impl Desk {
                 headline: outcome_headline(outcome),
                 detail: reasons(failure),
             },
-            None if check.is_canceled => neutral("You canceled the check.", "A stage only passes if it finishes."),
+            None if check.is_canceled => neutral("You canceled the check.", "Unfinished stages don't count as passed."),
             None if check.is_interrupted() => neutral(
                 format!("The browser stopped checking stage {number}."),
                 "It may have run out of memory. Close other tabs, and check again.",

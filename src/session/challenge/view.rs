@@ -174,7 +174,10 @@ fn allowed_selection_menu(shown: &Shown, allowed_kinds: &[ActionKind]) -> Option
         let process_acts = acts.filter(|(_, action)| process_of(action) == Some(process) && !is_offered(action));
         let choice = |(name, action): (String, Action)| {
             let (name, icon) = match action {
-                Action::Fire { .. } => (format!("Make its timer expire: {name}"), GlyphKind::TimerFires),
+                Action::Fire { .. } => {
+                    let timer = name.split_once(": ").map_or(name.as_str(), |(_, timer)| timer);
+                    (format!("Fire its timer “{timer}” now"), GlyphKind::TimerFires)
+                }
                 _ => (name, GlyphKind::Invoke),
             };
             MenuChoice::new(name, icon, ActMessage::Action(action).into())

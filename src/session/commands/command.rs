@@ -166,7 +166,7 @@ fn run_commands() -> Vec<Command> {
         run_command("Forks: switch, rename, remove", &["Shift+n"], PanelMessage::Show(Panel::Forks)),
         run_command("Compare two forks, stacked", &["Shift+f"], CompareMessage::Toggle),
         run_command("Compare two forks, overlaid", &["Shift+o"], CompareMessage::Overlay),
-        run_command("Show the future that your last change replaced", &["Shift+g"], CompareMessage::Ghost),
+        run_command("Show how the run went before your last change", &["Shift+g"], CompareMessage::Ghost),
         run_command("Undo the last change", &["Ctrl+z"], BranchMessage::Undo),
         run_command("Redo the last change", &["Shift+Ctrl+z"], BranchMessage::Redo),
         run_command("Stop loading a long run", &[], RunMessage::Opening(OpenMessage::Stop)),

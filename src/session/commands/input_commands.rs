@@ -56,7 +56,7 @@ pub fn input_commands() -> Vec<InputCommand> {
             input: Input::Tool(Tool::Check),
         },
         InputCommand {
-            name: "Show this lesson's idea",
+            name: "Show this lesson's intro",
             synonyms: &["reread the introduction"],
             input: Input::ShowLessonIdea,
         },
@@ -127,7 +127,7 @@ fn playground_commands() -> [InputCommand; 7] {
     [
         command("Open this algorithm's playground", &["sandbox", "free run", "live demo"][..], PlayMessage::Open(None)),
         command("Continue this run in the playground", &["keep running", "drop the script"], PlayMessage::Continue),
-        command("Start the playground again", &["reset the playground"], PlayMessage::StartAgain),
+        command("Restart the playground", &["reset the playground"], PlayMessage::StartAgain),
         command("Partition or heal the playground's network", &[], press(PlayButton::PartitionOrHeal)),
         command("Crash or restart the playground's leader", &["kill the leader"], press(PlayButton::CrashOrRestart)),
         command("Send the playground's main request", &[], press(PlayButton::MainRequest)),
@@ -162,7 +162,7 @@ fn problem_commands() -> [InputCommand; 4] {
     let command = |name, input| InputCommand { name, synonyms: &[], input };
     [
         command("Continue practicing", LessonMessage::Open(NEXT_LINK.to_owned()).into()),
-        command("Practice a mix", LessonMessage::Open(MIX_LINK.to_owned()).into()),
+        command("Practice a mix of problems", LessonMessage::Open(MIX_LINK.to_owned()).into()),
         command("New problem", ProblemMessage::New.into()),
         command("Step through the solution", ProblemMessage::ShowSolution.into()),
     ]
@@ -182,7 +182,7 @@ fn charts_commands() -> [InputCommand; 4] {
     use crate::session::message::ChartsCommand::{Compare, CopyLink, OverTime, Sweep};
     let command = |name, synonyms, command| InputCommand { name, synonyms, input: Input::Charts(command) };
     [
-        command("Show the charts of this run's measures", &["plot over time", "gauges and counters"][..], OverTime),
+        command("Chart this run's measures", &["plot over time", "gauges and counters"][..], OverTime),
         command("Chart this run with and without a rule", &["compare measures"], Compare),
         command("Sweep a parameter and chart a measure", &["plot against a parameter"], Sweep),
         command("Copy a link to these charts", &["share charts"], CopyLink),

@@ -145,11 +145,11 @@ impl DrawingPanel {
                 let text = if recorded.words.is_empty() { String::new() } else { format!(", {}", recorded.words) };
                 let message = match (recorded.receives.is_empty(), recorded.sends.is_empty()) {
                     (true, true) => "",
-                    (false, true) => ", receives",
-                    (true, false) => ", sends",
-                    (false, false) => ", receives and sends",
+                    (false, true) => ", receives a message",
+                    (true, false) => ", sends a message",
+                    (false, false) => ", receives and sends messages",
                 };
-                format!("{} of {process}{text}{message}", self.run.label(event))
+                format!("{} on {process}{text}{message}", self.run.label(event))
             }
             None => format!("empty position at the end of {process}'s lane"),
         };
@@ -226,7 +226,7 @@ impl DrawingPanel {
                 self.begun = match (self.begun, self.chosen()) {
                     (None, Some(event)) => Some(event),
                     (None, None) => {
-                        return Response::refuse("Select the event that sends the message first.".to_owned());
+                        return Response::refuse("First, select the event that sends the message.".to_owned());
                     }
                     _ => None,
                 }

@@ -312,7 +312,8 @@ impl Shown {
             count => format!("{count} global states"),
         };
         let mut sentences = vec![format!(
-            "{begin} to step {}, the run could have passed through {count}, {orders}.",
+            "{begin} to step {}, the run could have passed through {count}. Its events could have happened \
+             {orders}.",
             self.playback.event
         )];
         let statuses: Vec<Vec<PropertyStatus>> = states.iter().map(|state| state.property_statuses()).collect();
@@ -324,12 +325,12 @@ impl Shown {
                 _ => false,
             };
             let Some(first_cut) = lattice.possibly(holds) else { continue };
-            let word = if is_safety { "violated" } else { "reached" };
+            let word = if is_safety { "is violated" } else { "becomes true" };
             let is_definite = lattice.definitely(holds).is_ok();
             let verdict = if is_definite { "in every order (definitely)" } else { "in some orders (possibly)" };
             let event_count = lattice.cuts[first_cut].size() - lattice.cuts[0].size();
             sentences.push(format!(
-                "{}: {word} {verdict}, after {} at the earliest.",
+                "“{}” {word} {verdict}, after {} at the earliest.",
                 info.name,
                 event_count_text(event_count)
             ));

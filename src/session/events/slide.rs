@@ -51,8 +51,8 @@ impl Shown {
                 )
             }
             None => format!(
-                "Step {event} is drawn as step {to}. It could be anywhere from step {} to step {}, and no process \
-                 could tell the difference.",
+                "Step {event} has been moved to position {to}. It could be anywhere from step {} to step {}, and no \
+                 process could tell the difference.",
                 range.first, range.last
             ),
         };
@@ -69,7 +69,7 @@ impl Shown {
         let id = serial.and_then(|serial| recording.message(serial)).map(|message| message.id);
         let process_of = |event| order.point(event).map(|point| point.process);
         match (id, cause.is_some_and(|cause| cause.event == earlier)) {
-            (Some(id), true) if blocker < event => format!("must come after {id} was sent (step {blocker})"),
+            (Some(id), true) if blocker < event => format!("must come after {id} is sent (step {blocker})"),
             (Some(id), true) => format!("must come before {id} is received (step {blocker})"),
             _ if blocker == 0 => "must come after the start".to_owned(),
             _ => {

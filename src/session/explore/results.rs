@@ -115,8 +115,7 @@ impl Explore {
                 return Results { gap, groups: vec![group("Runs", rows.collect())] };
             }
             _ => {
-                let concepts =
-                    list_row(ExplorePage::Concepts, "All concepts", "Look up a term and the runs that show it.");
+                let concepts = list_row(ExplorePage::Concepts, "All concepts", "Look up a term and see example runs.");
                 let commands = list_row(ExplorePage::Commands, "All commands", "See the commands and their shortcuts.");
                 vec![group("Places", places::all(self.algorithm.as_deref())), group("Lists", vec![concepts, commands])]
             }

@@ -363,8 +363,8 @@ fn partition_group(shown: &Shown, world: &World) -> GroupView {
     let mut fields = vec![in_transit_field(shown)];
     let directions = to_strings(&["both ways", "only from earlier groups to later ones"]);
     fields.push(choice_field(
-        "One-way cut",
-        "Only messages from earlier groups to later ones are blocked",
+        "Direction",
+        "A one-way cut only blocks messages from earlier groups to later ones",
         FieldId::OneWay,
         directions,
         draft.one_way.into(),

@@ -35,7 +35,7 @@ impl Shown {
                     group.insert(process);
                 }
                 if group.is_empty() {
-                    return Err("Select the processes to isolate first.".to_owned());
+                    return Err("First, select the processes to isolate.".to_owned());
                 }
                 fault(Fault::Isolate { group: group.into_iter().collect() })
             }

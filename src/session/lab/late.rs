@@ -93,7 +93,9 @@ impl TooLateQuestion {
                 format!("This run has no violation, but up to {peak} out of 100 runs still go wrong.")
             }
             Lateness::Always => "Every run ends this way, so the violation was unavoidable from the start.".to_owned(),
-            Lateness::FromStart => "The violation was likely from the start, so check the rules.".to_owned(),
+            Lateness::FromStart => {
+                "The violation was likely from the start, so look for its cause in the rules.".to_owned()
+            }
             Lateness::Never { max_violations: peak } => {
                 format!(
                     "The violation was never likely. At most {} out of 100 runs end like this.",
@@ -242,7 +244,7 @@ impl Labs {
             curve.points.iter().map(|point| (point.event, curve.percent(point.violations))).collect();
         let (step, percent) =
             violation_percents.iter().rfind(|(event, _)| *event <= playhead).or(violation_percents.first())?;
-        let playhead_caption = format!("From step {step} on, {percent} out of 100 runs go wrong.");
+        let playhead_caption = format!("Rerunning from step {step} goes wrong {percent} times out of 100.");
         Some(TooLateView {
             sentence,
             too_late_event: event,

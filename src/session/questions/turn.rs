@@ -30,7 +30,7 @@ pub(in crate::session) fn play_turn(stage: &mut Stage<'_>, asks_next: bool) {
         return stage.refuse("Answer the question first.".to_owned());
     };
     let Some(turn) = active.question.turn.clone() else {
-        return stage.refuse("This question doesn't have a “What if?” change.".to_owned());
+        return stage.refuse("This question doesn't have a “What if?” option.".to_owned());
     };
     let process_count = stage.recording().plan().processes;
     if !apply_turn(stage, &turn) {

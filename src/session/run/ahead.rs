@@ -151,7 +151,7 @@ impl Stage<'_> {
 /// Notice for a run that only repeats itself.
 fn steady_state_notice(suffix: &str) -> String {
     format!(
-        "Nothing new happens in the next {MAX_LOOKAHEAD_EVENTS} events: there is no decision, role change, fault, or \
-         violation. Send a request or inject a fault.{suffix}"
+        "Nothing new happens in the next {MAX_LOOKAHEAD_EVENTS} events (no decisions, role changes, faults, or \
+         violations). Send a request or inject a fault.{suffix}"
     )
 }

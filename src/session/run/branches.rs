@@ -15,7 +15,7 @@ const MAX_TRACKS: usize = 3;
 const MAX_UNDO_ENTRIES: usize = 200;
 /// Refusal of an act that needs a fork when the tree is full.
 pub(in crate::session) const TOO_MANY_FORKS: &str =
-    "This run has too many forks to add another. Share this fork and continue from its link.";
+    "This run can't have any more forks. To continue, share this fork and open its link.";
 
 /// Entry of the undo stack.
 pub(in crate::session) enum UndoEntry {

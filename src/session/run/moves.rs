@@ -152,10 +152,10 @@ impl Replay {
             0 => String::new(),
             1 => format!(" This move no longer applies: {listed}."),
             2..=MAX_LISTED_MOVES => format!(" These moves no longer apply: {listed}."),
-            count => format!(" {count} moves no longer apply, starting with these: {listed}."),
+            count => format!(" {count} moves no longer apply. The first few are: {listed}."),
         };
         let redirected = self.redirection.map_or(String::new(), |(from, to)| {
-            format!(" {from} is no longer the leader at that time, so your request went to {to}.")
+            format!(" In the new run, {from} wasn't the leader at that point, so your request went to {to}.")
         });
         cut_short + &redirected + &dropped
     }

@@ -88,7 +88,7 @@ pub(crate) fn setup_groups(shown: &Shown) -> Vec<GroupView> {
     let mut groups = vec![group(
         "Behavior of all links",
         state.to_owned(),
-        "If you change a value, the preset becomes a custom network.",
+        "Changing a value switches from the preset to a custom network.",
         fields,
     )];
     let kind = LinkAbstraction::ALL.iter().position(|(kind, _)| *kind == plan.stack.kind).unwrap_or(0);
@@ -402,7 +402,7 @@ fn network_fields(network: &Network, link: Option<DirectedLink>, fields: &mut Ve
     ));
     let policy_index = flap.in_transit as usize;
     fields.push(choice_field(
-        "While down, a message",
+        "During downtime, a message",
         "",
         field_id(LinkField::InTransit),
         to_strings(&CUT_POLICY_LABELS),

@@ -235,7 +235,7 @@ pub(crate) fn script_acts(shown: &Shown) -> Vec<(&'static str, Vec<(String, Acti
         ("Network", links),
         ("Client requests", requests),
         (
-            "Pause and speed",
+            "Pauses and slowdowns",
             concat(vec![
                 for_each_process(|process| Fault::Pause { process }),
                 for_each_process(|process| Fault::Resume { process }),

@@ -146,14 +146,14 @@ pub(crate) fn figure_fields(shown: &Shown) -> Vec<FieldView> {
     vec![
         choice_field(
             "content",
-            "the picture on screen",
+            "what the image includes",
             field_id(ExportField::Views),
             to_strings(&CONTENT_LABELS),
             content,
         ),
         choice_field(
             "colors",
-            "every color also has its own shape",
+            "symbols differ in shape as well as color",
             field_id(ExportField::Ink),
             to_strings(&COLOUR_LABELS),
             ink,

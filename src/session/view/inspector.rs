@@ -257,7 +257,7 @@ fn inspect_message(shown: &Shown, serial: u32, view: &mut InspectorView) {
     let input = shown.scene_input(shown.playback.event as f32, None, 1.0);
     view.title = message_title(shown, serial);
     view.changes.clear();
-    let ended = if input.has_ended(row) { format!(", ended at step {}", row.ended) } else { String::new() };
+    let ended = if input.has_ended(row) { format!(", in flight until step {}", row.ended) } else { String::new() };
     view.step = format!("sent at step {}{ended}", row.sent);
     view.fields = message_fields(shown, serial);
     let is_in_flight = row.sent <= shown.playback.event && !(row.ended != NEVER && row.ended <= shown.playback.event);

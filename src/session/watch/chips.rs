@@ -43,7 +43,7 @@ impl Chip {
             Action::Fault(Fault::Resume { .. }) => "paused",
             Action::Fault(Fault::Release { .. }) => "held",
             Action::Fault(Fault::Heal { .. }) => "links cut",
-            Action::Fault(Fault::Slow { .. }) => "at other speeds",
+            Action::Fault(Fault::Slow { .. }) => "slow or fast",
             Action::Fault(Fault::Omit { .. }) => "lose messages",
             Action::Fault(Fault::Byzantine { .. }) => "Byzantine",
             _ => return (self.kind == ChipKind::Degraded).then_some("bad links"),
@@ -238,7 +238,7 @@ fn add_process_chips(shown: &Shown, world: &World, process: ProcessId, chips: &m
     }
     if host.omission() != (0, 0) {
         let look = (GlyphKind::Lost, ChipKind::Degraded);
-        add("loses messages", "Stop the losses".to_owned(), look, Fault::Omit { process, send: 0, receive: 0 });
+        add("loses messages", "Stop losing messages".to_owned(), look, Fault::Omit { process, send: 0, receive: 0 });
     }
     if host.is_byzantine() && is_lying(shown, process) {
         let look = (GlyphKind::Bolt, ChipKind::Broken);

@@ -186,8 +186,7 @@ fn split_choice(shown: &Shown, last: ProcessId) -> MenuChoice {
         ProcessId::all(process_count).partition(|process| *process <= last);
     let majority = [&group, &others].into_iter().find(|side| 2 * side.len() > usize::from(process_count));
     let effect = match majority {
-        Some(side) if side.len() > 1 => format!("Only {} form a majority.", sentence::names(side)),
-        Some(side) => format!("Only {} forms a majority.", sentence::names(side)),
+        Some(side) => format!("The side with {} has a majority.", sentence::names(side)),
         None => "Neither side has a majority.".to_owned(),
     };
     let name = format!("Split here: {} | {}", sentence::names(&group), sentence::names(&others));

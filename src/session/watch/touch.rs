@@ -189,10 +189,10 @@ pub(crate) fn what_if_choices(shown: &Shown) -> Vec<(&'static str, Vec<MenuChoic
         let name = if is_rule_off {
             format!("with the rule “{}”", variant.rule)
         } else {
-            format!("without “{}”", variant.rule)
+            format!("without the rule “{}”", variant.rule)
         };
         restart(name, GlyphKind::IconTurn, SetupMessage::Variant(variant.id.to_owned(), !is_rule_off))
     });
-    let all = [("From here on", from_here), ("From the start, if", restarts), ("From the start", rules.collect())];
+    let all = [("From here on", from_here), ("Start over, but this time", restarts), ("Start over", rules.collect())];
     all.into_iter().filter(|(_, choices): &(_, Vec<MenuChoice>)| !choices.is_empty()).collect()
 }

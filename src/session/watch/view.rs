@@ -277,7 +277,8 @@ fn suggest_restoring_rule(shown: &Shown) -> Option<SuggestionView> {
 fn suggest_summary(shown: &Shown) -> SuggestionView {
     let message = QuestionMessage::ShowSummary.into();
     let choice = MenuChoice::new("Show summary".to_owned(), GlyphKind::IconTick, message);
-    SuggestionView { choice, description: format!("review these runs of {}", shown.run.entry.card.name), process: None }
+    let description = format!("review the scenarios for {}", shown.run.entry.card.name);
+    SuggestionView { choice, description, process: None }
 }
 
 /// The run that follows in the list of this algorithm.
@@ -289,7 +290,7 @@ pub(crate) fn suggest_next_run(shown: &Shown) -> Option<SuggestionView> {
     let (algorithm, scenario) = (Some(entry.card.id.to_owned()), next.id.to_owned());
     let message: SessionMessage = QuestionMessage::Open(QuestionRef { algorithm, scenario, index: 0 }).into();
     let choice = MenuChoice::new(next.title.to_owned(), GlyphKind::IconPlay, message);
-    Some(SuggestionView { choice, description: format!("next run of {}", entry.card.name), process: None })
+    Some(SuggestionView { choice, description: format!("next scenario for {}", entry.card.name), process: None })
 }
 
 /// Suggestion to find the moment from which on a violation was likely.

@@ -4,7 +4,7 @@ use orrery_core::internal::Act;
 
 use crate::session::CheckJob;
 use crate::session::analysis::check_panel::CheckPanel;
-use crate::session::analysis::check_verdict::describe_order;
+use crate::session::analysis::check_verdict::{describe_budget, describe_order};
 use crate::session::message::{CheckMessage, Continuation, Input, PropertyReply, WriteContinuation};
 use crate::session::response::{PlaybackChange, Response, SessionChange, ViewChange};
 use crate::session::shown::Shown;
@@ -57,7 +57,7 @@ impl WritingPanel {
         checks.last.as_ref().filter(|check| is_current && self.search_number == Some(check.number))
     }
 
-    /// Bounds within which the search for a bug found nothing: “in any order, with at most 3 timers, 2 requests”.
+    /// Bounds within which the search found nothing: “on FIFO channels, with at most 3 timeouts and 2 requests”.
     pub(super) fn search_bounds_text(&self, shown: &Shown, checks: &CheckPanel) -> String {
         if let Some(news) = self.bug_search_job(shown, checks).and_then(CheckJob::plain_news) {
             return news.coverage.fully.join("; ");
@@ -70,18 +70,9 @@ impl WritingPanel {
                 }
             });
         let Some(coverage) = coverage else { return String::new() };
-        let bound = |(what, max): (&str, &str)| match (what, max) {
-            ("crashes", "1") => "1 crash".to_owned(),
-            ("recoveries", "1") => "1 recovery".to_owned(),
-            ("drops", "1") => "1 lost message".to_owned(),
-            ("early", "1") => "1 early message".to_owned(),
-            _ => format!("{max} {what}"),
-        };
-        let bounds: Vec<String> =
-            coverage.budget.split(',').filter_map(|part| part.split_once('=')).map(bound).collect();
         let is_fifo = coverage.free && shown.recording().plan().network.fifo;
         let order = if is_fifo { "on FIFO channels" } else { describe_order(coverage.free) };
-        format!("{order}, with at most {}", bounds.join(", "))
+        format!("{order}, with {}", describe_budget(&coverage.budget))
     }
 
     /// After progress of a search that was begun on this page: opens the shortest counterexample once it is over,

@@ -10,6 +10,7 @@ use crate::catalog::CatalogEntry;
 use crate::document::Document;
 use crate::model::{Map, Parameter, Variant};
 use crate::program::{self, ALGORITHM_ID, ParameterDeclaration, Program, ProgramText};
+use crate::scene::words::sentence::{capital, with_full_stop};
 use crate::session::lesson::learning::Learning;
 use crate::session::response::{Response, SessionChange};
 use crate::session::shown::Shown;
@@ -19,7 +20,7 @@ use crate::session::write::follow::replay_document;
 use crate::sim::{CURRENT_RULES, Plan};
 use crate::trace::Recording;
 
-/// Setting of a run that the equivalent program does not have. Each reads as the end of a sentence about the program.
+/// Setting of a run that the equivalent program does not have. Each reads as a clause about the program.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum MissingSetting {
     #[error("it has no parameter “{0}”")]
@@ -123,8 +124,8 @@ impl WritingPanel {
         let notice = if missing.is_empty() {
             diverges_at.map(|event| format!("The program's run differs from the original, starting at step {event}."))
         } else {
-            let missing: Vec<String> = missing.iter().map(ToString::to_string).collect();
-            Some(format!("The program can't reproduce this run exactly: {}.", missing.join("; ").trim_end_matches('.')))
+            let reasons: Vec<String> = missing.iter().map(|it| with_full_stop(capital(&it.to_string()))).collect();
+            Some(format!("The program can't reproduce this run exactly. {}", reasons.join(" ")))
         };
         leave_lesson(learning)
             .and(SessionChange::ReplaceRun { run: Box::new(next), extends_last_edit: false })

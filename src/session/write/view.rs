@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use orrery_core::internal::{Definition, RunVerdict, SENT_TO, program_warnings};
+use orrery_core::internal::{Definition, RunVerdict, SENT_TO, listed, program_warnings};
 use orrery_scene::internal::violation_heading;
 
 use crate::document::scenario_errors;
@@ -242,19 +242,17 @@ fn line_sentence(shown: &Shown, line: u16) -> String {
     }
     let at = |(process, times): &(ProcessId, usize)| match times {
         _ if *process == NO_PROCESS => "at the start".to_owned(),
-        1 => format!("at {process}"),
+        1 => format!("once at {process}"),
         2 => format!("twice at {process}"),
         times => format!("{times} times at {process}"),
     };
-    let mut phrases: Vec<String> = counts.iter().map(at).collect();
-    match (events.len(), phrases.pop()) {
-        (0, _) | (_, None) => "This line has not run yet.".to_owned(),
-        (1, _) if counts[0].0 == NO_PROCESS => "This line ran at the start.".to_owned(),
-        (1, Some(phrase)) => format!("This line has run once, {phrase}."),
-        (total, Some(_)) if counts.len() == 1 => {
-            format!("This line has run {total} times, all at {}.", counts[0].0)
-        }
-        (total, Some(last)) => format!("This line has run {total} times: {}, and {last}.", phrases.join(", ")),
+    let places = listed(&counts.iter().map(at).collect::<Vec<_>>());
+    match events.len() {
+        0 => "This line has not run yet.".to_owned(),
+        1 if counts[0].0 == NO_PROCESS => "This line ran at the start.".to_owned(),
+        1 => format!("This line has run {places}."),
+        total if counts.len() == 1 => format!("This line has run {total} times, all at {}.", counts[0].0),
+        total => format!("This line has run {total} times: {places}."),
     }
 }
 
@@ -370,7 +368,7 @@ impl WritingPanel {
         if error.is_some() {
             let line = line_mapping.first_changed().unwrap_or(1);
             let line = match program_text(shown) {
-                EMPTY_PROGRAM => ", which runs until your draft has no errors".to_owned(),
+                EMPTY_PROGRAM => " (a placeholder until you fix your draft)".to_owned(),
                 _ => format!(" as it was before line {line} changed"),
             };
             return Some(WriteHeading { shows_algorithm: true, context_line: line, sentence: violated });
@@ -429,12 +427,12 @@ impl WritingPanel {
             _ if shown.selection.program_line.is_some() => {
                 "Click this line again or press Escape to deselect it.".to_owned()
             }
-            (_, 1) => format!("One line never ran: {}.", unused[0]),
+            (_, 1) => format!("Line {} never ran.", unused[0]),
             (_, 2..) => format!("{} lines never ran: {}.", unused.len(), format_ranges(&unused)),
             _ if does_nothing => {
                 "The processes don't do anything yet. Add a handler such as “on start:” or “on request …:”.".to_owned()
             }
-            _ if !is_known => "This program was loaded from the link.".to_owned(),
+            _ if !is_known => "This program was loaded from a link.".to_owned(),
             _ => "Edit any line to update the run.".to_owned(),
         }
     }

@@ -115,7 +115,8 @@ fn due_calls(session: &Session) -> Vec<(Function, JsValue)> {
 fn report(check: &CheckJob) -> Result<JsValue, String> {
     let report = to_js_value(&check.report())?;
     if let Some(text) = check.best().and_then(|goal| check.document(goal)) {
-        let scenario = JSON::parse(&text).map_err(|_| "the browser could not read a document".to_owned())?;
+        let scenario =
+            JSON::parse(&text).map_err(|_| "the browser couldn't parse the run that was found".to_owned())?;
         let _ = Reflect::set(&report, &"scenario".into(), &scenario);
     }
     if let Some(news) = check.plain_news() {

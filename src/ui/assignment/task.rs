@@ -31,7 +31,7 @@ pub fn requirements(desk: &Desk) -> Html {
     html! {
         <div class="requirements">
             if let Some(assignment) = &desk.assignment {
-                <h2>{ "What must hold" }</h2>
+                <h2>{ "Required properties" }</h2>
                 for property in &assignment.properties {
                     <p>
                         <b>{ property.name.clone() }</b>
@@ -54,7 +54,7 @@ fn signature(keyword: &str, signature: &Signature) -> Html {
     html! {
         <p>
             <code>{ format!("{keyword} {}", signature.text) }</code>
-            if let Some(role) = &signature.role { { format!(" in the role {role}") } }
+            if let Some(role) = &signature.role { { format!(" in the {role} role") } }
             if !signature.condition.is_empty() { <small>{ "This event occurs only when " }<code>{ signature.condition.clone() }</code></small> }
         </p>
     }

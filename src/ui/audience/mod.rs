@@ -85,7 +85,7 @@ fn qr_figure(session: &Session) -> Html {
     html! {
         <figure class={classes!("room-code", is_large.then_some("is-large"))}>
             { code.as_ref().map(share::qr_svg) }
-            <figcaption>{ caption }<small>{ "Press Y to close it" }</small></figcaption>
+            <figcaption>{ caption }<small>{ "Press Y to close" }</small></figcaption>
         </figure>
     }
 }

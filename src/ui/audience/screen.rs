@@ -16,7 +16,7 @@ pub fn curtain(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     }
     let dispatch = dispatch.clone();
     html! {
-        <button type="button" class="curtain" aria-label="The screen is blanked. Press B to show the run again"
+        <button type="button" class="curtain" aria-label="The screen is blank. Press B to show the run again"
             onclick={Callback::from(move |_: MouseEvent| dispatch.emit(PresentMessage::Curtain.into()))}></button>
     }
 }

@@ -136,7 +136,7 @@ fn context_line(frame: &Frame<'_>, viewer: &Viewer) -> Html {
             if viewer.scenarios.len() > usize::from(current.is_some()) {
                 <select aria-label="Scenario" data-now={current.map_or(String::new(), |index| index.to_string())} {onchange}>
                     if current.is_none() { <option value="">{ &title }</option> }
-                    { group("As charts", true) }{ group("Message by message", false) }
+                    { group("Chart scenarios", true) }{ group("Step-by-step scenarios", false) }
                 </select>
             } else {
                 <span>{ &title }</span>
@@ -236,7 +236,7 @@ fn total(Total { amount, label, noun }: Total) -> Html {
 }
 
 pub fn tables(viewer: &Viewer) -> Html {
-    html! { <div class="measures-tables" role="region" aria-label="The numbers in the charts" tabindex="0">{ for table::tables(viewer).iter().map(table) }</div> }
+    html! { <div class="measures-tables" role="region" aria-label="Chart data" tabindex="0">{ for table::tables(viewer).iter().map(table) }</div> }
 }
 
 pub fn table(Table { caption, rows }: &Table) -> Html {

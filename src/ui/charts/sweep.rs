@@ -63,7 +63,7 @@ fn progress(frame: &Frame<'_>, sweep: &SweepJob) -> Html {
     html! {
         if done < all {
             <div class="measures-progress">
-                <progress aria-label="Progress of the sweep" max={all.to_string()} value={done.to_string()} />
+                <progress aria-label="Sweep progress" max={all.to_string()} value={done.to_string()} />
                 <span>{ format!("{}{done} of {all} runs", if sweep.is_stopped { "Stopped after " } else { "" }) }</span>
                 { frame.button("boxed", if sweep.is_stopped { "Continue" } else { "Stop" }, ChartMessage::ToggleSweep) }
             </div>

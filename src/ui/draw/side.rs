@@ -27,7 +27,7 @@ pub const COUNTING_LABELS: [&str; 4] =
     ["every event", "every event and message (Fidge 1988)", "all events except receives", "send events only"];
 
 const BLANKS_LABELS: [&str; 4] =
-    ["filled in", "all blank", "blank except each process's first", "receive events blank"];
+    ["filled in", "all blank", "blank except the first in each lane", "receive events blank"];
 
 pub fn sidebar(session: &Session, shared: &SharedSession, colours: &Rc<Colours>, dispatch: &Callback<Input>) -> Html {
     let panel = &session.workspace.drawing;

@@ -103,7 +103,7 @@ fn cut(cut: Option<&CutView>, dispatch: &Callback<Input>) -> Html {
                     { button(format!("Earlier at {}", cut.handled), CausalityMessage::Handle(-1)) }
                     { button(format!("Later at {}", cut.handled), CausalityMessage::Handle(1)) }
                 </div>
-                <p class="hint">{ format!("Events inside the cut: {}", cut.frontier) }</p>
+                <p class="hint">{ format!("Events inside the cut, per process: {}", cut.frontier) }</p>
                 { event_list("The message", &cut.torn, dispatch) }
                 { event_list("In flight", &cut.channels, dispatch) }
             }

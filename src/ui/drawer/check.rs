@@ -49,11 +49,11 @@ pub fn check(session: &Session, dispatch: &Callback<Input>) -> Html {
                 { result_row("Client history", shown.view.panel == Panel::History, HistoryMessage::Show, dispatch) }
             }
             if algorithm.recorded().is_some() {
-                <p class="hint">{ "This run was drawn or logged, so there are no other runs to try." }</p>
+                <p class="hint">{ "This run comes from a drawing or a log, so there are no other runs to try." }</p>
             } else {
                 <h3>{ "Other runs" }</h3>
-                <p>{ "Try crashes, lost messages, and other orders of events. If Orrery finds a bug, you can open the \
-                      run as a fork." }</p>
+                <p>{ "Orrery tries crashes, message loss, and different event orderings. If it finds a bug, you \
+                      can open the run as a fork." }</p>
                 <div class="verbs is-wide">
                     <button type="button" class="boxed" disabled={is_withheld} onclick={start(Panel::Check, CheckMessage::Start.into())}>{ icon(GlyphKind::IconSearch) }{ "Find a bug" }</button>
                     <button type="button" class="boxed" disabled={is_withheld} onclick={start(Panel::Sweep, SweepMessage::Start.into())}>{ format!("Try {} seeds", session.workspace.sweeps.seeds) }</button>

@@ -18,7 +18,7 @@ type Line = (String, String, bool);
 pub fn code(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let (plan, looks) = (shown.recording().plan(), &shown.view.looks);
     if plan.recorded.is_some() {
-        return html! { <p>{ "This run was drawn or logged, so it has no code." }</p> };
+        return html! { <p>{ "This run comes from a drawing or a log, so it has no code." }</p> };
     }
     let process = shown.recording().row(event_for_code(shown)).and_then(|row| row.at_process());
     let title = process.map_or("What each process does".to_owned(), |process| format!("What {process} just did"));

@@ -48,7 +48,7 @@ fn findings(view: &CompareView, dispatch: &Callback<Input>) -> Html {
             <h3>{ "Which process can tell the two runs apart?" }</h3>
             <ul class="plain twins">for row in view.knowledge().iter() { <li>{ row.sentence.clone() }</li> }</ul>
             <button type="button" class="tool-row" aria-expanded={view.explained.is_some().to_string()} onclick={on_click_send(dispatch, CompareMessage::Explain)}>
-                { "Why they decide differently" }
+                { "Why the runs decide differently" }
             </button>
             if let Some(sentences) = &view.explained {
                 <ol class="plain">for sentence in sentences.iter() { <li>{ sentence.clone() }</li> }</ol>
@@ -71,7 +71,7 @@ fn differences_table(view: &CompareView) -> Html {
                     <tr><th scope="row"><b>{ row.process.to_string() }</b>{ " " }{ row.variable.clone() }</th><td>{ row.values[0].clone() }</td><td>{ row.values[1].clone() }</td></tr>
                 }
             </tbody>
-            if view.more > 0 { <tfoot><tr><td colspan="3">{ format!("{} more variables differ.", view.more) }</td></tr></tfoot> }
+            if view.more > 0 { <tfoot><tr><td colspan="3">{ format!("…and {} more", view.more) }</td></tr></tfoot> }
         </table>
     }
 }

@@ -32,9 +32,9 @@ fn schedule(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let (entries, hidden_count) = scheduled_entries(shown);
     html! {
         <section class="schedule" id="tracks" tabindex="-1" aria-label="Scheduled faults">
-            <p class="hint">{ if entries.is_empty() { "This run's script is empty." } else { "Changing the past creates a fork." } }</p>
+            <p class="hint">{ if entries.is_empty() { "This run's script is empty." } else { "Changing a past entry creates a fork." } }</p>
             <ul>{ for entries.into_iter().map(|entry| entry_row(entry, dispatch)) }</ul>
-            if hidden_count > 0 { <p class="hint">{ format!("{hidden_count} more entries are not shown.") }</p> }
+            if hidden_count > 0 { <p class="hint">{ format!("Entries not shown: {hidden_count}") }</p> }
             { new_entry_form(shown, dispatch) }
         </section>
     }

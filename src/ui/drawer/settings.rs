@@ -43,7 +43,7 @@ pub fn panel(shown: &Shown, dispatch: &Callback<Input>) -> Html {
                 <h3>{ "Rules" }<small>{ "turn one off to see why it exists" }</small></h3>
                 <div class="fields is-brief">{ rule_switches(shown, &rules, dispatch) }</div>
             }
-            <h3>{ "Parameters" }<small>{ "a change restarts the run" }</small></h3>
+            <h3>{ "Parameters" }<small>{ "changing one restarts the run" }</small></h3>
             <div class="fields is-brief">{ for process_count(shown).iter().chain(&parameters).map(control) }</div>
             <div class="is-brief">{ fields::fields(&network, dispatch) }</div>
             { unmet_assumptions(shown) }

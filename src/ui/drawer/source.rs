@@ -60,7 +60,7 @@ impl Component for SourceFile {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let files = &ctx.props().files;
         if files.is_empty() {
-            return html! { <p class="hint">{ "No event near this step runs a handler." }</p> };
+            return html! { <p class="hint">{ "No handler runs at or near this step." }</p> };
         }
         html! { <>{ for files.iter().map(|view| self.file_listing(ctx, view)) }</> }
     }

@@ -108,8 +108,8 @@ fn zoom_control(is_whole: &bool, dispatch: &Callback<Input>) -> Html {
     html! {
         <div class="zoom-control" role="group" aria-label="Zoom">
             <button type="button" aria-label="Zoom out" onclick={send(DiagramMessage::Zoom(-1))}>{ "−" }</button>
-            <button type="button" class="visible-span" title="Go back to the usual zoom" onclick={send(DiagramMessage::Follow)}>
-                <span id={SPAN_ID}></span><span class="unseen">{ " in view. Go back to the usual zoom" }</span>
+            <button type="button" class="visible-span" title="Reset the zoom" onclick={send(DiagramMessage::Follow)}>
+                <span id={SPAN_ID}></span><span class="unseen">{ " in view. Reset the zoom" }</span>
             </button>
             <button type="button" aria-label="Zoom in" onclick={send(DiagramMessage::Zoom(1))}>{ "+" }</button>
             <button type="button" aria-pressed={is_whole.to_string()} onclick={send(DiagramMessage::Fit)}>{ "Fit" }</button>

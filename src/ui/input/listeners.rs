@@ -170,7 +170,7 @@ impl App {
     pub(in crate::ui) fn open_file(&mut self, ctx: &Context<Self>, file: web_sys::File) {
         if file.size() as u64 > MAX_RECORD_BYTES as u64 {
             let notice = format!(
-                "Couldn't open the file because its size, {} bytes, exceeds the limit of {MAX_RECORD_BYTES}.",
+                "The file is too large to open ({} bytes). The limit is {MAX_RECORD_BYTES} bytes.",
                 file.size() as u64
             );
             return self.perform(ctx, PanelMessage::Say(notice).into());
@@ -192,7 +192,7 @@ pub fn open_files(files: Vec<web_sys::File>, dispatch: Callback<Input>) {
     let total_bytes: f64 = files.iter().map(|file| file.size()).sum();
     if total_bytes > MAX_RECORD_BYTES as f64 {
         let notice = format!(
-            "Couldn't open the files because their total size, {} MB, exceeds the limit of {} MB.",
+            "The files are too large to open ({} MB in total). The limit is {} MB.",
             total_bytes as u64 >> 20,
             MAX_RECORD_BYTES >> 20
         );

@@ -63,7 +63,7 @@ pub fn page(session: &Session, texts: &LabTexts, drag: &Rc<Drag>, dispatch: &Cal
                     { code.as_ref().map(share::qr_svg) }
                     <figcaption>
                         { if code.is_some() { "Open this lab on your phone" } else { "There are too many moves to fit in a QR code" } }
-                        <small>{ "Press Y to close it" }</small>
+                        <small>{ "Press Y to close" }</small>
                     </figcaption>
                 </figure>
             }

@@ -172,7 +172,7 @@ pub(super) fn navigation_buttons(beat: &BeatView, dispatch: &Callback<Input>) ->
     html! {
         <>
             if !guides_of_lesson(&beat.lesson).is_empty() {
-                <button type="button" onclick={on_click_send(dispatch, Input::ShowLessonIdea)}>{ "Show the idea" }</button>
+                <button type="button" onclick={on_click_send(dispatch, Input::ShowLessonIdea)}>{ "Show the intro" }</button>
             }
             <button type="button" onclick={on_click_send(dispatch, LessonMessage::Again)}>{ "Try again" }</button>
             <button type="button" disabled={beat.place == 0} onclick={on_click_send(dispatch, LessonMessage::Previous)}>{ "Back" }</button>

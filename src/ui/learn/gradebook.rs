@@ -25,7 +25,7 @@ pub fn page(gradebook: &Gradebook, dispatch: &Callback<Input>) -> Html {
         <div class="lessons gradebook">
             { heading("Grades", "", html! {
                 <div class="lesson-doors">
-                    <button type="button" class="boxed" disabled={is_grading} onclick={save}>{ icon(GlyphKind::IconSave) }{ "Save as a table" }</button>
+                    <button type="button" class="boxed" disabled={is_grading} onclick={save}>{ icon(GlyphKind::IconSave) }{ "Save as CSV" }</button>
                     <button type="button" class="boxed" onclick={on_click_send(dispatch, Input::Go(Page::Teach.into()))}>{ "Grade other submissions" }</button>
                 </div>
             }) }
@@ -58,7 +58,7 @@ pub fn paste_form(gradebook: &Gradebook, dispatch: &Callback<Input>) -> Html {
                 <textarea ref={field} class="field mono" rows="4" spellcheck="false" /></label>
             <p class="lesson-doors">
                 <button type="button" class="boxed" onclick={on_grade}>{ "Grade submissions" }</button>
-                if !gradebook.rows.is_empty() { <button type="button" class="boxed" onclick={show_grades}>{ "Show the last grades" }</button> }
+                if !gradebook.rows.is_empty() { <button type="button" class="boxed" onclick={show_grades}>{ "Show the latest grades" }</button> }
             </p>
         </>
     }

@@ -118,7 +118,7 @@ pub fn page(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) ->
             if own_index.is_some() {
                 <p class="lesson-doors">
                     if session.has_opened_run() {
-                        <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::AddShown)}>{ "Add the last run" }</button>
+                        <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::AddShown)}>{ "Add the last run you opened" }</button>
                     }
                     <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::AddDrawing)}>{ "Add your drawing" }</button>
                 </p>
@@ -175,7 +175,7 @@ fn step_row(view: &LectureView, index: u16, step: &PlannedStep, is_own: bool, di
                 { icon_button(LectureMessage::MoveStep(index, 1), format!("Move slide {number} down"), GlyphKind::IconNext, index == last_index) }
                 { icon_button(LectureMessage::RemoveStep(index), format!("Remove slide {number}"), GlyphKind::IconClose, last_index == 0) }
             </span>
-            <TextField label="Your own name for this slide" value={step.title.clone()} on_text={rename} limit={MAX_FIELD_CHARS} kind={TextKind::Line} />
+            <TextField label="Custom slide title" value={step.title.clone()} on_text={rename} limit={MAX_FIELD_CHARS} kind={TextKind::Line} />
             if matches!(step.show, LectureItem::Run(_)) {
                 { text_field("Question to ask before the run", &step.ask, LectureField::StepQuestion(index), dispatch) }
             }

@@ -9,7 +9,9 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Hue;
 use crate::scene::words::sentence::capital;
 use crate::session::analysis::check_panel::checkable_properties;
-use crate::session::analysis::check_verdict::{Verdict, describe_no_violation, describe_order, explored_lists};
+use crate::session::analysis::check_verdict::{
+    Verdict, describe_budget, describe_no_violation, describe_order, explored_lists,
+};
 use crate::session::analysis::plain_check::PlainNews;
 use crate::session::{
     CheckJob, CheckMessage, CheckProgress, Input, MAY_WAIT, PropertyReply, Session, SessionMessage, Shown, budget_words,
@@ -69,9 +71,9 @@ pub fn panel(session: &Session, dispatch: &Callback<Input>) -> Html {
         Some(SchedulingMode::Clock) => "clock",
     };
     let scheduling_options = [
-        ("usual", "chosen to suit the property"),
+        ("usual", "automatic (depends on the property)"),
         ("free", "any order: messages can arrive and timers can fire at any time"),
-        ("clock", "by the clock: follow the links, timers, and script, with limited deviations"),
+        ("clock", "clock-based: follow the link delays, timers, and script, with a few deviations"),
     ];
     let scheduling_options = scheduling_options.map(|(key, text)| (key.to_owned(), text.to_owned())).to_vec();
     html! {
@@ -173,8 +175,10 @@ fn results(shown: &Shown, check: &CheckJob, dispatch: &Callback<Input>) -> Html 
     } else {
         format!(", {} states per second", with_commas(states * 1000 / millis))
     };
-    let budget_text =
-        if budget.is_empty() { "with no extra faults or events".to_owned() } else { format!("with at most {budget}") };
+    let budget_text = match describe_budget(budget).as_str() {
+        "" => "with no extra faults or events".to_owned(),
+        words => format!("with {words}"),
+    };
     let order = describe_order(*is_any_order);
     let clean_result = check.plain_news().filter(|news| news.found.is_none() && !check.running);
     html! {
@@ -261,7 +265,7 @@ fn property_result(
     let result = match reply {
         PropertyReply::Found { steps: 0, .. } => format!("{result}. Search from the start to see how it happens."),
         PropertyReply::Found { round: Some(cycle), from, .. } => {
-            format!("{result}; after event {}, it loops forever", from + cycle)
+            format!("{result}; the run loops forever after step {}", from + cycle)
         }
         PropertyReply::Unknown(_) if check.running => "nothing found so far".to_owned(),
         _ => result,
@@ -275,8 +279,7 @@ fn property_result(
         PropertyReply::Unknown(_) => (GlyphKind::LampUnknown, Hue::Slate),
     };
     let has_counterexample = matches!(reply, PropertyReply::Found { steps: 1.., .. });
-    let open_label =
-        if is_other_algorithm(shown, check) { "Open it in place of this run" } else { "Open it as a fork" };
+    let open_label = if is_other_algorithm(shown, check) { "Open it instead of this run" } else { "Open it as a fork" };
     // The drawer lists a property by its label, and the command knows it by its name.
     let world = shown.world();
     let label = (world.algorithm().properties().iter().position(|property| property.name == name))
@@ -286,7 +289,7 @@ fn property_result(
     html! {
         <section class="search-answer">
             <p><span class="standing">{ coloured_icon(glyph, hue) }<strong>{ name.to_owned() }</strong></span>{ format!(": {result}") }</p>
-            if let Some(label) = label { <p>{ format!("This is the property “{label}.”") }</p> }
+            if let Some(label) = label { <p>{ format!("This property is listed as “{label}.”") }</p> }
             if let Some(waits) = verdict.waits() { <p>{ format!("{MAY_WAIT}: {waits}.") }</p> }
             if let PropertyReply::Found { not_promised, .. } = reply {
                 for reason in not_promised { <p>{ format!("Not guaranteed in this run: {reason}.") }</p> }
@@ -297,7 +300,7 @@ fn property_result(
                 <p class="search-acts">
                     { text_button(dispatch, SessionMessage::Check(CheckMessage::Open(property_index)), "boxed", html! { { open_label } }) }
                     if check.breaks {
-                        { text_button(dispatch, SessionMessage::Check(CheckMessage::Restore(property_index)), "boxed", html! { "Enable the rule and replay it" }) }
+                        { text_button(dispatch, SessionMessage::Check(CheckMessage::Restore(property_index)), "boxed", html! { "Replay with the rule enabled" }) }
                     }
                 </p>
                 <ol class="search-steps">

@@ -26,7 +26,7 @@ pub fn panel(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let on_edit = |message: fn(String) -> ExerciseMessage| dispatch.reform(move |text: String| message(text).into());
     let selected_view = shown.exercise().density;
     let view_options = [
-        (None, "closed, unless the link opens one"),
+        (None, "closed, unless the link opens a tool"),
         (Some(Density::Simple), "closed"),
         (Some(Density::Tools), "open, even during a question"),
     ];
@@ -45,7 +45,7 @@ pub fn panel(shown: &Shown, dispatch: &Callback<Input>) -> Html {
         <div class="exercise">
             { text_field("Title", &shown.run.title, on_edit(ExerciseMessage::Title), MAX_TITLE) }
             { text_field(&format!("Note for step {step}"), &own_note(shown), on_edit(ExerciseMessage::Note), MAX_NOTE_CHARS) }
-            <label><span class="label">{ "When others open it, the tools are" }</span>
+            <label><span class="label">{ "When others open this run, the tools are" }</span>
                 <select onchange={on_select}>
                     for (view_option, name) in view_options { <option selected={view_option == selected_view}>{ name }</option> }
                 </select>

@@ -190,7 +190,7 @@ fn chosen_operation(history: &JudgedHistory, dispatch: &Callback<Input>) -> Html
                     { message_button(dispatch, HistoryMessage::Pass(true), "Later") }
                     if history.is_chosen_unanswered() { { message_button(dispatch, HistoryMessage::Toggle, "Include or exclude operation") } }
                     <button type="button" class="boxed" disabled={!history.has_moved()} onclick={send_and_focus(dispatch, HistoryMessage::PutBack, "history-room")}>
-                        { if history.refusal().is_none() { "Back to the order that was found" } else { "Reset the points" } }
+                        { if history.refusal().is_none() { "Restore the checker's order" } else { "Reset the points" } }
                     </button>
                 }
                 if history.is_run() { { message_button(dispatch, HistoryMessage::Jump, "Go to its call in the run") } }

@@ -88,7 +88,7 @@ pub fn result(app: &App, dispatch: &Callback<Input>) -> Option<Html> {
         <section key={session.view.panel as usize} class="panel result" aria-label={name}>
             <div class="panel-head">
                 <h2>{ name }</h2>
-                <button type="button" id="panel-first" class="fault-chip" aria-label="Close" title="Back to the picture (Escape)" onclick={on_click_send(dispatch, PanelMessage::Close)}>
+                <button type="button" id="panel-first" class="fault-chip" aria-label="Close" title="Back to the run (Escape)" onclick={on_click_send(dispatch, PanelMessage::Close)}>
                     { "Close" }{ icon(GlyphKind::IconClose) }
                 </button>
             </div>
@@ -101,7 +101,7 @@ fn slides_section(link: &Scope<App>) -> Html {
     html! {
         <div class="output">
             <h3>{ "Slides" }</h3>
-            <p class="hint">{ "Each key event gets one 16:9 page, and the picture stays in place from page to page. In the print dialog, choose “Save as PDF.”" }</p>
+            <p class="hint">{ "Each key event gets one 16:9 page, and the layout stays the same from page to page. In the print dialog, choose “Save as PDF.”" }</p>
             <div class="verbs"><button type="button" class="boxed" onclick={link.callback(|_| AppMessage::PrintSlides)}>{ "Save the slides as a PDF" }</button></div>
         </div>
     }

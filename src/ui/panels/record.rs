@@ -23,7 +23,7 @@ pub fn panel(shown: &Shown, run: &RecordedRun, dispatch: &Callback<Input>) -> Ht
                 <RemarkList {recorded} />
             }
             <div class="verbs">
-                { text_button(dispatch, DrawMessage::FromRun.into(), "boxed", html! { "Turn it into a drawing, up to this step" }) }
+                { text_button(dispatch, DrawMessage::FromRun.into(), "boxed", html! { "Make a drawing of the run so far" }) }
                 { text_button(dispatch, ReadMessage::Show.into(), "boxed", html! { "Open another run" }) }
             </div>
         </div>
@@ -48,7 +48,7 @@ fn RemarkList(RemarkListProps { recorded }: &RemarkListProps) -> Html {
         }
     }
     if kinds.len() > MAX_REMARKS {
-        lines.push(format!("… and {} more of other kinds.", kinds.len() - MAX_REMARKS));
+        lines.push(format!("… and other kinds of problems ({} more).", kinds.len() - MAX_REMARKS));
     }
     html! { <ul class="plain">for line in lines { <li>{ line }</li> }</ul> }
 }

@@ -77,9 +77,9 @@ fn homework_section(shown: &Shown, link: &Scope<App>) -> Html {
         }
         Some(Ok(homework)) => html! {
             <>
-                { copy_field(link, "The same questions as homework", "Copy the homework link", &(base_url() + &homework.link), false) }
+                { copy_field(link, "These questions, assigned as homework", "Copy the homework link", &(base_url() + &homework.link), false) }
                 { homework_page_button(homework.link.clone(), link) }
-                <p class="hint">{ format!("After the last question, students get a link to submit. Your gradebook will list this homework as “{}”.", homework.label()) }</p>
+                <p class="hint">{ format!("After the last question, students get a submission link to send you. Your gradebook will list this homework as “{}”.", homework.label()) }</p>
             </>
         },
     }

@@ -22,7 +22,7 @@ pub fn panel(shown: &Shown, dispatch: &Callback<Input>) -> Html {
         <>
             for sentence in view.sentences.iter() { <p>{ sentence.clone() }</p> }
             <p class="hint">{ "Each circle is a global state, and each level adds one \
-                event. The bold path is the one this run took. Click a state to cut the run there." }</p>
+                event. The bold path is the one this run took. Click a state to draw its cut." }</p>
             <LatticePicture {view} picture={Rc::new(picture)} theme={browser::theme()} dispatch={dispatch.clone()} />
         </>
     }

@@ -54,7 +54,7 @@ fn results(sweep: &SweepJob, dispatch: &Callback<Input>) -> Html {
     html! {
         <>
             <h3>{ full_title(sweep.job.entry.card.name, &sweep.title) }</h3>
-            <progress max={seed_count.to_string()} value={tally.runs.to_string()} aria-label="Progress of the sweep"></progress>
+            <progress max={seed_count.to_string()} value={tally.runs.to_string()} aria-label="Sweep progress"></progress>
             <p class="hint" role="status">{ format!("{} of {seed_count} runs, {status_text}{workers_note}.", tally.runs) }</p>
             if tally.runs > 0 {
                 <div class="sweep-sums">
@@ -109,7 +109,7 @@ fn outcome_counts(sweep: &SweepJob) -> Html {
         if sweep.counts.has(SeedVerdict::Undecided) {
             <p>{ "A run is undecided if a limit cut it short or a property wasn't checked. Click its seed to see why." }</p>
         }
-        for (name, why) in sweep.reasons_not_promised() { <p>{ format!("“{name}” isn't guaranteed in this run: {why}.") }</p> }
+        for (name, why) in sweep.reasons_not_promised() { <p>{ format!("“{name}” isn't guaranteed in these runs: {why}.") }</p> }
         </>
     }
 }

@@ -27,7 +27,7 @@ pub fn page(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) ->
                     { tile("Write an algorithm", "Start from an example, run it, and let the checker look for bugs.", html! {
                         <a class="boxed" href={WRITE_FRAGMENT} onclick={on_follow_send(dispatch, WriteMessage::Show)}>{ "Open the editor" }</a>
                     }) }
-                    { tile("Draw a run", "Sketch a diagram or a worksheet, and Orrery works out its timestamps.", html! {
+                    { tile("Draw a run", "Sketch a diagram or a worksheet, and Orrery will compute the timestamps.", html! {
                         <a class="boxed" href={draw.query()} onclick={on_follow_send(dispatch, Input::Go(draw.clone()))}>{ "Start drawing" }</a>
                     }) }
                     { tile("Open a log or a saved run", "Drop one file, or one file per process, anywhere on this page.",

@@ -56,7 +56,7 @@ pub fn page(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) ->
                     <label hidden={!form.is_personal}><span class="label">{ "Student IDs for printing, one per line" }</span>
                         <textarea class="field mono" rows="3" spellcheck="false" value={form.students.clone()} oninput={on_students} /></label>
                     { conventions(form.conventions, &send.reform(SheetMessage::Conventions)) }
-                    <h2>{ format!("Problems: {} of up to {MAX_PROBLEMS}", form.kinds.len()) }</h2>
+                    <h2>{ format!("Problems: {} (maximum {MAX_PROBLEMS})", form.kinds.len()) }</h2>
                     <ul class="rows">{ for KINDS.iter().map(kind_row) }</ul>
                 </div>
                 { output(form, link, dispatch) }
@@ -100,18 +100,19 @@ fn conventions(now: Conventions, on_change: &Callback<Conventions>) -> Html {
         }),
         row("Initial value", numbers(0, 9), now.initial.into(), |new, index| new.initial = index as u8),
         row("Increment", numbers(1, 9), usize::from(now.increment) - 1, |new, index| new.increment = index as u8 + 1),
-        row("Order of entries", orders, now.is_reversed.into(), |new, index| new.is_reversed = index == 1),
+        row("Order of vector entries", orders, now.is_reversed.into(), |new, index| new.is_reversed = index == 1),
     ];
-    html! { <details><summary>{ "Conventions for timestamps" }</summary><ul class="rows">{ for rows }</ul></details> }
+    html! { <details><summary>{ "Timestamp conventions" }</summary><ul class="rows">{ for rows }</ul></details> }
 }
 
 /// The versions to print, or a sentence about why there are none.
 fn printed_versions(form: &SheetForm) -> Result<Vec<Sheet>, String> {
     match form.versions() {
         Ok(versions) if versions.len() * form.kinds.len() <= MAX_PRINTED_PROBLEMS => Ok(versions),
-        Ok(_) => {
-            Err(format!("To print more than {MAX_PRINTED_PROBLEMS} problems, split the list or use “orrery practice.”"))
-        }
+        Ok(_) => Err(format!(
+            "To print more than {MAX_PRINTED_PROBLEMS} problems, split the student IDs into batches or run \
+             “orrery practice.”"
+        )),
         Err(_) if form.students.trim().is_empty() => {
             Err("The link asks each student for an ID. To print the sheets, enter the student IDs.".to_owned())
         }
@@ -196,7 +197,7 @@ pub fn student_page(session: &Session, dispatch: &Callback<Input>) -> Html {
             { heading(&homework.lesson.title, "", html! {}) }
             <form class="student-form" {onsubmit}>
                 <p>{ "Each student gets a different version of this homework. Enter the student ID that your teacher \
-                     uses for you. To continue later, enter the same ID in this browser." }</p>
+                     has on file for you. To continue later, enter the same ID in this browser." }</p>
                 <label><span class="label">{ "Student ID" }</span>
                     <input ref={field} class="field" type="text" maxlength={MAX_ID_CHARS.to_string()} autocapitalize="off" spellcheck="false" /></label>
                 <p><button type="submit" class="boxed">{ "Start the homework" }</button></p>

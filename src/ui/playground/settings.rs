@@ -60,7 +60,7 @@ fn status(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let Some(property) = violated_property(shown) else {
         if let Some(assumed) = broken_assumption(shown) {
             let title = "No property has been violated so far, but the algorithm isn’t designed for these conditions.";
-            return html! { <p class="play-status is-unmet" {title}>{ format!("Assumption “{assumed}” is broken") }</p> };
+            return html! { <p class="play-status is-unmet" {title}>{ format!("Assumption “{assumed}” doesn’t hold") }</p> };
         }
         let has_properties = !world.algorithm().properties().is_empty();
         return html! { if has_properties { <p class="play-status">{ sized_icon(GlyphKind::IconTick, 16, "") }{ "No violations" }</p> } };

@@ -70,7 +70,7 @@ pub fn task_notes(view: &ProblemView<'_>, dispatch: &Callback<Input>) -> Html {
             <p><b>{ "Conventions. " }</b>{ problem.conventions.clone() }</p>
             if view.state.opened_run.is_some() {
                 <details>
-                    <summary>{ "The solution in words" }</summary>
+                    <summary>{ "Written solution" }</summary>
                     for step in &problem.steps { <p>{ step.text.clone() }</p> }
                     for (index, run) in (0..).zip(&problem.runs).skip(1) {
                         <button type="button" class="boxed" onclick={on_click_send(dispatch, ProblemMessage::OpenRun(index))}>{ run.label.clone() }</button>

@@ -98,7 +98,7 @@ fn side_panel(view: &ProblemView<'_>, beat: &BeatView, dispatch: &Callback<Input
     let notes = beat.remark.iter().chain(beat.hint.iter().flatten()).filter(|_| walk.is_none());
     let mut offers = Vec::new();
     if let Some(mistake) = view.state.misconception().filter(|_| walk.is_none()) {
-        let steps = (!mistake.steps.is_empty()).then_some("Step through your rule");
+        let steps = (!mistake.steps.is_empty()).then_some("Step through your mistake");
         let label = steps.or(mistake.run.as_ref().map(|run| run.label.as_str()));
         offers.extend(label.map(|label| (label, ProblemMessage::ShowMistake)));
     }

@@ -75,7 +75,7 @@ fn text_field(label: String, value: &str, on_type: Callback<String>) -> Html {
 fn change_fields(form: &ChangeForm, notes: &[String], edit: &Callback<ChangeEdit>) -> Html {
     let kinds = [
         (ChangeKind::Algorithm, "Another algorithm", true),
-        (ChangeKind::Parameter, "A changed parameter", !form.parameters().is_empty()),
+        (ChangeKind::Parameter, "A different parameter value", !form.parameters().is_empty()),
         (ChangeKind::Rule, "A disabled rule", !form.rules().is_empty()),
     ];
     html! {

@@ -38,7 +38,7 @@ fn events() -> Vec<Entry> {
         (
             Symbol::ThisStep,
             "Yellow",
-            "Yellow highlights the current event, the messages that it receives and sends, and the cells that changed.",
+            "Yellow marks the current event, its incoming and outgoing messages, and the cells that changed.",
         ),
         (
             glyph(GlyphKind::Star, Tone::Hue(Hue::Green)),
@@ -65,13 +65,13 @@ fn faults() -> Vec<Entry> {
             "The process crashes. Its lane is dotted while it is down.",
         ),
         (glyph(GlyphKind::Recover, Tone::Hue(Hue::Green)), "Recovery", "The process restarts after a crash."),
-        (glyph(GlyphKind::Pause, Tone::Hue(Hue::Amber)), "Pause", "The process stops, but it keeps its state."),
-        (glyph(GlyphKind::Resume, Tone::Hue(Hue::Amber)), "End of a pause", "The process continues."),
+        (glyph(GlyphKind::Pause, Tone::Hue(Hue::Amber)), "Pause", "The process is paused, but it keeps its state."),
+        (glyph(GlyphKind::Resume, Tone::Hue(Hue::Amber)), "End of a pause", "The process resumes."),
         (glyph(GlyphKind::Slow, Tone::Hue(Hue::Amber)), "Change of speed", "The process slows down or speeds up."),
         (
             glyph(GlyphKind::Change, Tone::Hue(Hue::Amber)),
             "Gold diamond",
-            "The process's clock changes, or it starts or stops omitting messages.",
+            "The process starts or stops omitting messages, or its clock changes.",
         ),
         (
             glyph(GlyphKind::Bolt, Tone::Hue(Hue::Red)),

@@ -112,7 +112,7 @@ pub fn warning(session: &Session, dispatch: &Callback<Input>) -> Html {
             <p>{ icon(GlyphKind::IconLock) }<span>{ text }</span></p>
             <div class="work-buttons">
                 { button(dispatch, WorkMessage::Export, "Export everything") }
-                { button(dispatch, WorkMessage::Show, "Show your work") }
+                { button(dispatch, WorkMessage::Show, "Go to your work") }
                 { button(&close, WorkMessage::DismissWarning, "Close") }
             </div>
         </div>

@@ -30,7 +30,7 @@ pub fn controls(shown: &Shown, dispatch: &Callback<Input>) -> Html {
         <div class="script-scenarios">
             if !scenarios.is_empty() { { picker(&scenarios, current.as_ref(), dispatch) } }
             if current.is_some_and(|scenario| !scenario.questions.is_empty()) {
-                <button type="button" class="boxed" onclick={on_click_send(dispatch, Input::Scenario(ScenarioMessage::Ask))}>{ "Ask its question" }</button>
+                <button type="button" class="boxed" onclick={on_click_send(dispatch, Input::Scenario(ScenarioMessage::Ask))}>{ "Try the questions" }</button>
             }
             if !rules.is_empty() {
                 <div role="group" aria-label="Rules"><span>{ "Rules" }</span>{ for rules.iter().map(rule_switch) }</div>

@@ -26,7 +26,8 @@ pub struct Symmetry {
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum SymmetryError {
     #[error(
-        "symmetry: the processes aren't interchangeable because {0} or the available requests depend on process names"
+        "symmetry: the processes aren't interchangeable because {0} distinguishes them by name or they accept \
+         different requests"
     )]
     Names(&'static str),
     #[error(

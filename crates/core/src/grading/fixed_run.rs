@@ -102,7 +102,7 @@ impl FixedRun {
                 ScriptEntryStatus::Refused { refusal, .. } => refusal.to_string(),
                 ScriptEntryStatus::Waiting if world.is_over() => "the run ends before that entry is due".to_owned(),
                 ScriptEntryStatus::Waiting => {
-                    "the run takes too many steps before that entry is due, so use longer timers".to_owned()
+                    "the run takes too many steps before that entry is due; try longer timers".to_owned()
                 }
             };
             return StageOutcome::failed(format!("“{entry}” never happens"), &why, Some(run));
@@ -115,7 +115,7 @@ impl FixedRun {
                                    process to another counts toward the limit";
                 StageOutcome::failed(format!("the run sends {sent}, but the limit is {most}"), explanation, Some(run))
             }
-            Some(_) => StageOutcome::passed(format!("every property held, with {sent}")),
+            Some(_) => StageOutcome::passed(format!("every property held, and the run sent {sent}")),
             None => StageOutcome::passed("every property held".to_owned()),
         }
     }

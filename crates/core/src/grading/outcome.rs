@@ -84,8 +84,8 @@ impl StageOutcome {
     }
 
     pub(super) fn without_requests() -> StageOutcome {
-        let advice = "The stage tested nothing because no request's “when” condition came true. Check whether the \
-                      assignment waits for an indication that the program never produces";
+        let advice = "The stage tested nothing because no request's “when” condition became true. Check whether \
+                      the assignment waits for an indication that the program never produces";
         StageOutcome::failed("undecided: no request was ever made".to_owned(), advice, None)
     }
 

@@ -88,7 +88,7 @@ impl Replay {
         let outcome = run.outcome();
         let mut sentence = match outcome.failure {
             Some(_) => format!("This run still fails. {}", outcome.sentence()),
-            None => "This run no longer fails, but it's only one run. Check all stages to try the others.".to_owned(),
+            None => "This run no longer fails, but other runs might. Check all stages to find out.".to_owned(),
         };
         if skipped > 0 {
             sentence += &format!(" The replay skipped {} that no longer applied.", counted(skipped.into(), "step"));

@@ -55,15 +55,17 @@ fn read_stage(teacher: &Definition, declaration: &StageDeclaration) -> Result<St
             ["expect", "at", "most", count, "message" | "messages"] if max_messages.is_none() => {
                 max_messages = Some(integer(count).map_err(|_| expected(line, "a number of messages"))?);
             }
-            _ if script.len() == MAX_SCRIPT_ENTRIES => return Err(expected(line, "at most 100 entries in a script")),
+            _ if script.len() == MAX_SCRIPT_ENTRIES => {
+                return Err(expected(line, "the end of the script; a script can have at most 100 entries"));
+            }
             [word, ..]
                 if word.starts_with(|first: char| first.is_ascii_digit()) || SCENARIO_KEYWORDS.contains(&word) =>
             {
                 script.push(statement);
             }
             _ => {
-                let wanted = "an entry such as “1 ms crash A”, one “search 50000 states”, one “expect at most 9 \
-                              messages”, or an “assumes” line";
+                let wanted = "an “assumes” line or an entry such as “1 ms crash A”; a stage can also have one line \
+                              such as “search 50000 states” or “expect at most 9 messages”";
                 return Err(expected(line, wanted));
             }
         }
@@ -80,13 +82,13 @@ fn read_stage(teacher: &Definition, declaration: &StageDeclaration) -> Result<St
             format!("Searches up to {states}. {assumptions}")
         }
         Some(_) if !plan.script.iter().all(|entry| Act::of(&entry.act).is_request()) => {
-            return Err(expected(line, "only requests in a scripted “search” stage; move faults to another stage"));
+            return Err(expected(line, "a script with only requests; move the faults to a stage without “search”"));
         }
         Some(_) if declaration.has_own_faults || script.iter().any(is_fault) => {
-            return Err(expected(line, "a scripted “search” stage without faults; move them to another stage"));
+            return Err(expected(line, "a stage without faults; a “search” stage with a script can't have any"));
         }
         Some(_) if declaration.assumptions.timing == Some(Synchrony::Synchronous) => {
-            let wanted = "a scripted “search” stage that isn't “synchronous”; remove the script or the “search” line";
+            let wanted = "a stage that isn't “synchronous”; to keep that assumption, remove the script or “search”";
             return Err(expected(line, wanted));
         }
         Some(_) => {

@@ -309,14 +309,14 @@ impl Checker<'_> {
             return format!("{described}: no order of the operations up to this point explains all of their results.");
         };
         if probe.has_fitted || probe.rejecting_states.is_empty() {
-            return format!("{described}: every order that explains this result contradicts an earlier one.");
+            return format!("{described}: every order that explains this result contradicts an earlier result.");
         }
         let states = probe
             .rejecting_states
             .iter()
             .take(MAX_PROBED_STATES - 1)
             .map(|state| self.indexed.describe_state(self.states.get(*state), &self.history.clients));
-        let more = if probe.rejecting_states.len() == MAX_PROBED_STATES { " or other values" } else { "" };
+        let more = if probe.rejecting_states.len() == MAX_PROBED_STATES { " (list truncated)" } else { "" };
         let states = states.collect::<Vec<_>>().join(" or ");
         format!(
             "{described}: between its call and its return, the {} could only be {states}{more}.",

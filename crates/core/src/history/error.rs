@@ -47,6 +47,6 @@ pub enum HistoryError {
 fn skipped_suffix(entries: u32) -> String {
     match entries {
         0 => String::new(),
-        entries => format!(", only {} of another kind", counted(entries as usize, "entry", "entries")),
+        entries => format!(" (skipped {})", counted(entries as usize, "unrelated entry", "unrelated entries")),
     }
 }

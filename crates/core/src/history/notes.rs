@@ -28,7 +28,7 @@ pub fn nil_read_note(history: &History, model: SequentialSpec, refusal: &Inconsi
         && matches!(operation.outcome, OperationOutcome::Ok(None | Some(Datum::Nil)));
     (is_register && reads_nil).then_some(
         "Knossos accepts any read of nil, but Orrery treats nil as a value. If nil means that the result is unknown, \
-         log the read as info.",
+         log the read with the type “info”.",
     )
 }
 

@@ -106,13 +106,13 @@ pub const PRESETS: &[NetworkPreset] = &[
     NetworkPreset {
         id: "continents",
         name: "Continents",
-        numbers: "at least 40 ms, plus 20 ms on average",
+        numbers: "40 ms plus a random delay averaging 20 ms",
         network: network(DelayDistribution::Exponential { min: 40 * MILLISECOND, mean: 20 * MILLISECOND }, 0, 0, false),
     },
     NetworkPreset {
         id: "bad-wifi",
         name: "Bad Wi-Fi",
-        numbers: "at least 3 ms, plus 15 ms on average; 10% lost, 2% duplicated",
+        numbers: "3 ms plus a random delay averaging 15 ms; 10% lost, 2% duplicated",
         network: network(
             DelayDistribution::Exponential { min: 3 * MILLISECOND, mean: 15 * MILLISECOND },
             100,
@@ -134,22 +134,22 @@ pub const PRESETS: &[NetworkPreset] = &[
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum NetworkError {
-    #[error("network: {what} must be at most 1000 per thousand messages, not {given}")]
+    #[error("network: {what} must be at most 1000 (which means 100%), not {given}")]
     Share { what: &'static str, given: u16 },
     #[error("network: a delay of {micros} µs exceeds the limit of one hour")]
     TooSlow { micros: u64 },
     #[error("network: the minimum delay ({min} µs) exceeds the maximum delay ({max} µs)")]
     Backwards { min: u64, max: u64 },
-    #[error("network: {what} must be from 1 to 1000 (in hundredths), not {given}")]
+    #[error("network: {what} is in hundredths and must be from 1 to 1000, not {given}")]
     Shape { what: &'static str, given: u16 },
     #[error("network: a link can carry at most {MAX_BANDWIDTH} messages per second, not {given}")]
     Bandwidth { given: u32 },
     #[error(
-        "network: a flapping link needs a period from 1 ms to one hour and a phase within that period, not {period} \
-             and {phase} µs"
+        "network: a flapping link needs a period from 1 ms to one hour and a phase within that period, but the period \
+         is {period} µs and the phase is {phase} µs"
     )]
     Period { period: u64, phase: u64 },
-    #[error("network: a flapping link must be down for 1 to 999 thousandths of its period, not {given}")]
+    #[error("network: “down” is in thousandths of the flapping period and must be from 1 to 999, not {given}")]
     Down { given: u16 },
 }
 

@@ -16,8 +16,8 @@ pub fn parse_assertion(cursor: &mut Cursor<'_, '_>) -> ParseResult<StatementKind
     let condition = cursor.parse_expr()?;
     // A string or a list that isn't empty counts as true, so these would hold whatever the values in them are.
     let instead = match condition.kind {
-        ExprKind::List(_) => Some("write assert x > 0, \"message\" without parentheses"),
-        ExprKind::Text(_) => Some("write the condition without quotes, as in assert x > 0, \"message\""),
+        ExprKind::List(_) => Some("remove the parentheses, as in: assert x > 0, \"message\""),
+        ExprKind::Text(_) => Some("remove the quotes, as in: assert x > 0, \"message\""),
         ExprKind::Comprehension(_) if is_in_parentheses => Some("write all(… for …) or any(… for …)"),
         _ => None,
     };

@@ -55,7 +55,7 @@ impl Checker<'_> {
         let (values, builtins_only) = (self.declared.value_names(role), Declarations::default());
         self.check_unique(values.clone());
         for name in values {
-            let as_word = self.program.symbol_names.contains(&name.name).then_some("a possible value of a variable");
+            let as_word = self.program.symbol_names.contains(&name.name).then_some("an enumeration value");
             if let Some(what) = builtins_only.existing_meaning(None, &name.name).or(as_word) {
                 self.report(name.location, ErrorKind::NameTaken { name: name.name.clone(), what });
             }
@@ -95,7 +95,8 @@ impl Checker<'_> {
         let program = self.program;
         let words = program.symbol_names.iter().map(String::as_str);
         for (name, _) in &program.role_styles {
-            self.check_known(name, "word", words.clone().chain(program.roles.iter().map(|role| &*role.name.name)));
+            let known = words.clone().chain(program.roles.iter().map(|role| &*role.name.name));
+            self.check_known(name, "role or enumeration value", known);
         }
         for look in &program.message_looks {
             for name in [&look.message].into_iter().chain(&look.like) {
@@ -120,7 +121,7 @@ impl Checker<'_> {
             if group.name != ALL_PROCESSES
                 && position_of(program.roles.iter().map(|it| &it.name), &group.name).is_none()
             {
-                let wanted = "a range such as 1..9, a role, or “processes”".to_owned();
+                let wanted = "a role, “processes”, or a range such as 1..9".to_owned();
                 self.report(group.location, ErrorKind::Missing { wanted });
             }
         }
@@ -142,11 +143,11 @@ impl Checker<'_> {
                 _ => is_in_order && request.groups.len() == formals.len() && request.groups.iter().all(Option::is_none),
             };
             if !fits {
-                let wanted = format!(
-                    "“{name}({})”; the arguments of a client operation are numbers, in this order",
+                let message = format!(
+                    "this client operation must have the form “{name}({})”, and any arguments must be numbers",
                     formals.join(", ")
                 );
-                self.report(request.name.location, ErrorKind::Missing { wanted });
+                self.report(request.name.location, ErrorKind::custom(&message));
             }
         }
         if !has_operation {
@@ -161,10 +162,10 @@ impl Checker<'_> {
             let share_a_process = |owner| is_visible(owner, handler.owner) || is_visible(handler.owner, owner);
             let first = handlers.iter().find(|first| first.event == handler.event && share_a_process(first.owner));
             if let Some(first) = first.filter(|first| (first.key_count > 0) != (handler.key_count > 0)) {
-                let kind = if first.key_count > 0 { "with" } else { "without" };
-                let wanted =
-                    format!("a timer {kind} a key; it must match the handler on line {}", first.code.location.line);
-                self.report(handler.code.location, ErrorKind::Missing { wanted });
+                let (takes, must) = if first.key_count > 0 { ("takes", "must") } else { ("doesn't take", "can't") };
+                let line = first.code.location.line;
+                let message = format!("the handler on line {line} {takes} a key, so this one {must} take one");
+                self.report(handler.code.location, ErrorKind::custom(&message));
             }
         }
     }
@@ -175,11 +176,8 @@ impl Checker<'_> {
         if !(MIN_PROCESSES..=MAX_PROCESSES).contains(&count) {
             self.report(last.name.location, ErrorKind::InvalidProcessCount);
         } else if stated != 0 && stated != count {
-            let wanted = format!(
-                "a total of {stated} processes; the “run” line says {stated}, but the roles add up \
-                 to {count}"
-            );
-            self.report(last.name.location, ErrorKind::Missing { wanted });
+            let message = format!("the “run” line specifies {stated} processes, but the roles add up to {count}");
+            self.report(last.name.location, ErrorKind::custom(&message));
         }
     }
 }

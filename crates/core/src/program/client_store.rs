@@ -108,8 +108,8 @@ impl Definition {
             Some(Verb::Scan | Verb::Select) if value_count != 3 => "low, high, rows",
             _ => return Ok(()),
         };
-        let wanted = format!("“{}({formals})”; “clients see” needs these values", name.name);
-        fail(name.location, ErrorKind::Missing { wanted })
+        let message = format!("“clients see” requires this indication to have the form “{}({formals})”", name.name);
+        fail(name.location, ErrorKind::custom(&message))
     }
 
     /// Checks that the store's property is the only one of its kind, and that these indications give it something to
@@ -118,13 +118,13 @@ impl Definition {
         let Some(ClientStore { guarantee, location, .. }) = self.client_store else { return Ok(()) };
         if let Some(own) = self.properties.iter().find(|own| own.name.name == guarantee.property_name()) {
             let Name { name, location } = own.name.clone();
-            return fail(location, ErrorKind::NameTaken { name, what: "the property that “clients see” adds" });
+            return fail(location, ErrorKind::NameTaken { name, what: "defined by “clients see”" });
         }
         let needed = if guarantee == Guarantee::Causal { "read" } else { "commit" };
         if indications.iter().any(|name| name == needed) {
             return Ok(());
         }
-        let wanted = format!("a client that uses the store; report each {needed} with “indicate {needed}”");
-        fail(location, ErrorKind::Missing { wanted })
+        let message = format!("“clients see” has nothing to check; report each {needed} with “indicate {needed}”");
+        fail(location, ErrorKind::custom(&message))
     }
 }

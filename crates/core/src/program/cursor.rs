@@ -116,7 +116,7 @@ impl<'l, 'a> Cursor<'l, 'a> {
 
     /// Skips a type annotation such as `dict[int, str]`. Returns whether it is `time`, the only one with a meaning.
     pub fn skip_annotation(&mut self) -> ParseResult<bool> {
-        let is_time = self.expect_name("a type, such as “int”")?.name == "time";
+        let is_time = self.expect_name("a type (such as “int”)")?.name == "time";
         let mut depth = 0_u32;
         loop {
             match self.peek() {

@@ -91,10 +91,10 @@ impl Declarations {
     /// What a name already means, as text for an error. Returns `None` if the name is free.
     pub fn existing_meaning(&self, role: Owner, name: &str) -> Option<&'static str> {
         Some(match self.resolve_global(role, name) {
-            Some(ExprKind::Variable(Storage::Observer(_))) => "a variable of the observer",
+            Some(ExprKind::Variable(Storage::Observer(_))) => "an observer variable",
             Some(ExprKind::Variable(_)) => "a variable",
             Some(ExprKind::Parameter(_)) => "a parameter",
-            Some(ExprKind::Constant(_)) => "a possible value of a variable",
+            Some(ExprKind::Constant(_)) => "an enumeration value",
             Some(ExprKind::NamedConstant(_)) => "a constant",
             Some(ExprKind::Rule(_)) => "a rule",
             Some(ExprKind::Role(_)) => "a role",

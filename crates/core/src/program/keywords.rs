@@ -355,10 +355,10 @@ pub const ASSUMPTIONS: &[KeywordEntry<Assumption>] = &[
 
 /// Words of Python and other languages that are not in this one, with what to write instead.
 pub const FOREIGN_WORDS: &[KeywordEntry<&'static str>] = &[
-    ("print", "write say \"x is {x}\" to narrate a step"),
+    ("print", "use “say” to describe a step, as in: say \"x is {x}\""),
     ("import", "programs can only use the built-in functions"),
     ("from", "programs can only use the built-in functions"),
-    ("class", "declare a kind of process with “role,” or a kind of value with “record”"),
+    ("class", "use “role” for a type of process or “record” for a data type"),
     ("self", "write the variable's name without “self.”"),
     ("global", "a handler can assign to the variables under “state:” directly"),
     ("nonlocal", "a function can assign to the variables under “state:” directly"),
@@ -366,15 +366,15 @@ pub const FOREIGN_WORDS: &[KeywordEntry<&'static str>] = &[
     ("except", "test for the problem first, as in “if x in known:”"),
     ("raise", "write “assert” followed by the condition that must hold"),
     ("lambda", "a lambda can only follow “key=”; otherwise, define a function with “def”"),
-    ("yield", "return a list"),
+    ("yield", "return a list instead"),
     ("await", "put the condition in a separate “when” section"),
     ("async", "each handler runs automatically when its event occurs"),
     ("sleep", "write “busy for 20 ms”, or set a timer with “timer next in 20 ms”"),
     ("set_timer", "set a timer with “timer next in 20 ms”, and handle it with “on timer next:”"),
     ("start_timer", "set a timer with “timer next in 20 ms”, and handle it with “on timer next:”"),
-    ("with", "write the statements directly"),
-    ("match", "write “if” and “elif”"),
-    ("switch", "write “if” and “elif”"),
+    ("with", "remove this line and unindent its body"),
+    ("match", "use “if” and “elif”"),
+    ("switch", "use “if” and “elif”"),
     ("let", "just write “x = 1”"),
     ("var", "just write “x = 1”"),
     ("const", "declare constants outside the handlers, as in “const LIMIT = 3”"),
@@ -396,7 +396,7 @@ pub const FOREIGN_WORDS: &[KeywordEntry<&'static str>] = &[
     ("nil", "write None"),
     ("dict", "write {} for an empty map"),
     ("tuple", "write (a, b)"),
-    ("str", "to display a value, put it in braces in a statement such as say \"x is {x}\""),
+    ("str", "to display a value, put it in braces, as in: say \"x is {x}\""),
     ("int", "all numbers are integers"),
     ("float", "all numbers are integers"),
     ("is", "write =="),
@@ -417,7 +417,7 @@ pub const FOREIGN_FUNCTIONS: &[KeywordEntry<&'static str>] = &[
     ("map", "write [f(x) for x in …]"),
     ("frozenset", "write set(x)"),
     ("deque", "use a list"),
-    ("defaultdict", "write {} and read it with x.get(key, default)"),
+    ("defaultdict", "use a plain map, and read from it with x.get(key, default)"),
 ];
 
 /// What to write instead of a word of another language.

@@ -50,8 +50,31 @@ fn did_you_mean(suggestion: Option<&String>) -> String {
     suggestion.map_or_else(String::new, |suggestion| format!("; did you mean “{suggestion}”?"))
 }
 
+impl ErrorKind {
+    /// An error with this complete message. A released enum can't gain a variant, so the message is stored as advice
+    /// with nothing before it.
+    pub(crate) fn custom(message: &str) -> ErrorKind {
+        ErrorKind::Missing { wanted: format!("; {message}") }
+    }
+}
+
+/// Says that a name is unknown. `of` is the kind of thing, or a complete message with “…” in place of the name.
+fn unknown_name(of: &str, name: &str) -> String {
+    if of.contains('…') { of.replace('…', name) } else { format!("there is no {of} “{name}”") }
+}
+
+/// Rejects a word that the language doesn't have, or has only in another place.
+fn foreign_word(word: &str, instead: &str) -> String {
+    let is_misplaced = matches!(word, "const" | "gauge" | "lambda" | "with" | "from" | "every" | "message");
+    let problem = if is_misplaced { "can't be used here" } else { "isn't part of this language" };
+    format!("“{word}” {problem}; {instead}")
+}
+
 /// Says that something is expected at a place. Advice that follows a semicolon in `wanted` stays at the end.
 fn expected(wanted: &str, place: &str) -> String {
+    if let Some(message) = wanted.strip_prefix("; ") {
+        return message.to_owned();
+    }
     let (wanted, advice) = wanted.split_at(wanted.find("; ").unwrap_or(wanted.len()));
     format!("expected {wanted} {place}{advice}")
 }
@@ -82,7 +105,7 @@ pub enum ErrorKind {
     ForeignPunct { sign: String, write: &'static str },
     #[error("unterminated string; add a “\"” on the same line")]
     UnclosedQuote,
-    #[error("fractions aren't supported; write an integer, such as 1500 ms for 1.5 s")]
+    #[error("decimals aren't supported; use an integer, such as 1500 ms instead of 1.5 s")]
     Fraction,
     #[error("this number doesn't fit in 64 bits")]
     NumberTooLarge,
@@ -122,7 +145,7 @@ pub enum ErrorKind {
     ElseWithoutIf { word: String },
     #[error("this value is never used; assign it to a variable or delete it")]
     UnusedValue,
-    #[error("“{word}” isn't part of this language; {instead}")]
+    #[error("{}", foreign_word(word, instead))]
     ForeignWord { word: String, instead: &'static str },
     #[error("this code is nested too deeply; move part of it into a variable or a function")]
     NestedTooDeeply,
@@ -144,7 +167,7 @@ pub enum ErrorKind {
     MixedUnits,
     #[error("the default value is out of range")]
     DefaultOutOfRange,
-    #[error("a program must run with 2 to 250 processes")]
+    #[error("the number of processes must be between 2 and 250")]
     InvalidProcessCount,
     #[error("unknown {of} “{phrase}”; expected one of: {known}")]
     UnknownPhrase { phrase: String, of: &'static str, known: String },
@@ -154,21 +177,21 @@ pub enum ErrorKind {
     // Errors of name resolution.
     #[error("“{name}” is already defined on line {line}")]
     DuplicateName { name: String, line: u16 },
-    #[error("there is no {of} “{name}”{}", did_you_mean(near.as_ref()))]
+    #[error("{}{}", unknown_name(of, name), did_you_mean(near.as_ref()))]
     UnknownName { of: &'static str, name: String, near: Option<String> },
     #[error("“{name}” is already {what}; choose a different name")]
     NameTaken { name: String, what: &'static str },
-    #[error("{name} takes {wanted} in parentheses but was given {given}")]
+    #[error("“{name}” takes {wanted} but was given {given}")]
     WrongArity { name: String, wanted: String, given: u16 },
     #[error("“{variable}” can never be “{word}”; expected {known}")]
     WordNotAllowed { variable: String, word: String, known: String },
     #[error("a process can't read another process's variables; only a property can")]
     RemoteVariable,
-    #[error("every process has its own {name}; in a property, write p.{name} for a process p")]
+    #[error("each process has its own “{name}”; specify which process you mean, as in p.{name}")]
     VariableNeedsProcess { name: String },
-    #[error("{name}() refers to a single process, but a property applies to all processes")]
+    #[error("{name}() depends on the current process, but there is no current process here")]
     FunctionNeedsProcess { name: String },
-    #[error("a property applies to all processes, so “{name}” has no meaning here")]
+    #[error("“{name}” can't be used here because there is no current process")]
     NoCurrentProcess { name: String },
     #[error("a variable's initial value can't depend on another variable; set “{name}” in “on start:”")]
     VariableInInitialiser { name: String },
@@ -176,13 +199,13 @@ pub enum ErrorKind {
     ClockInCondition,
     #[error("only the observer and properties can read “{name}”")]
     ObserverOnly { name: String },
-    #[error("{what} isn't allowed here because properties, observers, and “when” conditions can't have side effects")]
+    #[error("{what} isn't allowed here because this code can't have side effects; move it into a handler")]
     EffectNotAllowed { what: String },
     #[error("the observer can only assign to its own variables")]
     ObserverSetsState,
     #[error("“answer” requires a declaration such as “clients see register”")]
     AnswerWithoutClients,
-    #[error("clients need a request named {known}; add a handler with “on request …:”")]
+    #[error("“clients see” requires a request named {known}; add a handler with “on request …:”")]
     NoOperation { known: String },
 
     // Warnings.

@@ -16,13 +16,13 @@ impl SectionParser<'_, '_> {
                 (Ok(Assumption::Failures(failures)), Some(role)) if failures != FailureModel::Omission => {
                     let role = self.program.roles.get_mut(usize::from(role));
                     if role.is_some_and(|role| is_replaced(&mut role.failures, failures)) {
-                        return fail_missing(location, "only one assumption about the failures of this role");
+                        return reject(location, "this role has two failure assumptions; remove one of them");
                     }
                 }
                 (_, Some(_)) => {
-                    let wanted =
-                        "“no failures”, “crash-stop”, or “crash-recovery”; put other assumptions outside the roles";
-                    return fail_missing(location, wanted);
+                    let message = "a role can only assume “no failures”, “crash-stop”, or “crash-recovery”; put other \
+                                   assumptions outside the role";
+                    return reject(location, message);
                 }
                 _ if phrase == "at most" => self.program.max_crashes = Some(parse_crash_limit(cursor)?),
                 (Ok(assumption), None) => self.add_assumption(assumption, location)?,
@@ -34,8 +34,9 @@ impl SectionParser<'_, '_> {
             // The checker would lose the messages of every role, whatever the role says about its failures.
             let omits = self.program.assumptions.failures == Some(FailureModel::Omission);
             if omits && self.program.roles.iter().any(|role| role.failures.is_some()) {
-                let wanted = "either “omission” or assumptions in roles; to lose messages, assume “fair-loss links”";
-                return fail_missing(location, wanted);
+                let message = "“omission” can't be combined with per-role assumptions; to allow message loss, assume \
+                               “fair-loss links”";
+                return reject(location, message);
             }
             if !cursor.eat(",") {
                 return cursor.expect_end();
@@ -52,9 +53,8 @@ impl SectionParser<'_, '_> {
             Assumption::Links(links) => ("links", is_replaced(&mut assumptions.links, links)),
         };
         if replaces && self.program.is_language_2 {
-            let wanted =
-                format!("a different kind of assumption; a program can have only one assumption about {about}");
-            return fail_missing(location, &wanted);
+            let message = format!("the program has two assumptions about {about}; remove one of them");
+            return reject(location, &message);
         }
         if replaces {
             self.program.warnings.push(ProgramWarning::At(location, Concern::ReplacedAssumption { about }));
@@ -63,8 +63,8 @@ impl SectionParser<'_, '_> {
     }
 }
 
-fn fail_missing(location: SourceLocation, wanted: &str) -> ParseResult<()> {
-    fail(location, ErrorKind::Missing { wanted: wanted.to_owned() })
+fn reject(location: SourceLocation, message: &str) -> ParseResult<()> {
+    fail(location, ErrorKind::custom(message))
 }
 
 /// Sets an assumption, and returns whether it had a different value before.
@@ -91,7 +91,7 @@ fn parse_phrase(cursor: &mut Cursor<'_, '_>) -> String {
 fn parse_crash_limit(cursor: &mut Cursor<'_, '_>) -> ParseResult<u8> {
     let location = cursor.location();
     let Ok(count) = u8::try_from(cursor.expect_number()?.0) else {
-        return fail(location, ErrorKind::Missing { wanted: "a number of crashes from 0 to 255".to_owned() });
+        return fail(location, ErrorKind::custom("the number of crashes must be between 0 and 255"));
     };
     if !cursor.eat("crashes") {
         cursor.expect("crash")?;

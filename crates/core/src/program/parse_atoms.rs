@@ -129,7 +129,7 @@ impl Cursor<'_, '_> {
             },
             Token::Punct("{") => return self.parse_set_or_map(),
             Token::Punct(sign @ ("*" | "**")) if self.follows_separator() => {
-                let instead = "write each value, as in “pair[0], pair[1]”, or join lists with “+” and maps with “|”";
+                let instead = "list the values, as in “pair[0], pair[1]”, or combine lists with “+” and maps with “|”";
                 return fail(location, ErrorKind::ForeignWord { word: format!("{sign}…"), instead });
             }
             Token::Punct(_) => {

@@ -18,11 +18,11 @@ pub fn check_arity(name: &Name, given: usize, min: u16, max: u16) -> ParseResult
         return Ok(());
     }
     let wanted = match (min, max) {
-        (0, 0) => "nothing".to_owned(),
-        (1, 1) => "one value".to_owned(),
-        (min, max) if min == max => format!("{min} values"),
-        (min, u16::MAX) => format!("{min} or more values"),
-        (min, max) => format!("{min} to {max} values"),
+        (0, 0) => "no arguments".to_owned(),
+        (1, 1) => "1 argument".to_owned(),
+        (min, max) if min == max => format!("{min} arguments"),
+        (min, u16::MAX) => format!("{min} or more arguments"),
+        (min, max) => format!("{min} to {max} arguments"),
     };
     fail(name.location, ErrorKind::WrongArity { name: name.name.clone(), wanted, given })
 }
@@ -49,7 +49,7 @@ impl Cursor<'_, '_> {
             let argument = match (self.peek(), self.peek_at(1)) {
                 (Some(Token::Name(_)), Some(Token::Punct("="))) => self.parse_keyword_argument()?,
                 _ if positional_count(&arguments) < arguments.len() => {
-                    return self.fail_expected("“name=”; every argument after a keyword argument needs a keyword too");
+                    return self.fail_expected("“name=”; a positional argument can't follow a keyword argument");
                 }
                 _ => self.parse_expr()?,
             };
@@ -108,8 +108,8 @@ impl Cursor<'_, '_> {
         if let Some(kind) = replacement(&object, name, &arguments)? {
             // The object appears twice in the result, so nesting these calls would double its size at each level.
             if self.is_nested() {
-                let wanted = format!("a value; “{}” returns nothing, so call it on a line of its own", name.name);
-                return fail(name.location, ErrorKind::Missing { wanted });
+                let message = format!("“{}” doesn't return a value; call it on its own line", name.name);
+                return fail(name.location, ErrorKind::custom(&message));
             }
             let target = Box::new(to_target(object)?);
             let kind = ExprKind::MutatingMethod(target, MutatingMethod::Replace, vec![Expr { location, kind }]);

@@ -88,7 +88,7 @@ impl SectionParser<'_, '_> {
             let initial = match (cursor.eat("="), allowed_symbols.first()) {
                 (true, _) => parse_declared_value(cursor)?,
                 (false, Some(first)) => Expr { location, kind: ExprKind::Constant(Datum::Symbol(*first)) },
-                (false, None) => return cursor.fail_expected("“= value” or “: word | word”"),
+                (false, None) => return cursor.fail_expected("an initial value (“= 0”) or an enumeration (“: a | b”)"),
             };
             let is_durable = section == VariableSection::Durable;
             let declaration = VariableDeclaration { name, is_durable, allowed_symbols, initial, local_count: 0 };
@@ -160,10 +160,10 @@ impl SectionParser<'_, '_> {
     }
 
     pub fn parse_scenario(&mut self, cursor: &mut Cursor<'_, '_>) -> ParseResult<()> {
-        let id = cursor.expect_name("an id for the scenario")?;
+        let id = cursor.expect_name("a scenario ID")?;
         if !id.name.chars().all(is_id_character) {
-            let wanted = "an id that contains only letters, digits, and hyphens".to_owned();
-            return fail(id.location, ErrorKind::Missing { wanted });
+            let message = "an ID can only contain letters, digits, hyphens, and underscores";
+            return fail(id.location, ErrorKind::custom(message));
         }
         let title = cursor.expect_quoted()?.name;
         let mut without = Vec::new();

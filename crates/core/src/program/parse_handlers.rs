@@ -86,7 +86,7 @@ impl SectionParser<'_, '_> {
 
     /// Parses a handler after `on`.
     pub fn parse_event_handler(&mut self, cursor: &mut Cursor<'_, '_>) -> ParseResult<()> {
-        let name = cursor.expect_name("an event, such as “start” or the name of a message")?;
+        let name = cursor.expect_name("an event (such as “start” or a message name)")?;
         let has_guard = cursor.peek() == Some(Token::Name("when"));
         let is_plain = cursor.peek() == Some(Token::Punct(":")) || has_guard && self.program.is_language_2;
         match (name.name.as_str(), cursor.peek()) {
@@ -143,8 +143,9 @@ impl SectionParser<'_, '_> {
         match requests.get(index) {
             None => push_bounded(requests, signature, cursor.start_location())?,
             Some(first) if !first.has_same_ranges(&signature) => {
-                let wanted = format!("the same argument and range as on line {}", first.name.location.line);
-                return fail(signature.name.location, ErrorKind::Missing { wanted });
+                let line = first.name.location.line;
+                let message = format!("this request's arguments and ranges must match those on line {line}");
+                return fail(signature.name.location, ErrorKind::custom(&message));
             }
             Some(_) => {}
         }

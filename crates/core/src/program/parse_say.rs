@@ -44,7 +44,7 @@ pub fn parse_template(quoted: &Name, values: &mut Vec<Expr>) -> ParseResult<Vec<
         };
         let tokens = lex_fragment(&text[open + 1..close], location_at(open + 1))?;
         if tokens.is_empty() {
-            return fail(location_at(close), ErrorKind::Missing { wanted: "a value between the braces".to_owned() });
+            return fail(location_at(close), ErrorKind::custom("expected a value between the braces"));
         }
         let mut cursor = Cursor::new(&tokens);
         values.push(cursor.parse_expr()?);

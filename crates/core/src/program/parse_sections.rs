@@ -163,8 +163,8 @@ impl<'l, 'a> SectionParser<'l, 'a> {
             "picture" => self.parse_picture(cursor),
             "phases" => self.parse_phases(cursor),
             "assignment" if matches!(cursor.peek(), Some(Token::Name(_))) => {
-                let wanted = "a program, not an assignment; open this file under Teach, or use “orrery grade”";
-                fail(location, ErrorKind::Missing { wanted: wanted.to_owned() })
+                let message = "this file is an assignment, not a program; open it under Teach, or use “orrery grade”";
+                fail(location, ErrorKind::custom(message))
             }
             word @ ("processes" | "nodes") => fail(
                 cursor.location(),
@@ -205,8 +205,10 @@ impl<'l, 'a> SectionParser<'l, 'a> {
                     return fail(location, ErrorKind::DefaultOutOfRange);
                 }
                 if self.program.roles.iter().any(|role| role.count_range.is_some()) {
-                    let wanted = "a fixed number; only one role can have a range".to_owned();
-                    return fail(location, ErrorKind::Missing { wanted });
+                    return fail(
+                        location,
+                        ErrorKind::custom("only one role can have a range; use a fixed number here"),
+                    );
                 }
             }
             count = Some(default);
@@ -261,7 +263,7 @@ impl<'l, 'a> SectionParser<'l, 'a> {
             return fail(location, ErrorKind::ForeignWord { word, instead });
         }
         match nearest_name(&word, SECTION_KEYWORDS.into_iter().chain(SOFT_KEYWORDS)) {
-            Some(near) => fail(location, ErrorKind::UnknownName { of: "part", name: word, near: Some(near) }),
+            Some(near) => fail(location, ErrorKind::UnknownName { of: "keyword", name: word, near: Some(near) }),
             None => fail(location, ErrorKind::UnknownSection { word }),
         }
     }
@@ -326,7 +328,7 @@ impl<'l, 'a> SectionParser<'l, 'a> {
             self.program.client_store = store;
             return cursor.expect_end();
         }
-        let mut name = cursor.expect_name("an object, such as “register”")?;
+        let mut name = cursor.expect_name("an object (such as “register”)")?;
         if cursor.eat("-") {
             name.name = format!("{}-{}", name.name, cursor.expect_name("the rest of the object's name")?.name);
         }
@@ -336,8 +338,10 @@ impl<'l, 'a> SectionParser<'l, 'a> {
         };
         let initial = if cursor.eat("=") { Some(cursor.expect_number()?.0) } else { None };
         if initial.is_some() && object == ObjectKind::Kv {
-            let wanted = "“kv” without an initial value; every key starts as None".to_owned();
-            return fail(name.location, ErrorKind::Missing { wanted });
+            return fail(
+                name.location,
+                ErrorKind::custom("“kv” can't have an initial value; every key starts as None"),
+            );
         }
         self.program.client_object = Some((object, initial, location));
         cursor.expect_end()

@@ -25,7 +25,7 @@ impl SectionParser<'_, '_> {
 fn parse_column(program: &mut Definition, cursor: &mut Cursor<'_, '_>, owner: Owner) -> ParseResult<()> {
     let (label, is_bare_name) = match cursor.eat_quoted() {
         Some(label) => (label, false),
-        None => (cursor.expect_name("a variable, a word, or a label in quotes")?, true),
+        None => (cursor.expect_name("a variable, an enumeration value, or a quoted label")?, true),
     };
     let mut value = Expr { location: label.location, kind: ExprKind::Name(label.name.clone()) };
     let (mut template, mut style, mut prefix) = (None, None, String::new());
@@ -38,7 +38,7 @@ fn parse_column(program: &mut Definition, cursor: &mut Cursor<'_, '_>, owner: Ow
         value = cursor.parse_expr()?;
     }
     if template.is_none() && cursor.eat("as") {
-        let Name { name: phrase, location } = cursor.expect_name("a style, such as “leader” or “queue”")?;
+        let Name { name: phrase, location } = cursor.expect_name("a style (such as “leader” or “queue”)")?;
         if let (true, Ok(style)) = (is_bare_name, look_up(&phrase, ROLE_STYLES)) {
             return push_bounded(&mut program.role_styles, (label, style), location);
         }
@@ -81,7 +81,7 @@ fn parse_message_look(program: &mut Definition, cursor: &mut Cursor<'_, '_>) -> 
         }
     }
     if cursor.eat("as") {
-        let Name { name: phrase, location } = cursor.expect_name("a style, such as “reply”")?;
+        let Name { name: phrase, location } = cursor.expect_name("a style (such as “reply”)")?;
         style = look_up(&phrase, MESSAGE_STYLES).ok();
         if style.is_none() {
             return fail(location, ErrorKind::UnknownPhrase { phrase, of: "style", known: join_names(MESSAGE_STYLES) });

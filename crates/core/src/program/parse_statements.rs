@@ -223,7 +223,7 @@ fn parse_keyword_statement(word: &str, cursor: &mut Cursor<'_, '_>) -> Option<Pa
         "draw" if next_is_name && cursor.peek_at(2) == Some(Token::Punct("(")) => parse_draw,
         "del" if next_is_name => parse_delete,
         "indicate" => |cursor| {
-            let name = cursor.expect_name("a name, such as “decide”")?;
+            let name = cursor.expect_name("a name (such as “decide”)")?;
             let fields = if cursor.eat("(") { cursor.parse_arguments()? } else { Vec::new() };
             Ok(StatementKind::Indicate { name, kind: 0, fields })
         },
@@ -257,7 +257,7 @@ fn parse_send(cursor: &mut Cursor<'_, '_>) -> ParseResult<StatementKind> {
 fn parse_set_timer(cursor: &mut Cursor<'_, '_>) -> ParseResult<StatementKind> {
     let timer = parse_timer_reference(cursor)?;
     if cursor.peek() == Some(Token::Name("every")) {
-        let instead = "write “in”, and set the timer again in its handler";
+        let instead = "to repeat a timer, set it with “in”, then set it again in its handler";
         return fail(cursor.location(), ErrorKind::ForeignWord { word: "every".to_owned(), instead });
     }
     cursor.expect("in")?;
@@ -305,7 +305,7 @@ fn parse_measure(
 fn parse_delete(cursor: &mut Cursor<'_, '_>) -> ParseResult<StatementKind> {
     let Expr { location, kind } = cursor.parse_expr()?;
     let ExprKind::Index(object, key) = kind else {
-        return fail(location, ErrorKind::Missing { wanted: "an entry to delete; write “del x[key]”".to_owned() });
+        return fail(location, ErrorKind::custom("“del” can only delete an entry, as in “del x[key]”"));
     };
     let kind = ExprKind::MutatingMethod(Box::new(to_target(*object)?), MutatingMethod::Pop, vec![*key]);
     Ok(StatementKind::Call(Expr { location, kind }))

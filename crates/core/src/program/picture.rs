@@ -122,10 +122,11 @@ fn fail_missing<T>(location: SourceLocation, wanted: &str) -> ParseResult<T> {
 
 impl SectionParser<'_, '_> {
     pub(super) fn parse_picture(&mut self, cursor: &mut Cursor<'_, '_>) -> ParseResult<()> {
-        let kind = meaning_of(&cursor.expect_name("the kind of picture, such as “grid”")?, "kind of picture", KINDS)?;
+        let kind = meaning_of(&cursor.expect_name("a picture type (such as “grid”)")?, "picture type", KINDS)?;
         let title = cursor.expect_quoted()?;
         if title.name.trim().is_empty() || title.name.chars().count() > MAX_TITLE_CHARS {
-            return fail_missing(title.location, &format!("a title of 1 to {MAX_TITLE_CHARS} characters"));
+            let message = format!("the title must be 1 to {MAX_TITLE_CHARS} characters long");
+            return fail(title.location, ErrorKind::custom(&message));
         }
         let code = self.parse_body(cursor, Vec::new(), None)?;
         match self.program.picture.replace(PictureDeclaration { kind, title: title.name, code }) {
@@ -140,12 +141,12 @@ impl SectionParser<'_, '_> {
 
 /// Parses what follows `draw`.
 pub fn parse_draw(cursor: &mut Cursor<'_, '_>) -> ParseResult<StatementKind> {
-    let name = cursor.expect_name("a part of the picture, such as “cell”")?;
+    let name = cursor.expect_name("something to draw (such as “cell”)")?;
     cursor.expect("(")?;
     let arguments = cursor.parse_arguments()?;
     let mut draw = DrawStatement { name, form: Form::Caption, arguments, style: PartStyle::Plain, meaning: None };
     if cursor.eat("as") {
-        draw.style = meaning_of(&cursor.expect_name("a style, such as “active”")?, "style", STYLES)?;
+        draw.style = meaning_of(&cursor.expect_name("a style (such as “active”)")?, "style", STYLES)?;
         draw.meaning = cursor.eat_quoted().map(|Name { name, location }| Expr { location, kind: ExprKind::Text(name) });
     }
     Ok(StatementKind::Draw(Box::new(draw)))
@@ -169,9 +170,9 @@ impl Scope<'_> {
     pub(super) fn resolve_draw_statement(&mut self, draw: &mut DrawStatement) -> ParseResult<()> {
         let Some(picture) = self.declared.program.picture.as_ref().filter(|_| self.region == CodeRegion::Picture)
         else {
-            return fail_missing(self.location, "another statement; move “draw” into the “picture” section");
+            return fail(self.location, ErrorKind::custom("“draw” can only be used in the “picture” section"));
         };
-        draw.form = meaning_of(&draw.name, "part for this kind of picture", Form::all_in(picture.kind))?;
+        draw.form = meaning_of(&draw.name, "picture element", Form::all_in(picture.kind))?;
         let (fewest, most) = draw.form.arity();
         check_arity(&draw.name, draw.arguments.len(), fewest, most)?;
         for (position, argument) in draw.arguments.iter_mut().chain(&mut draw.meaning).enumerate() {
@@ -204,8 +205,9 @@ impl<'p> Interpreter<'p, '_> {
         self.picture = Some(Box::new(StatePicture::new(declaration.kind, "")));
         let error = self.run_body(&declaration.code, &[]).err();
         let mut picture = *self.picture.take()?;
-        picture.data.failure =
-            error.map(|error| format!("The picture stops at line {}: {}", error.location.line, error.problem));
+        picture.data.failure = error.map(|error| {
+            format!("The picture is incomplete because of an error on line {}: {}", error.location.line, error.problem)
+        });
         picture.data.work = self.work();
         Some(picture)
     }

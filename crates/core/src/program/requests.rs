@@ -41,9 +41,9 @@ pub fn parse_signature(cursor: &mut Cursor<'_, '_>, name: Name) -> ParseResult<(
         _ => {
             let Some(max) = Argument::share_number(&mut arguments).filter(|_| locals.len() <= MAX_REQUEST_ARGUMENTS)
             else {
-                let wanted = "fewer arguments or smaller ranges; a request can have up to 4 arguments and about 4 \
-                              billion combinations of values";
-                return fail(name.location, ErrorKind::Missing { wanted: wanted.to_owned() });
+                let message = "a request is limited to 4 arguments and about 4 billion combinations of values; use \
+                               fewer arguments or smaller ranges";
+                return fail(name.location, ErrorKind::custom(message));
             };
             Some((locals.iter().map(|local| local.name.as_str()).collect::<Vec<_>>().join(", "), 0, max))
         }

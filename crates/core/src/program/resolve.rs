@@ -246,7 +246,7 @@ impl Resolver<'_> {
             let name =
                 self.declared.program.functions.get(usize::from(function)).map_or("", |it| it.name.name.as_str());
             let problem = if needs.effects && region != CodeRegion::Handler {
-                ErrorKind::EffectNotAllowed { what: format!("{name}(), which has side effects,") }
+                ErrorKind::EffectNotAllowed { what: format!("{name}()") }
             } else if needs.clock && region == CodeRegion::Condition {
                 ErrorKind::ClockInCondition
             } else if needs.all_processes && !region.sees_all_processes() {

@@ -146,7 +146,7 @@ impl Scope<'_> {
             (Storage::Process(_) | Storage::Unresolved, _) => {
                 self.needs.own_process = true;
                 self.location = name.location;
-                self.check_effect_allowed("an assignment")
+                self.check_effect_allowed("this assignment")
             }
         }
     }
@@ -265,14 +265,13 @@ impl Scope<'_> {
         if let (ExprKind::Role(role), true) = (&object.kind, sees_processes) {
             if let Some(group) = program.role(Some(*role)).filter(|role| role.count.is_some()) {
                 let Name { name: group, .. } = &group.name;
-                let wanted = format!(
-                    "one process; {group} is a set, so write something like {group}[1] or “p for p in {group}”"
-                );
-                return fail(object.location, ErrorKind::Missing { wanted });
+                let message =
+                    format!("“{group}” is a set of processes; pick one, as in {group}[1], or use “for p in {group}”");
+                return fail(object.location, ErrorKind::custom(&message));
             }
             if self.declared.variable_named(Some(*role), &name.name).is_none() {
                 let names = program.variables_of(Some(*role)).map(|variable| variable.declaration.name.name.as_str());
-                let (near, of) = (nearest_name(&name.name, names), "variable in that role named");
+                let (near, of) = (nearest_name(&name.name, names), "that role has no variable “…”");
                 return fail(name.location, ErrorKind::UnknownName { of, name: name.name.clone(), near });
             }
         }
@@ -293,13 +292,13 @@ impl Scope<'_> {
         let sees_processes = self.region.sees_all_processes() || self.region == CodeRegion::Function;
         let known = variables.iter().filter(|_| sees_processes).chain(fields).map(String::as_str);
         if fields.is_empty() && !sees_processes {
-            let wanted = format!("a record field; declare a record with a line such as “record Item({name})”");
-            return fail(*location, ErrorKind::Missing { wanted });
+            let message = format!("unknown field “{name}”; declare it in a record, as in “record Item({name})”");
+            return fail(*location, ErrorKind::custom(&message));
         }
         let of = match (sees_processes, fields.is_empty()) {
             (true, true) => "variable",
             (true, false) => "variable or field",
-            (false, _) => "record field named",
+            (false, _) => "no record has a field named “…”",
         };
         fail(*location, ErrorKind::UnknownName { of, name: name.clone(), near: nearest_name(name, known) })
     }

@@ -41,9 +41,7 @@ impl Scope<'_> {
         if name.name == "majority" {
             return match arguments.as_slice() {
                 [Expr { kind: ExprKind::Role(role), .. }] => Ok(ExprKind::MajorityOf(*role)),
-                _ => {
-                    fail(name.location, ErrorKind::Missing { wanted: "one role, as in “majority(Replica)”".to_owned() })
-                }
+                _ => fail(name.location, ErrorKind::custom("“majority” takes one role, as in “majority(Replica)”")),
             };
         }
         let Ok(builtin) = look_up(&name.name, REPLACEABLE_FUNCTIONS) else { return self.fail_unknown_function(name) };
@@ -58,7 +56,8 @@ impl Scope<'_> {
         }
         let program = &self.declared.program;
         if program.functions.iter().any(|function| function.name.name == name) {
-            return fail(location, ErrorKind::UnknownName { of: "shared function", name, near: None });
+            let of = "“…” is defined in a role, so only that role can call it; move it outside the role to share it";
+            return fail(location, ErrorKind::UnknownName { of, name, near: None });
         }
         let functions = program.functions.iter().filter(|function| is_visible(function.owner, self.role));
         let own = functions.map(|function| &function.name).chain(program.records.iter().map(|record| &record.name));
@@ -96,7 +95,7 @@ impl Scope<'_> {
                 (Some(value), _) => value,
                 (None, Some(default)) => self.resolve_default(default, callee.location)?,
                 (None, None) => {
-                    return fail(callee.location, ErrorKind::Missing { wanted: format!("a value for “{name}”") });
+                    return fail(callee.location, ErrorKind::custom(&format!("missing argument “{name}”")));
                 }
             });
         }
@@ -106,8 +105,8 @@ impl Scope<'_> {
     /// Resolves a copy of a default value. One default may not need another, or they could expand without end.
     fn resolve_default(&mut self, mut default: Expr, call: SourceLocation) -> ParseResult<Expr> {
         if std::mem::replace(&mut self.in_default, true) {
-            let wanted = "every argument; a call that is part of a default value can't use defaults itself".to_owned();
-            return fail(call, ErrorKind::Missing { wanted });
+            let message = "a call inside a default value can't rely on other defaults; pass every argument";
+            return fail(call, ErrorKind::custom(message));
         }
         self.resolve_expr(&mut default);
         self.in_default = false;
@@ -129,7 +128,7 @@ impl Scope<'_> {
         draw.is_only_a_delay = self.in_delay;
         self.found.random_reaches_state |= !self.in_delay;
         self.location = draw.name.location;
-        self.check_effect_allowed("a random draw")?;
+        self.check_effect_allowed("generating a random value")?;
         Ok(ExprKind::Draw(draw))
     }
 

@@ -23,7 +23,7 @@ impl Scope<'_> {
             StatementKind::Send { message, kind, fields, to, includes_me } => {
                 let resolved = self.resolve_message(message, fields);
                 self.resolve_receivers(to, includes_me);
-                self.check_effect_allowed("a message")?;
+                self.check_effect_allowed("“send”")?;
                 *kind = resolved?;
                 self.warn_if_unhandled(message, *kind, to);
             }
@@ -40,7 +40,7 @@ impl Scope<'_> {
             }
             StatementKind::Measure { name, keyword, measure, value } => {
                 self.resolve_expr(value);
-                self.check_effect_allowed("a measure")?;
+                self.check_effect_allowed("recording a measure")?;
                 *measure = self.resolve_measure(name, *keyword)?;
             }
             StatementKind::Say { saying, values } => {
@@ -51,7 +51,7 @@ impl Scope<'_> {
             }
             StatementKind::Indicate { name, kind, fields } => {
                 self.resolve_exprs(fields.iter_mut());
-                self.check_effect_allowed("an indication")?;
+                self.check_effect_allowed("“indicate”")?;
                 let indications = &mut self.found.indications;
                 *kind = index_of(indications.iter().map(String::as_str), &name.name).unwrap_or_else(|| {
                     indications.push(name.name.clone());
@@ -68,7 +68,7 @@ impl Scope<'_> {
             }
             StatementKind::Answer(value) => {
                 self.resolve_exprs(value);
-                self.check_effect_allowed("an answer")?;
+                self.check_effect_allowed("“answer”")?;
                 if self.declared.program.client_object.is_none() {
                     return fail(location, ErrorKind::AnswerWithoutClients);
                 }
@@ -138,7 +138,7 @@ impl Scope<'_> {
 
     fn resolve_timer(&mut self, timer: &mut TimerReference) -> ParseResult<()> {
         self.resolve_exprs(&mut timer.key);
-        self.check_effect_allowed("a timer")?;
+        self.check_effect_allowed("setting or canceling a timer")?;
         let Name { name, location } = timer.name.clone();
         let Some((index, has_key)) = self.declared.timer_named(self.role, &name) else {
             let timers = self.declared.program.timers.iter().map(|timer| timer.name.as_str());
@@ -147,14 +147,14 @@ impl Scope<'_> {
             return fail(location, ErrorKind::UnknownName { of: "handler for the timer", name, near });
         };
         timer.index = index;
-        let wanted = match (has_key, &timer.key) {
-            (true, None) => format!("“{name}[key]”; this timer's handler has a key"),
+        let message = match (has_key, &timer.key) {
+            (true, None) => format!("this timer's handler takes a key; write “{name}[key]”"),
             (false, Some(_)) => {
-                format!("a timer without a key; to use keys, write its handler as “on timer {name}[key]:”")
+                format!("this timer's handler doesn't take a key; remove the key, or write “on timer {name}[key]:”")
             }
             _ => return Ok(()),
         };
-        fail(location, ErrorKind::Missing { wanted })
+        fail(location, ErrorKind::custom(&message))
     }
 
     /// The index of a counter or a latency. Its first use declares it.
@@ -163,7 +163,8 @@ impl Scope<'_> {
         match position_of(measures.iter().map(|measure| &measure.name), &name.name) {
             Some(index) if measures[usize::from(index)].keyword == keyword => Ok(index),
             Some(_) => {
-                fail(name.location, ErrorKind::NameTaken { name: name.name.clone(), what: "another kind of measure" })
+                let what = "used for another kind of measure";
+                fail(name.location, ErrorKind::NameTaken { name: name.name.clone(), what })
             }
             None if measures.len() >= MAX_DECLARATIONS => {
                 fail(name.location, ErrorKind::TooLong { most: MAX_DECLARATIONS, of: "measures" })
@@ -186,7 +187,8 @@ impl Scope<'_> {
             }
             None => {
                 let near = nearest_name(name, phases());
-                fail(*location, ErrorKind::UnknownName { of: "“phases” line with", name: name.clone(), near })
+                let of = "“…” isn't listed in any “phases” line";
+                fail(*location, ErrorKind::UnknownName { of, name: name.clone(), near })
             }
         }
     }

@@ -250,8 +250,8 @@ impl<'d> Scope<'d> {
                 ExprKind::Role(_) | ExprKind::BuiltinName(BuiltinName::Majority | BuiltinName::Processes) => true,
                 _ => false,
             };
-            let wanted = "a parameter, a rule, a role, or an earlier constant".to_owned();
-            return if is_constant { Ok(kind) } else { fail(location, ErrorKind::Missing { wanted }) };
+            let message = "a constant can only refer to parameters, rules, roles, and earlier constants";
+            return if is_constant { Ok(kind) } else { fail(location, ErrorKind::custom(message)) };
         }
         self.reads_inbox |= matches!(kind, ExprKind::Inbox);
         match kind {
@@ -292,10 +292,12 @@ impl<'d> Scope<'d> {
             return match self.role {
                 _ if self.region.sees_all_processes() => fail(location, ErrorKind::VariableNeedsProcess { name }),
                 Some(_) => {
-                    fail(location, ErrorKind::UnknownName { of: "variable in this role named", name, near: None })
+                    let of = "“…” belongs to another role, so this role can't use it";
+                    fail(location, ErrorKind::UnknownName { of, name, near: None })
                 }
                 None => {
-                    fail(location, ErrorKind::UnknownName { of: "variable outside the roles named", name, near: None })
+                    let of = "“…” belongs to a role, so it can only be used inside that role";
+                    fail(location, ErrorKind::UnknownName { of, name, near: None })
                 }
             };
         }
@@ -303,7 +305,7 @@ impl<'d> Scope<'d> {
         let near = nearest_name(name, locals.chain(self.declared.names(self.role)));
         match foreign_word_hint(name) {
             Some(instead) => fail(location, ErrorKind::ForeignWord { word: name.to_owned(), instead }),
-            None => fail(location, ErrorKind::UnknownName { of: "variable or word", name: name.to_owned(), near }),
+            None => fail(location, ErrorKind::UnknownName { of: "“…” isn't defined", name: name.to_owned(), near }),
         }
     }
 

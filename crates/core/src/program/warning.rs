@@ -41,7 +41,8 @@ pub enum Concern {
     #[error(transparent)]
     Unused(ErrorKind),
     #[error(
-        "this line changes only “{name}”, which is a copy that is never used again; assign it back to keep the change"
+        "this change is lost because “{name}” is a copy that is never used again; to keep the change, assign the copy \
+         back to the original"
     )]
     ChangesCopy { name: String },
     #[error(
@@ -52,9 +53,7 @@ pub enum Concern {
     GuardedStartup { event: String },
     #[error("this handler never runs, because the one on line {by_line} comes first and has no “when” condition")]
     HiddenHandler { by_line: u16 },
-    #[error(
-        "this replaces the earlier assumption about {about}, because a program can have only one; delete one of them"
-    )]
+    #[error("this assumption about {about} overrides an earlier one; delete one of them")]
     ReplacedAssumption { about: &'static str },
     #[error("{role} has no handler for {message}, so it ignores the message; add “on {message}” to that role")]
     Unhandled { message: String, role: String },
@@ -72,7 +71,7 @@ pub enum Concern {
 
 fn differing_character(name: &str, other: &str) -> String {
     let differing = name.chars().find(|character| !other.contains(*character));
-    differing.map_or(String::new(), |character| format!(" because it has {}", code_point(character)))
+    differing.map_or(String::new(), |character| format!(" because it contains {}", code_point(character)))
 }
 
 /// Warnings about this program, in the order of its text. Of several about one place, only the most specific is kept.

@@ -121,7 +121,7 @@ impl ProgramAlgorithm {
         let ignored = |reason| IgnoredEvent { reason, at: self.rust_location, layer: 0 };
         if state.error.is_some() {
             state.reports.clear();
-            effects.ignored = Some(ignored("a mistake in the program has ended it"));
+            effects.ignored = Some(ignored("an error in the program has stopped this process"));
             return;
         }
         let turn =

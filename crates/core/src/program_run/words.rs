@@ -297,7 +297,7 @@ fn reasons_for_dropping(program: &Definition, role: Owner) -> Vec<(Event, &'stat
         let guards: Vec<&str> = program.handlers_for(role, event).map(|handler| handler.guard_text.as_str()).collect();
         match (guards.as_slice(), program.role(role)) {
             ([], Some(role)) => intern_bounded(&format!("the role {} has no handler for this event", role.name.name)),
-            _ => intern_bounded(&format!("its handler runs only when {}", guards.join(", or when "))),
+            _ => intern_bounded(&format!("the handler runs only when {}", guards.join(", or when "))),
         }
     };
     events.map(|event| (event, reason(event))).collect()

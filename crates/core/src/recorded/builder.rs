@@ -299,7 +299,7 @@ impl RunBuilder {
             let name = |event: &RecordedEvent| self.run.processes[event.process.index()].name.as_str();
             let time = |event: &RecordedEvent| format_duration(event.time.unwrap_or(0).saturating_sub(origin));
             let text = format!(
-                "{} receives a message at {} that {} sends at {}, so their clocks differ by at least {}.",
+                "{} receives a message at {}, but {} doesn't send it until {}, so their clocks differ by at least {}.",
                 name(to),
                 time(to),
                 name(from),

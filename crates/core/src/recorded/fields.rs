@@ -128,7 +128,7 @@ pub(super) fn describe_fields(objects: &[&JsonObject<'_, Value>]) -> String {
 /// Tells the user how to name a field, in the command and in the page.
 pub(super) fn how_to_name(fields: &[Field]) -> String {
     let options: Vec<String> = fields.iter().map(|field| format!("--field {}=NAME", field.documented_name())).collect();
-    format!("use {} (in the app, “Field names”)", options.join(" "))
+    format!("use {} (or “Field names” in the app)", options.join(" "))
 }
 
 /// Size of the sample from which the format of a text is guessed.

@@ -105,7 +105,7 @@ pub fn read_json_lines(sources: &[Source<'_>], choices: &FieldChoices) -> Result
             )),
             2.. if !has_message_ids && !has_clocks => Some(match clock_field {
                 Some(path) => format!(
-                    "No field identifies messages, so no arrows are drawn. The log seems to have vector clocks, so to \
+                    "No field identifies messages, so no arrows are drawn. The log seems to have vector clocks. To \
                      infer the messages from them, {}.",
                     how_to_name(&[Field::Clock]).replace("NAME", &path)
                 ),
@@ -117,7 +117,7 @@ pub fn read_json_lines(sources: &[Source<'_>], choices: &FieldChoices) -> Result
             _ => None,
         };
         if let Some(missing) = missing {
-            builder.add_remark(0, None, format!("{missing} Its fields are: {all_fields}."));
+            builder.add_remark(0, None, format!("{missing} Available fields: {all_fields}."));
         }
     }
     annotations.add_to(&mut builder);
@@ -191,7 +191,7 @@ fn read_times(lines: &mut [EventLine<'_>], namings: &[Naming<'_>], builder: &mut
         let value: String = value_text(&value).chars().take(40).collect();
         let events = counted(unread_count, "event has", "events have");
         let text = format!(
-            "the time “{value}” can't be parsed, so {events} no time. Use a number, or a date like \
+            "the time “{value}” can't be parsed, so {events} no timestamp. Use a number, or a date like \
              2026-03-14T09:26:10Z."
         );
         builder.add_remark(line, None, text);

@@ -110,7 +110,7 @@ pub fn read_run_output(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedEr
         let messages = counted(unmatched_count, "message", "messages");
         let text = format!(
             "Orrery can't identify the send event for {messages} because the receiver already knew about later \
-             events. A run file saved from the app includes every send event."
+             events at the sender. To see every send event, open a run file saved from the app."
         );
         builder.add_remark(0, None, text);
     }

@@ -60,7 +60,8 @@ pub fn read_spans(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError> 
     let ranks = tie_break_ranks(&spans, &parents);
     let retries = find_retries(&spans, &parents);
     if untimed_count > 0 {
-        let text = format!("{} missing a time and can't be drawn.", counted(untimed_count, "span is", "spans are"));
+        let text =
+            format!("{} missing a timestamp and can't be drawn.", counted(untimed_count, "span is", "spans are"));
         builder.add_remark(0, None, text);
     }
     remark_on_ids(&mut builder, &spans, &index_by_id);
@@ -159,7 +160,7 @@ fn remark_on_ids(builder: &mut RunBuilder, spans: &[RequestSpan], index_by_id: &
     let missing_count = spans.iter().flat_map(|span| &span.links).filter(|id| !index_by_id.contains_key(id)).count();
     if missing_count > 0 {
         let links = counted(missing_count, "link", "links");
-        builder.add_remark(0, None, format!("{links} can't be drawn because the linked span isn't in the trace."));
+        builder.add_remark(0, None, format!("{links} pointing outside the trace can't be drawn."));
     }
 }
 

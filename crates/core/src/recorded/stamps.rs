@@ -352,7 +352,7 @@ fn explain_vector(
             .any(|(at, (given, before))| at != own_entry && given != before);
         return match () {
             () if others_changed => {
-                Some("This event doesn't receive a message, so only the process's own entry changes.".to_owned())
+                Some("This isn't a receive event, so only the process's own entry changes.".to_owned())
             }
             () if given[own_entry] == before.previous[own_entry] => {
                 Some(format!("Every event adds 1 to {name}'s own entry."))

@@ -283,7 +283,8 @@ impl DrawingReader {
         );
         let (Some(first), Some(last)) = (first, last) else { return Ok(()) };
         let process = self.event_by_name.get(*first).map(|event| self.builder.run.events[*event as usize].process);
-        let (owner, verb) = process.map_or(("There", "are"), |process| (self.builder.run.name_of(process), "has"));
+        let (owner, verb) =
+            process.map_or(("The events", "are"), |process| (self.builder.run.name_of(process), "only has"));
         Err(match first == last {
             true => format!("There is no {name}. Did you mean {first}?"),
             false => format!("There is no {name}. {owner} {verb} {first} to {last}."),

@@ -33,7 +33,7 @@ pub enum ParseActionError {
              byzantine A is silent, drop A->B #1{requests}"
     )]
     Unknown { given: String, requests: String },
-    #[error("unknown process “{given}”; expected {first} to {last}")]
+    #[error("unknown process “{given}”; expected a process from {first} to {last}")]
     NoProcess { given: String, first: ProcessId, last: ProcessId },
     #[error("“{given}” is missing a process; write “{example}”")]
     MissingProcess { given: String, example: String },

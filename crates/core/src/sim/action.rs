@@ -68,9 +68,9 @@ pub enum Refusal {
     Damaged(MessageId),
     #[error("the group to isolate must include at least one process and exclude at least one")]
     EmptyGroup,
-    #[error("a process must take between 10% and 10000% of its normal time, not {0}%")]
+    #[error("the slowdown must be between 10% and 10000% (100% is normal speed), not {0}%")]
     Speed(u32),
-    #[error("{0} is correct, and only a Byzantine process can forge messages")]
+    #[error("{0} can't forge messages because it isn't Byzantine")]
     Correct(ProcessId),
     #[error("the link from {0} to {1} is authenticated, so the receiver knows the real sender")]
     Authenticated(ProcessId, ProcessId),
@@ -82,11 +82,11 @@ pub enum Refusal {
     NoKind,
     #[error("no process was specified")]
     Nobody,
-    #[error("{0} already has {MAX_RULES} rules")]
+    #[error("{0} already has the maximum of {MAX_RULES} Byzantine rules")]
     ManyRules(ProcessId),
-    #[error("the omission rate can be at most 1000 per thousand messages")]
+    #[error("the omission rate can be at most 1000 (which means 100%)")]
     Share,
-    #[error("a clock can jump forward or back by 1 µs to one hour")]
+    #[error("a clock jump must be between 1 µs and one hour in either direction")]
     ClockStep,
     #[error("a clock can drift by at most {MAX_DRIFT} parts per million, not {0}")]
     ClockRate(i32),

@@ -44,7 +44,11 @@ pub enum PlanContradiction {
     Late { gst: Time },
     #[error("timing: the stretch factor for delays before GST must be between 100 and 1000000 percent, not {given}")]
     Stretch { given: u32 },
-    #[error("timing: Δ is {}, but {which} takes at least {}; increase Δ or make the links faster", Time(*bound), Time(*min))]
+    #[error(
+        "timing: Δ is {}, but messages on {which} take at least {}; increase Δ or make the links faster",
+        Time(*bound),
+        Time(*min)
+    )]
     Faster { bound: u64, which: AffectedLinks, min: u64 },
     #[error(
         "timing: {which} carries only {bandwidth} messages per second, so queued messages can wait longer than any \
@@ -76,13 +80,16 @@ pub enum UnmetAssumption {
         /// Clause that says what the entry does.
         deed: &'static str,
     },
-    #[error("assumes that no message is lost, but {which} loses {share} in every 1,000")]
+    #[error("assumes that no message is lost, but {which} loses {} of messages", percent(*share))]
     Loss { which: AffectedLinks, share: u16 },
     #[error("assumes that a retransmitted message eventually arrives, but {which} loses every message")]
     Unfair { which: AffectedLinks },
-    #[error("assumes that no message is lost, but {which} corrupts {share} in every 1,000, and those are discarded")]
+    #[error(
+        "assumes that no message is lost, but {which} corrupts {} of messages, which are then discarded",
+        percent(*share)
+    )]
     Corruption { which: AffectedLinks, share: u16 },
-    #[error("assumes that no message is lost, but {which} is down for {share}/1,000 of the time")]
+    #[error("assumes that no message is lost, but {which} is down for {} of the time", percent(*share))]
     Flapping { which: AffectedLinks, share: u16 },
     #[error("assumes that no message is lost, but entry {entry} of the script {deed}")]
     LossByHand {
@@ -90,7 +97,7 @@ pub enum UnmetAssumption {
         /// Clause that says what the entry does.
         deed: &'static str,
     },
-    #[error("assumes that no message arrives twice, but {which} duplicates {share} in every 1,000")]
+    #[error("assumes that no message arrives twice, but {which} duplicates {} of messages", percent(*share))]
     Duplication { which: AffectedLinks, share: u16 },
     #[error("assumes that no message arrives twice, but stubborn links deliver every message repeatedly")]
     Repeated,
@@ -102,6 +109,14 @@ pub enum UnmetAssumption {
     Settings(&'static str),
     #[error("tolerates {} failures, but the script includes {} failures (entry {entry})", tolerated_label(.assumed), .given.label())]
     Failure { assumed: FailureModel, given: FailureModel, entry: usize },
+}
+
+/// A share in thousandths as a percentage, such as `2.5%`.
+fn percent(share: u16) -> String {
+    match share % 10 {
+        0 => format!("{}%", share / 10),
+        tenths => format!("{}.{tenths}%", share / 10),
+    }
 }
 
 /// Failures that an algorithm tolerates, as they are said in a sentence.
@@ -151,11 +166,11 @@ impl Plan {
             let role = hints.get_or_insert_with(|| algorithm.search_hints()).role_of(process)?;
             let name = &role.name;
             (given > role.failures).then(|| match role.failures {
-                FailureModel::None => interned(&format!(
-                    "assumes no failures in the role {name}, but the script includes a failure in that role"
-                )),
+                FailureModel::None => {
+                    interned(&format!("assumes that {name} processes never fail, but the script makes one fail"))
+                }
                 _ => interned(&format!(
-                    "assumes that the role {name} has only crash-stop failures, but the script includes other kinds"
+                    "assumes that {name} processes have only crash-stop failures, but the script includes other kinds"
                 )),
             })
         })
@@ -393,7 +408,7 @@ fn delay_clause(act: Act<'_>) -> Option<&'static str> {
     match fault {
         Fault::Hold { .. } => Some("holds a message back"),
         Fault::Delay { .. } => Some("delays a message"),
-        Fault::Partition { in_transit: CutPolicy::Wait, .. } => Some("makes messages wait at a partition"),
+        Fault::Partition { in_transit: CutPolicy::Wait, .. } => Some("holds messages until a partition heals"),
         Fault::Pause { .. } => Some("pauses a process"),
         Fault::Slow { .. } => Some("slows a process down"),
         _ => None,

@@ -34,7 +34,7 @@ pub const MAX_MESSAGES: u32 = 4_000_000;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 pub enum Limit {
     /// `line` is that of the handler that did the most work in a single event.
-    #[error("the program did too much work{}", line.map_or(String::new(), |line| format!(" (its most expensive event starts on line {line})")))]
+    #[error("the program did too much work{}", line.map_or(String::new(), |line| format!(" (its most expensive handler starts on line {line})")))]
     Work { line: Option<u16> },
     #[error("checking the property on line {line} after every event took too much work")]
     PropertyWork { line: u16 },
@@ -48,7 +48,7 @@ pub enum Limit {
     /// The run was meant to go on until a later time.
     #[error("it reached the maximum number of events for a run")]
     Events,
-    #[error("its measures reported too many values")]
+    #[error("it recorded too many measurements")]
     Readings,
     #[error("more than {MAX_PENDING_IN_ASSIGNMENT} messages and timers were pending at once")]
     Flood,

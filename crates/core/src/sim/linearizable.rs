@@ -190,7 +190,7 @@ fn describe(
     };
     let listed: Vec<String> = possible.iter().take(MAX_LISTED_RESULTS + 1).map(show).collect();
     let reason = match listed.len() {
-        1..=MAX_LISTED_RESULTS => format!("a single copy could only have returned {}", listed.join(" or ")),
+        1..=MAX_LISTED_RESULTS => format!("linearizability allows only {}", listed.join(" or ")),
         _ => "no order of the operations explains that result".to_owned(),
     };
     format!("{process}'s {name} returns {}, but {reason}", show(&result))

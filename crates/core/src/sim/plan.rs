@@ -96,7 +96,7 @@ pub enum PlanError {
     Processes { algorithm: &'static str, min: u16, max: u16, given: u16 },
     #[error("processes: the recorded run has {recorded} processes, not {given}")]
     RecordedProcesses { recorded: usize, given: u16 },
-    #[error("recorded: {algorithm} is an algorithm, so it can't replay a recorded run")]
+    #[error("recorded: a recorded run can't be combined with the algorithm {algorithm}")]
     Recorded { algorithm: &'static str },
     #[error("program: {algorithm} is written in Rust, so it can't run a program")]
     ForeignProgram { algorithm: &'static str },

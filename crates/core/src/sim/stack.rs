@@ -397,7 +397,7 @@ impl DynAlgorithm for LinkLayer {
                 let outbox = state.links.outboxes.get_mut(&from).filter(|_| session == state.links.session);
                 match outbox.and_then(|outbox| outbox.unacked.remove(&number)) {
                     Some(_) => self.record_step("acknowledged", effects),
-                    None => self.ignore("acknowledged already, or sent before a crash", effects),
+                    None => self.ignore("the message was already acknowledged or was sent before a crash", effects),
                 }
                 return self.update_timer(&mut state.links, env, effects);
             }
@@ -411,7 +411,7 @@ impl DynAlgorithm for LinkLayer {
         self.push_effect(Effect::Send { to: from, message, kind, sign: None, line }, effects);
         let inbox = state.links.inboxes.get_or_insert_with((from, session), Inbox::default);
         if !inbox.advance_and_check_new(number, lowest_unacked) {
-            return self.ignore("it has arrived before", effects);
+            return self.ignore("the message has already been received", effects);
         }
         let is_fifo = self.stack.kind == LinkAbstraction::PerfectFifo;
         inbox.out_of_order.insert(number, is_fifo.then(|| payload.clone()));

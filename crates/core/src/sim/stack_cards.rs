@@ -34,10 +34,10 @@ pub const PERFECT: Card = Card {
         "Cachin, Guerraoui, Rodrigues: Introduction to Reliable and Secure Distributed Programming, 2011, 2.4.4",
     ],
     pseudocode: &[
-        line("send", "upon send m to q: number m; send it; keep it"),
+        line("send", "upon send m to q: give m a sequence number; send m; keep m"),
         line("resend", "upon timeout: resend every unacknowledged message"),
-        line("acknowledge", "upon m from p: acknowledge its number"),
-        line("deliver", "    if it has not arrived before: deliver m"),
+        line("acknowledge", "upon m from p: acknowledge its sequence number"),
+        line("deliver", "    if m is not a duplicate: deliver m"),
         line("acknowledged", "upon acknowledgment from q: forget m"),
     ],
     simplified: &[
@@ -51,11 +51,11 @@ pub const PERFECT_FIFO: Card = Card {
     name: "Perfect FIFO links",
     purpose: "Perfect links that deliver messages in the order they were sent.",
     pseudocode: &[
-        line("send", "upon send m to q: number m; send it; keep it"),
+        line("send", "upon send m to q: give m a sequence number; send m; keep m"),
         line("resend", "upon timeout: resend every unacknowledged message"),
-        line("acknowledge", "upon m from p: acknowledge its number"),
-        line("hold", "    if it has not arrived before: hold it back"),
-        line("deliver", "    while the next number is held back: deliver it"),
+        line("acknowledge", "upon m from p: acknowledge its sequence number"),
+        line("hold", "    if m is not a duplicate: buffer m"),
+        line("deliver", "    while the next message in sequence is buffered: deliver it"),
         line("acknowledged", "upon acknowledgment from q: forget m"),
     ],
     ..PERFECT

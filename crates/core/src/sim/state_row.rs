@@ -69,7 +69,7 @@ impl StateRow {
 
     /// Says what the process can do once the quorum in `column` is complete, such as "commit x=3", or `None` if it
     /// isn't waiting. `voters` are the processes that can be counted, with their name in the plural. If faults put the
-    /// quorum out of reach, the headline reads "B can’t commit x=3, because it reaches only 2 of 5 servers."
+    /// quorum out of reach, the headline reads "B can’t commit x=3, because it can reach only 2 of 5 servers."
     pub fn waits_to(
         self,
         action: Option<impl Into<String>>,

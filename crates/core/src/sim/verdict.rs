@@ -48,8 +48,8 @@ impl SkippedEvents {
     pub fn caveat(&self) -> String {
         let events = if self.count == 1 { "1 event".to_owned() } else { format!("{} events", self.count) };
         match &self.reason {
-            Skip::Down(process) => format!("but it wasn't checked at {events} because {process} was down"),
-            reason => format!("but it wasn't checked at {events} because {reason}"),
+            Skip::Down(process) => format!("but {events} went unchecked because {process} was down"),
+            reason => format!("but {events} went unchecked because {reason}"),
         }
     }
 }

@@ -110,7 +110,7 @@ fn read_row<'a>(costs: &'a [Cost<'a>], text: &'a str) -> Result<Vec<(&'a Cost<'a
     }
     if ties.len() > cost.formulas.len() || ties.len() < cost.formulas.len() && !covers_rest {
         return Err(format!(
-            "About has {} for \"{label}\"; give one entry for each, in that order and separated by semicolons",
+            "the card lists {} for \"{label}\"; give one entry for each, in that order and separated by semicolons",
             listed(&cost.formulas)
         ));
     }

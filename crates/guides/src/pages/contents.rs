@@ -6,7 +6,7 @@ use super::Assets;
 use super::frame::Frame;
 use crate::library::{Comparison, Library, Page};
 
-const DESCRIPTION: &str = "A short textbook of distributed algorithms. Every figure is a real run that you can step \
+const DESCRIPTION: &str = "A short textbook on distributed algorithms. Every figure is a real run that you can step \
                            through and break, and the costs are measured from those runs.";
 
 /// The guides to start with, each with the text of its link.

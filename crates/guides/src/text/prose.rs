@@ -40,7 +40,7 @@ impl Writer<'_> {
             let reference = format!("{name}.{quantity}");
             let formula = self.formulas.iter().find(|formula| formula.reference == reference).ok_or_else(|| {
                 format!(
-                    "no formula under About uses {{{{{reference}}}}}; link a formula to this measurement \
+                    "no formula on the card uses {{{{{reference}}}}}; link a formula to this measurement \
                      in an \"about\" block"
                 )
             });

@@ -139,8 +139,8 @@ fn build(broadcasts: &[Broadcast]) -> Option<Problem> {
         situation: "These processes use causal-order broadcast. The table lists every arrival, in ms. The diagram \
                     omits messages to A, B, or C if the receiver has no broadcasts left to send."
             .to_owned(),
-        conventions: "Senders deliver their own messages at once, and receivers deliver as early as they can. Only \
-                      delivered messages create dependencies. Messages aren't relayed."
+        conventions: "Senders deliver their own messages immediately, and receivers deliver as early as they can. \
+                      Only delivered messages create dependencies. Messages aren't relayed."
             .to_owned(),
         figures: vec![sketch.figure()?, table("Arrival times", &["Message", "A", "B", "C", "D"], rows)],
         fields,

@@ -140,10 +140,10 @@ fn build(transaction: &Transaction) -> Option<Problem> {
     for ((participant, decision), answer) in PARTICIPANTS.into_iter().zip(decided).zip(answers(decided).chunks(2)) {
         let text = match decision.map(|(outcome, time)| (outcome.name(), time)) {
             None => format!(
-                "voted yes and asks for the decision at {inquiry} ms, but the others are in doubt too, so it waits"
+                "is in doubt and asks for the decision at {inquiry} ms, but the others are in doubt too, so it waits"
             ),
             Some((_, time)) if transaction.refuser == Some(participant) => {
-                format!("votes no, so it aborts at once, at {time} ms")
+                format!("votes no at {time} ms and aborts immediately")
             }
             Some((verb, time)) if time < inquiry => format!("receives A's decision and {verb}s at {time} ms"),
             Some((_, time)) if time == inquiry + DELAY => {
@@ -182,8 +182,8 @@ fn build(transaction: &Transaction) -> Option<Problem> {
         situation,
         conventions: format!(
             "A participant in doubt asks all the others for the decision {} ms after voting. A participant that \
-             hasn't voted aborts when it's asked, and one that votes no aborts at once. Messages take 10 ms, and \
-             they arrive even if their sender has crashed.",
+             hasn't voted aborts when it's asked, and one that votes no aborts immediately. Messages take 10 ms, \
+             and they arrive even if their sender has crashed.",
             transaction.timeout
         ),
         figures: vec![figure],

@@ -60,8 +60,8 @@ fn build(requests: Requests, first_clock: u32, clock_step: u32) -> Option<Proble
         let (asked, _) = requests.iter().find(|request| request.1 == process)?;
         let text = match order.last() {
             None => format!(
-                "{process} has the lowest timestamp, {stamp}, so the others reply at once. It sends its REQUEST at \
-                 {asked} ms and enters one round trip later, at {time} ms."
+                "{process} has the lowest timestamp, {stamp}, so the others reply immediately. It sends its REQUEST \
+                 at {asked} ms and enters one round trip later, at {time} ms."
             ),
             Some(previous) => format!(
                 "{process} has the next lowest timestamp, {stamp}. {previous} defers its REPLY until it leaves the \
@@ -87,7 +87,7 @@ fn build(requests: Requests, first_clock: u32, clock_step: u32) -> Option<Proble
         Field::new(&format!("{process} enters at"), Entry::Number("ms"), times[process.index()].to_string(), rule)
     };
     Some(Problem {
-        ask: "When does each process enter?".to_owned(),
+        ask: "When does each process enter the critical section?".to_owned(),
         situation: "These processes use Ricart–Agrawala, and each one requests the critical section once. The diagram \
                     shows the REQUEST messages with their timestamps, but not the replies. Times are in ms."
             .to_owned(),

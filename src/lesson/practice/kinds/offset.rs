@@ -99,7 +99,7 @@ fn build(exchange: &Exchange) -> Option<Problem> {
         ),
         conventions:
             "A positive offset means that B is ahead. The delay is the total time that the two messages spend \
-                      in transit. The minimum delay is 0, and the clocks don't drift."
+                      in transit. A message can take as little as 0 ms, and the clocks don't drift."
                 .to_owned(),
         figures: vec![sketch.figure()?],
         fields: vec![

@@ -170,8 +170,8 @@ fn build(proposals: &Proposals) -> Option<Problem> {
             one.min(other),
             one.max(other)
         ),
-        conventions: "Ballots are compared by round and then by ID, and A has the lowest ID. The proposer uses the \
-                      first majority of promises, including its own."
+        conventions: "Ballots are compared by round and then by ID, and A has the lowest ID. The proposer starts \
+                      phase 2 as soon as it has promises from a majority, counting itself."
             .to_owned(),
         figures: vec![table(
             "Proposals accepted so far",

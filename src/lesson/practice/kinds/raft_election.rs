@@ -161,7 +161,7 @@ fn misconceptions(ends: LogEnds) -> Vec<Misconception> {
     );
     let best = Diagnosis::new(
         "best-log",
-        "needing only a majority",
+        "how many votes a candidate needs",
         "A candidate needs only a majority, including itself.",
         "You selected only the most up-to-date log, but a candidate can win even if two servers reject it.",
     );

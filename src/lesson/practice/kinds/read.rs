@@ -123,7 +123,7 @@ fn objection(operations: &[ClientOperation], marked: usize) -> Option<(usize, St
             let with = |value| indices().filter(move |index| operations[*index].value == value);
             let mut pairs = with(value).flat_map(|old| with(newer).map(move |new| (old, new)));
             let (old, new) = pairs.find(|(old, new)| precedes(&operations[*old], &operations[*new]))?;
-            text += &format!(" That value is newer, since {} ends before {} begins.", name(old), name(new));
+            text += &format!(" The value {newer} is newer, since {} ends before {} begins.", name(old), name(new));
         }
         Some((witness, text))
     })

@@ -198,7 +198,9 @@ fn misconceptions(schedule: &[Access]) -> Vec<Misconception> {
     vec![
         with_rule(reads, |_, _| true),
         with_rule(write_first("A read also conflicts with a later write."), |earlier, _| earlier),
-        with_rule(write_first("Any operation conflicts with a later write."), |earlier, later| earlier && !later),
+        with_rule(write_first("Any operation conflicts with a later write to the same item."), |earlier, later| {
+            earlier && !later
+        }),
     ]
 }
 

@@ -171,7 +171,7 @@ fn misconceptions(plan: Plan, instant: [u32; 9]) -> Option<Vec<Misconception>> {
     );
     let at_start = Diagnosis::new(
         "at-start",
-        "when each process records",
+        "when each bank records its balance",
         "Each bank records its balance when its first marker arrives.",
         "You gave the balances at the moment the snapshot starts, but only the initiator knows about the snapshot \
          at that point.",
@@ -207,7 +207,8 @@ fn steps(simulation: &Simulation, payments: &[Payment], state: [u32; 9]) -> Vec<
     for (blank, (from, to)) in (BANKS.len()..).zip(CHANNELS).filter(|(blank, _)| state[*blank] > 0) {
         let (channel, amount) = (format!("{from}→{to}"), state[blank]);
         let text = format!(
-            "{channel} holds {amount}, which arrives after {to} records its balance but before {from}'s marker."
+            "Channel {channel} holds {amount}, because that money arrives after {to} records its balance but \
+             before {from}'s marker arrives."
         );
         steps.push(step_at(&channel, text, &[blank]));
     }

@@ -19,7 +19,7 @@ impl AgreementMonitor {
 
     pub(super) fn violation(&self) -> Option<Violation> {
         let ((first, first_value), (other, value)) = self.first_decision.zip(self.conflict)?;
-        let sentence = format!("{first} has decided {first_value}, but {other} decides {value}");
+        let sentence = format!("{first} decided {first_value}, but {other} decided {value}");
         Some(Violation { process: Some(other), variable: "decided", sentence })
     }
 
@@ -33,8 +33,9 @@ pub fn blocked_without_majority<A: Algorithm>(view: &GlobalState<'_, A>) -> Opti
     let (live_count, process_count, majority) = (view.live().count(), view.count(), view.majority());
     let lacks_majority = live_count < usize::from(majority);
     lacks_majority.then(|| {
+        let verb = if live_count == 1 { "is" } else { "are" };
         LivenessProgress::Blocked(format!(
-            "{live_count} of {process_count} processes are up, but a majority requires {majority}"
+            "{live_count} of {process_count} processes {verb} up, but a majority requires {majority}"
         ))
     })
 }

@@ -105,8 +105,8 @@ impl List<'_> {
         let can_crash = rules.max_crashes > 0;
         for role in rules.hints.roles.iter().filter(|role| can_crash && role.failures < rules.failures) {
             let phrase = match role.failures {
-                FailureModel::None => format!("crashes of {} (that role is assumed not to fail)", role.name),
-                _ => format!("restarts of {} (that role is assumed to be crash-stop)", role.name),
+                FailureModel::None => format!("crashes of {} processes (they are assumed not to fail)", role.name),
+                _ => format!("restarts of {} processes (they are assumed to be crash-stop)", role.name),
             };
             self.add(true, phrase);
         }
@@ -167,7 +167,7 @@ impl List<'_> {
                 Some(_) => self.add(true, "timers that keep firing too early (partial synchrony is assumed)"),
                 None => self.add(
                     !rules.hints.is_open_ended,
-                    "timers that keep firing too early, if the liveness properties become true in between",
+                    "loops in which timers keep firing too early but the liveness properties sometimes hold",
                 ),
             }
         }
@@ -184,7 +184,7 @@ impl List<'_> {
             let is_reached = own().any(|search| search.stage == stage || search.settles(rules, &bounds));
             self.add(
                 !is_needless && !is_reached,
-                format!("{freedom}, except in individual runs (the search didn't get that far)"),
+                format!("{freedom}, except in sample runs (the search didn't get that far)"),
             );
         }
     }

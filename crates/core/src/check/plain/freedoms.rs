@@ -116,9 +116,9 @@ fn delayed_messages(world: &World) -> Option<String> {
         others => names.push(format!("{others} other messages")),
     }
     Some(match names.split_last()? {
-        (only, []) => format!("{only} is still on its way"),
-        (last, [first]) => format!("{first} and {last} are still on their way"),
-        (last, others) => format!("{}, and {last} are still on their way", others.join(", ")),
+        (only, []) => format!("{only} is still in flight"),
+        (last, [first]) => format!("{first} and {last} are still in flight"),
+        (last, others) => format!("{}, and {last} are still in flight", others.join(", ")),
     })
 }
 
@@ -248,11 +248,7 @@ impl Explanation<'_> {
             (Action::Deliver { message }, _) => {
                 let Some(message) = world.message(*message) else { return };
                 if self.rules.pace == SchedulingMode::Clock {
-                    self.add(
-                        "early",
-                        format!("{} arrives sooner than it usually does.", describe(world, message)),
-                        None,
-                    );
+                    self.add("early", format!("{} arrives earlier than usual.", describe(world, message)), None);
                 }
                 let is_ahead = |other: &&InFlight| {
                     (other.id.from, other.id.to) == (message.id.from, message.id.to) && other.serial < message.serial
@@ -267,7 +263,7 @@ impl Explanation<'_> {
                 let Some(kind) = world.algorithm().offers().get(usize::from(*offer)) else { return };
                 if kind.argument.is_some_and(|range| range.default != *argument) {
                     let arguments = arguments_text(&**world.algorithm(), *offer, *argument);
-                    self.add("value", format!("The request {} is made with{arguments}.", kind.name), None);
+                    self.add("value", format!("The “{}” request is made with{arguments}.", kind.name), None);
                 }
             }
             (Action::Fault(Fault::Drop { message }), _) => {
@@ -304,7 +300,7 @@ impl Explanation<'_> {
         };
         if self.is_in_loop {
             self.freedoms.retain(|known| known.kind != "timeout");
-            self.add("timeout", format!("{what}, again and again."), Some("partially synchronous"));
+            self.add("timeout", format!("{what}. This keeps happening."), Some("partially synchronous"));
         } else {
             self.add("timeout", format!("{what}."), Some("synchronous"));
         }

@@ -118,7 +118,7 @@ impl Stage {
             Stage::InOrder | Stage::ManyRequests | Stage::ManyTimeouts | Stage::EdgeValues => return None,
             Stage::AnyOrder => "other orders of events",
             Stage::AllValues => "other request values and random draws",
-            Stage::LargeRanges => "every value in a large range",
+            Stage::LargeRanges => "the remaining values in large ranges",
             Stage::Time => "extra delays between events",
             Stage::Loss => "lost messages",
             Stage::Duplication => "duplicated messages",

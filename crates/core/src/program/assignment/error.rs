@@ -25,7 +25,7 @@ pub struct AssignmentError {
 pub enum AssignmentProblem {
     #[error(transparent)]
     Language(ErrorKind),
-    #[error("the assignment sets {what}, so remove this line")]
+    #[error("the assignment already specifies {what}, so remove this line")]
     SetByAssignment { what: &'static str },
     #[error("a submission can't contain “{word}”, so remove this line")]
     NotInSubmission { word: String },
@@ -35,7 +35,7 @@ pub enum AssignmentProblem {
     RoleCount { role: String },
     #[error("the assignment has no {of} “{name}”; {}", alternatives(known))]
     Undeclared { of: &'static str, name: String, known: Vec<String> },
-    #[error("a request has no handler; add “on request {signature}:”{}", under(role.as_deref()))]
+    #[error("missing request handler; add “on request {signature}:”{}", under(role.as_deref()))]
     NoHandler { signature: String, role: Option<String> },
     #[error("“{name}” belongs to the role {role}, so move this code under “role {role}:”")]
     WrongRole { name: String, role: String },
@@ -43,7 +43,7 @@ pub enum AssignmentProblem {
     WrongCount { signature: String },
     #[error("this assignment doesn't use “answer”; report the result with “indicate”")]
     NoAnswers,
-    #[error("in the starter, {0}")]
+    #[error("in the starter code: {0}")]
     Starter(Box<AssignmentProblem>),
     /// An error in the script of a stage, as the reader of scenarios words it.
     #[error("{0}")]
@@ -78,7 +78,7 @@ impl From<AssignmentError> for ProgramError {
     fn from(error: AssignmentError) -> ProgramError {
         let problem = match error.problem {
             AssignmentProblem::Language(problem) => problem,
-            other => ErrorKind::Missing { wanted: format!("code that fits the assignment; {other}") },
+            other => ErrorKind::custom(&other.to_string()),
         };
         ProgramError { location: error.location, problem }
     }

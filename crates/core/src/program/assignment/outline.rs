@@ -59,7 +59,7 @@ impl Specification {
             "assignment" => {
                 let (id, title, rest) = read_header(location, line)?;
                 if !self.id.is_empty() || !is_blank(rest) {
-                    return missing(location, "only one ID and one title for the assignment");
+                    return fail(location, ErrorKind::custom("an assignment can have only one ID and one title"));
                 }
                 (self.id, self.definition.name) = (id.name, title);
                 Ok(Section::Code)
@@ -77,7 +77,10 @@ impl Specification {
             "starter" if self.starter.is_empty() && line.strip_prefix("starter:").is_some_and(is_blank) => {
                 Ok(Section::Starter)
             }
-            "starter" => missing(location, "only one “starter:”; put its code on the indented lines below it"),
+            "starter" => {
+                let message = "“starter:” must appear only once, with its code on indented lines below it";
+                fail(location, ErrorKind::custom(message))
+            }
             _ => Ok(Section::Code),
         }
     }
@@ -88,14 +91,14 @@ fn read_header(location: SourceLocation, line: &str) -> ParseResult<(Name, Strin
     let keyword = keyword_of(line);
     let mut pieces = line[keyword.len()..].splitn(3, '"');
     let (Some(id), Some(title), Some(rest)) = (pieces.next().map(str::trim), pieces.next(), pieces.next()) else {
-        return missing(location, &format!("an ID and a title; for example, write {keyword} my-id \"My title\""));
+        return missing(location, &format!("an ID and a title; for example: {keyword} my-id \"My title\""));
     };
     let is_allowed = |letter: char| letter.is_ascii_alphanumeric() || "-_".contains(letter);
     if !(1..=MAX_ID_CHARS).contains(&id.len()) || !id.chars().all(is_allowed) {
-        return missing(location, "an ID of up to 40 letters, digits, and hyphens");
+        return fail(location, ErrorKind::custom("the ID must be 1 to 40 letters, digits, hyphens, or underscores"));
     }
     if !(1..=MAX_TITLE_CHARS).contains(&title.chars().count()) || title.contains(char::is_control) {
-        return missing(location, "a title of up to 80 printable characters");
+        return fail(location, ErrorKind::custom("the title must consist of 1 to 80 printable characters"));
     }
     Ok((Name { name: id.to_owned(), location }, title.to_owned(), rest))
 }

@@ -72,11 +72,11 @@ fn problem_with_section(word: &str) -> Option<AssignmentProblem> {
         "assumes" => "the assumptions",
         "run" => "the number of processes",
         "always" | "eventually" => "the properties",
-        "observer" | "after" => "what is observed",
+        "observer" | "after" => "the observer",
         "clients" => "what clients see",
         "request" | "indication" => "the requests and indications",
         "algorithm" | "assignment" | "task" => "the title and the task",
-        "scenario" | "stage" | "graded" => "the runs that are graded",
+        "scenario" | "stage" | "graded" => "which runs are graded",
         "parameters" | "rule" | "gauge" | "picture" | "starter" => {
             return Some(AssignmentProblem::NotInSubmission { word: word.to_owned() });
         }
@@ -104,7 +104,7 @@ impl StudentParser<'_, '_, '_> {
                 self.parse_request_handler(cursor).map(|()| self.sections.note_numbers(first_line))
             }
             ("language", Some(Token::Number { number: 1, .. }), _) => {
-                refuse(location, AssignmentProblem::SetByAssignment { what: "the version of the language" })
+                refuse(location, AssignmentProblem::SetByAssignment { what: "the language version" })
             }
             (word, ..) => match problem_with_section(word) {
                 Some(problem) => refuse(location, problem),

@@ -125,7 +125,7 @@ impl TeacherParser<'_, '_> {
             ("request" | "indication" | "after", _) | (_, 1..) => return self.sections.block_parser.skip_block(0),
             _ => missing(
                 cursor.start_location(),
-                "a section of an assignment, such as task, request, indication, after, always, or stage; the \
+                "an assignment section (such as task, request, indication, after, always, or stage); the \
                  student's code goes under “starter:”",
             ),
         };
@@ -153,7 +153,7 @@ impl TeacherParser<'_, '_> {
     fn parse_property(&mut self, cursor: &mut Cursor<'_, '_>, kind: TemporalOperator) -> ParseResult<()> {
         let name = cursor.expect_quoted()?;
         let Some(sentence) = cursor.eat_quoted() else {
-            return cursor.fail_expected("a sentence in quotes that explains the property to students");
+            return cursor.fail_expected("a quoted description; it explains the property to students");
         };
         let mut stages = Vec::new();
         while cursor.eat(if stages.is_empty() { "in" } else { "," }) {
@@ -302,20 +302,18 @@ impl TeacherParser<'_, '_> {
         }
         let mut tokens = lines.iter().flat_map(|line| &line.tokens);
         if let Some((_, location)) = tokens.find(|(token, _)| *token == Token::Name("now")) {
-            return missing(
-                *location,
-                "an expression without “now”; an assignment can check only the order of events, not their times",
-            );
+            let message = "an assignment can't use “now”; it can only check the order of events, not their times";
+            return fail(*location, ErrorKind::custom(message));
         }
-        let wanted = if specification.id.is_empty() {
-            "a title line; for example, write assignment my-id \"My title\""
+        let message = if specification.id.is_empty() {
+            "the assignment has no title line; add one, such as: assignment my-id \"My title\""
         } else if specification.stages.is_empty() {
-            "an assignment with a stage; for example, add stage order \"Any order\": search 50000 states"
+            "the assignment has no stages; add one, such as: stage order \"Any order\": search 50000 states"
         } else if program.properties.is_empty() && program.client_object.is_none() && program.client_store.is_none() {
-            "an assignment with a property; add one with “always” or “eventually”"
+            "the assignment has no properties; add one with “always” or “eventually”"
         } else {
             return Ok(());
         };
-        missing(start_of_line(1), wanted)
+        fail(start_of_line(1), ErrorKind::custom(message))
     }
 }

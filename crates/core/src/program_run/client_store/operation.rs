@@ -46,7 +46,7 @@ impl Operation {
         if let (Verb::Scan | Verb::Select, [low, high, found]) = (self.verb, &self.values[..])
             && (low.compare(high).is_none() || rows_of(found).is_none())
         {
-            let advice = "give two bounds that “<” can compare, and a map of the rows";
+            let advice = "expected two bounds that are comparable with “<”, followed by a map of the rows found";
             return Err(Rejection::Violated(format!("{client} reports an invalid search; {advice}")));
         }
         Ok(())

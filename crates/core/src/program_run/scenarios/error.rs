@@ -37,7 +37,7 @@ pub enum ScenarioProblem {
     TooManyLandmarks { limit: usize },
     #[error("this question needs {0}")]
     IncompleteQuestion(&'static str),
-    #[error("the parameter “{name}” is {kind}; for example, write “set {name} = {example}”")]
+    #[error("the parameter “{name}” must be {kind}; for example, write “set {name} = {example}”")]
     WrongUnit { name: String, kind: &'static str, example: &'static str },
     #[error("a statistic can only be compared with a number or another statistic")]
     MixedComparison,
@@ -50,7 +50,7 @@ pub enum ScenarioProblem {
     Unmet { expected: String, found: String },
     #[error("this script entry never happens because {0}")]
     Skipped(String),
-    #[error("this scenario is undecided: its run was cut short because {0}")]
+    #[error("can't tell whether this scenario passes; the run stopped early because {0}")]
     CutShort(Limit),
     #[error("“{property}” is undecided: {why}")]
     Undecided { property: String, why: Undecided },

@@ -165,7 +165,8 @@ fn read_part(
 
 /// Reads `"label" with rule then "sentence"`, or the same with `set name = value` or `to scenario id`.
 fn read_turn(text: &str, scope: &Scope<'_>) -> Parsed<Value> {
-    let invalid = || malformed(text, "\"LABEL\" with RULE then \"TEXT\", or the same with “set” or “to scenario”");
+    let wanted = "\"LABEL\" CHANGE then \"TEXT\", where CHANGE is “with RULE”, “set NAME = VALUE”, or “to scenario ID”";
+    let invalid = || malformed(text, wanted);
     let (label, rest) = quoted(text, MAX_LABEL_CHARS)?;
     let [change, then] = split_unquoted(rest, " then ")[..] else { return Err(invalid()) };
     let change = match first_word(change) {

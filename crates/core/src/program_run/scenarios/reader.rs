@@ -215,7 +215,7 @@ fn read_setting(scenario: &mut ProgramScenario, names: &ProgramNames, statement:
         ("summary", _) => set_text(&mut scenario.summary, "summary")?,
         ("look", _) => set_text(&mut scenario.look, "look")?,
         ("ending", _) => set_text(&mut scenario.ending, "ending")?,
-        ("open", _) => return Err(malformed(statement.text, "“open as charts” or “open at” and an event number")),
+        ("open", _) => return Err(malformed(statement.text, "“open as charts” or a line such as “open at 12”")),
         _ => return Err(malformed(rest, "the end of the line")),
     }
     Ok(())

@@ -231,7 +231,7 @@ impl ProgramScenario {
             let why = match status {
                 ScriptEntryStatus::Refused { refusal, .. } => refusal.to_string(),
                 ScriptEntryStatus::Waiting if cutoff.is_some() => continue,
-                ScriptEntryStatus::Waiting => "the run ends before its scheduled time or event".to_owned(),
+                ScriptEntryStatus::Waiting => "the run ends before the entry is due".to_owned(),
                 ScriptEntryStatus::Done => continue,
             };
             errors.push(ScenarioError { line, problem: ScenarioProblem::Skipped(why) });
@@ -321,7 +321,7 @@ fn told(status: &PropertyStatus) -> String {
     match status {
         PropertyStatus::Holds => "it holds".to_owned(),
         PropertyStatus::Reached => "it is reached".to_owned(),
-        PropertyStatus::Open(_) => "it still hasn't been reached when the run is cut off".to_owned(),
+        PropertyStatus::Open(_) => "the run is cut off before it is reached".to_owned(),
         PropertyStatus::Blocked(why) => format!("it is blocked ({why})"),
         PropertyStatus::Broken { event, violation } => {
             format!("it is violated at event {event} ({})", violation.sentence)

@@ -343,7 +343,7 @@ impl HistoryDrawer<'_> {
         };
         let rank = match self.ranks[index as usize] {
             0 => String::new(),
-            rank => format!(" It is number {rank} in the order."),
+            rank => format!(" It is at position {rank} in the sequential order."),
         };
         let wrong = if *wrong == Some(index) { " Its result isn't possible at that position." } else { "" };
         let refused = match refusal {

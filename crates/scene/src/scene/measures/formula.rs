@@ -95,7 +95,7 @@ impl<'a> Reader<'a> {
 
     fn nested(&mut self, level: usize) -> Parsed<Formula> {
         if self.nesting >= MAX_NESTING {
-            return Err(self.expected("a formula that is nested at most 30 deep"));
+            return Err(self.expected("a formula that is nested at most 30 levels deep"));
         }
         self.nesting += 1;
         let formula = self.level(level);

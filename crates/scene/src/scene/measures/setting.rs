@@ -125,8 +125,9 @@ impl SettingStyle {
             return self.short_title();
         };
         let rest = &self.meaning[first.len_utf8()..];
-        let is_acronym = rest.starts_with(char::is_uppercase);
-        let meaning = if is_acronym { self.meaning.clone() } else { format!("{}{rest}", first.to_lowercase()) };
+        // An acronym or a symbol, such as T, keeps its case.
+        let is_word = rest.starts_with(char::is_lowercase) || self.meaning.starts_with("A ");
+        let meaning = if is_word { format!("{}{rest}", first.to_lowercase()) } else { self.meaning.clone() };
         let is_mentioned = |unit: &&str| format!(" {meaning} ").replace(',', " ").contains(&format!(" {unit} "));
         let unit = self.axis_unit().filter(|unit| !is_mentioned(unit));
         format!("{}: {meaning}{}", self.label(), unit.map_or(String::new(), |unit| format!(" ({unit})")))

@@ -219,7 +219,7 @@ impl<'a> SweepChart<'a> {
     /// Returns the baseline of the legend's last row.
     fn draw_legend(&self, list: &mut DisplayList, lines: &[Line<'_>], theories: &[(&str, Amount)], margin: f32) -> f32 {
         let runs = lines.iter().flat_map(|line| line.points).map(|point| point.runs.len()).max().unwrap_or(0);
-        let range = (runs > 1).then(|| format!("range of {runs} runs; the point is the median"));
+        let range = (runs > 1).then(|| format!("range and median (dot) of {runs} runs"));
         let mut names: Vec<&str> = Vec::new();
         for (name, _) in theories {
             names.extend((!names.contains(name)).then_some(name));

@@ -44,7 +44,7 @@ pub fn sheet() -> DisplayList {
         &mut list,
         y,
         "States",
-        "one receive event, as it looks with the pointer, with the keyboard, and in a process's view",
+        "how a receive event looks when you use the mouse, the keyboard, or a process's view",
     );
     y += 44.0;
     draw_states(&mut list, y);

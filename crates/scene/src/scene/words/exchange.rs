@@ -4,7 +4,7 @@ use crate::trace::{Exchange, ExchangePattern};
 
 pub fn exchange(exchange: &Exchange) -> String {
     let Exchange { pattern, first, last, process, peer } = exchange;
-    let until = if first == last { String::new() } else { format!(" through step {last}") };
+    let until = if first == last { String::new() } else { format!(" by step {last}") };
     match (pattern, peer) {
         (ExchangePattern::Reply, Some(peer)) => {
             format!("{process} sends a request to {peer} and gets the reply at step {last}.")

@@ -229,12 +229,12 @@ fn crash_in_handler(recording: &Recording, row: &EventRow) -> Narration {
     let (process, sent) = (row.process, sentence::sent_by(recording, row));
     let when = match recording.message(row.message).filter(|_| row.kind == EventKind::Deliver) {
         Some(cause) => {
-            format!("while it is handling {}’s {}", cause.id.from, noun_of_kind(recording, cause.kind))
+            format!("while handling {}’s {}", cause.id.from, noun_of_kind(recording, cause.kind))
         }
         None => "in the middle of a step".to_owned(),
     };
     let Some(first) = sent.first() else {
-        let reason = format!("It crashes {when}, before it has sent any messages in that step.");
+        let reason = format!("It crashes {when}, before it sends any messages.");
         return Narration::new(format!("{process} crashes before it can send anything."), reason);
     };
     let mut receivers: Vec<ProcessId> = sent.iter().map(|message| message.id.to).collect();
@@ -286,7 +286,7 @@ fn network_fault(recording: &Recording, event: u32) -> Option<Narration> {
         Fault::Isolate { group } => (partition(group), fate(&CutPolicy::Lose)),
         Fault::Partition { groups, one_way: true, in_transit } => {
             let (group, others) = sides(groups.first()?);
-            let outcome = if *in_transit == CutPolicy::Wait { "have to wait" } else { "stop getting through" };
+            let outcome = if *in_transit == CutPolicy::Wait { "are held back" } else { "stop getting through" };
             (format!("Messages from {group} to {others} {outcome}."), one_way_reason)
         }
         Fault::Partition { groups, in_transit, .. } => (partition(groups.first()?), fate(in_transit)),

@@ -24,7 +24,7 @@ pub fn incident_heading(recording: &Recording, incident: &Incident) -> (String, 
             let (headline, rest) = violation_heading(&incident.name, &incident.sentence);
             return (headline, if rest.is_empty() { step(incident.end) } else { rest });
         }
-        Failure::NeverTrue => ("never comes true".to_owned(), String::new()),
+        Failure::NeverTrue => ("never becomes true".to_owned(), String::new()),
         Failure::StaysFalse => ("stays false".to_owned(), String::new()),
         Failure::TurnsFalse(event) => (format!("turns false at step {event} and stays false"), String::new()),
         Failure::KeepsTurningFalse(event) => ("keeps turning false".to_owned(), step(event) + " "),

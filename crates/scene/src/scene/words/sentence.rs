@@ -320,7 +320,7 @@ fn describe_fault(algorithm: &dyn DynAlgorithm, fault: &Fault) -> String {
                 ByzantineStrategy::Honest => "follows the algorithm".to_owned(),
                 ByzantineStrategy::Silent => "sends nothing".to_owned(),
                 ByzantineStrategy::Forge(forgery) => format!("forges messages ({})", forgery_name(algorithm, *forgery)),
-                ByzantineStrategy::Replay(of) => format!("replays its messages to {of}"),
+                ByzantineStrategy::Replay(of) => format!("replays the last message it sent to {of}"),
                 ByzantineStrategy::Arbitrary => "sends arbitrary messages".to_owned(),
             };
             let only_kind = what.map_or(String::new(), |what| format!(", {what} only"));
@@ -351,7 +351,7 @@ fn describe_fault(algorithm: &dyn DynAlgorithm, fault: &Fault) -> String {
             let in_transit_text = match in_transit {
                 CutPolicy::Lose => "",
                 CutPolicy::Arrive => "; messages in flight still arrive",
-                CutPolicy::Wait => "; messages wait until it heals",
+                CutPolicy::Wait => "; messages wait until the partition heals",
             };
             format!("split the network: {}{direction}{in_transit_text}", groups.join(" | "))
         }

@@ -25,7 +25,7 @@ pub fn sign_meaning(recording: &Recording, mark: HitTarget) -> Option<&'static s
         (kind, _) if kind.is_lost_arrival() => "The thin cross marks a lost message.",
         (_, Some(IndicationKind::Decide | IndicationKind::Learn)) => "The star marks a final decision.",
         (_, Some(IndicationKind::Elected)) => {
-            "The crown marks an election. The lane is gold while the process is the leader."
+            "The crown marks an election win. The lane is gold while the process is the leader."
         }
         (_, Some(IndicationKind::Enter)) => "The lane is thick while the process is in the critical section.",
         (EventKind::Fire, _) => "The hexagon marks the point where a timer expires.",

@@ -38,7 +38,7 @@ pub const ALL: [Family; 6] = [
     },
     Family {
         algorithm: "ricart-agrawala",
-        requests: &[("enter", "asks to enter")],
+        requests: &[("enter", "requests the critical section")],
         parameters: &[],
         moves: &[Delay],
         assumptions: "Clocks start at 0, and the critical section takes 30 ms.",
@@ -59,8 +59,8 @@ pub const ALL: [Family; 6] = [
         ],
         parameters: &[("payments", 0)],
         moves: &[Delay],
-        assumptions: "Each bank begins with 100. The banks are in alphabetical order, and the order wraps around \
-                      from the last bank to A.",
+        assumptions: "Each bank starts with a balance of 100. The banks form a ring in alphabetical order, so A \
+                      comes after the last bank.",
     },
 ];
 

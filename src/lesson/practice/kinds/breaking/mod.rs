@@ -107,12 +107,12 @@ fn build(line: &str) -> Option<Problem> {
         faults: None,
         acts: Some(limit),
         hint: format!("Here is the first move of one solution. {}", describe_move(&run, solution.first()?)?),
-        told: format!("Your run shows why {}", continued(change.rule)),
+        told: format!("Your run shows why this rule matters: {}", continued(change.rule)),
     };
     let mut steps = solution.iter().map(|decision| describe_move(&run, decision)).collect::<Option<Vec<_>>>()?;
     let outcome = sentence::with_full_stop(sentence::capital(&violation.violation.sentence));
     steps.push(format!(
-        "The property is violated at {}. {outcome} Any other run that violates it within the limit counts too.",
+        "The property is violated at {}. {outcome} Any other run that violates it within the move limit counts too.",
         run.row(violation.event)?.at
     ));
     Some(Problem {
@@ -189,13 +189,13 @@ fn diagnose(goal: &ProblemTask, moves: &[Decision]) -> Option<Diagnosis> {
     Some(match (1..=START + STEPS).find(|event| outcome(&changed, *event) != outcome(&restored, *event)) {
         None => Diagnosis::new(
             "rule-unreached",
-            "making the changed rule matter",
+            "moves that never trigger the changed rule",
             "With your moves, the changed rule makes no difference.",
             "The original algorithm sends the same messages and ends up in the same state.",
         ),
         Some(step) => Diagnosis::new(
             "still-holds",
-            "making the change violate a property",
+            "runs in which the property still holds",
             &format!("The changed rule made a difference at step {step}, but “{label}” still holds."),
             "Try to make that difference affect another process.",
         ),

@@ -63,7 +63,7 @@ fn problem(sketch: &Sketch, event: usize) -> Option<Problem> {
             "Rule out every event that has a path to {name}, and then every event that {name} has a path to."
         ),
         told: format!(
-            "No path connects {name} with {}, so their positions in the diagram don't matter.",
+            "No path connects {name} with {}. Concurrency depends on paths, not on where events are drawn.",
             in_words(&answer)
         ),
         steps: vec![

@@ -56,7 +56,7 @@ fn problem(sketch: Sketch, event: usize) -> Option<Problem> {
         ask: format!("Draw the earliest consistent cut that contains {name}."),
         situation: "Select the last event inside the cut at each process. Then select the messages that cross the cut."
             .to_owned(),
-        conventions: "A cut is identified by the last events inside it. The earliest cut is the one with the fewest \
+        conventions: "A cut is defined by its last event at each process. The earliest cut is the one with the fewest \
                       events."
             .to_owned(),
         figures: vec![sketch.figure()],

@@ -85,8 +85,8 @@ pub fn problem(sketch: Sketch, clock: Clock) -> Problem {
         figures: vec![sketch.figure()],
         fields: sketch.events.iter().zip(&stamps).map(field).collect(),
         misconceptions: slips.iter().filter_map(|slip| misconception(&sketch, clock, &stamps, *slip)).collect(),
-        hint: "Work from left to right. Where an arrow ends, first take the maximum of the receiver's clock and the \
-               timestamp at the start of the arrow."
+        hint: "Work from left to right. At each receive event, first take the maximum of the receiver's clock and \
+               the send event's timestamp."
             .to_owned(),
         told: told.to_owned(),
         steps: steps(&sketch, clock, &stamps, None),
@@ -97,8 +97,8 @@ pub fn problem(sketch: Sketch, clock: Clock) -> Problem {
 
 const LAMPORT_TOLD: &str = "Timestamps never decrease along a path of lanes and arrows, but a lower timestamp doesn't \
                             prove that there is such a path.";
-const VECTOR_TOLD: &str = "Each entry tracks how much the event's process knows about one process, whether it \
-     learned that directly or through others.";
+const VECTOR_TOLD: &str = "Each entry records how much of one process's history is known at that event, \
+     either directly or through other processes.";
 
 fn conventions(clock: Clock) -> String {
     let (initial, increment) = (clock.conventions.initial, clock.conventions.increment);
@@ -112,14 +112,15 @@ fn conventions(clock: Clock) -> String {
     let counting = match clock.conventions.counting {
         _ if clock.is_fidge() => {
             format!(
-                "Every event adds {increment}, and a receiver first adds {increment} to the sender's entry in the message."
+                "Every event adds {increment} to the clock. Before taking the maximum, a receiver also adds \
+                 {increment} to the sender's entry in the message."
             )
         }
         CountingRule::Every | CountingRule::Fidge => {
             format!("Local events, sends, and receives all add {increment} to the clock.")
         }
         CountingRule::NoReceipts => format!("Local events and sends add {increment} to the clock, but receives don't."),
-        CountingRule::Sendings => format!("Only sends add {increment}."),
+        CountingRule::Sendings => format!("Only send events add {increment} to the clock."),
     };
     format!(
         "{start} {counting} An event's timestamp is the clock value after the event, and a message carries the \
@@ -176,7 +177,7 @@ fn steps(sketch: &Sketch, clock: Clock, stamps: &[StampEntries], slip: Option<Sl
             format!("Before {}, {}'s clock is {}.", event.name, PROCESSES[event.process], clock.quote(&tick.before));
         if let Some(message) = &tick.message {
             let merge = match slip {
-                Some(Slip::IgnoresMessage) => "ignoring it leaves",
+                Some(Slip::IgnoresMessage) => "ignoring it leaves the clock at",
                 Some(Slip::Overwrites | Slip::OverwritesAll) => "copying from it gives",
                 _ if clock.is_fidge() => "after the sender's entry is incremented, the maximum is",
                 _ => "the maximum is",
@@ -184,7 +185,10 @@ fn steps(sketch: &Sketch, clock: Clock, stamps: &[StampEntries], slip: Option<Sl
             text +=
                 &format!(" The message carries {}, and {merge} {}.", clock.quote(message), clock.quote(&tick.merged));
         }
-        text += &format!(" Adding {} gives {}.", addition(clock, &tick), clock.quote(&tick.after));
+        text += &match tick.counted {
+            Some(_) => format!(" Adding {} gives {}.", addition(clock, &tick), clock.quote(&tick.after)),
+            None => format!(" Nothing is added, so the timestamp is {}.", clock.quote(&tick.after)),
+        };
         Step { text, fills: vec![index], focus: vec![event.name.clone()] }
     };
     sketch.events.iter().enumerate().map(step).collect()
@@ -216,13 +220,13 @@ fn misconception(sketch: &Sketch, clock: Clock, correct: &[StampEntries], slip: 
         Slip::Overwrites | Slip::OverwritesAll if clock.is_vector => (
             "overwrite",
             "what the receiver already knew",
-            "you lost what the receiver already knew",
-            "A message can carry older information than the receiver has, so take the maximum of every entry.",
+            "you overwrote what the receiver already knew",
+            "A message can carry older information than the receiver has, so take the element-wise maximum.",
         ),
         Slip::Overwrites | Slip::OverwritesAll => (
             "message-plus-one",
             "the receiver's own clock",
-            "the receiver's own clock was higher",
+            "the receiver's clock was higher than the message's timestamp",
             "A clock never goes backward, so the receiver takes the maximum of its own clock and the message's \
              timestamp.",
         ),

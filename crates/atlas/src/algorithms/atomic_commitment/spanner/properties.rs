@@ -74,7 +74,7 @@ fn external_consistency(view: &Global<'_>) -> Option<Violation> {
 fn past_is_immutable(view: &Global<'_>) -> Option<Violation> {
     let (id, Spanner::Shard(shard)) = view.touched()? else { return None };
     let sentence = format!(
-        "{id} commits a write at timestamp {}, which changes a snapshot that was already read",
+        "{id} committed a write at timestamp {}, changing a snapshot that had already been read",
         Time(shard.missed_write.0?)
     );
     Some(Violation { process: Some(id), variable: "versions", sentence })

@@ -57,13 +57,13 @@ fn client(step: &Step<'_>) -> Option<Narration> {
         .caption(request.description()),
         (StepCause::Message { from, .. }, Some(Indication::Written { at })) => Narration::new(
             format!("{me} receives a DONE message from {from} with commit timestamp {}.", exact_millis(*at)),
-            "The transaction has now finished, so external consistency holds only if every write that starts later \
-             gets a higher timestamp.",
+            "The transaction has now finished. For external consistency, every write that starts later must get a \
+             higher timestamp.",
         )
         .caption(format!("timestamp {}", exact_millis(*at)))
         .counts("", StateCell::value(format!("committed at {}", exact_millis(*at)))),
         (StepCause::Message { from, .. }, Some(Indication::Read { x, y, at })) => Narration::new(
-            format!("{me} receives a VALUE message from {from}, so it has now read x = {x} and y = {y}."),
+            format!("{me} receives a VALUE message from {from} and finishes its read with x = {x} and y = {y}."),
             format!("The snapshot read should show exactly the writes with timestamps up to {}.", exact_millis(*at)),
         )
         .key("Snapshot read")
@@ -181,8 +181,7 @@ fn read(step: &Step<'_>, after: &Shard, from: ProcessId, at: u64) -> Narration {
             format!("The pending write could commit at or before {time}, so {me} has to wait for its outcome.")
         }
         (false, false) => format!(
-            "{me} doesn’t reserve the timestamps up to {time}, so it can’t prevent a later write from changing \
-             this snapshot."
+            "{me} could still give a future write a timestamp at or before {time}, which would change this snapshot."
         ),
     };
     if is_answered {

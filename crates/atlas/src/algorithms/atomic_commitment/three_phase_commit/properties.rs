@@ -42,8 +42,8 @@ pub fn all() -> &'static [Property<ThreePhaseCommit>] {
             .under(Synchrony::Asynchronous, FailureModel::CrashStop),
             Property::always(
                 "no commit beside doubt",
-                "Once any process has committed, every live process knows that the vote was unanimous, so no process \
-                 has to wait for a crashed process.",
+                "Once any process has committed, every live process knows that the vote was unanimous, so none has to \
+                 wait for a crashed process.",
                 no_commit_beside_doubt,
             )
             .with_label("no commit while a process is in doubt")
@@ -79,7 +79,7 @@ fn no_commit_beside_doubt(view: &Global<'_>) -> Option<Violation> {
     let committed = view.ghost().committed.iter().next()?;
     let in_doubt = |process: &ThreePhaseCommit| matches!(process.state, Phase::Initial | Phase::Wait);
     let (id, _) = view.live().find(|(_, process)| in_doubt(process))?;
-    let sentence = format!("{committed} has committed while {id} is still in doubt");
+    let sentence = format!("{committed} has committed, but {id} is still in doubt");
     Some(Violation { process: Some(id), variable: "state", sentence })
 }
 

@@ -118,11 +118,11 @@ fn decision(step: &Step<'_>) -> Narration {
         _ if step.ran_line(label::TAKE_OVER) => {
             let knowledge = if commits { "is prepared" } else { "isn’t prepared" };
             let reason = if me.0 + 1 == step.process_count {
-                format!("{me} suspects every other process, so it decides based on its own state: it {knowledge}.")
+                format!("{me} suspects every other process, so it decides alone. It {verb}s because it {knowledge}.")
             } else {
                 format!(
-                    "{me} {knowledge}, but it doesn’t move the others to its state first. That’s unsafe if the new \
-                     coordinator also crashes."
+                    "{me} {knowledge}, and it decides without first moving the others to the same state. That’s unsafe \
+                     if {me} also crashes."
                 )
             };
             Narration::new(format!("{me} takes over as coordinator and {verb}s immediately."), reason)
@@ -177,8 +177,8 @@ fn termination(step: &Step<'_>, before: &ThreePhaseCommit) -> Narration {
         let narration = Narration::new(
             format!("{me} {cause}, takes over, and sends {name} to {to}."),
             format!(
-                "In the termination protocol, the next process in line becomes the coordinator. It is in the \
-                 {state} state, so it moves the others to that state before it decides."
+                "In the termination protocol, the next process in line becomes the coordinator. {me} is in the {state} \
+                 state, so it moves the others to that state before it decides."
             ),
         );
         return narration.key(format!("{me} takes over")).caption("takes over");

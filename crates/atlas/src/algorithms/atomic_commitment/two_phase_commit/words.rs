@@ -71,7 +71,7 @@ fn coordinator(step: &Step<'_>, after: &Coordinator) -> Option<Narration> {
             )
         }
         StepCause::Message { from, .. } if step.ran_line(label::END) => Narration::new(
-            format!("{me} receives the last ACK from {from} and ends the transaction."),
+            format!("{me} receives the last ACK, from {from}, and ends the transaction."),
             "Every participant now knows the outcome, so the coordinator won’t have to resend it after a crash.",
         ),
         StepCause::Message { from, message: Message::Ack(transaction) } => Narration::routine(format!(
@@ -193,7 +193,7 @@ fn decision_received(step: &Step<'_>, from: ProcessId, outcome: Outcome, own: Ph
     let (me, verb) = (step.me, outcome.name());
     if own != Phase::Decided(outcome) {
         return Narration::new(
-            format!("{me} receives the DECISION to {verb} from {from}, but it has already {}.", own.name()),
+            format!("{me} receives {from}’s DECISION to {verb}, but it has already {}.", own.name()),
             format!("Decisions are final, so {me} can’t change its outcome. The transaction is no longer atomic."),
         );
     }

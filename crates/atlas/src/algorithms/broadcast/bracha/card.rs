@@ -35,10 +35,10 @@ pub const CARD: Card = Card {
         line(label::SEND, "upon BROADCAST(m), at the sender:  send SEND(m) to all"),
         line(label::ECHO, "upon the first SEND(m) from the sender:  send ECHO(m) to all"),
         line(label::COUNT_ECHO, "upon the first ECHO(m) from p:  echoes[m] := echoes[m] ∪ {p}"),
-        line(label::READY, "when |echoes[m]| > (N + f)/2 and no READY was sent:  send READY(m) to all"),
+        line(label::READY, "when |echoes[m]| > (N + f)/2 and I haven't sent READY:  send READY(m) to all"),
         line(label::COUNT_READY, "upon the first READY(m) from p:  readies[m] := readies[m] ∪ {p}"),
-        line(label::JOIN, "when |readies[m]| ≥ f + 1 and no READY was sent:  send READY(m) to all"),
-        line(label::DELIVER, "when |readies[m]| ≥ 2f + 1 and nothing was delivered:  deliver m"),
+        line(label::JOIN, "when |readies[m]| ≥ f + 1 and I haven't sent READY:  send READY(m) to all"),
+        line(label::DELIVER, "when |readies[m]| ≥ 2f + 1 and I haven't delivered yet:  deliver m"),
     ],
     simplified: &[
         "A run has one broadcast from one sender. To support more broadcasts, each message would carry its sender \

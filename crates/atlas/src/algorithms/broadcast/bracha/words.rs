@@ -57,15 +57,16 @@ fn receipt(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
             (
                 ", broadcasts READY,",
                 format!(
-                    "{joined}. Its own READY brings the count to {readies}, which meets the 2f + 1 threshold \
-                         for delivery."
+                    "{joined}. {me}’s own READY brings the count to {readies}, which meets the 2f + 1 threshold for \
+                     delivery."
                 ),
             )
         } else if readies < ready_quorum {
             (
                 "",
                 format!(
-                    "{me} has a quorum of {echoes} ECHO messages for the value {m}, and the READY phase is disabled."
+                    "The READY phase is disabled, so {me} needs only its quorum of {echoes} ECHO messages for the \
+                     value {m}."
                 ),
             )
         } else {
@@ -96,9 +97,8 @@ fn receipt(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
             .caption(format!("ready for {m}"));
     }
     if step.ran_line(label::JOIN) {
-        let reason = format!(
-            "{joined}. This rule ensures that if one correct process delivers a value, all correct processes do."
-        );
+        let reason =
+            format!("{joined}. Sending READY now ensures that if one correct process delivers a value, they all do.");
         return Narration::new(format!("{receives} and broadcasts its own READY message."), reason)
             .key("Amplification")
             .caption("amplifies");
@@ -127,7 +127,7 @@ fn receipt(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
         ),
         Message::Ready(_) if readies > faulty && after.sent_ready.is_none() => Narration::new(
             format!("{receives} but doesn’t send a READY message of its own."),
-            format!("{joined}. It should now send its own READY, but that rule (amplification) is disabled."),
+            format!("{joined}. {me} should now send its own READY, but that rule (amplification) is disabled."),
         )
         .key("No amplification")
         .caption("no READY"),

@@ -36,7 +36,7 @@ pub const CARD: Card = Card {
         line(label::RECEIVE, "upon reliable delivery of DATA(T, m) from j ≠ i:"),
         line(label::RECEIVE, "    buffer := buffer ∪ {(j, T, m)}"),
         line(label::DELIVER, "while there is (j, T, m) in buffer with"),
-        line(label::DELIVER, "      T[j] = V[j] + 1  and, in causal order,  T[k] ≤ V[k] for all k ≠ j:"),
+        line(label::DELIVER, "      T[j] = V[j] + 1  and (for causal order only)  T[k] ≤ V[k] for all k ≠ j:"),
         line(label::DELIVER, "    remove it;  V[j] := V[j] + 1;  DELIVER (j, T[j], m)"),
         line(label::HOLD, "any other message stays in buffer until its dependencies are delivered"),
     ],
@@ -49,7 +49,7 @@ pub const CARD: Card = Card {
         "The model doesn't include recovery, so a process that recovers starts from scratch.",
     ],
     parameters: &[
-        Parameter::new("order", "0: FIFO order for each sender; 1: causal order", 1, 0..=1),
+        Parameter::new("order", "the delivery order (0: FIFO for each sender; 1: causal)", 1, 0..=1),
         reliable::RELAYS,
         heartbeat::STYLE,
         heartbeat::CLASS,

@@ -95,7 +95,7 @@ fn nothing_waits(view: &GlobalState<'_, Causal>) -> LivenessProgress {
     for (id, process) in correct() {
         for (j, message) in &process.buffer {
             let Some(missing) = process.first_missing(*j, message) else { continue };
-            let reason = format!("{id} is holding {} back until it gets {}", message.name(*j), broadcast_name(missing));
+            let reason = format!("{id} is holding back {} until it gets {}", message.name(*j), broadcast_name(missing));
             if will_arrive(missing) {
                 return LivenessProgress::NotYet(reason);
             }

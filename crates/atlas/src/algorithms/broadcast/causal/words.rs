@@ -59,7 +59,7 @@ fn arrival(step: &Step<'_>, carrier: &str, data: &Data<Stamped>) -> Option<Narra
             )
         } else {
             format!(
-                "Another copy of {m} reached {me} first. Only the first copy counts, so that no message is delivered \
+                "Another copy of {m} reached {me} first. Later copies are ignored so that no message is delivered \
                  twice."
             )
         };
@@ -80,8 +80,8 @@ fn arrival(step: &Step<'_>, carrier: &str, data: &Data<Stamped>) -> Option<Narra
             format!("{m}’s vector, {vector}, counts only {m} itself, so there is no earlier message to wait for.")
         }
         None if dependencies(step, origin, message).iter().any(|key| !before.delivered.contains(key)) => format!(
-            "{m} depends on a message that {me} hasn’t delivered. In this run, {me}’s vector counts that message \
-             anyway, so {me} doesn’t wait for it."
+            "{m} depends on a message that {me} hasn’t delivered. In this run, {me}’s vector wrongly counts that \
+             message as delivered, so {me} doesn’t wait for it."
         ),
         None => format!(
             "{m}’s vector, {vector}, shows that it depends on {}, which {me} has already delivered.",

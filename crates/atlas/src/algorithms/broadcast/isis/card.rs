@@ -5,12 +5,12 @@ use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
     id: "isis-total-order",
-    name: "ISIS: order by agreed numbers",
+    name: "ISIS total-order broadcast",
     purpose: "Delivers messages in the same order at every process without a sequencer. Each message gets the highest \
               sequence number that any process proposes.",
     sources: &[
-        "K. Birman, T. Joseph: Reliable Communication in the Presence of Failures, ACM Transactions on Computer Systems \
-         5(1), 1987 (ABCAST, after an unpublished protocol of D. Skeen)",
+        "K. Birman, T. Joseph: Reliable Communication in the Presence of Failures, ACM Transactions on Computer \
+         Systems 5(1), 1987 (ABCAST, based on an unpublished protocol by D. Skeen)",
         "G. Coulouris, J. Dollimore, T. Kindberg, G. Blair: Distributed Systems, 5th edition, 2012, section 15.4",
     ],
     timing: Synchrony::Asynchronous,
@@ -25,7 +25,7 @@ pub const CARD: Card = Card {
         ("time until the other processes deliver", "3 message delays, compared with 2 for a sequencer"),
     ],
     pseudocode: &[
-        line("", "upon start:  clock := 0; queue := ∅"),
+        line("", "upon start:  clock := 0; queue := ∅ (kept sorted by sequence number)"),
         line(label::BROADCAST, "upon BROADCAST m:  give it an ID i; send DATA(i, m) to all others"),
         line(label::BROADCAST, "    propose a sequence number for it locally, as below"),
         line(label::PROPOSE, "upon DATA(i, m) from j:  clock := clock + 1"),
@@ -35,9 +35,9 @@ pub const CARD: Card = Card {
             label::AGREE,
             "    when every process has proposed:  s := highest proposal; send FINAL(i, s) to all others",
         ),
-        line(label::FINAL, "upon FINAL(i, s), and at the sender:  queue[i] := (m, s, final); clock := max(clock, s)"),
-        line(label::DELIVER, "    while the lowest number in queue is final:  remove that message and DELIVER it"),
-        line(label::HOLD, "    a message behind a lower number stays in queue"),
+        line(label::FINAL, "upon sending or receiving FINAL(i, s):  queue[i] := (m, s, final); clock := max(clock, s)"),
+        line(label::DELIVER, "    while the first message in queue has a final number:  remove it and DELIVER it"),
+        line(label::HOLD, "    a message stays in queue until all lower-numbered messages are delivered"),
     ],
     simplified: &[
         "Crashes aren't handled. In ISIS, the group agrees on a new membership after a crash, and another process \

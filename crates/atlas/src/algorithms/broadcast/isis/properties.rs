@@ -10,7 +10,7 @@ pub fn all() -> &'static [Property<Isis>] {
             Property::<Isis>::always(
                 "uniform total order",
                 "All processes deliver messages in the same order. For any two processes, even ones that crash later, \
-                 one sequence of delivered messages is a prefix of the other.",
+                 the sequence that one delivers is a prefix of the other’s.",
                 |view| view.ghost().total_order(),
             )
             .with_label("total order"),

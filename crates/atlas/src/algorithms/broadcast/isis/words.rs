@@ -43,8 +43,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                 broadcast_name(*key)
             ),
             format!(
-                "{me} increments its clock to get that number. The message is queued under ({clock}, {me}), the \
-                 number and its proposer, until {from}’s FINAL message arrives."
+                "{me} increments its clock to get that number and pairs it with its own ID. The message keeps the \
+                 provisional number ({clock}, {me}) until {from}’s FINAL message arrives."
             ),
         ),
         StepCause::Message { from, message: Message::Propose { key, .. } } if step.ignore_reason().is_some() => {
@@ -137,16 +137,17 @@ fn agreed(step: &Step<'_>, key: BroadcastId, stamp: Stamp) -> Option<Narration> 
                 disabled"
             };
             format!(
-                "{} has the number {}, and {} has the number {}. {rule}, so {me} delivers them in that order.",
+                "{} has the number {}, and {} has the number {}. {rule}, so {me} delivers {} first.",
                 broadcast_name(*first),
                 number_text(one),
                 broadcast_name(*second),
-                number_text(other)
+                number_text(other),
+                broadcast_name(*first)
             )
         }
         ([only], Some((next, proposed))) => format!(
-            "{}’s number is final. {next} is still in {me}’s queue with the number {}, which can’t go down, so {me} \
-             doesn’t wait for it.",
+            "{}’s number is final. {next} is behind it in {me}’s queue with the number {}. That number can’t go down, \
+             so {me} doesn’t wait for {next}.",
             broadcast_name(*only),
             number_text(proposed)
         ),

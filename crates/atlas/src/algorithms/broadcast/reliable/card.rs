@@ -6,7 +6,7 @@ use crate::sim::prelude::*;
 
 pub const RELAYS: Parameter = Parameter::new(
     "relays",
-    "when to relay (0: never, best-effort; 1: after the sender crashes, lazy; 2: immediately, eager)",
+    "when to relay a message; 0: never (best-effort); 1: after the sender crashes (lazy); 2: immediately (eager)",
     2,
     0..=2,
 );
@@ -39,9 +39,9 @@ pub const CARD: Card = Card {
         line(label::BROADCAST, "    send DATA(self, n, m) to all others"),
         line(label::DELIVER, "upon DATA or RELAY(o, n, m), (o, n) ∉ delivered:"),
         line(label::DELIVER, "    delivered := delivered ∪ {(o, n)};  DELIVER (o, n, m)"),
-        line(label::EAGER, "    eager, o ≠ self:  send RELAY(o, n, m) to all others"),
-        line(label::KEEP, "    lazy:  from[o] := from[o] ∪ {(n, m)}"),
-        line(label::ORPHAN, "           o ∉ correct:  send RELAY(o, n, m) to all others"),
+        line(label::EAGER, "    if eager and o ≠ self:  send RELAY(o, n, m) to all others"),
+        line(label::KEEP, "    if lazy:  from[o] := from[o] ∪ {(n, m)}"),
+        line(label::ORPHAN, "        if o ∉ correct:  send RELAY(o, n, m) to all others"),
         line(label::CRASH, "upon SUSPECT p (lazy):  correct := correct ∖ {p}"),
         line(label::REPAIR, "    ∀ (n, m) ∈ from[p]:  send RELAY(p, n, m) to all others"),
     ],

@@ -5,11 +5,11 @@ use crate::sim::prelude::*;
 
 pub const CARD: Card = Card {
     id: "total-order-sequencer",
-    name: "Total order by a fixed sequencer",
+    name: "Total order with a fixed sequencer",
     purpose: "A single process, the sequencer, numbers the messages, and every process delivers them in that order.",
     sources: &[
-        "M. F. Kaashoek, A. S. Tanenbaum: Group Communication in the Amoeba Distributed Operating System, International \
-         Conference on Distributed Computing Systems, 1991 (there the two ways are called PB and BB)",
+        "M. F. Kaashoek, A. S. Tanenbaum: Group Communication in the Amoeba Distributed Operating System, \
+         International Conference on Distributed Computing Systems, 1991 (which calls the two methods PB and BB)",
         "X. Défago, A. Schiper, P. Urbán: Total Order Broadcast and Multicast Algorithms: Taxonomy and Survey, ACM \
          Computing Surveys 36(4), 2004, section 4.1",
         "A. Petrov: Database Internals, 2019, chapter 14",
@@ -32,16 +32,17 @@ pub const CARD: Card = Card {
     pseudocode: &[
         line("", "upon start:  n := 0; next := 1; received := ∅; order := ∅"),
         line(label::BROADCAST, "upon BROADCAST m:  give it an ID i, such as B2"),
-        line(label::SUBMIT, "    if the sequencer broadcasts:  send SUBMIT(i, m) to the sequencer"),
-        line(label::SEND_TO_ALL, "    if the sender broadcasts:  received[i] := m; send DATA(i, m) to all others"),
-        line(label::NUMBER, "upon SUBMIT(i, m) at the sequencer, and for its own messages:"),
+        line("", "    if self is the sequencer:  handle SUBMIT(i, m) locally"),
+        line(label::SUBMIT, "    else if the sequencer broadcasts payloads:  send SUBMIT(i, m) to the sequencer"),
+        line(label::SEND_TO_ALL, "    else:  received[i] := m; send DATA(i, m) to all others"),
+        line(label::NUMBER, "at the sequencer, upon SUBMIT(i, m):"),
         line(label::NUMBER, "    n := n + 1; order[n] := i; received[i] := m; send SEQUENCED(n, i, m) to all others"),
         line(label::SEQUENCED, "upon SEQUENCED(k, i, m):  order[k] := i; received[i] := m"),
         line(label::DATA, "upon DATA(i, m):  received[i] := m"),
         line(label::ORDER, "    at the sequencer:  n := n + 1; order[n] := i; send ORDER(n, i) to all others"),
         line(label::ORDERED, "upon ORDER(k, i):  order[k] := i"),
-        line(label::DELIVER, "while order[next] and its message have arrived:  DELIVER it; next := next + 1"),
-        line(label::HOLD, "a message with a higher sequence number is held back"),
+        line(label::DELIVER, "while order[next] = i and message i has arrived:  DELIVER received[i]; next := next + 1"),
+        line(label::HOLD, "a message with a sequence number above next is held back"),
     ],
     simplified: &[
         "Messages are never lost. In Amoeba, a process that notices a gap in the sequence numbers requests a \

@@ -53,9 +53,8 @@ pub fn all() -> &'static [Property<TotalOrder>] {
         &[
             Property::<TotalOrder>::always(
                 "uniform total order",
-                "All processes deliver messages in the same order. \
-                 For any two processes, even ones that crash later, one sequence \
-                 of delivered messages is a prefix of the other.",
+                "All processes deliver messages in the same order. For any two processes, even ones that crash later, \
+                 the sequence that one delivers is a prefix of the other’s.",
                 |view| view.ghost().total_order(),
             )
             .with_label("total order"),

@@ -42,7 +42,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                 *key,
                 NUMBERING,
                 format!(
-                    "{me} receives the ORDER message for {} before it has received the data.",
+                    "{me} receives the ORDER message for {} before the DATA message arrives.",
                     broadcast_name(*key)
                 ),
                 format!(
@@ -85,10 +85,11 @@ fn numbering(step: &Step<'_>, key: BroadcastId, name: &str) -> Option<Narration>
     let (me, before, m, number) = (step.me, step.before?, broadcast_name(key), step.after.last_number);
     let reason = if before.delivered.contains(&key) || before.order.values().any(|known| *known == key) {
         format!(
-            "{me} has already numbered {m}, but the algorithm assumes that channels don’t duplicate messages, so it doesn’t check."
+            "{me} has already numbered {m}, but the algorithm assumes that channels don’t duplicate messages, so {me} \
+             numbers it again."
         )
     } else if me != SEQUENCER {
-        format!("{me} acts as a second sequencer in this run, and it counts independently of {SEQUENCER}.")
+        format!("{me} acts as a second sequencer in this run, so it numbers messages independently of {SEQUENCER}.")
     } else if step.ran_line(label::DELIVER) {
         format!("The sequencer numbers messages in the order it receives them. It also delivers {m} locally.")
     } else {

@@ -32,15 +32,15 @@ pub const CARD: Card = Card {
         ("time to deliver in all-ack mode", "2 message delays"),
     ],
     pseudocode: &[
-        line(label::BROADCAST, "upon BROADCAST m:  pending := pending ∪ {(self, n, m)}"),
+        line(label::BROADCAST, "upon BROADCAST m:  n := n + 1;  pending := pending ∪ {(self, n, m)}"),
         line(label::BROADCAST, "    best-effort broadcast DATA(self, n, m)"),
         line(label::ACK, "upon DATA(o, n, m) from q:  ack[o, n] := ack[o, n] ∪ {q}"),
-        line(label::PASS_ON, "    (o, n) ∉ pending:  pending := pending ∪ {(o, n, m)}"),
+        line(label::PASS_ON, "    if (o, n) ∉ pending:  pending := pending ∪ {(o, n, m)}"),
         line(label::PASS_ON, "        best-effort broadcast DATA(o, n, m)"),
         line(label::CRASH, "upon SUSPECT p (all-ack):  correct := correct ∖ {p}"),
         line(label::DELIVER, "when (o, n, m) ∈ pending ∖ delivered and canDeliver(o, n):"),
         line(label::DELIVER, "    delivered := delivered ∪ {(o, n)};  DELIVER (o, n, m)"),
-        line("", "canDeliver:  majority: |ack[o, n]| > N/2;   all-ack: correct ⊆ ack[o, n]"),
+        line("", "canDeliver(o, n):  |ack[o, n]| > N/2 in majority-ack mode;  correct ⊆ ack[o, n] in all-ack mode"),
     ],
     simplified: &[
         "Relaying a message also acknowledges it. A process receives its own broadcast immediately, and this local \
@@ -50,7 +50,7 @@ pub const CARD: Card = Card {
         "The model doesn't include recovery, so a process that recovers starts from scratch.",
     ],
     parameters: &[
-        Parameter::new("mode", "0: majority-ack; 1: all-ack with a failure detector", 0, 0..=1),
+        Parameter::new("mode", "which version to run (0: majority-ack; 1: all-ack with a failure detector)", 0, 0..=1),
         heartbeat::STYLE,
         heartbeat::CLASS,
         heartbeat::TIMEOUT,

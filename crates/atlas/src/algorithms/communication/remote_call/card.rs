@@ -72,7 +72,7 @@ pub const CARD: Card = Card {
         Variant {
             id: "forgotten-number",
             rule: "A client writes each call number to disk before it sends the call.",
-            instead: "A client that crashes restarts its call numbers from 1.",
+            instead: "After a crash, a client numbers its calls from 1 again.",
             breaks: "the answer is to this call",
         },
         Variant {

@@ -67,8 +67,8 @@ fn executed_at_most_once(view: &Global<'_>) -> Option<Violation> {
 fn the_answer_is_to_this_call(view: &Global<'_>) -> Option<Violation> {
     let (client, number) = view.ghost().false_answer?;
     let sentence = format!(
-        "{client} received the result of an earlier call that also had the number {number}, so its new call \
-            was never executed"
+        "{client} received the result of an earlier call that was also numbered {number}, so its new call was never \
+         executed"
     );
     Some(Violation { process: Some(client), variable: "waiting", sentence })
 }

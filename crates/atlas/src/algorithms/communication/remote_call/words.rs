@@ -24,7 +24,7 @@ pub fn narrate(step: &StepView<'_, RemoteCall>) -> Option<Narration> {
             let number = after.stable.number;
             Narration::new(
                 format!(
-                    "{me} sends CALL #{number}, asking server {SERVER} to charge {} to its account.",
+                    "{me} sends CALL #{number}, asking server {SERVER} to charge {} to the account.",
                     coins(*amount)
                 ),
                 format!(
@@ -107,8 +107,8 @@ fn serve(step: &StepView<'_, RemoteCall>, from: ProcessId, number: u32, amount: 
         Narration::new(
             format!("{me} executes {from}’s CALL #{number} and charges {} to the account.", coins(amount)),
             format!(
-                "{me} had no record of this call, so it treats the call as new. It writes the new total, {}, to \
-                 disk before it replies.",
+                "{me} has no record of this call, so it treats the call as new. It writes the new total, {}, to disk \
+                 before it replies.",
                 coins(total)
             ),
         )
@@ -131,8 +131,8 @@ fn recovery(me: ProcessId, after: &RemoteCall) -> Narration {
         let reason = if *number == 0 {
             "It has no call number saved on disk, so it may reuse a number from before the crash."
         } else {
-            "It saved its last call number on disk, so it won’t reuse a number. However, it has forgotten any call \
-             that was pending."
+            "It saved its last call number on disk, so it won’t reuse a number. However, it no longer knows whether a \
+             call was pending."
         };
         return Narration::new(format!("{me} recovers and will use number {} for its next call.", number + 1), reason);
     }

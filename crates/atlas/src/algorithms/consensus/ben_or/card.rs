@@ -31,12 +31,15 @@ pub const CARD: Card = Card {
     pseudocode: &[
         line(label::REPORT, "round k:  send REPORT(k, x) to all"),
         line(label::HEAR, "wait for N − f REPORTs, including its own"),
-        line(label::PROPOSE, "    more than N/2 report v:  send PROPOSAL(k, v) to all; otherwise PROPOSAL(k, none)"),
+        line(
+            label::PROPOSE,
+            "    send PROPOSAL(k, v) to all if more than N/2 report the same v, or PROPOSAL(k, none) if not",
+        ),
         line(label::HEAR, "wait for N − f PROPOSALs, including its own"),
-        line(label::DECIDE, "    more than f propose v:  x := v; DECIDE v"),
-        line(label::ADOPT, "    at least one proposes v:  x := v"),
-        line(label::TOSS, "    no value is proposed:  x := 0 or 1, at random"),
-        line(label::KEEP, "        with coin flips disabled:  keep x"),
+        line(label::DECIDE, "    if more than f propose v:  x := v; DECIDE v"),
+        line(label::ADOPT, "    else if at least one proposes v:  x := v"),
+        line(label::TOSS, "    else:  x := 0 or 1, at random"),
+        line(label::KEEP, "        if coin flips are disabled:  keep x instead"),
         line(
             label::HALT,
             "one round after deciding:  halt (the last process to decide may wait in that round forever)",
@@ -45,13 +48,13 @@ pub const CARD: Card = Card {
     simplified: &[
         "This is the version for crash failures. The version for Byzantine faults uses higher \
          thresholds and needs more than 5f processes.",
-        "Setting `coin` to 0 makes the algorithm deterministic. An unlucky message order can then keep the processes \
+        "Disabling coin flips makes the algorithm deterministic. An unlucky message order can then keep the processes \
          from ever deciding.",
     ],
     parameters: &[
         Parameter::new(
             "ones",
-            "the number of processes that start with 1, counting from A; the rest start with 0",
+            "the number of processes whose input is 1 (A first, then B, and so on); the rest have input 0",
             2,
             0..=7,
         ),

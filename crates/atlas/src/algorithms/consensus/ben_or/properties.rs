@@ -61,14 +61,14 @@ fn validity(view: &Global<'_>) -> Option<Violation> {
     let ones = view.options().ones;
     let is_nobodys_input = if value == 1 { ones == 0 } else { ones >= view.count() };
     is_nobodys_input.then(|| {
-        let sentence = format!("{id} decides {value}, but every process started with the other value");
+        let sentence = format!("{id} decided {value}, but every process started with the other value");
         Violation { process: Some(id), variable: "decided", sentence }
     })
 }
 
 fn one_proposal(view: &Global<'_>) -> Option<Violation> {
     let (id, round) = view.ghost().proposal_conflict?;
-    let sentence = format!("{id} proposes a second, different value in round {round}");
+    let sentence = format!("{id} proposed a value that conflicts with an earlier proposal in round {round}");
     Some(Violation { process: Some(id), variable: "x", sentence })
 }
 
@@ -78,7 +78,7 @@ fn everybody_decides(view: &Global<'_>) -> LivenessProgress {
     let (live_count, quorum_size) = (view.live().count(), usize::from(view.count()) - view.options().failures);
     if live_count < quorum_size {
         return LivenessProgress::Blocked(format!(
-            "each phase needs {quorum_size} live processes, but there are only {live_count}"
+            "each phase needs {quorum_size} live processes but has only {live_count}"
         ));
     }
     if view.options().no_coin {

@@ -29,14 +29,14 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             Narration::routine(match round < after.round {
                 true => format!("{me} is in round {}, so it ignores {from}’s {name} from round {round}.", after.round),
                 false => {
-                    format!("{me} ignores {from}’s {name} because it already had enough {name}s for round {round}.")
+                    format!("{me} ignores {from}’s {name} because it already has enough {name}s for round {round}.")
                 }
             }),
             format!(
                 "{} It can’t afford to wait for all {} processes, because it can’t tell a slow process from a \
                  crashed one.",
                 match after.reports.get(&round) {
-                    Some(reports) => format!("{me} moved on with {} REPORTs, including its own.", reports.len()),
+                    Some(reports) => format!("{me} moved on once it had {} REPORTs, including its own.", reports.len()),
                     None => format!("{me} finished round {round} without this message."),
                 },
                 step.process_count
@@ -58,7 +58,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         None if step.ran_line(label::PROPOSE) => proposed(step)?,
         None if after.holds(message) => Narration::routine(format!("{me} saves {from}’s {name} for later.")),
         None if after.decided.is_some() => Narration::new(
-            format!("{me} receives {from}’s {name} with {value} for round {round}."),
+            format!("{me} receives {from}’s {name} with {value} in round {round}."),
             format!("{me} has already decided, but it keeps running in case other processes still need its messages."),
         ),
         None => Narration::new(
@@ -107,8 +107,8 @@ fn proposed(step: &Step<'_>) -> Option<Narration> {
         None => Narration::new(
             format!("{me} doesn’t have {} matching REPORTs, so it sends a PROPOSAL with no value.", total / 2 + 1),
             format!(
-                "Proposing a value safely takes a majority of all {total} processes. The empty PROPOSAL, shown as “?” \
-                 in the table, lets the others finish the round."
+                "It’s only safe to propose a value that a majority of all {total} processes reported. The empty \
+                 PROPOSAL, shown as “?” in the table, lets the others finish the round."
             ),
         ),
     };
@@ -135,8 +135,8 @@ fn round_ended(step: &Step<'_>, before: &BenOr, from: ProcessId, message: &Messa
                  it."
             }
             _ => {
-                "That’s more proposals than any process can miss, so every other process sees this value at least \
-                 once before it finishes the round."
+                "Each process misses at most f proposals. If more than f carry this value, every process sees it at \
+                 least once before finishing the round."
             }
         };
         Narration::new(headline, reason).key(format!("Decision: {value}")).caption(format!("decides {value}"))
@@ -178,7 +178,7 @@ fn round_ended(step: &Step<'_>, before: &BenOr, from: ProcessId, message: &Messa
             ),
         };
         Narration::new(headline, reason)
-            .caption(format!("flips {value}"))
+            .caption(format!("flips a {value}"))
             .counts("x", StateCell::noted(value, "(coin)"))
     };
     if after.round > before.round + 1 && after.decision_round != before.round {

@@ -27,7 +27,8 @@ pub const CARD: Card = Card {
     costs: &[
         (
             "messages",
-            "T(N, m) = (N−1)·(1 + T(N−1, m−1)), T(N, 0) = N−1: 9 for one traitor among 4 generals, and 156 for two traitors among 7",
+            "T(N, m) = (N−1)·(1 + T(N−1, m−1)), where T(N, 0) = N−1; this gives 9 for one traitor among 4 generals, \
+             and 156 for two traitors among 7",
         ),
         (
             "time from the order to the decision",
@@ -37,12 +38,15 @@ pub const CARD: Card = Card {
     pseudocode: &[
         line(label::ORDER, "round 1, at the commander:  send ORDER([A], v) to all others"),
         line(label::HEAR, "upon ORDER(π, v) from the last general in π, before round |π| ends:"),
-        line(label::HEAR, "    val[π] := v"),
+        line(label::HEAR, "    val[π] := v  (if no ORDER arrives in time, val[π] is RETREAT)"),
         line(label::RELAY, "round r = 2 … m+1, at each lieutenant i, for every π with |π| = r−1, i ∉ π:"),
-        line(label::RELAY, "    send ORDER(π·i, val[π]) to every j ∉ π·i         (silence: RETREAT)"),
-        line(label::DECIDE, "after round m+1:  decide resolve([A]); the commander decides v, where"),
-        line(label::DECIDE, "    resolve(π) = val[π] if |π| = m+1             (silence: RETREAT), else"),
-        line(label::DECIDE, "    the majority of val[π] and all resolve(π·j), j ∉ π·i  (tie: RETREAT)"),
+        line(label::RELAY, "    send ORDER(π·i, val[π]) to every j ∉ π·i"),
+        line(
+            label::DECIDE,
+            "after round m+1:  the commander decides v, and each lieutenant i decides resolve([A]), where",
+        ),
+        line(label::DECIDE, "    resolve(π) = val[π] if |π| = m+1, and otherwise"),
+        line(label::DECIDE, "    the majority value among val[π] and all resolve(π·j) with j ∉ π·i  (RETREAT if tied)"),
     ],
     simplified: &[
         "The paper defines OM(m) recursively, with each lieutenant acting as the commander of an OM(m−1). Orrery \

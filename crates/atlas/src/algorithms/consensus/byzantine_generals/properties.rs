@@ -38,7 +38,7 @@ fn decisions<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, Order
 fn agreement(view: &Global<'_>) -> Option<Violation> {
     let (first, order) = decisions(view).next()?;
     let (other, other_order) = decisions(view).find(|(_, decision)| *decision != order)?;
-    let sentence = format!("{first} decides to {}, but {other} decides to {}", order.label(), other_order.label());
+    let sentence = format!("{first} decided to {}, but {other} decided to {}", order.label(), other_order.label());
     Some(Violation { process: Some(other), variable: "decision", sentence })
 }
 
@@ -49,7 +49,7 @@ fn validity(view: &Global<'_>) -> Option<Violation> {
     let order = view.options().order;
     let (lieutenant, decision) = decisions(view).find(|(_, decision)| *decision != order)?;
     let sentence = format!(
-        "{lieutenant} decides to {}, but the loyal commander gave the order to {}",
+        "{lieutenant} decided to {}, but the loyal commander gave the order to {}",
         decision.label(),
         order.label()
     );

@@ -70,12 +70,12 @@ fn received(step: &Step<'_>, from: ProcessId, Message { path, order }: &Message)
         (Some(reason::DUPLICATE_PATH), _) => Narration::routine(format!("{me} ignores a duplicate ORDER from {from}.")),
         (Some(_), _) => Narration::routine(format!("{me} ignores {from}’s ORDER because its path is invalid.")),
         (None, [_]) => Narration::new(
-            format!("{me} receives an ORDER to {order} from the commander, {from}."),
+            format!("{me} receives an ORDER from the commander, {from}, telling it to {order}."),
             format!("{me} records the order, but it doesn’t know what the other lieutenants were told."),
         )
         .phase(ORDERING),
         (None, [.., source, _]) => Narration::new(
-            format!("{me} receives an ORDER to {order} from {from}, who claims that it came from {source}."),
+            format!("{me} receives {from}’s ORDER to {order}, which {from} claims came from {source}."),
             format!(
                 "{me} records the order along with the path that it took, {}. Without a signature, it can’t check \
                  what {source} really said.",
@@ -94,7 +94,7 @@ fn decision(step: &Step<'_>) -> Option<Narration> {
     if me == COMMANDER {
         let mut narration = Narration::new(
             format!("The last round ends, and {me} sticks to its own plan to {verb}."),
-            "The commander doesn’t count votes. The lieutenants have to match its decision only if it is loyal.",
+            "The commander doesn’t count votes. The lieutenants only have to obey a commander that is loyal.",
         );
         narration.is_routine = true;
         return Some(narration);

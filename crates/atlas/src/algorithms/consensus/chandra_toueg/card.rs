@@ -34,11 +34,12 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line(label::ESTIMATE, "in round r:  send ESTIMATE(r, x, ts) to the coordinator of r"),
-        line(label::ESTIMATE, "upon a message from a later round:  skip to that round first"),
+        line(label::ESTIMATE, "upon a message from a later round:  skip to that round, then handle the message"),
         line(label::COLLECT, "upon ESTIMATE(r, x, ts), at the coordinator:  record it"),
         line(
             label::PROPOSE,
-            "with estimates from a majority:  x := the x with the highest ts; ts := r; send PROPOSE(r, x) to all",
+            "with estimates from a majority:  x := the estimate with the highest ts; ts := r; send PROPOSE(r, x) to \
+             all",
         ),
         line(label::TAKE, "upon PROPOSE(r, v):  x := v; ts := r; send REPLY(r, yes)"),
         line(label::SUSPECT, "upon timeout while waiting for PROPOSE:  send REPLY(r, no); go to round r + 1"),
@@ -64,8 +65,8 @@ pub const CARD: Card = Card {
     ],
     parameters: &[Parameter::new(
         "patience",
-        "the timeout in round 1, in ms; it is r times as long in round r, and the coordinator waits \
-         twice as long",
+        "the timeout in round 1, in ms; round r’s timeout is r times as long, and the coordinator waits twice as long \
+         as the other processes",
         60,
         1..=10_000,
     )],

@@ -48,14 +48,14 @@ type Global<'a> = GlobalState<'a, ChandraToueg>;
 
 fn agreement(view: &Global<'_>) -> Option<Violation> {
     let ((first, v), (other, other_v)) = view.ghost().disagreement()?;
-    let sentence = format!("{first} decides {v}, but {other} decides {other_v}");
+    let sentence = format!("{first} decided {v}, but {other} decided {other_v}");
     Some(Violation { process: Some(other), variable: "decided", sentence })
 }
 
 fn validity(view: &Global<'_>) -> Option<Violation> {
     let is_invented = |(_, v): &(&ProcessId, &Proposal)| !(1..=u32::from(view.count())).contains(*v);
     let (&process, v) = view.ghost().0.iter().find(is_invented)?;
-    let sentence = format!("{process} decides {v}, which wasn’t any process’s input");
+    let sentence = format!("{process} decided {v}, which wasn’t any process’s input");
     Some(Violation { process: Some(process), variable: "decided", sentence })
 }
 

@@ -63,8 +63,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         StepCause::Message { from, message: Message::Propose { v, .. } } => Narration::new(
             format!("{me} receives {from}’s PROPOSE message for the value {v} and sends a positive REPLY (ack)."),
             format!(
-                "{me} {} and records that it was adopted in round {round}, so later coordinators can tell how \
-                 recent it is.",
+                "{me} {} and records that it adopted this value in round {round}, so later coordinators can tell how \
+                 recent the estimate is.",
                 match step.before?.x {
                     old if old == after.x => format!("keeps its estimate of {v}"),
                     old => format!("changes its estimate from {old} to {v}"),
@@ -126,8 +126,8 @@ fn decided(step: &Step<'_>) -> Narration {
         )
     } else {
         format!(
-            "This variant treats {count} of the {total} processes as a quorum. That isn’t a majority, so two quorums may not \
-             overlap."
+            "This variant treats {count} of the {total} processes as a quorum. That isn’t a majority, so two quorums \
+             might not overlap."
         )
     };
     Narration::new(format!("{me} has a quorum of acks, so it decides {value} and broadcasts DECIDE."), reason)

@@ -32,44 +32,59 @@ pub const CARD: Card = Card {
     pseudocode: &[
         line(label::PROPOSE, "upon a request for command c:  i := this replica’s next instance; b := (0, self)"),
         line(label::PROPOSE, "    deps := known instances that conflict with c; seq := 1 + their highest seq"),
-        line(label::PROPOSE, "    store it as pre-accepted; send PRE-ACCEPT(i, b, c, seq, deps) to all"),
+        line(label::PROPOSE, "    store (c, seq, deps) as pre-accepted; send PRE-ACCEPT(i, b, c, seq, deps) to all"),
         line(
             label::PRE_ACCEPT,
             "upon the first PRE-ACCEPT with b ≥ promised:  add local conflicts to deps; raise seq above theirs",
         ),
-        line(label::PRE_ACCEPT, "    promised := b; store it as pre-accepted in b; send PRE-ACCEPT-OK with that vote"),
+        line(
+            label::PRE_ACCEPT,
+            "    promised := b; store the vote (c, seq, deps) as pre-accepted in b; send PRE-ACCEPT-OK(vote)",
+        ),
         line(
             label::COUNT,
-            "upon an OK for the ballot and phase that it is leading:  count it, along with its own vote",
+            "leader of b, upon an OK for b’s current phase:  count the reply (the leader’s own vote counts too)",
         ),
-        line(label::FAST_PATH, "when N − 1 have pre-accepted in round 0, all unchanged:  send COMMIT to all"),
+        line(
+            label::FAST_PATH,
+            "when N − 1 replicas have pre-accepted seq and deps unchanged in round 0:  send COMMIT to all",
+        ),
         line(
             label::SLOW_PATH,
-            "when a majority has pre-accepted, but with changes, in a later round, or after a timeout:",
+            "when a majority has pre-accepted, and (a reply changed seq or deps, round > 0, or the fast path timed \
+             out):",
         ),
-        line(label::SLOW_PATH, "    deps := their union; seq := their maximum; send ACCEPT(i, b, c, seq, deps) to all"),
-        line(label::ACCEPT, "upon ACCEPT with b ≥ promised:  promised := b; store it as accepted in b; send ACCEPT-OK"),
+        line(
+            label::SLOW_PATH,
+            "    deps := union of the replies’ deps; seq := their highest seq; send ACCEPT(i, b, c, seq, deps) to all",
+        ),
+        line(
+            label::ACCEPT,
+            "upon ACCEPT with b ≥ promised:  promised := b; store (c, seq, deps) as accepted in b; send ACCEPT-OK",
+        ),
         line(label::ACCEPTED, "when a majority has accepted:  send COMMIT to all"),
         line(label::COMMIT, "upon COMMIT(i, c, seq, deps):  store it as committed"),
         line(
             label::EXECUTE,
-            "when everything reachable from i through deps is committed:  execute it, dependencies first",
+            "when all instances reachable from i through deps are committed:  execute them, dependencies first",
         ),
-        line(label::CYCLE, "    within a strongly connected component:  by seq, then by instance"),
+        line(label::CYCLE, "    within a strongly connected component:  order by seq, then by instance"),
         line(label::PREPARE, "upon timeout while i is uncommitted:  b := a higher ballot; send PREPARE(i, b) to all"),
         line(
             label::PROMISE,
-            "upon PREPARE with b ≥ promised:  promised := b; send PREPARE-OK(its vote, with the vote's ballot)",
+            "upon PREPARE with b ≥ promised:  promised := b; send PREPARE-OK(last vote, that vote’s ballot)",
         ),
-        line(label::FOUND_COMMITTED, "when a majority has promised, and one has committed:  send that COMMIT to all"),
+        line("", "when a majority has promised:"),
+        line(label::FOUND_COMMITTED, "    if one of them has committed i:  send that COMMIT to all"),
         line(
             label::FOUND_ACCEPTED,
             "    else if some have accepted:  send ACCEPT for the vote with the highest ballot",
         ),
         line(
             label::MAYBE_FAST,
-            "    else if ⌊N/2⌋ have it unchanged from round 0, and i’s leader hasn’t replied:  send ACCEPT for it",
+            "    else if at least ⌊N/2⌋ replicas report an unchanged vote from round 0, and i’s leader hasn’t replied:",
         ),
+        line(label::MAYBE_FAST, "        send ACCEPT for that vote"),
         line(
             label::START_OVER,
             "    else:  send PRE-ACCEPT in b for the command, or for a no-op if no reply contains it",
@@ -97,7 +112,7 @@ pub const CARD: Card = Card {
     ],
     parameters: &[Parameter::new(
         "patience",
-        "how long A initially waits for a commit before it starts recovery, in ms (later replicas wait longer); \
+        "how long A initially waits for a commit before it starts recovery, in ms (B, C, and so on each wait longer); \
          the fast path times out after a quarter of this time",
         100,
         1..=10_000,

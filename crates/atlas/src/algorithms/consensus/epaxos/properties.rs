@@ -31,7 +31,10 @@ struct InstanceHistory {
 struct ObservedViolation {
     process: ProcessId,
     other: ProcessId,
+    /// This feeds run digests, so it can't be reworded.
     sentence: String,
+    /// Sentence to show instead, if any.
+    shown: Unhashed<Option<String>>,
 }
 
 impl Ghost {
@@ -61,7 +64,7 @@ impl Ghost {
     }
 
     fn observe_commit(&mut self, process: ProcessId, instance: Instance, proposal: &Proposal) {
-        let violation = |other, sentence| Some(ObservedViolation { process, other, sentence });
+        let violation = |other, sentence| Some(ObservedViolation { process, other, sentence, shown: Unhashed(None) });
         let (other, first_proposal) =
             self.history_mut(instance).first_commit.get_or_insert_with(|| (process, proposal.clone())).clone();
         if first_proposal != *proposal {
@@ -84,8 +87,9 @@ impl Ghost {
             *rival != instance && !first_proposal.deps.contains(rival) && !rival_proposal.deps.contains(&instance)
         });
         if let Some((rival, _)) = unordered {
-            self.visibility_violation =
-                violation(process, format!("neither of {rival} and {instance} depends on the other"));
+            let sentence = format!("neither of {rival} and {instance} depends on the other");
+            let shown = Unhashed(Some(format!("{rival} and {instance} conflict, but neither depends on the other")));
+            self.visibility_violation = Some(ObservedViolation { process, other: process, sentence, shown });
         }
     }
 
@@ -98,7 +102,11 @@ impl Ghost {
         {
             let sentence =
                 format!("{process} executes {instance} before {earlier}, which was committed before {instance} began");
-            self.real_time_violation = Some(ObservedViolation { process, other: process, sentence });
+            let shown = Unhashed(Some(format!(
+                "{process} executed {instance} before {earlier}, but {earlier} was already committed when \
+                 {instance} started"
+            )));
+            self.real_time_violation = Some(ObservedViolation { process, other: process, sentence, shown });
         }
         let conflicts = |other: &&Instance| {
             state.committed_proposal(**other).is_some_and(|proposal| proposal.command.conflicts_with(command))
@@ -111,7 +119,10 @@ impl Ghost {
                 && history.proposed.conflicts_with(command)
             {
                 let sentence = format!("{other} executes {rival} first, {process} executes {instance} first");
-                self.consistency_violation.get_or_insert(ObservedViolation { process, other, sentence });
+                let shown = Unhashed(Some(format!(
+                    "{other} executed {rival} as the next write to a key, but {process} executed {instance} instead"
+                )));
+                self.consistency_violation.get_or_insert(ObservedViolation { process, other, sentence, shown });
             }
         }
         self.history_mut(instance).first_execution.get_or_insert((process, index));
@@ -157,7 +168,7 @@ pub fn all() -> &'static [Property<EPaxos>] {
                  first.",
                 |view| to_violation(view.ghost().real_time_violation.as_ref(), "executed"),
             )
-            .with_label("earlier writes come first")
+            .with_label("earlier writes are executed first")
             .under(Synchrony::Asynchronous, FailureModel::CrashRecovery),
             Property::eventually(
                 "commands are executed",
@@ -197,7 +208,7 @@ fn to_violation(violation: Option<&ObservedViolation>, variable: &'static str) -
     violation.map(|violation| Violation {
         process: Some(violation.process),
         variable,
-        sentence: violation.sentence.clone(),
+        sentence: violation.shown.as_ref().unwrap_or(&violation.sentence).clone(),
     })
 }
 

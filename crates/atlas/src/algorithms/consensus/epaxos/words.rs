@@ -31,12 +31,12 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                 format!("{me} proposes {} as instance {instance} and sends PRE-ACCEPT.", request.command()),
                 match proposal.deps.is_empty() {
                     true => format!(
-                        "{me} is the command leader. It doesn’t know of any conflicting command, so it proposes no \
-                         dependencies."
+                        "{me} is the command leader. It doesn’t know of any conflicting command, so it doesn’t list \
+                         any dependencies."
                     ),
                     false => format!(
-                        "{me} is the command leader. It knows that this write conflicts with {}, so it records the \
-                         conflict in the dependencies.",
+                        "{me} is the command leader. It knows that this write conflicts with {}, so it lists each \
+                         conflicting command as a dependency.",
                         dependencies_text(proposal)
                     ),
                 },
@@ -94,7 +94,7 @@ fn no_conflict(step: &Step<'_>, from: ProcessId, instance: Instance, proposal: &
         });
     let finding = match unrelated {
         Some((other, other_key)) => format!("{me} also knows of {other}, but that command writes to {other_key}"),
-        None => format!("{me} has no other write to {key} to report"),
+        None => format!("{me} doesn’t find any other write to {key}"),
     };
     format!("Commands conflict only if they write to the same key, and {instance} writes to {key}. {finding}.")
 }
@@ -107,8 +107,14 @@ fn received(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narra
     let vote = step.after.vote(instance);
     let deps = vote.map(|vote| dependencies(&vote.proposal)).unwrap_or_default();
     let sends_accept = |decision: &str, reason: String| {
-        Narration::new(format!("After {from}’s {name}, {me} {decision} for {instance} and sends ACCEPT."), reason)
-            .phase(ACCEPTING)
+        Narration::new(
+            format!(
+                "After receiving {from}’s {name}, {me} {decision} for {instance} and sends \
+            ACCEPT."
+            ),
+            reason,
+        )
+        .phase(ACCEPTING)
     };
     Some(match message {
         Message::PreAccept { proposal, .. } if vote?.proposal == *proposal => Narration::new(
@@ -119,13 +125,13 @@ fn received(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narra
             format!("{me} finds a conflict for instance {instance} and reports it in its PRE-ACCEPT-OK."),
             match vote?.proposal.deps == proposal.deps {
                 true => format!(
-                    "{me} knows a higher sequence number for one of the dependencies, so it raises {instance}’s \
+                    "{me} has recorded a higher sequence number for one of the dependencies, so it raises {instance}’s \
                      sequence number to {}.",
                     vote?.proposal.seq
                 ),
                 false => format!(
-                    "Commands interfere if they write to the same key. {me} knows of a conflict that {from} didn’t list, so it \
-                     replies with {deps}."
+                    "Commands conflict (interfere) if they write to the same key. {me} knows of a conflict that {from} \
+                     didn’t list, so it replies with {deps}."
                 ),
             },
         )
@@ -162,8 +168,7 @@ fn received(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narra
         .key("Slow path")
         .caption("slow path"),
         _ if step.ran_line(label::FOUND_ACCEPTED) => sends_accept("adopts an earlier vote", format!(
-            "As in Paxos, {me} adopts the vote that was accepted in the highest ballot, so it proposes {instance} \
-             with {deps}."
+            "As in Paxos, {me} adopts the vote from the highest ballot, so it proposes {instance} with {deps}."
         )).caption("adopts a vote"),
         _ if step.ran_line(label::MAYBE_FAST) => sends_accept("keeps the original proposal", format!(
             "Because enough replicas pre-accepted {instance} unchanged, {} might have committed it on the fast path. \
@@ -220,10 +225,10 @@ fn commits(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
     let has_executed = step.before.is_some_and(|before| before.executed.len() < step.after.executed.len());
     let headline = match message {
         Message::Commit { .. } if step.after.has_executed(instance) => {
-            format!("{me} learns from {from}’s COMMIT that instance {instance} is committed and executes it.")
+            format!("{me} receives {from}’s COMMIT for instance {instance} and executes the command.")
         }
         Message::Commit { .. } => {
-            format!("{me} learns from {from}’s COMMIT that {instance} is committed but can’t execute it yet.")
+            format!("{me} receives {from}’s COMMIT for instance {instance} but can’t execute the command yet.")
         }
         _ => headline,
     };
@@ -275,7 +280,8 @@ fn ignored(step: &Step<'_>) -> Option<Narration> {
         ),
         (reason::PHASE_OVER, _) => {
             format!(
-                "{me} doesn’t wait for every replica, and it left that phase of {instance} before this reply arrived."
+                "{me} doesn’t wait for every replica, and this reply belongs to a phase of {instance} that has already \
+                 ended."
             )
         }
         _ => String::new(),

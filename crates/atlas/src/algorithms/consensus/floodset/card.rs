@@ -26,7 +26,7 @@ pub const CARD: Card = Card {
     pseudocode: &[
         line(label::START, "upon start:  W := {own value}"),
         line(label::TELL, "in rounds 1 to f + 1:  send W to all others"),
-        line(label::HEAR, "upon W' in the same round:  W := W ∪ W'"),
+        line(label::HEAR, "upon receiving W' in the current round:  W := W ∪ W'"),
         line(label::DECIDE, "after round f + 1:  decide the smallest value in W"),
     ],
     simplified: &[
@@ -41,7 +41,7 @@ pub const CARD: Card = Card {
         Parameter::new("round", "the length of a round, in ms", 20, 1..=10_000),
         Parameter::new(
             "inputs",
-            "0: every process has a different input; 1: A’s input is 1, and every other input is 2",
+            "the processes’ inputs (0: all different; 1: A has input 1, and the others have input 2)",
             0,
             0..=1,
         ),

@@ -34,7 +34,7 @@ fn validity(view: &Global<'_>) -> Option<Violation> {
     let (id, value) = view.ghost().first_decision?;
     let is_input = ProcessId::all(view.count()).any(|process| initial_value(process, view.options()) == value);
     (!is_input).then(|| {
-        let sentence = format!("{id} decides {value}, which wasn’t any process’s input");
+        let sentence = format!("{id} decided {value}, which wasn’t any process’s input");
         Violation { process: Some(id), variable: "decided", sentence }
     })
 }

@@ -23,7 +23,7 @@ pub fn narrate(step: &StepView<'_, FloodSet>) -> Option<Narration> {
         }
         StepCause::Message { from, message } if step.ignore_reason().is_some() => {
             return Some(Narration::routine(format!(
-                "{me} ignores {from}’s VALUES message because {me} isn’t in round {}.",
+                "{me} ignores {from}’s VALUES message for round {} because {me} isn’t in that round.",
                 message.round
             )));
         }
@@ -46,7 +46,7 @@ pub fn narrate(step: &StepView<'_, FloodSet>) -> Option<Narration> {
                     },
                 );
                 if round > 1 {
-                    narration.key(format!("{me} learns more")).caption(format!("learns {new}"))
+                    narration.key(format!("{me} catches up")).caption(format!("learns {new}"))
                 } else if after.values.iter().min() != before.iter().min() {
                     narration.caption(format!("learns {new}"))
                 } else {

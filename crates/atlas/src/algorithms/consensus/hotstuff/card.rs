@@ -6,8 +6,8 @@ use crate::sim::prelude::*;
 pub const CARD: Card = Card {
     id: "hotstuff",
     name: "Chained HotStuff",
-    purpose: "Commits a single chain of blocks as long as fewer than a third of the replicas are \
-              Byzantine. Votes go only to the leader.",
+    purpose: "Commits a single chain of blocks, provided that fewer than a third of the replicas are Byzantine. Votes \
+              go only to the leader.",
     sources: &[
         "M. Yin, D. Malkhi, M. K. Reiter, G. Golan Gueta, I. Abraham: HotStuff: BFT Consensus with Linearity and Responsiveness, \
          PODC 2019",
@@ -28,36 +28,37 @@ pub const CARD: Card = Card {
         ("messages per view", "2(N−1): PROPOSE and VOTE"),
         (
             "time from a proposal to its commit",
-            "6 message delays at the replica that leads three views later, and 7 at the others",
+            "6 message delays at the replica that is the leader three views later, and 7 at the others",
         ),
         ("time for each additional command in the pipeline", "one view, or 2 message delays"),
         ("replacing a leader", "a timeout and at most N−1 NEW-VIEW messages"),
     ],
     pseudocode: &[
-        line(label::SUBMIT, "upon WRITE(c):  c is pending; send REQUEST(c) to all"),
-        line(label::KEEP, "upon REQUEST(c), c not executed:  c is pending"),
+        line(label::SUBMIT, "upon WRITE(c):  mark c as pending; send REQUEST(c) to all"),
+        line(label::KEEP, "upon REQUEST(c), c not executed:  mark c as pending"),
         line("", "Leader"),
         line(label::COUNT, "upon VOTE(b):  count it"),
-        line(label::CERTIFY, "    N − f votes form b’s certificate:  highest := b; begin view b.view + 1"),
+        line(label::CERTIFY, "    if b has N − f votes:  form its certificate; highest := b; begin view b.view + 1"),
         line(label::PROPOSE, "when its view has begun, and a command is pending:"),
-        line(
-            label::PROPOSE,
-            "    send PROPOSE(child of highest, with its certificate and a new command or none) to all",
-        ),
+        line(label::PROPOSE, "    b := a child of highest, carrying highest’s certificate and a new command, if any"),
+        line(label::PROPOSE, "    send PROPOSE(b) to all"),
         line("", "Replica"),
         line(label::VOTE, "upon PROPOSE(b) from the leader of b.view:  update(b.parent)"),
         line(label::VOTE, "    if b.view ≥ view, and (b extends locked, or b.parent.view > locked.view):"),
-        line(label::VOTE, "        view := b.view + 1; send VOTE(b) to the leader of view"),
+        line(label::VOTE, "        view := b.view + 1; send VOTE(b) to that view’s leader"),
         line(label::REFUSE, "    otherwise:  do not vote"),
-        line(label::LOCK, "update(q):  highest := q, if it is newer; locked := q.parent, if it is newer"),
+        line(label::LOCK, "update(q):  highest := q if q is newer; locked := q.parent if q.parent is newer"),
         line(
             label::COMMIT,
-            "    q, its parent, and its grandparent have consecutive views:  commit up to the grandparent",
+            "    if q, its parent, and its grandparent have consecutive views:  commit up to the grandparent",
         ),
         line("", "Pacemaker"),
         line(label::TIMEOUT, "upon view timeout, while a command is pending:"),
-        line(label::TIMEOUT, "    view := the next leader’s first view; send it NEW-VIEW(view, highest)"),
-        line(label::NEW_VIEW, "upon NEW-VIEW(v, q):  highest := q, if it is newer; after N − f of them, begin view v"),
+        line(label::TIMEOUT, "    view := the next leader’s first view; send NEW-VIEW(view, highest) to that leader"),
+        line(
+            label::NEW_VIEW,
+            "upon NEW-VIEW(v, q):  highest := q if q is newer; after N − f NEW-VIEWs for v, begin view v",
+        ),
         line(label::HELP, "    if the sender is behind:  send it CATCH-UP(certificate of the last commit)"),
         line(label::CATCH_UP, "upon CATCH-UP(q):  update(q)"),
     ],
@@ -67,7 +68,7 @@ pub const CARD: Card = Card {
         "A Byzantine replica can stay silent, propose an empty block, or present older certificates from its chain, \
          and it can treat each replica differently. A Byzantine replica can’t invent commands or certificates, and it \
          proposes only in views that a quorum has reached. Progress depends on this restriction, because voting for a \
-         block moves a replica past that block’s view, however far ahead it is.",
+         block moves a replica past that block’s view, however far ahead that view is.",
         "The locking and commit rules come from the paper’s event-driven version. The paper fills uncertified views \
          with dummy blocks and requires direct parents. Orrery doesn’t create dummy blocks, so it requires a block and \
          its parent to come from consecutive views.",
@@ -86,8 +87,8 @@ pub const CARD: Card = Card {
     parameters: &[
         Parameter::new(
             "timeout",
-            "how long a replica waits for a block, in ms; it doubles with each new leader while a commit \
-             is overdue",
+            "how long a replica waits for a block, in ms; this timeout doubles with each new leader while a commit is \
+             overdue",
             60,
             10..=10_000,
         ),

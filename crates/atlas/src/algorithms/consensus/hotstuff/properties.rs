@@ -2,6 +2,7 @@
 
 use super::pacemaker::VIEWS_TO_COMMIT;
 use super::*;
+use crate::history::counted;
 
 /// What the observer remembers of commits, also of those before a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -62,7 +63,7 @@ fn conflict<'a>(global: &Global<'a>) -> Option<[(ProcessId, &'a Block); 2]> {
 fn agreement(global: &Global<'_>) -> Option<Violation> {
     let [(id, own_block), (other, rival)] = conflict(global)?;
     let sentence = format!(
-        "{id} commits {}, but {other} committed {} on another branch",
+        "{id} committed {}, but {other} committed {} on another branch",
         own_block.description(),
         rival.description()
     );
@@ -92,9 +93,8 @@ fn every_command_executed(global: &Global<'_>) -> LivenessProgress {
     };
     let (correct_count, needed_count) = (correct().count(), quorum_size(global.count()));
     if correct_count < usize::from(needed_count) {
-        return LivenessProgress::Blocked(format!(
-            "{correct_count} replicas are correct, but a quorum requires {needed_count}"
-        ));
+        let replicas_are = counted(correct_count, "replica is", "replicas are");
+        return LivenessProgress::Blocked(format!("{replicas_are} correct, but a quorum requires {needed_count}"));
     }
     let has_correct_leader = |view| is_correct(global, global.options().leader(view, global.count()));
     let views_per_rotation = u32::from(global.count()) * global.options().views_per_leader;

@@ -260,7 +260,7 @@ fn proposal(step: &Step<'_>, before: &HotStuff, from: ProcessId, block: &Block) 
             block.view() + 1,
             match step.sent().find(|(_, message)| matches!(message, Message::Vote { .. })) {
                 Some((leader, _)) if leader == from =>
-                    format!(" and sends its vote to {from}, because {from} also leads that view"),
+                    format!(" and sends its vote to {from}, which is also that view’s leader"),
                 Some((leader, _)) => format!(" and sends its vote to that view’s leader, {leader}"),
                 None => ", whose leader collects the votes".to_owned(),
             }

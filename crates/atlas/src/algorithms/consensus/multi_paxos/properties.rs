@@ -71,7 +71,7 @@ type Global<'a> = GlobalState<'a, MultiPaxos>;
 
 fn agreement(view: &Global<'_>) -> Option<Violation> {
     let (id, place) = view.ghost().conflict?;
-    let sentence = format!("{id} learns a command for slot {place}, but a different one was already chosen");
+    let sentence = format!("{id} learned a command for slot {place}, but a different one had already been chosen");
     Some(Violation { process: Some(id), variable: "log", sentence })
 }
 

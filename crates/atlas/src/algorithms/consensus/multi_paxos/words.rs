@@ -99,7 +99,7 @@ fn proposes(step: &Step<'_>) -> Option<Narration> {
     let (me, (slot, command)) = (step.me, accepts(step).next()?);
     let is_repeated = step.before?.stable.log.values().any(|known| known.command == command);
     Some(Narration::new(
-        format!("{me} assigns {} to slot {slot} and sends an ACCEPT message.", entry_for(me, command)),
+        format!("{me} puts {} in slot {slot} and sends an ACCEPT message.", entry_for(me, command)),
         match is_repeated {
             true => {
                 "This command already has a slot, but duplicate detection is disabled, so the leader treats it as new."
@@ -256,7 +256,7 @@ fn commit(step: &Step<'_>, from: ProcessId, ballot: Ballot, committed: u32) -> O
         Some((slot, entry)) => Narration::new(
             learned,
             format!(
-                "{me}’s entry in slot {slot} is from the old ballot {}, but the ballot check is disabled. {}",
+                "{me}’s entry in slot {slot} is from an older ballot, {}, but the ballot check is disabled. {}",
                 entry.ballot,
                 execution(step)?
             ),

@@ -15,8 +15,8 @@ pub const CARD: Card = Card {
          Process, Journal of the ACM 32(2), 1985 (why proposers can preempt each other forever)",
         "H. Howard, D. Malkhi, A. Spiegelman: Flexible Paxos: Quorum Intersection Revisited, OPODIS 2016",
         "L. Lamport: Fast Paxos, Distributed Computing 19(2), 2006",
-        "H. Howard, A. Charapko, R. Mortier: Fast Flexible Paxos: Relaxing Quorum Intersection for \
-         Fast Paxos, ICDCN 2021 (the two combined)",
+        "H. Howard, A. Charapko, R. Mortier: Fast Flexible Paxos: Relaxing Quorum Intersection for Fast Paxos, ICDCN \
+         2021 (combines Fast Paxos and Flexible Paxos)",
     ],
     timing: Synchrony::PartiallySynchronous,
     failures: FailureModel::CrashRecovery,
@@ -51,7 +51,7 @@ pub const CARD: Card = Card {
         line(label::PICK, "when a majority has promised, value = ⊥:"),
         line(label::PICK, "    value := the reported value with the highest ballot, or own if there is none"),
         line(label::PICK, "    send ACCEPT(b, value) to all"),
-        line(label::OVERTAKEN, "upon a ballot higher than b:  abandon b; wait for a random time"),
+        line(label::OVERTAKEN, "upon seeing a ballot higher than b:  abandon b; wait for a random time"),
         line(label::RETRY, "upon timeout, if no value is known to be chosen:  prepare as above"),
         line("", "Acceptor"),
         line(label::PROMISE, "upon PREPARE(b), b ≥ promised:"),
@@ -63,16 +63,19 @@ pub const CARD: Card = Card {
         line("", "Learner"),
         line(label::VOTE, "upon ACCEPTED(b, v) from p:  votes[b] := votes[b] ∪ {p}"),
         line(label::CHOSEN, "when votes[b] is a majority:  v is chosen"),
-        line("", "Flexible Paxos: replace the majorities with Q1 promises and Q2 votes, Q1 + Q2 > N"),
-        line("", "Fast Paxos: the ballot f = (0, A) is fast and needs Qf votes, Q1 + 2 Qf > 2 N"),
+        line("", "Flexible Paxos: replace the majorities with Q1 promises and Q2 votes, where Q1 + Q2 > N"),
+        line("", "Fast Paxos: the ballot f = (0, A) is fast and needs Qf votes, where Q1 + 2 Qf > 2 N"),
         line("", "at the start, at the coordinator A:  send ANY(f) to all"),
         line(label::FAST_PROPOSE, "upon PROPOSE(v), round = 0:  own := v; send PROPOSAL(v) to all; set a timer"),
         line(label::ANY, "upon ANY(f), promised = ⊥:  open := true"),
         line(label::PROPOSAL, "upon PROPOSAL(v), promised = ⊥:  if first = ⊥ then first := v"),
-        line(label::FAST_ACCEPT, "when open, first ≠ ⊥, promised = ⊥:  as upon ACCEPT(f, first)"),
+        line(label::FAST_ACCEPT, "when open, first ≠ ⊥, and promised = ⊥:  handle ACCEPT(f, first) as above"),
         line(label::FAST_VOTE, "upon ACCEPTED(f, v) from p:  tally[v] := tally[v] ∪ {p}"),
         line(label::FAST_CHOSEN, "when tally[v] has Qf votes:  v is chosen"),
-        line(label::COLLISION, "at A, when tally has Q1 votes or more, not all for one value, round = 0:"),
+        line(
+            label::COLLISION,
+            "at A, when round = 0 and tally has at least Q1 votes that aren’t all for the same value:",
+        ),
         line(label::COLLISION, "    store round := 1; b := (1, A); promises := these votes"),
         line(label::FAST_PICK, "if the highest reported ballot is f:  value := the value reported most often"),
     ],
@@ -82,7 +85,7 @@ pub const CARD: Card = Card {
         "An acceptor sends a NACK when it rejects a request, which the paper mentions as an \
          optimization. A proposer abandons its ballot as soon as it promises a higher one.",
         "There is no leader election. Instead, a preempted proposer waits for a random time before it retries. The \
-         maximum wait is the “backoff” parameter multiplied by the proposer’s round number.",
+         longest wait is the “Maximum backoff” setting times the proposer’s round number, up to a factor of 16.",
         "A process that recovers has forgotten both the value that it proposed and the value that it learned.",
         "ACCEPTED messages aren’t retransmitted, so a learner that misses them finds out only when some process \
          proposes again. In the paper, the learner asks a proposer to issue a new proposal.",
@@ -109,27 +112,29 @@ pub const CARD: Card = Card {
         ),
         Parameter::new(
             "backoff",
-            "a preempted proposer’s maximum wait, in ms, which is multiplied by its round number",
+            "the maximum random wait after a proposer is preempted, in ms; the proposer multiplies this by its round \
+             number, up to a factor of 16",
             40,
             0..=10_000,
         ),
         Parameter::new(
             "promise-quorum",
-            "Flexible Paxos: the phase 1 quorum size, at most N; 0 means a majority or, if “vote-quorum” is set, \
-             the smallest size that overlaps every phase 2 quorum",
+            "Flexible Paxos: the phase 1 quorum size, at most N; 0 picks the smallest size that overlaps every phase 2 \
+             quorum, or a majority if both sizes are 0",
             0,
             0..=12,
         ),
         Parameter::new(
             "vote-quorum",
-            "Flexible Paxos: the phase 2 quorum size, at most N; 0 means a majority or, if “promise-quorum” is set, \
-             the smallest size that overlaps every phase 1 quorum",
+            "Flexible Paxos: the phase 2 quorum size, at most N; 0 picks the smallest size that overlaps every phase 1 \
+             quorum, or a majority if both sizes are 0",
             0,
             0..=12,
         ),
         Parameter::new(
             "fast",
-            "1: Fast Paxos, in which proposers first send their values straight to the acceptors; 0: classic Paxos",
+            "which version to run (0: classic Paxos; 1: Fast Paxos, in which proposers first send their values \
+             straight to the acceptors)",
             0,
             0..=1,
         ),

@@ -81,7 +81,7 @@ pub fn narrate(step: &StepView<'_, Paxos>) -> Option<Narration> {
             .phase(FAST_ACCEPTING)
         }
         StepCause::Timer { .. } if step.before?.is_in_fast_ballot() => Narration::new(
-            format!("{me} times out and sends PREPARE for the classic ballot {}.", after.stable.promised?),
+            format!("{me} times out and sends PREPARE for classic ballot {}.", after.stable.promised?),
             format!("{me} hasn’t seen {fast_quorum} fast votes for any one value, so it falls back on classic Paxos."),
         )
         .caption("timeout"),

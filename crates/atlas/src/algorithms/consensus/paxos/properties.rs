@@ -89,14 +89,17 @@ fn agreement(view: &Global<'_>) -> Option<Violation> {
     let (process, value) = view.ghost().conflict?;
     let (first, first_value) = view.ghost().first_learned?;
     let earlier = if first == process { "it".to_owned() } else { first.to_string() };
-    let sentence = format!("{process} learned that {value} is chosen, but {earlier} had learned {first_value}");
+    let sentence = format!(
+        "{process} learned that {value} was chosen, but {earlier} had already learned \
+        {first_value}"
+    );
     Some(Violation { process: Some(process), variable: "chosen", sentence })
 }
 
 fn validity(view: &Global<'_>) -> Option<Violation> {
     let learned = view.ghost().first_learned.into_iter().chain(view.ghost().conflict);
     let (process, value) = learned.into_iter().find(|(_, value)| !view.ghost().proposed.contains(value))?;
-    let sentence = format!("{process} learned that {value} is chosen, but it was never proposed");
+    let sentence = format!("{process} learned that {value} was chosen, but that value was never proposed");
     Some(Violation { process: Some(process), variable: "chosen", sentence })
 }
 
@@ -128,11 +131,12 @@ fn every_proposer_decides(view: &Global<'_>) -> LivenessProgress {
     };
     let has_fast_quorum = proposer.is_in_fast_ballot() && Some(live_count as u16) >= quorums.fast_votes;
     if live_count < usize::from(size) && !has_fast_quorum {
+        let verb = if live_count == 1 { "is" } else { "are" };
         return LivenessProgress::Blocked(format!(
-            "{live_count} of {process_count} processes are up, but {quorum_name} requires {size}"
+            "{live_count} of {process_count} processes {verb} up, but {quorum_name} requires {size}"
         ));
     }
-    LivenessProgress::NotYet(format!("{id} has proposed but hasn’t learned the chosen value"))
+    LivenessProgress::NotYet(format!("{id} has made a proposal but hasn’t learned the chosen value"))
 }
 
 fn agreement_evidence(view: &Global<'_>) -> Evidence {

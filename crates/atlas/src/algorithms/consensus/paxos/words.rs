@@ -112,8 +112,8 @@ fn received(step: &StepView<'_, Paxos>, from: ProcessId, message: &Message) -> O
                 // The first reason holds only for the smallest quorum of promises that is safe.
                 match quorums.promises + quorums.votes == step.process_count + 1 {
                     true => format!(
-                        "Any {} of the {} acceptors could have chosen a value, so {me} waits for a promise from \
-                         at least one member of every such group.",
+                        "Any group of {} of the {} acceptors could already have chosen a value, so {me} needs a \
+                         promise from at least one acceptor in each such group.",
                         quorums.votes, step.process_count
                     ),
                     false => "The proposer can’t start phase 2 until it has promises from a quorum.".to_owned(),
@@ -263,7 +263,7 @@ fn ignored(step: &StepView<'_, Paxos>) -> Option<Narration> {
             },
         },
         (Message::Nack { ballot, promised }, _) => format!(
-            "The NACK says that ballot {promised} has overtaken {ballot}, but {me} had already moved on before \
+            "The NACK says that ballot {promised} has superseded ballot {ballot}, but {me} had already moved on before \
              this reply arrived."
         ),
         (Message::Accepted(Vote { value, .. }), Some(chosen)) if *value == chosen => {

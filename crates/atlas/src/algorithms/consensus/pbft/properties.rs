@@ -3,6 +3,7 @@
 use super::{Answer, Indication, Pbft, Replica};
 use crate::algorithms::consensus::narration::entry_phrase;
 use crate::algorithms::replication::client::AtomicityMonitor;
+use crate::history::counted;
 use crate::sim::prelude::*;
 
 /// What the observer remembers of the clients.
@@ -80,7 +81,7 @@ fn agreement(view: &Global<'_>) -> Option<Violation> {
         |(_, other): &(ProcessId, &Replica)| other.executed.get(number - 1).is_some_and(|request| request != last);
     let (other, replica) = correct_replicas(view).find(differs)?;
     let sentence = format!(
-        "{id} executes {} at sequence number {number}, but {other} executed {}",
+        "{id} executed {} at sequence number {number}, but {other} executed {}",
         entry_phrase(*last),
         entry_phrase(replica.executed[number - 1])
     );
@@ -105,9 +106,8 @@ fn every_request_executed(view: &Global<'_>) -> LivenessProgress {
     let Some((id, _)) = view.live().find(|(_, process)| is_waiting(process)) else { return LivenessProgress::Reached };
     let (correct_count, quorum_size) = (correct_replicas(view).count(), view.options().quorum());
     if correct_count < quorum_size {
-        return LivenessProgress::Blocked(format!(
-            "{correct_count} replicas are correct, but a quorum requires {quorum_size}"
-        ));
+        let replicas_are = counted(correct_count, "replica is", "replicas are");
+        return LivenessProgress::Blocked(format!("{replicas_are} correct, but a quorum requires {quorum_size}"));
     }
     LivenessProgress::NotYet(format!("{id} is waiting for a result"))
 }

@@ -45,7 +45,8 @@ fn unassigned(step: &Step<'_>, after: &Replica) -> Option<Narration> {
     let (headline, reason) = if after.is_changing_view {
         (
             format!("{me} can’t assign a sequence number to {from}’s REQUEST until view {view} has started."),
-            "The new primary must first learn from a quorum of VIEW-CHANGE messages which numbers are taken.",
+            "The new primary first needs a quorum of VIEW-CHANGE messages to find out which sequence numbers are \
+             taken.",
         )
     } else if after.slots.values().any(|slot| slot.view == view && slot.request == Some(*command)) {
         (
@@ -109,8 +110,8 @@ fn view_change(step: &Step<'_>, after: &Replica) -> Option<Narration> {
     let narration = match step.cause {
         _ if step.ran_line(label::NEW_VIEW) => Narration::new(
             format!("{me} has a quorum of VIEW-CHANGE messages and sends NEW-VIEW for view {view}."),
-            "The new primary must keep the sequence number of every request reported as prepared. It includes the \
-             signed messages so that the backups can verify this.",
+            "Every request that was reported as prepared must keep its sequence number. The new primary attaches the \
+             signed VIEW-CHANGE messages so that the backups can verify this.",
         )
         .key(format!("View {view} starts"))
         .caption("new primary"),
@@ -123,8 +124,8 @@ fn view_change(step: &Step<'_>, after: &Replica) -> Option<Narration> {
                     "{me} suspects the primary. It has prepared a request, but in this run its VIEW-CHANGE message \
                      omits that request."
                 ),
-                false => "When a request isn’t executed in time, a replica leaves the view. Its VIEW-CHANGE is \
-                          supposed to list every request that it has prepared."
+                false => "When a request isn’t executed in time, a replica leaves the view. It is supposed to list all \
+                          of its prepared requests in its VIEW-CHANGE message."
                     .to_owned(),
             },
         )
@@ -180,7 +181,8 @@ fn normal(step: &Step<'_>, before: &Replica, after: &Replica) -> Option<Narratio
             "The primary chooses the order. The backups don’t trust the primary, because it could send each of them \
              a different order.",
         )
-        .phase(PRE_PREPARING).caption(format!("assigns seq {}", after.last_number)),
+        .phase(PRE_PREPARING)
+        .caption(format!("assigns seq {}", after.last_number)),
         Message::Request(_) if step.ran_line(label::REPLY_AGAIN) => {
             Narration::routine(format!("{me} has already executed this REQUEST, so it resends its REPLY."))
         }
@@ -198,8 +200,8 @@ fn normal(step: &Step<'_>, before: &Replica, after: &Replica) -> Option<Narratio
         Message::Checkpoint { number, .. } if step.ran_line(label::STABLE) => Narration::new(
             format!("{me} receives {from}’s CHECKPOINT message and marks checkpoint {number} as stable."),
             format!(
-                "There are 2f + 1 matching state digests, so at least f + 1 correct replicas have this state. {me} discards \
-                 the protocol messages up to that point."
+                "There are 2f + 1 matching state digests, so at least f + 1 correct replicas have this state. {me} \
+                 discards the messages that it logged up to this checkpoint."
             ),
         )
         .phase(CHECKPOINT)
@@ -260,29 +262,13 @@ fn agreement(
     Some(match (message, slot) {
         _ if step.ran_line(label::EXECUTE) => Narration::new(
             format!("{me} receives {from}’s {name}, executes {}, and sends a REPLY.", entry_phrase(own)),
-            match commits {
-                _ if step.ran_line(label::STABLE) => {
-                    "The request is committed, and executing it also completes a stable checkpoint.".to_owned()
-                }
-                _ if step.ran_line(label::PREPARED) && commits < 3 => format!(
-                    "In this run, {me} executes the request as soon as it is prepared, without waiting for a quorum \
-                     of COMMITs."
-                ),
-                _ if step.sent().any(|(_, message)| matches!(message, Message::Checkpoint { .. })) => format!(
-                    "{me} has a quorum of {commits} matching COMMITs, including its own. It has also reached the next \
-                     periodic checkpoint, so it broadcasts CHECKPOINT."
-                ),
-                _ => format!(
-                    "{me} has a quorum of {commits} matching COMMITs, including its own. That should keep the request \
-                     at sequence number {number} even if the primary is replaced."
-                ),
-            },
+            why_executed(step, number, commits),
         )
         .phase(COMMITTING)
         .key(format!("Seq {number} executed"))
         .caption("executes"),
         _ if step.ran_line(label::COMMITTED) && after.last_executed() < number => Narration::new(
-            format!("{me} receives {from}’s {name} and commits sequence number {number}, but it can’t execute it yet."),
+            format!("{me} commits sequence number {number} after {from}’s {name} but can’t execute the request yet."),
             format!(
                 "Requests are executed in order, and {me} hasn’t committed sequence number {} yet.",
                 after.last_executed() + 1
@@ -292,8 +278,8 @@ fn agreement(
             format!("{me} receives {from}’s {name} and has enough PREPAREs, so it broadcasts COMMIT."),
             match prepares {
                 1 => format!(
-                    "In this run, the PRE-PREPARE and one PREPARE are enough. Two messages can’t rule out a different \
-                     request with sequence number {number}."
+                    "In this run, a replica needs only the PRE-PREPARE and one PREPARE, but two messages can’t rule \
+                     out a different request with sequence number {number}."
                 ),
                 _ => format!(
                     "The PRE-PREPARE and {prepares} matching PREPAREs form a prepared certificate, which is meant to \
@@ -354,6 +340,30 @@ fn agreement(
     })
 }
 
+/// Explains why a replica may execute the request with this sequence number.
+fn why_executed(step: &Step<'_>, number: u32, commits: usize) -> String {
+    let me = step.me;
+    match commits {
+        _ if step.ran_line(label::STABLE) => {
+            "The request is committed. Executing it also produces a checkpoint, which immediately becomes \
+             stable."
+                .to_owned()
+        }
+        _ if step.ran_line(label::PREPARED) && commits < 3 => format!(
+            "In this run, {me} executes the request as soon as it is prepared, without waiting for a quorum \
+             of COMMITs."
+        ),
+        _ if step.sent().any(|(_, message)| matches!(message, Message::Checkpoint { .. })) => format!(
+            "{me} has a quorum of {commits} matching COMMITs, including its own. It has also reached the next \
+             periodic checkpoint, so it broadcasts CHECKPOINT."
+        ),
+        _ => format!(
+            "{me} has a quorum of {commits} matching COMMITs, including its own. This is meant to ensure that \
+             the request keeps sequence number {number} even if the primary is replaced."
+        ),
+    }
+}
+
 /// Narrates an ignored event, and explains the common cases.
 fn ignored(step: &Step<'_>) -> Option<Narration> {
     let me = step.me;
@@ -367,7 +377,7 @@ fn ignored(step: &Step<'_>) -> Option<Narration> {
             format!("{me} asked every replica for the requests that it missed, and it no longer needs this answer.")
         }
         reason::OLD_CHECKPOINT => {
-            format!("It takes only 2f + 1 matching CHECKPOINT messages, so {me} didn’t have to wait for this one.")
+            format!("Only 2f + 1 matching CHECKPOINT messages are needed, so {me} didn’t have to wait for this one.")
         }
         _ => String::new(),
     };

@@ -31,7 +31,7 @@ pub(super) const CARD: Card = Card {
         ),
         (
             "message delays to elect a leader",
-            "2, or 3 until every server knows; pre-vote adds 2 delays and 2(N−1) messages",
+            "2, and the other servers find out after 3; pre-vote adds 2 delays and 2(N−1) messages",
         ),
         ("messages per write", "2(N−1): AppendEntries to each follower, and its reply"),
         ("message delays to commit", "2 at the leader; followers find out from its next message"),
@@ -41,7 +41,7 @@ pub(super) const CARD: Card = Card {
     simplified: &[
         "Snapshots, membership changes, and client retries are each enabled by a parameter. Without \
          snapshots, a server keeps its whole log and replays it after a restart.",
-        "The “members” parameter sets the initial number of voting servers, starting with A. The other \
+        "“Initial voters” sets how many servers can vote at first, starting with A. The other \
          servers receive the log without voting, so a server that joins doesn’t need to catch up \
          first.",
         "A server that doesn’t know it was removed can depose the leader, unless pre-vote is enabled. In the paper, \
@@ -53,7 +53,7 @@ pub(super) const CARD: Card = Card {
         "A retried write is recognized by its value, so each client must write a different value.",
         "A new leader doesn’t append a no-op entry (section 8). Entries from earlier terms are \
          committed along with the next write, and reads wait until then.",
-        "An isolated leader doesn’t step down unless the “check-quorum,” “pre-vote,” or “lease” parameter is set to 1. \
+        "An isolated leader doesn’t step down unless you turn on the quorum check, pre-vote, or leader leases. \
          Pre-vote and leases need this check. Without it, a leader that has lost its majority can keep its remaining \
          followers from helping to elect a new leader (Howard, Abraham: Raft does not Guarantee Liveness in the face \
          of Network Faults, 2020).",
@@ -81,40 +81,40 @@ pub(super) const CARD: Card = Card {
         ),
         Parameter::new(
             "pre-vote",
-            "1: a server checks that it could win before it starts a new term, and leaders check their \
-             quorum; 0: off",
+            "whether, before starting a new term, a server checks that it could win (0: no; 1: yes); pre-vote also \
+             turns on the quorum check",
             0,
             0..=1,
         ),
         Parameter::new(
             "check-quorum",
-            "1: a leader steps down if it hasn’t heard from a majority within the minimum election timeout; 0: \
-             off, unless pre-vote or lease is 1",
+            "whether a leader steps down if it hasn’t heard from a majority within the minimum election timeout (0: \
+             no; 1: yes); always on with pre-vote or leader leases",
             0,
             0..=1,
         ),
         Parameter::new(
             "lease",
-            "1: a leader checks its quorum and serves reads locally while its lease lasts (clocks must run at the same \
-             rate); 0: each read needs a round of heartbeats",
+            "how a leader serves reads (0: after a round of heartbeats; 1: locally, while its lease lasts); leases \
+             turn on the quorum check and require clocks that run at the same rate",
             0,
             0..=1,
         ),
         Parameter::new(
             "snapshot-after",
-            "the number of applied entries after which a server takes a snapshot; 0: never",
+            "the number of applied entries after which a server takes a snapshot; 0 disables snapshots",
             0,
             0..=1_000,
         ),
         Parameter::new(
             "members",
-            "the initial number of voting servers, at least 2; 0: every server votes, and membership is fixed",
+            "the initial number of voting servers, at least 2; 0 means that every server votes and membership is fixed",
             0,
             0..=9,
         ),
         Parameter::new(
             "sessions",
-            "1: a client that gets no response may retry its write; 0: clients never retry",
+            "whether a client that gets no response may retry its write (0: no; 1: yes)",
             0,
             0..=1,
         ),
@@ -205,7 +205,10 @@ pub(super) const CARD: Card = Card {
 
 const PSEUDOCODE: &[PseudocodeLine] = &[
     line(label::START, "upon start: term := 0; votedFor := none; log := []; become follower; set election deadline"),
-    line(label::RECOVER, "upon recovery: term, votedFor, log from storage; become follower; set election deadline"),
+    line(
+        label::RECOVER,
+        "upon recovery: read term, votedFor, log from storage; become follower; set election deadline",
+    ),
     line("", "upon election deadline:"),
     line(label::CANVASS, "    with pre-vote: send PreVote(term + 1) to all others; continue only if a majority agrees"),
     line(label::CAMPAIGN, "    become candidate; term := term + 1; vote for myself; store; set election deadline"),
@@ -224,12 +227,12 @@ const PSEUDOCODE: &[PseudocodeLine] = &[
     line(label::REFUSE, "    otherwise: reply no"),
     line(
         label::WOULD_VOTE,
-        "upon PreVote: reply yes if I would vote for it, its term is new to me, and I have no active leader",
+        "upon PreVote(next) from c: reply yes if next > term, c’s log is at least as up to date as mine, and I have \
+         no active leader",
     ),
     line(
         label::SILENT,
-        "    with pre-vote, when my leader is silent for the minimum election timeout: I have no \
-         active leader",
+        "    a leader stops counting as active once it has been silent for the minimum election timeout",
     ),
     line(label::COUNT, "upon a vote in my term, as candidate: count it"),
     line(
@@ -237,28 +240,29 @@ const PSEUDOCODE: &[PseudocodeLine] = &[
         "    with a majority: become leader; nextIndex[all] := last + 1; matchIndex[all] := 0; replicate",
     ),
     line(label::WRITE, "upon a client's write, as leader: append (term, write) to the log; store; replicate"),
-    line(label::REPLICATE, "upon heartbeat, as leader: replicate: for each other q, with i = nextIndex[q]:"),
+    line(label::REPLICATE, "at each heartbeat interval, as leader: replicate"),
+    line(label::REPLICATE, "to replicate: for each other server q, with i = nextIndex[q]:"),
     line(
         label::REPLICATE,
         "    send AppendEntries(term, i − 1, term of entry i − 1, entries from i, commitIndex) to q",
     ),
     line("", "upon AppendEntries(term, i, t, entries, c) from q:"),
-    line(label::STALE, "    if its term is older than mine: reply no"),
+    line(label::STALE, "    if its term is older than mine: reply no and return"),
     line(label::FOLLOW, "    become follower of q; set election deadline"),
-    line(label::CHECK, "    if my entry i doesn’t have term t: reply no"),
+    line(label::CHECK, "    if my entry i doesn’t have term t: reply no and return"),
     line(label::APPEND, "    truncate at the first conflicting entry; append the missing entries; store"),
     line(label::LEARN, "    commitIndex := max(commitIndex, min(c, i + number of entries)); apply"),
     line(label::ACKNOWLEDGE, "    reply yes(i + number of entries)"),
     line(
         label::MATCHED,
-        "upon yes(m) from q, as leader: matchIndex[q] := max(matchIndex[q], m); nextIndex[q] := that + 1",
+        "upon yes(m) from q, as leader: matchIndex[q] := max(matchIndex[q], m); nextIndex[q] := matchIndex[q] + 1",
     ),
     line(
         label::COMMIT,
         "    if a majority holds entry n > commitIndex, and n is from my term: commitIndex := n; apply",
     ),
     line(label::BACK_OFF, "upon no from q, as leader: nextIndex[q] := nextIndex[q] − 1; send AppendEntries to q again"),
-    line(label::READ, "upon a client's read, as leader: replicate, and when a majority has replied"),
+    line(label::READ, "upon a client's read, as leader: replicate; then, once a majority has replied"),
     line(label::TELL, "    and every entry from an earlier term is committed: return the applied state"),
     line("", "with leases:"),
     line(
@@ -266,44 +270,52 @@ const PSEUDOCODE: &[PseudocodeLine] = &[
         "    upon RequestVote within the minimum election timeout of hearing from a leader: ignore it \
          and its term",
     ),
-    line(label::LOYAL, "    upon election deadline within that time: set election deadline"),
+    line(
+        label::LOYAL,
+        "    upon election deadline within that time: set a new deadline instead of starting an election",
+    ),
     line(
         label::LEASE_OVER,
         "    once that time has passed since hearing from a leader or restarting: allow votes again",
     ),
-    line(
-        label::TELL,
-        "    upon a read within that time of a heartbeat that a majority acknowledged: reply immediately",
-    ),
-    line("", "with check-quorum, pre-vote, or leases:"),
+    line(label::TELL, "    upon a read within that time of sending a heartbeat that a majority acknowledged:"),
+    line(label::TELL, "        if every entry from an earlier term is committed: reply immediately"),
+    line("", "with the quorum check, pre-vote, or leader leases:"),
     line(
         label::CHECK_QUORUM,
         "    after each minimum election timeout, as leader: step down if no majority replied during it",
     ),
     line("", "with snapshots:"),
-    line(label::SNAPSHOT, "    after snapshot-after applied entries: replace them with a snapshot; store"),
+    line(
+        label::SNAPSHOT,
+        "    when the number of applied entries in the log reaches the snapshot interval: replace them with a \
+         snapshot; store",
+    ),
     line(
         label::SEND_SNAPSHOT,
-        "    when q needs a discarded entry: send InstallSnapshot(term, index, its term, state) to q",
+        "    when q needs a discarded entry: send InstallSnapshot(term, lastApplied, term of entry lastApplied, \
+         state) to q",
     ),
     line(
         label::INSTALL,
-        "    upon InstallSnapshot beyond commitIndex: install the state; commitIndex := lastApplied := index",
+        "    upon InstallSnapshot(term, i, t, state), i > commitIndex: install the state; commitIndex := lastApplied \
+         := i",
     ),
     line("", "when servers join or leave:"),
     line(
         label::MEMBERS,
-        "    upon a request, as leader: append (old, new); a server with this entry needs a majority of both",
+        "    upon a request to change the configuration from old to new, as leader: append (old, new)",
     ),
     line(
-        label::NEW_MEMBERS,
-        "    upon (old, new) committed, as leader: append (new); a server with this entry needs a \
-         majority of new",
+        label::MEMBERS,
+        "        a server with this entry needs majorities of both old and new to be elected or to commit",
     ),
-    line(label::LEAVE, "    upon (new) committed, as a leader that isn’t in it: step down"),
+    line(label::NEW_MEMBERS, "    when (old, new) is committed, as leader: append (new)"),
+    line(label::NEW_MEMBERS, "        a server with this entry needs only a majority of new"),
+    line(label::LEAVE, "    when (new) is committed, as a leader that isn’t in new: step down"),
     line(
         label::OUTSIDE,
-        "    upon election deadline, as a nonvoter in a committed configuration: set election deadline",
+        "    upon election deadline, as a nonvoter in a committed configuration: only set a new deadline",
     ),
     line(label::APPLY, "apply: while lastApplied < commitIndex: lastApplied := lastApplied + 1; apply that entry"),
 ];

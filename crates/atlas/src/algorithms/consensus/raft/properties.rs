@@ -241,7 +241,10 @@ fn log_matching(view: &GlobalState<'_, Raft>) -> Option<Violation> {
     view.live().find_map(|(other, raft)| {
         let index = touched.log.mismatch(&raft.log)?;
         let term = raft.log.term_at(index);
-        let sentence = format!("{id} and {other} both have term {term} at index {index}, but their logs differ");
+        let sentence = format!(
+            "{id} and {other} both have an entry from term {term} at index {index}, but \
+            their logs differ"
+        );
         Some(violation(id, "log", sentence))
     })
 }
@@ -260,7 +263,7 @@ fn leader_completeness(view: &GlobalState<'_, Raft>) -> Option<Violation> {
         let missing_index = first_missing(applied, applied.last_index(), applied_terms)
             .or_else(|| first_missing(&committed.log, committed.last_index, &committed.term_starts))?;
         let term = leader.current_term;
-        let sentence = format!("{id} is the leader of term {term} but is missing the committed entry {missing_index}");
+        let sentence = format!("{id} is the leader of term {term} but is missing committed entry {missing_index}");
         Some(violation(id, "log", sentence))
     })
 }
@@ -268,14 +271,14 @@ fn leader_completeness(view: &GlobalState<'_, Raft>) -> Option<Violation> {
 fn state_machine_safety(view: &GlobalState<'_, Raft>) -> Option<Violation> {
     let (id, index, first, second) = view.ghost().apply_conflict?;
     let (before, now) = (Command::decode(first).text(), Command::decode(second).text());
-    let sentence = format!("{id} applies {now} at index {index}, where {before} was already applied");
+    let sentence = format!("{id} applied {now} at index {index}, where {before} had already been applied");
     Some(violation(id, "lastApplied", sentence))
 }
 
 fn reads_are_current(view: &GlobalState<'_, Raft>) -> Option<Violation> {
     let (id, index, min_index) = view.ghost().reads.stale?;
     let sentence =
-        format!("{id} answered a read with stale data from entry {index}, but a server had applied entry {min_index}");
+        format!("{id} served a stale read as of entry {index}, even though entry {min_index} had already been applied");
     Some(violation(id, "lastApplied", sentence))
 }
 
@@ -320,7 +323,7 @@ fn leader_exists(view: &GlobalState<'_, Raft>) -> LivenessProgress {
         return LivenessProgress::Reached;
     }
     LivenessProgress::NotYet(match newest_leader(view) {
-        Some((id, _)) => format!("{id} is the latest leader, but it doesn’t have a majority of followers"),
+        Some((id, _)) => format!("{id} is the latest leader, but it isn’t followed by a majority of the servers"),
         None => "the latest term has no leader, so writes must wait for an election".to_owned(),
     })
 }

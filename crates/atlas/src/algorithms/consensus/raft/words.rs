@@ -46,8 +46,8 @@ fn request(step: &Step<'_>) -> Narration {
                      committed a write, the answer is stale."
                 ),
                 false => format!(
-                    "{me} holds a lease, because a majority recently acknowledged its heartbeat. It relies on those \
-                     servers not voting for another leader until the lease expires."
+                    "{me} holds a lease, because a majority recently acknowledged its heartbeat. It trusts those \
+                     servers not to vote for another candidate until the lease expires."
                 ),
             },
         )
@@ -56,7 +56,7 @@ fn request(step: &Step<'_>) -> Narration {
         StepCause::Request(Request::Read) => Narration::new(
             format!("{me} receives a read request and sends AppendEntries to confirm its leadership."),
             "Another leader might have been elected in the meantime, so a leader answers a read only after a majority \
-             has replied in its term.",
+             has confirmed that it is still the leader.",
         )
         .phase(READ),
         StepCause::Request(Request::Members(_)) => Narration::new(
@@ -97,7 +97,7 @@ fn ignored(step: &Step<'_>, reason: &str) -> Option<Narration> {
     let why = match reason {
         reason::REFUSAL_NOT_COUNTED if after.role != ServerRole::Leader => {
             return Some(Narration::new(
-                format!("{me} receives a {name} in which {from} refuses to vote for it."),
+                format!("{me} learns from {from}’s {name} that {from} has denied its vote request."),
                 format!("{me} still has only {} votes.", election::votes(step)),
             ));
         }

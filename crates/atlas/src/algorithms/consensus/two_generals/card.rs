@@ -38,14 +38,14 @@ pub const CARD: Card = Card {
         ),
     ],
     pseudocode: &[
-        line("", "upon start:  got := ∅; decision := ⊥; deadline in D"),
-        line(label::PROPOSE, "upon PROPOSE(T) at A, D < T:  send MSG(1, T) to B"),
+        line("", "upon start:  got := ∅; decision := ⊥; set the deadline to time D"),
+        line(label::PROPOSE, "upon PROPOSE(T) at A, attack time T > D:  send MSG(1, T) to B"),
         line(label::MESSAGE, "upon MSG(i, T), i ∉ got, decision = ⊥:  got := got ∪ {i}"),
-        line(label::ANSWER, "    i < k:  send MSG(i + 1, T) back"),
-        line(label::RESEND, "every r, until my last message is acknowledged:"),
+        line(label::ANSWER, "    if i < k:  send MSG(i + 1, T) back"),
+        line(label::RESEND, "at each resend interval, until my last message is acknowledged or I decide:"),
         line(label::RESEND, "    send my last message again"),
         line(label::DEADLINE, "upon deadline:"),
-        line(label::ATTACK, "    k > 0, and got contains every i ≤ k addressed to me:  ATTACK(T)"),
+        line(label::ATTACK, "    if k > 0, I know T, and got contains every i ≤ k addressed to me:  ATTACK(T)"),
         line(label::HOLD, "    else:  HOLD"),
     ],
     simplified: &[
@@ -65,7 +65,7 @@ pub const CARD: Card = Card {
         Parameter::new("deadline", "D, the time at which both generals decide, in ms", 150, 1..=5_000),
         Parameter::new(
             "resend",
-            "r, how long a general waits before resending its last message, in ms; 0: never",
+            "how long a general waits before resending its last message, in ms; 0 disables resending",
             0,
             0..=5_000,
         ),

@@ -41,7 +41,7 @@ fn agreement(view: &Global<'_>) -> Option<Violation> {
         (Decision::Hold, Decision::Attack) => (b, a),
         (Decision::Attack, Decision::Attack) | (Decision::Hold, Decision::Hold) => return None,
     };
-    let sentence = format!("{attacker} attacks alone while {other} holds");
+    let sentence = format!("{attacker} attacked alone while {other} held back");
     Some(Violation { process: Some(attacker), variable: "decision", sentence })
 }
 
@@ -50,7 +50,7 @@ fn validity(view: &Global<'_>) -> Option<Violation> {
     (general.decision == Some(Decision::Attack) && !*view.ghost()).then(|| Violation {
         process: Some(id),
         variable: "decision",
-        sentence: format!("{id} attacks, but no attack was proposed"),
+        sentence: format!("{id} attacked, but no attack had been proposed"),
     })
 }
 
@@ -60,7 +60,7 @@ fn non_triviality(view: &Global<'_>) -> Option<Violation> {
     (*view.ghost() && all_arrived).then(|| Violation {
         process: Some(id),
         variable: "decision",
-        sentence: format!("{id} decides not to attack even though an attack was proposed and no message is missing"),
+        sentence: format!("{id} decided not to attack even though an attack was proposed and every message arrived"),
     })
 }
 

@@ -37,7 +37,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         (StepCause::Message { message, .. }, _, Some(reply)) => Narration::new(
             format!("{me} receives {} and replies with {reply}.", name(message.number)),
             format!(
-                "{} But {other} can’t tell whether this message arrived, so it needs an acknowledgment.",
+                "{} But {other} can’t tell whether its message arrived unless it gets an acknowledgment.",
                 knowledge(me, other, message.number)
             ),
         )
@@ -78,7 +78,10 @@ fn decision(step: &Step<'_>, other: ProcessId) -> Option<Narration> {
     let (me, after) = (step.me, step.after);
     let decision = after.decision?;
     let reason = match (decision, after.plan, after.unanswered) {
-        (Decision::Attack, None, _) => format!("{me} has no plan, but in this run a general always attacks."),
+        (Decision::Attack, None, _) => format!(
+            "{me} doesn’t know about any plan, but in this run the generals always \
+                                                attack."
+        ),
         (Decision::Attack, _, Some(number)) => {
             format!("{me} can’t tell whether {} arrived, so it has to act the same way in both cases.", name(number))
         }

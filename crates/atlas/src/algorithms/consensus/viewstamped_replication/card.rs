@@ -50,16 +50,25 @@ pub const CARD: Card = Card {
             "upon PREPARE(view, m, n, k), in order:  append m; send PREPAREOK(view, n); execute up to k",
         ),
         line(label::COUNT, "upon PREPAREOK(view, n):  record that the sender has the log up to n"),
-        line(label::COMMIT, "when a majority has n:  execute up to n; update the client table; send REPLY"),
-        line(label::HEARTBEAT, "when the primary is idle:  send COMMIT(view, commit), or an uncommitted PREPARE again"),
+        line(
+            label::COMMIT,
+            "when a majority has the log up to n:  execute up to n; update the client table; send REPLY",
+        ),
+        line(
+            label::HEARTBEAT,
+            "when the primary is idle:  resend the last PREPARE if it is uncommitted, else send COMMIT(view, commit)",
+        ),
         line(label::LEARN, "upon COMMIT(view, k):  execute up to k"),
         line(label::LEAVE_VIEW, "upon a timeout (v = view + 1), or STARTVIEWCHANGE or DOVIEWCHANGE with v > view:"),
         line(label::LEAVE_VIEW, "    view := v; status := view change; send STARTVIEWCHANGE(v, crashes) to all"),
-        line(label::HEAR, "upon STARTVIEWCHANGE or RECOVERYRESPONSE:  merge its crashes; count the sender,"),
-        line(label::HEAR, "    unless its message omits one of its known crashes"),
+        line(
+            label::HEAR,
+            "upon STARTVIEWCHANGE or RECOVERYRESPONSE:  merge its crashes; count the sender toward a majority,",
+        ),
+        line(label::HEAR, "    unless the sender is known to have had a crash that the message doesn’t list"),
         line(
             label::SEND_LOG,
-            "when a majority wants v:  send DOVIEWCHANGE(v, log, last normal, commit) to its primary",
+            "with STARTVIEWCHANGE from a majority:  send DOVIEWCHANGE(v, log, last normal, commit) to v’s primary",
         ),
         line(label::COLLECT, "upon DOVIEWCHANGE:  keep it"),
         line(
@@ -72,24 +81,30 @@ pub const CARD: Card = Card {
         ),
         line(
             label::JOIN_VIEW,
-            "upon STARTVIEW:  adopt its view and log; status := normal; execute up to k; send PREPAREOK \
-             for the rest",
+            "upon STARTVIEW:  adopt its view and log; status := normal; execute up to k; send PREPAREOK for the \
+             entries after k",
         ),
         line(
             label::GET_STATE,
             "upon PREPARE or COMMIT after a gap:  send GETSTATE(v, |log|), or GETSTATE(v, commit) if v is new",
         ),
         line(label::SEND_STATE, "upon GETSTATE(view, n):  send NEWSTATE(view, the log after n, commit)"),
-        line(label::CATCH_UP, "upon NEWSTATE:  only now replace the log after n; continue as for STARTVIEW"),
+        line(
+            label::CATCH_UP,
+            "upon NEWSTATE (and not before):  replace the log entries after n; continue as for STARTVIEW",
+        ),
         line(
             label::RESTART,
             "after a crash:  status := recovering; add a new nonce x to crashes; send RECOVERY(x, crashes)",
         ),
-        line(label::RESPOND, "upon RECOVERY, if normal:  merge its crashes; send RECOVERYRESPONSE(view, x, crashes),"),
+        line(
+            label::RESPOND,
+            "upon RECOVERY, if status = normal:  merge its crashes; send RECOVERYRESPONSE(view, x, crashes),",
+        ),
         line(label::RESPOND, "    and include log and commit if this is the primary"),
         line(
             label::RECOVER,
-            "when a majority has responded, including the primary of their latest view:  continue as for \
+            "when a majority has responded, including the primary of the latest view reported:  continue as for \
              STARTVIEW",
         ),
     ],
@@ -98,9 +113,9 @@ pub const CARD: Card = Card {
          truncates the log first, which can lose a committed operation (Vanlightly). State is always \
          requested from the primary.",
         "View change and recovery messages carry crash vectors, which in Orrery are growing sets of random nonces. \
-         Michael et al. show that without them, the paper’s protocol can lose a committed operation. They fix the \
-         problem with virtual stable storage built on crash vectors. Putting the vectors in STARTVIEWCHANGE is our \
-         adaptation, and their proof doesn’t cover it.",
+         Michael et al. show that without them, the paper’s protocol can lose a committed operation. Their fix uses \
+         crash vectors to build virtual stable storage. Putting the vectors in STARTVIEWCHANGE is our adaptation, and \
+         their proof doesn’t cover it.",
         "The client table holds only executed requests, and pending ones are looked up in the log. A \
          client keeps its request number on disk, whereas in the paper it gets the number from the \
          replicas.",

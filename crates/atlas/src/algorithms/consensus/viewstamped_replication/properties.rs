@@ -90,14 +90,16 @@ fn commits_survive(global: &Global<'_>) -> Option<Violation> {
 
 fn agreement(global: &Global<'_>) -> Option<Violation> {
     let (replica, op) = global.ghost().conflict?;
-    let sentence =
-        format!("{replica} executes a command as op {op}, but a different one was already executed with that number");
+    let sentence = format!(
+        "{replica} executed a command as op {op}, but a different command had already been executed as \
+            that op"
+    );
     Some(Violation { process: Some(replica), variable: "log", sentence })
 }
 
 fn at_most_once(global: &Global<'_>) -> Option<Violation> {
     let (command, replica) = global.ghost().repeated?;
-    let sentence = format!("{replica} executes {} a second time", command_text(&command));
+    let sentence = format!("{replica} executed {} a second time", command_text(&command));
     Some(Violation { process: Some(replica), variable: "log", sentence })
 }
 
@@ -123,7 +125,7 @@ fn liveness_progress(global: &Global<'_>, waiting: Option<ProcessId>, reason: &s
     if live_replicas(global).filter(|replica| replica.status != Status::Recovering).count()
         < global.options().group.majority()
     {
-        return LivenessProgress::Blocked(format!("{id} {reason}, and a majority is down or recovering"));
+        return LivenessProgress::Blocked(format!("{id} {reason}, and too many replicas are down or recovering"));
     }
     LivenessProgress::NotYet(format!("{id} {reason}"))
 }

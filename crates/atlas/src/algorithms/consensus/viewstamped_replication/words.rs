@@ -12,7 +12,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     if let StepCause::Start = step.cause {
         return Some(Narration::new(
             format!("The replicas start in view 0, with {A} as the primary."),
-            "The view number determines which replica is the primary, and the others are backups. Replicas keep their \
+            "The view number determines which replica is the primary and which ones are backups. Replicas keep their \
              state only in memory.",
         ));
     }
@@ -44,7 +44,7 @@ fn client(step: &Step<'_>) -> Option<Narration> {
     let me = step.me;
     Some(match step.cause {
         StepCause::Request(request) => Narration::new(
-            format!("{me} sends {} a REQUEST to {}.", step.sent().next()?.0, request.text()),
+            format!("{me} sends a REQUEST to {}, asking it to {}.", step.sent().next()?.0, request.text()),
             "Clients number their requests and send each one to the replica that they believe is the primary.",
         ),
         StepCause::Timer { .. } => Narration::new(
@@ -219,11 +219,12 @@ fn view_change(step: &Step<'_>, from: ProcessId, message: &Message, states: (&Re
                 format!("{me} receives {from}’s DOVIEWCHANGE, starts view {view} as primary, and sends STARTVIEW."),
                 match newest.log == after.log {
                     true => format!(
-                        "{me} has logs from a majority. It adopts the log from the most recent normal view. If there \
-                         is a tie, it picks the longest log."
+                        "{me} has logs from a majority. It adopts the log that was in use in the most recent view. If \
+                         there is a tie, it picks the longest log."
                     ),
                     false => format!(
-                        "In this run, {me} adopts the longest log, although a shorter log comes from a later view."
+                        "In this run, {me} adopts the longest log, even though one of the shorter logs is from a later \
+                         view."
                     ),
                 },
             )
@@ -238,7 +239,7 @@ fn view_change(step: &Step<'_>, from: ProcessId, message: &Message, states: (&Re
             "The new primary needs logs from a majority to be sure that it sees every committed operation.",
         ),
         Message::StartView(_) => Narration::new(
-            format!("{me} receives {from}’s STARTVIEW, adopts its log, and becomes a backup in view {view}."),
+            format!("{me} receives {from}’s STARTVIEW, adopts {from}’s log, and becomes a backup in view {view}."),
             "Each backup replaces its log with the new primary’s log and sends PREPAREOK if that log contains \
              uncommitted operations.",
         ),
@@ -260,8 +261,8 @@ fn catch_up(step: &Step<'_>, from: ProcessId, message: &Message, states: (&Repli
                     after.log.len() + 1
                 ),
                 (false, true) => format!(
-                    "{me} missed the start of view {view}. As in the paper, it truncates its log to its commit number \
-                     and enters that view before the reply arrives."
+                    "{me} missed the start of view {view}. As in the paper, it discards the log entries after its \
+                     commit number and enters that view without waiting for the reply."
                 ),
                 (false, false) => format!(
                     "{me} missed the start of view {view}. It keeps its current log until the state transfer is \

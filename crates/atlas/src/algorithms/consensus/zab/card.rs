@@ -31,9 +31,12 @@ pub const CARD: Card = Card {
     pseudocode: &[
         line(label::ASK, "client, upon READ or WRITE:  send REQUEST(c) to the leader; retry until c is delivered"),
         line(label::INVITE, "upon leader timeout:  become a prospective leader; send INVITE to all"),
-        line(label::JOIN, "upon INVITE from l, without a leader:  follow l; send CEPOCH(accepted epoch) to l"),
+        line(
+            label::JOIN,
+            "upon INVITE from l, if this process has no leader:  follow l; send CEPOCH(accepted epoch) to l",
+        ),
         line("", "Discovery"),
-        line(label::COUNT_EPOCHS, "l, upon CEPOCH(e) from a majority:  e' := highest e + 1; send NEWEPOCH(e') to them"),
+        line(label::COUNT_EPOCHS, "l, upon CEPOCH(e) from a majority:  e' := max(e) + 1; send NEWEPOCH(e') to them"),
         line(
             label::AGREE,
             "upon NEWEPOCH(e') from l, e' above the accepted epoch:  accept it; send ACK-E(current epoch, history)",
@@ -43,7 +46,7 @@ pub const CARD: Card = Card {
             "l, upon ACK-E from a majority:  adopt the longest of the histories with the highest current epoch",
         ),
         line("", "Synchronization"),
-        line(label::SYNCHRONISE, "    current epoch := e'; send NEWLEADER(e', history) to them"),
+        line(label::SYNCHRONISE, "    current epoch := e'; send NEWLEADER(e', history) to that majority"),
         line(
             label::TAKE_OVER,
             "upon NEWLEADER(e', h):  current epoch := e' and history := h, in one write; send ACK-LD",
@@ -54,25 +57,30 @@ pub const CARD: Card = Card {
         ),
         line("", "Broadcast"),
         line(label::PROPOSE, "l, upon REQUEST(c), c new:  append (e', next number, c) to the history; send PROPOSE"),
-        line(label::STORE, "upon the PROPOSE that comes next in the history:  append it; send ACK"),
+        line(label::STORE, "upon PROPOSE with the next transaction in order:  append it; send ACK"),
         line(label::ACK, "l, upon ACK-LD or ACK:  record how much of the history that follower has"),
-        line(label::COMMIT, "    a majority has stored new transactions:  send COMMIT(length)"),
-        line(label::DELIVER, "l, and followers upon COMMIT(n):  deliver the history up to n"),
+        line(label::COMMIT, "    if a majority now has uncommitted transactions, up to position n:  send COMMIT(n)"),
+        line(label::DELIVER, "upon sending or receiving COMMIT(n):  deliver the history up to n"),
         line("", "Recovering from broken links"),
         line(label::PING, "l, periodically:  send PING(e', length, committed)"),
         line(label::HEARD, "upon PING from the leader, with no gap:  send ACK; reset the timeout"),
         line(
             label::HAS_MAJORITY,
-            "l, after each maximum follower timeout:  continue if a majority has sent ACK during it",
+            "l, once per longest possible leader timeout:  if a majority has sent ACK since the last check, keep \
+             leading",
         ),
         line(label::GIVE_UP, "    otherwise:  step down"),
-        line(label::REJOIN, "upon PING or PROPOSE, with a gap or without a leader:  follow l; send CEPOCH to l"),
+        line(
+            label::REJOIN,
+            "upon PING or PROPOSE from l that reveals a gap, or PING while not synchronized with l:  follow l; send \
+             CEPOCH to l",
+        ),
         line(
             label::LATE_FOLLOWER,
             "l, upon a late CEPOCH:  send NEWEPOCH(e'), then NEWLEADER, and then every new PROPOSE",
         ),
         line(label::NEWER_EPOCH, "upon PING with an epoch below the accepted one:  send CEPOCH(accepted epoch)"),
-        line(label::STEP_DOWN, "l, upon CEPOCH(e) above its own epoch:  step down"),
+        line(label::STEP_DOWN, "l, upon CEPOCH(e) with e above its own epoch:  step down"),
         line(label::RECOVER, "upon recovery:  read the epochs and history from disk"),
     ],
     simplified: &[

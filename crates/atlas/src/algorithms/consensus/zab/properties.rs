@@ -79,7 +79,7 @@ type Global<'a> = GlobalState<'a, Zab>;
 fn total_order(view: &Global<'_>) -> Option<Violation> {
     let (id, index) = view.ghost().conflict?;
     let sentence =
-        format!("{id} delivers a transaction at position {index}, but a different one was already delivered there");
+        format!("{id} delivered a transaction at position {index}, but another had already been delivered there");
     Some(Violation { process: Some(id), variable: "history", sentence })
 }
 
@@ -90,7 +90,7 @@ fn primary_order(view: &Global<'_>) -> Option<Violation> {
     };
     let bad_pair = view.ghost().delivered.windows(2).find(|pair| !follows(&pair[0], &pair[1]))?;
     let (before, next) = (bad_pair[0].zxid(), bad_pair[1].zxid());
-    let sentence = format!("transaction {next} is delivered right after transaction {before}");
+    let sentence = format!("transaction {next} was delivered out of sequence, right after transaction {before}");
     Some(Violation { process: None, variable: "history", sentence })
 }
 

@@ -60,7 +60,7 @@ fn local(step: &Step<'_>) -> Option<Narration> {
                 }
                 None => format!("{me}’s client wants to {}, but there is no established leader yet.", request.text()),
             },
-            "Only the leader puts transactions in order. The request is retried until it has been delivered.",
+            "Only the leader puts transactions in order. The request is retried until its transaction is delivered.",
         )
         .phase(if matches!(step.after.phase, Phase::Following { synced: true, .. }) { BROADCAST } else { "" }),
         _ if step.ran_line(label::INVITE) => Narration::new(
@@ -138,13 +138,13 @@ fn discovery(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narr
             "{me} answers {from}’s late CEPOCH message with a NEWEPOCH message for epoch {epoch}."
         )),
         (Message::FollowerEpoch { .. }, Phase::Discovering { epoch: None, epochs, .. }) => {
-            counted(epochs.len(), "The new epoch must be higher than any epoch that a quorum has accepted.")
+            counted(epochs.len(), "The new epoch must be higher than every epoch reported by the servers in a quorum.")
         }
         (Message::FollowerEpoch { .. }, _) => Narration::new(
             format!("{from}’s CEPOCH message completes a quorum, so {me} sends NEWEPOCH for epoch {epoch}."),
             format!(
                 "Counting itself, {me} has heard from {quorum} of the {} servers. It adds 1 to the highest epoch that \
-                 they reported, and it now starts counting ACK-E replies.",
+                 they reported and then waits for ACK-E replies.",
                 step.process_count
             ),
         ),
@@ -181,8 +181,8 @@ fn discovery(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narr
                              currentEpoch. It uses the highest zxid to break ties."
                         ),
                         false => format!(
-                            "In this run, {me} adopts the longest history, even though a shorter one is from a \
-                             later epoch."
+                            "In this run, {me} adopts the longest history, even though one of the shorter histories is \
+                             from a later epoch."
                         ),
                     },
                 )
@@ -195,8 +195,8 @@ fn discovery(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narr
                     "{me} answers {from}’s late epoch acknowledgment (ACK-E) with a NEWLEADER message."
                 )),
                 format!(
-                    "{me} already had ACK-Es from a quorum, but {from} still has to copy the leader’s history, which \
-                     NEWLEADER carries."
+                    "{me} already has ACK-E messages from a quorum, but {from} still needs the leader’s history, which \
+                     is sent in NEWLEADER."
                 ),
             ),
         },

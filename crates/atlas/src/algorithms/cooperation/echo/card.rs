@@ -28,14 +28,17 @@ pub const CARD: Card = Card {
         line(label::START, "upon START:  missing := neighbors; total := 1; send WAVE to all neighbors"),
         line(label::JOIN, "upon the first WAVE, from q:  parent := q; missing := neighbors; total := 1"),
         line(label::JOIN, "    send WAVE to all neighbors except q"),
-        line(label::HEAR, "upon WAVE or ECHO(t) from q:  missing := missing ∖ {q}; total := total + t"),
+        line(
+            label::HEAR,
+            "upon every WAVE or ECHO(t) from q:  missing := missing ∖ {q}; total := total + t (0 for a WAVE)",
+        ),
         line(label::ECHO, "when missing = ∅, except at the initiator:  send ECHO(total) to parent"),
         line(label::DECIDE, "when missing = ∅, at the initiator:  DECIDE(total)"),
     ],
     simplified: &[
         "The ECHO messages count the processes. These messages could just as well compute a sum, a minimum, or a list.",
-        "This is Segall's version, except that he uses the same message for the wave and the reply. Here, the reply \
-         is called ECHO. In Chang's version, every message gets a reply, which takes up to 4 messages per link.",
+        "This is Segall's version, except that he uses the same message for the wave and the reply. Here, the reply is \
+         called ECHO. In Chang's version, every message gets a reply, so there are up to 4 messages per link.",
         "Several processes can start waves at the same time. Each wave runs independently.",
     ],
     parameters: &[],

@@ -82,8 +82,8 @@ fn join(step: &StepView<'_, Echo>, from: ProcessId, wave: &Wave) -> Narration {
     };
     let reason = if wave.missing.contains(&from) {
         format!(
-            "{me} doesn’t count this WAVE as the message from its parent, so it waits for a second message that \
-             {from} will never send."
+            "{me} doesn’t count this WAVE as hearing from its parent, so it waits for a second message that {from} \
+             will never send."
         )
     } else {
         format!(
@@ -98,13 +98,9 @@ fn join(step: &StepView<'_, Echo>, from: ProcessId, wave: &Wave) -> Narration {
 fn hear(step: &StepView<'_, Echo>, from: ProcessId, message: &Message, wave: &Wave) -> Narration {
     let (me, total, missing) = (step.me, wave.total, names(&wave.missing));
     let (name, meaning) = match message {
-        Message::Wave { .. } => (
-            "WAVE",
-            format!(
-                "The wave had already reached both nodes, so the WAVE from {from} takes the place of a \
-                 reply."
-            ),
-        ),
+        Message::Wave { .. } => {
+            ("WAVE", format!("Both nodes are already part of the wave, so {from}’s WAVE counts as its reply."))
+        }
         Message::Echo { total, .. } => {
             ("ECHO", format!("{from} is {me}’s child, and its ECHO reports a subtree of size {total}."))
         }
@@ -115,7 +111,7 @@ fn hear(step: &StepView<'_, Echo>, from: ProcessId, message: &Message, wave: &Wa
             Narration::new(format!("{receives} but is still waiting to hear from {missing}."), meaning)
         }
         Some(parent) => Narration::new(
-            format!("{receives} and sends ECHO to its parent {parent}."),
+            format!("{receives} and sends ECHO to its parent, {parent}."),
             format!(
                 "{meaning} {me} has now heard from every neighbor, so it reports that its own subtree has size \
                  {total}."

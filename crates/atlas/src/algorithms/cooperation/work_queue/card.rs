@@ -18,9 +18,9 @@ pub const CARD: Card = Card {
     failures: FailureModel::CrashRecovery,
     links: LinkGuarantee::FairLoss,
     assumes: "The queue and the outputs are on stable storage. Tasks make progress while the supervisor, the storage \
-              service, and at least one worker are up. Running a task twice is harmless, but the storage service's \
-              payment for that task must not be repeated. If outputs are stored on the workers' disks, messages must \
-              take less than a third of the lease period.",
+              service, and at least one worker are up. Running a task twice is harmless, but each task also triggers a \
+              payment, which the storage service must make only once. If outputs are stored on the workers' disks, \
+              messages must take less than a third of the lease period.",
     roles: &[
         ("supervisor", "keeps the queue and leases tasks to workers"),
         ("storage", "stores the output of each task"),
@@ -41,23 +41,23 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "Supervisor"),
-        line(label::SUBMIT, "upon SUBMIT:  a new task t is ready; token[t] := 0"),
+        line(label::SUBMIT, "upon SUBMIT:  create a task t; mark t as ready; token[t] := 0"),
         line(label::PULL, "upon PULL from w:  mark w as idle"),
         line(label::LEND, "when a task t is ready and a worker w is idle:"),
         line(label::LEND, "    token[t] := token[t] + 1; lease t to w for a time L"),
         line(label::LEND, "    send TASK(t, token[t]) to w"),
         line(label::AGAIN, "upon PULL from w, t leased to w:  send TASK(t, token[t]) again"),
         line(label::RENEW, "upon EXTEND(t, k) from w, t leased to w with token k:  renew the lease for a time L"),
-        line(label::EXPIRE, "when the lease on t expires:  t is ready again"),
+        line(label::EXPIRE, "when the lease on t expires:  mark t as ready again"),
         line(
             label::DONE,
             "upon DONE(t, k) from w, t not done:  mark t as done; end its lease, unless w keeps the output",
         ),
-        line(label::ACK, "upon DONE(t, k) from w, in any case:  send ACK(t, k) to w"),
+        line(label::ACK, "upon every DONE(t, k) from w:  send ACK(t, k) to w"),
         line(label::RECOVER, "upon recovery:  restore the tasks from stable storage; renew all leases for a time L"),
         line("", "Worker"),
         line(label::IDLE, "upon start, and whenever it has no task:  send PULL"),
-        line(label::WORK, "upon TASK(t, k), idle:  work on t"),
+        line(label::WORK, "upon TASK(t, k), if idle:  work on t"),
         line(label::EXTEND, "every L/3, while it holds t or the output of t:  send EXTEND(t, k)"),
         line(label::PUT, "when t is finished:  send PUT(t, k, output) to the storage service"),
         line(
@@ -67,9 +67,12 @@ pub const CARD: Card = Card {
         line(label::GIVE_UP, "upon REPLY(t, k, refused):  abandon the task"),
         line(label::RESEND, "periodically, while waiting for a reply:  resend the last message"),
         line("", "Storage"),
-        line(label::REFUSE, "upon PUT(t, k, o) from w, output[t] has a higher token:  send REPLY(t, k, refused)"),
-        line(label::PAY, "upon PUT(t, k, o) from w, no output[t] yet:  make the payment for t"),
-        line(label::STORE, "upon PUT(t, k, o) from w, not refused:  output[t] := (o, k); send REPLY(t, k, stored)"),
+        line(
+            label::REFUSE,
+            "upon PUT(t, k, o) from w, if output[t] has a token higher than k:  send REPLY(t, k, refused)",
+        ),
+        line(label::PAY, "upon PUT(t, k, o) from w, if there is no output[t] yet:  make the payment for t"),
+        line(label::STORE, "upon PUT(t, k, o) from w, unless refused:  output[t] := (o, k); send REPLY(t, k, stored)"),
     ],
     simplified: &[
         "All tasks take the same amount of time, which you can set, and they can run in any order.",
@@ -83,11 +86,12 @@ pub const CARD: Card = Card {
         "The supervisor records the worker whose result arrived first, but the storage service keeps the output from \
          the newest lease. If a worker finishes late, the two records can name different workers, although both did \
          the same work.",
-        "The storage service saves an output and makes the payment in one atomic step. Across two systems, this \
-         would require an atomic commit protocol or a payment service that deduplicates by task number.",
+        "The storage service saves an output and makes the payment in one atomic step. If storage and payments were \
+         separate systems, this would require an atomic commit protocol or a payment service that deduplicates by task \
+         number.",
     ],
     parameters: &[
-        Parameter::new("work", "time that a worker takes to run a task, in ms", 30, 1..=10_000),
+        Parameter::new("work", "how long a worker takes to run a task, in ms", 30, 1..=10_000),
         Parameter::new("lease", "how long a lease lasts without renewal, in ms", 240, 3..=100_000),
         Parameter::new("resend", "time before an unanswered message is retransmitted, in ms", 200, 1..=100_000),
         Parameter::new(

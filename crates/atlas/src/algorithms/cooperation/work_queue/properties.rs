@@ -103,7 +103,7 @@ fn one_result(view: &Global<'_>) -> Option<Violation> {
 fn no_stale_output(view: &Global<'_>) -> Option<Violation> {
     let (Lease { task, token }, max_token) = view.ghost().stale_output?;
     let sentence =
-        format!("task {task}’s output with token {max_token} was overwritten by a stale one with token {token}");
+        format!("task {task}’s output (token {max_token}) was overwritten by a stale output (token {token})");
     Some(Violation { process: Some(STORAGE), variable: "outputs", sentence })
 }
 

@@ -17,7 +17,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     }
     Some(match (step.before, step.after) {
         _ if matches!(step.cause, StepCause::Start) => Narration::new(
-            format!("The workers start out idle, so each one sends PULL to the supervisor {SUPERVISOR}."),
+            format!("The workers start out idle, so each one sends PULL to the supervisor, {SUPERVISOR}."),
             format!(
                 "The supervisor leases tasks to workers for a limited time, and the workers store their outputs at {STORAGE}."
             ),
@@ -70,7 +70,8 @@ fn supervisor(step: &Step<'_>, before: &Supervisor, after: &Supervisor) -> Optio
         (cause, Some((to, Lease { task, token }))) => about(
             task,
             match cause {
-                StepCause::Request(_) => format!("{me} receives a new task and assigns it to the idle worker {to} as task {task}."),
+                StepCause::Request(_) => format!("{me} receives a new task, task {task}, and assigns it to {to}, which \
+                                                  is idle."),
                 _ => format!("{me} replies to {to}’s PULL with a TASK message for task {task}."),
             },
             format!("{me} leases the task with fencing token {token} and keeps it in the queue until a worker reports that it is done."),
@@ -147,8 +148,8 @@ fn storage(step: &Step<'_>, before: &Storage) -> Option<Narration> {
     let StepCause::Message { from, message: &Message::Put(Lease { task, token }) } = step.cause else { return None };
     let Some(known) = before.outputs.get(&task).map(|output| output.token) else {
         let headline = format!("{me} accepts {from}’s PUT and makes the payment for task {task}.");
-        let reason = "Storing a task’s first output triggers a payment. The payment can’t be undone, so it \
-                      must happen only once.";
+        let reason = "Storing a task’s output for the first time triggers a payment. The payment can’t be undone, so \
+                      it must happen only once.";
         return Some(about(task, headline, reason).key(format!("Task {task} stored")).caption("stores output"));
     };
     Some(if step.ran_line(label::REFUSE) {
@@ -219,7 +220,7 @@ fn worker(step: &Step<'_>, before: &Worker, after: &Worker) -> Option<Narration>
         ),
         WorkerState::Reporting(_) => (
             format!("{me} finishes task {task} and sends DONE to {SUPERVISOR}."),
-            format!("Like a map task in MapReduce, {me} keeps the output on its own disk."),
+            format!("Like a map worker in MapReduce, {me} keeps the output on its own disk."),
         ),
         WorkerState::Idle if step.ran_line(label::GIVE_UP) => (
             format!("{me} learns that its PUT was rejected, drops task {task}, and sends PULL."),

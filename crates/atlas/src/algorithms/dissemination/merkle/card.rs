@@ -24,7 +24,8 @@ pub const CARD: Card = Card {
     pseudocode: &[
         line(label::WRITE, "upon WRITE k:  store k with a higher version; rehash its leaf and the path to the root"),
         line(label::COMPARE, "periodically:  send NODES(root hash) to the next replica in turn"),
-        line(label::EQUAL, "upon NODES(hashes) from q, all equal to the local hashes:  send SAME to q"),
+        line(label::EQUAL, "upon NODES(hashes) from q:"),
+        line(label::EQUAL, "    if they all match the local hashes:  send SAME to q"),
         line(label::DESCEND, "    if an inner node differs:  send NODES(hashes of its two children) to q"),
         line(label::DIFFER, "    if a leaf differs:  send LEAF(range, its entries) to q"),
         line(label::LEAF, "upon LEAF(range, entries) from q:  send NEWER(entries missing or outdated at q) to q"),

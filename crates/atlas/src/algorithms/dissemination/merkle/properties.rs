@@ -68,7 +68,7 @@ fn same_root(view: &Global<'_>) -> Option<Violation> {
 
 fn nothing_lost(view: &Global<'_>) -> Option<Violation> {
     let (id, key) = view.ghost().first_regression?;
-    let sentence = format!("{id} has replaced key {key} with an older version");
+    let sentence = format!("{id} has overwritten key {key} with an older version");
     Some(Violation { process: Some(id), variable: "store", sentence })
 }
 

@@ -64,7 +64,7 @@ fn compare(step: &Step<'_>, from: ProcessId, nodes: &[(u32, u64)]) -> Narration 
     let finding = match differing[..] {
         [tree::ROOT] => format!("{me}’s root hash differs from {from}’s"),
         [node] => format!("{me}’s hash for keys {} differs", range_text(node)),
-        _ => format!("{me} finds {} hashes that differ", differing.len()),
+        _ => format!("{me}’s hashes differ in {} places", differing.len()),
     };
     let mut narration = if differing.is_empty() {
         let subject = if is_root { "root hash matches" } else { "hashes match" };
@@ -72,17 +72,17 @@ fn compare(step: &Step<'_>, from: ProcessId, nodes: &[(u32, u64)]) -> Narration 
             "When two hashes match, {me} can conclude that the entries under them are identical without comparing \
              them one by one."
         );
-        Narration::new(format!("{me}’s {subject} {from}’s, so it replies with a SAME message."), reason)
+        Narration::new(format!("{me}’s {subject} {from}’s, so {me} replies with SAME."), reason)
             .key("Hashes match")
             .caption("hashes match")
     } else if step.ran_line(label::DIFFER) {
         Narration::new(
-            format!("{finding}, so it sends a LEAF message with the entries."),
+            format!("{finding}, so {me} sends its entries in a LEAF message."),
             "The comparison has reached the leaves. Only the key ranges whose hashes differ need to be transferred.",
         )
     } else {
         Narration::new(
-            format!("{finding}, so it sends a NODES message with the child hashes."),
+            format!("{finding}, so {me} sends a NODES message with the child hashes."),
             "Each message takes the comparison one level down the tree. The replicas skip any subtree whose hashes \
              match, because its \
              contents must be identical.",

@@ -30,7 +30,7 @@ pub const CARD: Card = Card {
         line(label::PRUNED, "upon PRUNE from q:  move q to lazy"),
         line(label::HEAR_OF, "upon IHAVE(m, r) from q, m unknown:  record q; start a timer for m"),
         line(label::GRAFT, "when m's timer expires:  q := first announcer; move q to eager; send GRAFT(m) to q"),
-        line(label::GRAFT, "    try the next announcer after half the timeout, until m arrives"),
+        line(label::GRAFT, "    until m arrives:  wait for half the timeout, then repeat with the next announcer"),
         line(label::GRAFTED, "upon GRAFT(m) from q:  move q to eager; send GOSSIP(m) to q"),
         line(label::SHORTEN, "upon the first GOSSIP(m, r) from q, after IHAVE(m, s) from p, r − s ≥ threshold:"),
         line(label::SHORTEN, "    move p to eager and q to lazy; send GRAFT to p, PRUNE to q"),

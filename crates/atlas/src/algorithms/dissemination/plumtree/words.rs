@@ -20,7 +20,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         ),
         StepCause::Request(_) => {
             let reason = match step.after.lazy.is_empty() {
-                true => format!("With eager push, a node sends the full message right away. All of {me}’s neighbors are eager peers."),
+                true => format!("All of {me}’s neighbors are eager peers, so they get the full message right away. \
+                                 This is called eager push."),
                 false => "Eager peers get the full message. With lazy push, the other neighbors normally get only \
                      an IHAVE message that contains the message ID.".to_owned(),
             };
@@ -73,8 +74,8 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
             let (closer, _) = step.sent().find(|(_, message)| matches!(message, Message::Graft { .. }))?;
             Narration::new(
                 format!("{me} delivers {}, sends GRAFT to {closer}, and sends PRUNE to {from}.", broadcast_name(data.key)),
-                format!("The message took {round} hops through the tree, but {closer}’s IHAVE showed a much shorter \
-                    path. {me} therefore switches to the shorter path."),
+                format!("The message took {round} hops through the tree, but {closer}’s IHAVE revealed a much shorter \
+                         path, so {me} switches to it."),
             )
             .phase(GRAFTING)
             .key("Shorter path")

@@ -53,41 +53,45 @@ pub const CARD: Card = Card {
         ),
     ],
     pseudocode: &[
-        line(label::LEARN, "upon LOCAL-UPDATE r:  known := known ∪ {r};  st[r] := I"),
-        line(label::DELETE, "upon DELETE r:  known := known ∖ {r} ∪ {†r};  st[†r] := I"),
+        line(label::LEARN, "upon LOCAL-UPDATE r:  known := known ∪ {r};  st[r] := I (infective)"),
+        line(label::DELETE, "upon DELETE r:  known := known ∖ {r} ∪ {†r};  st[†r] := I  (†r is r's death certificate)"),
         line("", "every τ, while a rumor is infective (push) or one arrived recently (pull):"),
-        line(label::JUDGE, "    pull:   ∀ r requested since the last round:  no peer needed r: loseInterest(r)"),
-        line(label::JUDGE, "                                                 some peer did:    cnt[r] := 0"),
+        line(label::JUDGE, "    pull:   for each infective r that was checked against a PULL-REQ in the last round:"),
+        line(
+            label::JUDGE,
+            "                if feedback is on and a requester needed r:  cnt[r] := 0;  else:  loseInterest(r)",
+        ),
         line(label::PUSH, "    push:   choose F random peers;  send PUSH(r) to them, ∀ r with st[r] = I"),
-        line(label::BLIND, "            blind: loseInterest(r)"),
+        line(label::BLIND, "            if feedback is off (blind):  loseInterest(r) for each r sent"),
         line(label::PULL, "    pull:   send PULL-REQ(known) to F random peers (push–pull: the same peers)"),
-        line("", "upon PUSH(r):"),
-        line(label::FRESH, "    r new:  known := known ∪ {r};  st[r] := I;  DELIVER r;  feedback: send FRESH(r)"),
-        line(label::BURY, "    †r new: known := known ∖ {r} ∪ {†r};  st[†r] := I;  feedback: send FRESH(†r)"),
-        line(label::AGAIN, "    r first received in this round:  feedback: send FRESH(r)"),
-        line(label::STALE, "    old:    feedback: send STALE(r)"),
+        line("", "upon PUSH(r):  (FRESH and STALE are sent only if feedback is on)"),
+        line(label::FRESH, "    if r is a new rumor:  known := known ∪ {r};  st[r] := I;  DELIVER r;  send FRESH(r)"),
+        line(
+            label::BURY,
+            "    else if the PUSH carries a new †r:  known := known ∖ {r} ∪ {†r};  st[†r] := I;  send FRESH(†r)",
+        ),
+        line(label::AGAIN, "    else if r first arrived earlier in this round:  send FRESH(r)"),
+        line(label::STALE, "    else:  send STALE(r)"),
         line(label::GO_ON, "upon FRESH(r):  cnt[r] := 0, because the push was useful"),
         line(label::TIRE, "upon STALE(r), st[r] = I:  loseInterest(r)"),
         line(label::ANSWER, "upon PULL-REQ(d):  send PULL-RESP({r ∈ known ∖ d: st[r] = I})"),
-        line(label::WAKE, "    d ∖ known ≠ ∅:  the peer has a new rumor, so resume pulling"),
-        line("", "upon PULL-RESP(r), ∀ r new:  as upon PUSH(r), but without a reply"),
+        line(label::WAKE, "    if d ∖ known ≠ ∅:  resume pulling, because the peer has a new rumor"),
+        line("", "upon PULL-RESP(d):  handle each new r ∈ d like PUSH(r), but don't reply"),
         line("", "loseInterest(r):"),
-        line(
-            label::REMOVE,
-            "    counter: cnt[r]++;  cnt[r] ≥ k → st[r] := R      coin: with probability 1/k: st[r] := R",
-        ),
+        line(label::REMOVE, "    in counter mode:  cnt[r] := cnt[r] + 1;  if cnt[r] ≥ k, then st[r] := R (removed)"),
+        line(label::REMOVE, "    in coin mode:  with probability 1/k, st[r] := R"),
     ],
     simplified: &[
         "In the paper, all processes share the same rounds. In Orrery, each process starts its rounds at a different \
-         time unless you set “phase” to 0. The paper's limit on connections per round isn't included.",
+         time unless you turn off “Staggered rounds.” The paper's limit on connections per round isn't included.",
         "The paper uses anti-entropy to reach the remaining processes eventually. Orrery omits anti-entropy, so a \
          process that the rumor misses never receives it.",
-        "A PULL-REQ lists the rumors that its sender has, so the receiver can tell which ones are new without any \
-         feedback.",
+        "A PULL-REQ lists the rumors that its sender has, so the receiver can tell which rumors the sender needs \
+         without waiting for feedback.",
         "In each round, the push and the pull go to the same F peers, and one message carries all infective rumors. \
          The paper picks a separate peer for each rumor.",
-        "To let runs terminate, a process stops pulling after several rounds without a new rumor (the “rounds” \
-         parameter sets how many). The process resumes pulling when it receives a request that lists an unknown rumor. \
+        "To let runs terminate, a process stops pulling after several rounds without a new rumor (the “Pull limit” \
+         setting says how many). The process resumes pulling when it receives a request that lists an unknown rumor. \
          Real anti-entropy never stops.",
         "A rumor is just a number, so there are never two versions of an item. A death certificate cancels its rumor \
          permanently. The paper compares timestamps, discards old death certificates, and keeps dormant ones at a few \
@@ -97,7 +101,7 @@ pub const CARD: Card = Card {
         "Every process knows every other process. Large systems often gossip over partial views of the membership.",
     ],
     parameters: &[
-        Parameter::new("mode", "0: push; 1: pull; 2: push–pull", 0, 0..=2),
+        Parameter::new("mode", "how rumors spread (0: push; 1: pull; 2: push–pull)", 0, 0..=2),
         Parameter::new("fan-out", "F, the number of peers contacted per round", 1, 1..=10),
         Parameter::new(
             "feedback",
@@ -107,14 +111,15 @@ pub const CARD: Card = Card {
         ),
         Parameter::new(
             "coin",
-            "when a process stops spreading a rumor (0: when its counter reaches k; 1: at random, with probability \
-             1/k each time)",
+            "when a process stops spreading a rumor (0: after k wasted contacts in a row; 1: with probability 1/k \
+             after each one; without feedback, rounds are counted instead)",
             0,
             0..=1,
         ),
         Parameter::new(
             "k",
-            "how long a process keeps spreading a rumor (the counter resets after each useful contact)",
+            "how many wasted contacts in a row make a process stop spreading a rumor (in coin mode, each one has a 1/k \
+             chance; without feedback, rounds are counted instead)",
             2,
             1..=100,
         ),

@@ -87,18 +87,18 @@ fn violation(found: Option<(ProcessId, u32)>, sentence: fn(ProcessId, u32) -> St
 }
 
 fn no_duplication(view: &Global<'_>) -> Option<Violation> {
-    violation(view.ghost().first_duplicate, |process, rumor| format!("{process} delivers rumor {rumor} a second time"))
+    violation(view.ghost().first_duplicate, |process, rumor| format!("{process} delivered rumor {rumor} a second time"))
 }
 
 fn no_creation(view: &Global<'_>) -> Option<Violation> {
     violation(view.ghost().first_invented, |process, rumor| {
-        format!("{process} delivers rumor {rumor}, which no client ever submitted")
+        format!("{process} delivered rumor {rumor}, which no client ever submitted")
     })
 }
 
 fn no_resurrection(view: &Global<'_>) -> Option<Violation> {
     violation(view.ghost().first_revived, |process, rumor| {
-        format!("rumor {rumor} was deleted at {process}, but an old copy has brought it back")
+        format!("rumor {rumor} was deleted at {process}, but an old copy brought it back")
     })
 }
 
@@ -141,10 +141,8 @@ fn everyone_knows(view: &Global<'_>) -> LivenessProgress {
     {
         return LivenessProgress::NotYet(format!("{state} ({percent}%) because the others lost interest too early"));
     }
-    let activity = if view.options().pushes { "spreads it" } else { "asks for it" };
-    LivenessProgress::Blocked(format!(
-        "{state}, and no process {activity} anymore, which leaves a residue of {percent}%"
-    ))
+    let activity = if view.options().pushes { "spreading it" } else { "asking for it" };
+    LivenessProgress::Blocked(format!("{state}, and no process is {activity} anymore, leaving a residue of {percent}%"))
 }
 
 /// Fewest unnecessary contacts after which the rule allows a process to lose interest.

@@ -130,10 +130,9 @@ fn round(step: &Step<'_>) -> Narration {
         Some(_) if !dropped.is_empty() && step.ran_line(label::BLIND) => {
             losing_interest(format!("{me} pushes {dropped} to {to} and then loses interest."), stopping_rule(options))
         }
-        _ if !dropped.is_empty() => losing_interest(
-            format!("{me} sends this round’s requests and loses interest in {dropped}."),
-            stopping_rule(options),
-        ),
+        _ if !dropped.is_empty() => {
+            losing_interest(format!("{me} starts a new round and loses interest in {dropped}."), stopping_rule(options))
+        }
         Some(items) if step.ran_line(label::PULL) => Narration::new(
             format!("{me} pushes {items} to {to} and also sends a PULL-REQ."),
             format!("In push-pull gossip, a process both offers its rumors and asks for new ones. {choice}"),
@@ -200,10 +199,7 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
         Message::PullResponse(items) => explained_routine(
             format!("{me} receives {from}’s PULL-RESP but learns nothing new from it."),
             if !items.is_empty() {
-                format!(
-                    "{me} already got {} from another message while it was waiting for this reply.",
-                    items_text(items)
-                )
+                format!("{me} received {} in another message while it was waiting for this reply.", items_text(items))
             } else if before.known.is_empty() {
                 format!(
                     "The reply is empty because {from} wasn’t spreading any rumor when it answered, so \
@@ -211,7 +207,7 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
                 )
             } else {
                 format!(
-                    "{me} already has {}, and {from} had nothing to add when it answered, so the reply is empty.",
+                    "The reply is empty because {me} already has {} and {from} wasn’t spreading anything else.",
                     items_text(&before.known_items())
                 )
             },

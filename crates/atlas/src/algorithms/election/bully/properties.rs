@@ -19,7 +19,7 @@ pub fn all() -> &'static [Property<Bully>] {
                 "No process is the coordinator while a process with a higher ID is up and has never crashed.",
                 nobody_passed_over,
             )
-            .with_label("no higher process is passed over")
+            .with_label("no higher ID is passed over")
             .with_evidence(passed_over_evidence),
             Property::eventually(
                 "everybody follows the highest",
@@ -65,7 +65,7 @@ fn everybody_follows_the_highest(view: &Global<'_>) -> LivenessProgress {
             Some(leader) if !view.is_up(leader) => unnoticed_crash = Some((id, leader)),
             _ => {
                 return LivenessProgress::NotYet(format!(
-                    "{id} doesn’t follow {highest}, the live process with the highest ID"
+                    "{id} isn’t following {highest}, the live process with the highest ID"
                 ));
             }
         }

@@ -73,8 +73,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                     )
                 }
                 _ => format!(
-                    "The sender has declared victory, so {me} records it as the coordinator and cancels any \
-                     timeout."
+                    "The sender has declared victory, so {me} records the result and cancels any pending timer."
                 ),
             };
             Narration::new(
@@ -100,7 +99,7 @@ fn election(step: &Step<'_>) -> Option<Narration> {
             format!("{me} replies to {from} with ALIVE and sends its own ELECTION message to {higher}."),
             format!("{me} has a higher ID than {from}, so it takes over the election. {rule}"),
         )
-        .caption("runs too"),
+        .caption("starts election"),
         StepCause::Recovery => Narration::new(
             format!("{me} recovers and sends ELECTION to {higher}."),
             format!("{me} doesn’t know who the coordinator is. {rule}"),
@@ -117,7 +116,7 @@ fn election(step: &Step<'_>) -> Option<Narration> {
         .caption("timeout"),
         _ => {
             let cause = step.before?.leader.map_or(format!("{me} has no coordinator."), |leader| {
-                format!("{me} suspects that the coordinator {leader} has crashed.")
+                format!("{me} suspects that the coordinator, {leader}, has crashed.")
             });
             Narration::new(
                 format!("{me} starts an election by sending ELECTION to {higher}."),

@@ -50,16 +50,16 @@ pub const CARD: Card = Card {
         line(label::START, "upon START, not participant:"),
         line(label::START, "    participant := true; send ELECTION(id) to next"),
         line(label::ELECTION, "upon ELECTION(j):"),
-        line(label::FORWARD, "    j > id:  participant := true; send ELECTION(j) to next"),
-        line(label::REPLACE, "    j < id, not participant:"),
+        line(label::FORWARD, "    if j > id:  participant := true; send ELECTION(j) to next"),
+        line(label::REPLACE, "    else if j < id and not participant:"),
         line(label::REPLACE, "        participant := true; send ELECTION(id) to next"),
-        line(label::SWALLOW, "    j < id, participant:  discard it, because j can’t win"),
-        line(label::WIN, "    j = id:  leader := id; indicate LEADER(id)"),
+        line(label::SWALLOW, "    else if j < id:  discard the message, because j can’t win"),
+        line(label::WIN, "    else (j = id):  leader := id; indicate LEADER(id)"),
         line(label::WIN, "        send ELECTED(id) to next"),
         line(label::ELECTED, "upon ELECTED(j):  participant := false"),
-        line(label::LEARN, "    j ≠ id:  leader := j; indicate LEADER(j)"),
+        line(label::LEARN, "    if j ≠ id:  leader := j; indicate LEADER(j)"),
         line(label::LEARN, "        send ELECTED(j) to next"),
-        line(label::DONE, "    j = id:  every process knows the leader, so the election ends"),
+        line(label::DONE, "    else:  the election ends, because every process knows the leader"),
     ],
     simplified: &[
         "The paper’s algorithm ends when the highest process knows that it has won, so its message counts include only \
@@ -71,8 +71,8 @@ pub const CARD: Card = Card {
     ],
     parameters: &[Parameter::new(
         "placement",
-        "the order of IDs around the ring (0: increasing; 1: decreasing; 2: shuffled by the seed; 3: as in the \
-         textbook’s figure)",
+        "the order of IDs around the ring (0: increasing; 1: decreasing; 2: shuffled by the seed; 3: as in the example \
+         by Coulouris et al.)",
         2,
         0..=3,
     )],

@@ -4,7 +4,7 @@ use super::label;
 use crate::sim::prelude::*;
 
 pub const STYLE: Parameter =
-    Parameter::new("detector", "0: pull (ping and acknowledge); 1: push (heartbeats)", 0, 0..=1);
+    Parameter::new("detector", "how processes are monitored (0: pull, with pings; 1: push, with heartbeats)", 0, 0..=1);
 
 pub const CLASS: Parameter = Parameter::new(
     "class",
@@ -16,15 +16,16 @@ pub const CLASS: Parameter = Parameter::new(
 
 pub const TIMEOUT: Parameter = Parameter::new(
     "timeout",
-    "pull: the time T between pings, in ms; push: how long to wait for a heartbeat, in ms",
+    "how long to wait for an ACK or a heartbeat, in ms; in pull mode, this is also the time T between pings",
     50,
     1..=100_000,
 );
 
-pub const PERIOD: Parameter = Parameter::new("period", "push: the time h between heartbeats, in ms", 30, 1..=100_000);
+pub const PERIOD: Parameter =
+    Parameter::new("period", "h, the time between heartbeats in push mode, in ms", 30, 1..=100_000);
 
 pub const STEP: Parameter =
-    Parameter::new("step", "◇P: how much each false suspicion adds to the timeout, in ms", 10, 1..=10_000);
+    Parameter::new("step", "δ, how much ◇P increases the timeout after a false suspicion, in ms", 10, 1..=10_000);
 
 pub const CARD: Card = Card {
     id: "heartbeat-fd",
@@ -54,27 +55,26 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "pull, every T:  seq := seq + 1;  ∀ q ≠ self:"),
-        line(label::SUSPECT, "    q ∉ alive, q ∉ suspected:  suspected := suspected ∪ {q};  SUSPECT q"),
-        line(label::RESTORE, "    q ∈ alive ∩ suspected (only ◇P):"),
-        line(label::RESTORE, "        suspected := suspected ∖ {q};  RESTORE q;  T := T + δ, once"),
-        line(label::PING, "    send PING(seq) to q;  then alive := ∅"),
+        line(label::SUSPECT, "    if q ∉ alive and q ∉ suspected:  suspected := suspected ∪ {q};  SUSPECT q"),
+        line(label::RESTORE, "    else if q ∈ alive ∩ suspected (only ◇P):"),
+        line(label::RESTORE, "        suspected := suspected ∖ {q};  RESTORE q;  T := T + δ (at most once per period)"),
+        line(label::PING, "    send PING(seq) to q;  after the last q, alive := ∅"),
         line(label::ANSWER, "upon PING(s) from q:  send ACK(s) to q"),
         line(label::ALIVE, "upon ACK(s) from q, s = seq:  alive := alive ∪ {q}"),
-        line(label::LATE, "    s < seq, q ∈ suspected (only ◇P):  alive := alive ∪ {q}"),
+        line(label::LATE, "upon ACK(s) from q, s < seq, q ∈ suspected (only ◇P):  alive := alive ∪ {q}"),
         line("", ""),
         line(label::BEAT, "push, every h:  seq := seq + 1;  send HEARTBEAT(seq) to all others"),
         line(label::HEARD, "upon HEARTBEAT(s) from q, s > last[q]:  last[q] := s"),
-        line(label::MISTAKEN, "    q ∈ suspected (only ◇P):  suspected := suspected ∖ {q};  RESTORE q"),
+        line(label::MISTAKEN, "    if q ∈ suspected (only ◇P):  suspected := suspected ∖ {q};  RESTORE q"),
         line(label::MISTAKEN, "        timeout[q] := timeout[q] + δ"),
         line(label::HEARD, "    deadline(q) := now + timeout[q]"),
         line(label::SILENCE, "upon deadline(q):  suspected := suspected ∪ {q};  SUSPECT q"),
     ],
     simplified: &[
         "The first pings are sent at the start of the run, not one period later.",
-        "The textbook counts any reply that arrives during the period. In Orrery, an ACK identifies \
-         its PING and counts only for that period, so a duplicate of an old ACK can’t make a crashed \
-         process look alive. ◇P also accepts a late ACK from a suspected process, because it shows \
-         that the suspicion was false.",
+        "Cachin et al. count any reply that arrives during the period. In Orrery, an ACK identifies its PING and \
+         counts only for that period, so a duplicate of an old ACK can’t make a crashed process look alive. ◇P also \
+         accepts a late ACK from a suspected process, because it shows that the suspicion was false.",
         "The timeout must be strictly longer than the round trip. If a timer and a message are due at \
          the same instant, the timer fires first because it was set earlier.",
         "The model doesn’t cover recovery. A process that recovers starts over with higher sequence numbers. ◇P \

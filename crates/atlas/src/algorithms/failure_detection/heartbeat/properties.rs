@@ -9,8 +9,8 @@ pub fn all() -> &'static [Property<Heartbeat>] {
         &[
             Property::always(
                 "strong accuracy",
-                "The perfect detector P suspects a process only after it has crashed. The eventually perfect \
-                 detector ◇P may make mistakes, as long as they eventually stop.",
+                "The perfect detector P suspects a process only after it has crashed. The eventually perfect detector \
+                 ◇P may make mistakes, as long as it eventually stops making them.",
                 strong_accuracy,
             )
             .with_label("no live process is suspected")
@@ -54,7 +54,7 @@ fn accuracy_exemption(view: &Global<'_>) -> Option<String> {
     match (view.live().find_map(false_suspicion(view)), view.ghost().0) {
         (Some(suspicion), _) => Some(format!("◇P only guarantees this eventually; for now, {suspicion}")),
         (None, Some(last_restored_at)) => {
-            Some(format!("◇P only guarantees this eventually; so far it has held since {last_restored_at}"))
+            Some(format!("◇P only guarantees this eventually; it has held since {last_restored_at}"))
         }
         (None, None) => None,
     }

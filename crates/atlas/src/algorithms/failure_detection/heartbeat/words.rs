@@ -124,7 +124,10 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
         }
         (None, Message::Ping(_)) => ordinary(
             format!("{me} receives {from}’s PING and replies with an ACK."),
-            format!("The ACK shows that {me} is up. At each check, {from} suspects any process whose ACK is missing."),
+            format!(
+                "The ACK shows that {me} is up. At the end of each round, {from} suspects any process that hasn’t \
+                     replied."
+            ),
         ),
         (None, Message::Ack(_)) if after.suspected.contains_key(&from) => Narration::new(
             format!("{me} receives an ACK from {from}, which it currently suspects."),
@@ -160,7 +163,7 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
             .caption(format!("trusts {from}"))
         }
         (None, Message::Heartbeat(_)) => ordinary(
-            format!("{me} receives {from}’s HEARTBEAT and restarts its timeout for {from}."),
+            format!("{me} receives {from}’s HEARTBEAT and resets its timer for {from}."),
             format!("{me} will suspect {from} unless another heartbeat arrives within {timeout}."),
         )
         .phase(WAIT),

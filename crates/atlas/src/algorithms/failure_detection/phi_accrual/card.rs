@@ -44,7 +44,12 @@ pub const CARD: Card = Card {
         Parameter::new("period", "h, the time between heartbeats, in ms", 100, 1..=100_000),
         Parameter::new("threshold", "the value of φ at which a process is suspected", 8, 4..=16),
         Parameter::new("window", "the number of intervals in the sliding window", 10, 10..=100),
-        Parameter::new("deviation", "the minimum standard deviation, in ms", 10, 1..=10_000),
+        Parameter::new(
+            "deviation",
+            "the lowest standard deviation that the detector assumes for the intervals, in ms",
+            10,
+            1..=10_000,
+        ),
     ],
     variants: &[
         Variant {

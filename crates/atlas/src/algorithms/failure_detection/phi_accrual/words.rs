@@ -95,8 +95,8 @@ fn heartbeat(step: &Step<'_>, from: ProcessId) -> Option<Narration> {
     if step.indications().next().is_some() {
         let reason = if step.ran_line(label::OUTAGE) {
             format!(
-                "The suspicion was a false positive. {me} treats the gap of {gap} as an outage and leaves it out \
-                 of the mean interval."
+                "The suspicion was a false positive. {me} treats the gap of {gap} as an outage and leaves it out when \
+                 computing the mean interval."
             )
         } else {
             format!("{me} adds the gap of {gap} to its sliding window, so similar gaps will look more normal.")
@@ -128,7 +128,8 @@ fn heartbeat(step: &Step<'_>, from: ProcessId) -> Option<Narration> {
         with_reason(
             Narration::routine(headline),
             format!(
-                "{from}’s silence starts again from 0. {me} keeps a separate φ for each process, which grows with that process’s silence."
+                "{me} resets φ for {from} to 0. It keeps a separate φ for each process, and that value grows for as \
+                 long as the process stays silent."
             ),
         )
     })

@@ -70,7 +70,7 @@ fn own_incarnation(view: &Global<'_>) -> Option<Violation> {
         |(member, known): &(&ProcessId, u32)| view.process(**member).is_some_and(|member| member.incarnation < *known);
     let (member, known) = process.members.iter().map(|(member, belief)| (member, belief.incarnation)).find(is_ahead)?;
     let sentence =
-        format!("{id} has recorded incarnation number {known} for {member}, but {member} hasn’t reached that number");
+        format!("{id} has recorded incarnation number {known} for {member}, but {member}’s own number is lower");
     Some(Violation { process: Some(id), variable: "inc of others", sentence })
 }
 

@@ -45,8 +45,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             Narration::new(
                 format!("{me} declares that {member} has failed and removes it from the group."),
                 format!(
-                    "{me} has suspected {member} for {waited} without receiving a higher incarnation number for \
-                     it. The removal is permanent."
+                    "{me} has suspected {member} for {waited}, and no update with a higher incarnation number has \
+                     cleared the suspicion. The removal is permanent."
                 ),
             ),
             *member,
@@ -180,8 +180,8 @@ fn membership_change(step: &Step<'_>, from: ProcessId, message: &Message) -> Opt
             Narration::new(
                 format!("{source} says that {member} is alive, but {me} keeps suspecting it."),
                 format!(
-                    "The update has incarnation number {incarnation}, which is no higher than the number in the \
-                     suspicion, so the update could be out of date."
+                    "The update has incarnation number {incarnation}, but the suspicion’s incarnation number is at \
+                     least as high, so the update could be out of date."
                 ),
             )
             .phase(RESOLVE)
@@ -211,8 +211,8 @@ fn membership_change(step: &Step<'_>, from: ProcessId, message: &Message) -> Opt
         Status::Alive if old_status == Status::Suspect => Narration::new(
             format!("{me} learns from {source} that {member} is alive, so it trusts {member} again."),
             format!(
-                "The update has incarnation number {number}, which is higher than the number in the suspicion. \
-                 Only {member} can raise that number, so the update is newer."
+                "The update has incarnation number {number}, which is higher than the one that {member} had when it \
+                 was suspected. Only {member} can raise its own number, so the update is newer."
             ),
         )
         .phase(RESOLVE)
@@ -243,7 +243,7 @@ fn probe_message(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<
         Message::Ack { asker: Some(asker), .. } if asker != me => Narration::new(
             format!("{me} receives {from}’s ACK and relays it to {asker}."),
             format!(
-                "{me} pinged {from} because of {asker}’s PING-REQ. The relayed ACK counts if it arrives within \
+                "{me} pinged {from} because of {asker}’s PING-REQ. The relayed ACK counts only if it arrives within \
                  the same protocol period."
             ),
         )

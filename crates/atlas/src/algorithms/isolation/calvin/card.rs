@@ -18,7 +18,7 @@ pub const CARD: Card = Card {
               while a master is down. If any other node is down, only that node's replica stalls.",
     roles: &[
         ("master", "stores one partition of the master replica and accepts transactions"),
-        ("copy", "stores one partition of another replica and executes the same input"),
+        ("copy", "stores one partition of a non-master replica and executes the same transactions"),
         ("spare", "isn't part of a complete replica, so it does nothing"),
     ],
     costs: &[
@@ -36,18 +36,28 @@ pub const CARD: Card = Card {
     pseudocode: &[
         line("", "Sequencer"),
         line(label::COLLECT, "upon a transaction, at a master:  add it to the batch of this epoch"),
-        line(label::CLOSE, "when the epoch ends, at this master or another one:"),
+        line(label::CLOSE, "at a master, when its epoch ends or it learns that another master's has ended:"),
         line(label::CLOSE, "    publish the batch; send REPLICATE(batch) to the other replicas of this partition"),
         line(label::REPLICATE, "upon REPLICATE(batch):  publish it"),
-        line("", "to publish:  log the batch; send BATCH(its part) to each scheduler of this replica"),
+        line(
+            "",
+            "to publish:  log the batch; send each scheduler in this replica BATCH(that scheduler's transactions)",
+        ),
         line("", "Scheduler"),
         line(label::BATCH, "upon BATCH:  buffer it"),
         line(label::SCHEDULE, "when every sequencer's batch for the next epoch has arrived:"),
         line(label::SCHEDULE, "    request the locks, ordered by sequencer and then by position in the batch"),
-        line(label::SERVE, "when T has its lock:  read; send READS(T, value) to the other participants that write"),
+        line(
+            label::SERVE,
+            "when transaction T gets its lock:  read the local value; send READS(T, value) to the other participants \
+             that write",
+        ),
         line(label::SERVE, "    if T writes nothing here:  release the lock"),
         line(label::READS, "upon READS(T, value):  buffer it"),
-        line(label::EXECUTE, "when T has its lock and all reads:  run T; apply local writes; release the lock"),
+        line(
+            label::EXECUTE,
+            "when T has its lock and all of its READS have arrived:  run T; apply local writes; release the lock",
+        ),
         line("", "Recovery"),
         line(label::RECOVER, "upon recovery:  send RECOVER; replay the log, and resend the logged batches"),
         line(label::RESEND, "upon RECOVER from p:  resend every message that was sent to p"),
@@ -68,8 +78,13 @@ pub const CARD: Card = Card {
          when they depend on the data.",
     ],
     parameters: &[
-        Parameter::new("partitions", "number of nodes in each replica, each with one account", 2, 2..=4),
-        Parameter::new("epoch", "time that a sequencer spends collecting a batch, in ms", 10, 1..=1_000),
+        Parameter::new(
+            "partitions",
+            "the number of partitions; each one holds one account and has one node in every replica",
+            2,
+            2..=4,
+        ),
+        Parameter::new("epoch", "how long a sequencer collects transactions for each batch, in ms", 10, 1..=1_000),
     ],
     variants: &[
         Variant {

@@ -80,7 +80,7 @@ fn serializable(view: &Global<'_>) -> Option<Violation> {
             "{id} has a balance of {balance} after running {ran}, but following the \
             log would give {expected}"
         ),
-        Some((due, _)) => format!("{id} has run {ran}, but {due} comes first in the log"),
+        Some((due, _)) => format!("{id} has run {ran} ahead of {due}, which comes first in the log"),
     };
     Some(Violation { process: Some(id), variable: "balance", sentence })
 }

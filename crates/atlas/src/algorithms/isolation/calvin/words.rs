@@ -43,8 +43,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             Narration::new(
                 format!("{me} receives {from}’s RECOVER message and resends everything it had sent to {from}."),
                 format!(
-                    "Once {from} has the same batches and read values as before, it will compute the same \
-                         results."
+                    "Once {from} has the same batches and READS messages as before, it will compute the same results."
                 ),
             )
             .phase(RECOVERING),
@@ -175,7 +174,7 @@ fn sequenced(step: &Step<'_>, cause: &str) -> Narration {
         ),
         _ => Narration::new(
             format!("{cause}, logs its batch, and sends it to {to}."),
-            "The sequencer logs the batch first so that it survives a crash. Replicas get the whole batch, while \
+            "The sequencer logs the batch first so that a crash can’t lose it. Replicas get the whole batch, while \
              other partitions get only the transactions that involve them.",
         ),
     }
@@ -235,8 +234,8 @@ fn executed(step: &Step<'_>, before: &Calvin, cause: &str) -> Option<Narration> 
             )
         }
         _ => format!(
-            "{one} {}, and {me} now knows both balances. Every participant runs the same logic on the same values, so \
-             no vote is needed.",
+            "{one} {}. {me} now knows both balances, so it can run {one}. Every participant runs the same logic on \
+             the same values, so no vote is needed.",
             purpose(one)
         ),
     };

@@ -17,7 +17,7 @@ pub const CARD: Card = Card {
     failures: FailureModel::CrashStop,
     links: LinkGuarantee::Perfect,
     assumes: "The oracle and the two servers stay up, but clients can crash. Each operation on a row is atomic. For \
-              transfers to finish, the lock timeout (`patience`) must be longer than the time that a live client \
+              transfers to finish, the “Lock cleanup timeout” setting must be longer than the time that a live client \
               holds its locks.",
     roles: &[
         ("oracle", "issues strictly increasing timestamps"),
@@ -37,33 +37,36 @@ pub const CARD: Card = Card {
         line(label::BEGIN, "upon TRANSFER or READ:  send GET-TIMESTAMP to the oracle"),
         line(label::READ, "upon TIMESTAMP(start):  send GET(start) to both rows"),
         line(label::VALUE, "upon VALUE(v) from r:  record v as the value of r"),
-        line(label::END, "    if both rows are read and there is nothing to write:  the transaction ends"),
+        line(label::END, "    if both rows have been read and there is nothing to write:  the transaction ends"),
         line(
             label::PREWRITE,
-            "    if both rows are read:  send PREWRITE(start, v) to the primary, and then to the secondary",
+            "    else if both rows have been read:  send PREWRITE(start, v) to the primary, and then to the secondary",
         ),
         line(label::STAMP, "when both rows are locked:  send GET-TIMESTAMP to the oracle"),
         line(label::COMMIT, "upon TIMESTAMP(commit):  send COMMIT(start, commit) to the primary"),
         line(label::END, "    upon success:  the transaction has committed; send COMMIT to the secondary"),
-        line(label::ABORT, "upon REPLY(no):  release own locks, and retry"),
+        line(label::ABORT, "upon REPLY(no):  release this transaction's locks; retry"),
         line(label::WAIT, "upon LOCKED(t):  wait for t to finish"),
         line(label::CLEAR, "    upon timeout:  send RESOLVE(t) to the primary"),
-        line(label::FINISH, "upon STATUS(t, commit):  roll t forward or back at the secondary; read again"),
+        line(
+            label::FINISH,
+            "upon STATUS(t, commit):  at the secondary, roll t forward if it committed, else roll it back; read again",
+        ),
         line("", "Oracle"),
         line(label::ISSUE, "upon GET-TIMESTAMP:  last := last + 1; send TIMESTAMP(last)"),
         line("", "Row, with the columns data, lock, and write"),
         line(label::LOCKED, "upon GET(s), lock ≤ s:  send LOCKED(lock)"),
         line(label::GET, "upon GET(s), otherwise:  send VALUE(the data of the latest write record at or before s)"),
-        line(label::CONFLICT, "upon PREWRITE(s, v), locked or written since s:  send REPLY(no)"),
+        line(label::CONFLICT, "upon PREWRITE(s, v), if the row is locked or was written after s:  send REPLY(no)"),
         line(label::LOCK, "upon PREWRITE(s, v), otherwise:  data[s] := v; lock := s; send REPLY(yes)"),
         line(label::SHOW, "upon COMMIT(s, c), lock = s:  write[c] := s; erase the lock; send REPLY(yes)"),
         line(label::SHOW, "upon COMMIT(s, c), s already committed here:  send REPLY(yes)"),
         line(label::TOO_LATE, "upon COMMIT(s, c), otherwise:  send REPLY(no)"),
         line(
             label::RESOLVE,
-            "upon RESOLVE(t), at the primary:  erase the lock of t; send STATUS(t, its commit timestamp, if any)",
+            "upon RESOLVE(t), at the primary:  erase t's lock; send STATUS(t, t's commit timestamp or none)",
         ),
-        line(label::UNDO, "upon ROLLBACK(t):  erase the lock of t"),
+        line(label::UNDO, "upon ROLLBACK(t):  erase t's lock"),
     ],
     simplified: &[
         "There are two rows, and the primary is always the account that the money comes from.",
@@ -78,7 +81,7 @@ pub const CARD: Card = Card {
     ],
     parameters: &[Parameter::new(
         "patience",
-        "time that a client waits before cleaning up another client's lock, in ms",
+        "how long a client waits before cleaning up another client's lock, in ms",
         100,
         1..=100_000,
     )],

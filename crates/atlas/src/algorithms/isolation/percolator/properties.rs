@@ -75,7 +75,11 @@ fn inconsistent_transfer(view: &Global<'_>) -> Option<(ProcessId, u32, u32)> {
 fn all_or_nothing(view: &Global<'_>) -> Option<Violation> {
     let ended = view.ghost().inconsistent_read.or(*view.ghost().inconsistent_refusal);
     let (process, primary, secondary) = ended.or_else(|| inconsistent_transfer(view))?;
-    let sentence = format!("{process} reads {primary} and {secondary}, which don’t add up to {}", total_balance());
+    let sentence = format!(
+        "{process} reads balances of {primary} and {secondary}, which don’t add \
+        up to {}",
+        total_balance()
+    );
     Some(Violation { process: Some(process), variable: "read", sentence })
 }
 
@@ -93,7 +97,7 @@ fn no_transfer_is_lost(view: &Global<'_>) -> Option<Violation> {
     let pending = account.lock.filter(may_be_confirmed).and_then(|start| account.data.get(&start).copied());
     let remaining = pending.unwrap_or_else(|| account.value_at(Timestamp::MAX));
     let sentence = format!(
-        "{PRIMARY} started with a balance of {} and transferred {transferred}, but its balance is {remaining}",
+        "{PRIMARY} started with a balance of {} and transferred {transferred}, but it ended up with {remaining}",
         OPENING_BALANCES[0]
     );
     (transferred + remaining > OPENING_BALANCES[0]).then_some(Violation {

@@ -217,8 +217,8 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
         StepCause::Timer { .. } => Narration::new(
             format!("{me} times out waiting for the lock and sends RESOLVE to {to}."),
             format!(
-                "{me} suspects that the lock’s owner has crashed. Only the primary knows whether that \
-                     transaction committed."
+                "{me} suspects that the lock’s owner has crashed. Only the primary knows whether the owner’s \
+                 transaction committed."
             ),
         ),
         StepCause::Message { from, message } => match *message {
@@ -320,7 +320,7 @@ fn reply_received(step: &Step<'_>, before: &Client, from: ProcessId, done: bool)
         .caption("aborts"),
         Phase::Locking(PRIMARY) => Narration::new(
             format!("{me} receives {from}’s REPLY and sends PREWRITE to {to}."),
-            "The primary is locked, so the client can lock the secondary.",
+            "The client now holds the primary lock, so it can lock the secondary.",
         ),
         Phase::Locking(_) => Narration::new(
             format!("{me} receives {from}’s REPLY and sends GET-TIMESTAMP to {to}."),

@@ -62,7 +62,7 @@ pub const CARD: Card = Card {
     ],
     parameters: &[Parameter::new(
         "partitions",
-        "number of partitions; at least two processes are always clients",
+        "the number of partitions, capped so that at least two processes are left as clients",
         2,
         2..=4,
     )],

@@ -44,7 +44,7 @@ fn read_atomicity(view: &Global<'_>) -> Option<Violation> {
     let fractured = client.read.iter().find_map(|seen| {
         let written = view.ghost().get(&seen.timestamp)?;
         let old = client.read.iter().find(|read| written.contains(&read.item) && read.timestamp < seen.timestamp)?;
-        Some(format!("{id} reads {seen} together with the older {old}, which is a fractured read"))
+        Some(format!("{id}’s read is fractured because it returns {seen} together with the older version {old}"))
     });
     let sentence = fractured.or_else(|| {
         let dirty = client.read.iter().find(|seen| seen.timestamp > 0 && is_being_prepared(view, seen.timestamp))?;

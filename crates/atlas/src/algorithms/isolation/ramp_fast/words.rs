@@ -38,7 +38,7 @@ fn partition(step: &Step<'_>, before: &Partition, after: &Partition) -> Option<N
     Some(match message {
         Message::Prepare { .. } if has_changed => Narration::new(
             format!("{me} receives PREPARE and immediately makes the version {visible} visible."),
-            format!("{me} doesn’t wait for COMMIT, so the other partitions may not have their part of the write yet."),
+            format!("{me} doesn’t wait for COMMIT, even though other partitions may not have received the write yet."),
         )
         .caption(format!("commits {visible}")),
         Message::Prepare { version } => Narration::new(
@@ -76,8 +76,8 @@ fn partition(step: &Step<'_>, before: &Partition, after: &Partition) -> Option<N
             let reason = match (timestamp, exact) {
                 (None, _) if newest != visible => {
                     format!(
-                        "The first round returns the latest committed version, and {newest} is prepared \
-                             here but not yet committed."
+                        "The first round returns the latest committed version. {me} also has {newest}, but that \
+                         version hasn’t been committed here yet."
                     )
                 }
                 (None, _) => {
@@ -133,7 +133,7 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
         ),
         (Phase::Preparing, _) => Narration::new(
             format!("{me} receives the last PREPARED message, so it sends COMMIT to {to}."),
-            "Every partition now stores its version, so a reader that sees part of the write can fetch the rest.",
+            "Every partition has now stored its version, so a reader that sees part of the write can fetch the rest.",
         )
         .phase(COMMITTING),
         (Phase::Committing, Phase::Committing) => Narration::routine(format!(
@@ -159,7 +159,7 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
             Narration::new(
                 format!("{me} sees that its version of {item} is stale and sends a second GET to {to}."),
                 format!(
-                    "The metadata of {sibling} says that the same transaction also wrote {item}. To avoid returning \
+                    "The metadata for {sibling} says that the same transaction also wrote {item}. To avoid returning \
                      only part of that write, {me} asks for {item} with timestamp {}.",
                     sibling.timestamp
                 ),

@@ -43,7 +43,7 @@ pub const CARD: Card = Card {
         line(label::ABORT, "upon COMMIT(s, row) from d, if a row that d read was written after s:"),
         line(label::ABORT, "    send REPLY(aborted) to d"),
         line(label::COMMIT, "upon COMMIT(s, row) from d, otherwise:"),
-        line(label::COMMIT, "    write the row of d; send REPLY(committed) to d"),
+        line(label::COMMIT, "    write d's row; send REPLY(committed) to d"),
     ],
     simplified: &[
         "Every transaction reads the whole schedule and writes only its own row. As a result, the \

@@ -16,7 +16,7 @@ pub fn all() -> &'static [Property<WriteSkew>] {
             .with_evidence(last_two_sign_offs),
             Property::eventually(
                 "every request is decided",
-                "A doctor who wants to change the schedule either succeeds or learns that it isn’t allowed.",
+                "A doctor who wants to change the schedule either succeeds or learns that the change isn’t allowed.",
                 every_request_is_decided,
             )
             .with_label("every request is decided")

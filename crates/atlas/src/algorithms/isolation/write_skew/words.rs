@@ -85,7 +85,7 @@ fn database(step: &Step<'_>, before: &Database) -> Option<Narration> {
     let (me, from) = (step.me, step.sender()?);
     let StepCause::Message { message: &Message::Commit { snapshot, on_call }, .. } = step.cause else {
         let on_call = match before.doctors_on_call() {
-            doctors if doctors.is_empty() => "no doctor".to_owned(),
+            doctors if doctors.is_empty() => "no doctors".to_owned(),
             doctors => names(&doctors),
         };
         return Some(Narration::new(

@@ -47,8 +47,8 @@ pub const CARD: Card = Card {
         line(label::NEXT, "        send GRANT to holder"),
     ],
     simplified: &[
-        "A process stays in the critical section for the time set by the “section” parameter, unless you make it \
-         leave earlier.",
+        "A process stays in the critical section for as long as the “Critical section” setting specifies, unless you \
+         make it leave earlier.",
         "The server is always A. Orrery doesn't model electing a new server or rebuilding its queue.",
         "Crashes aren't handled. A process that recovers starts from scratch, so a restarted server doesn't know \
          which client holds the lock.",

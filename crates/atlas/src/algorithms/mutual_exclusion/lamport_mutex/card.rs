@@ -51,12 +51,12 @@ pub const CARD: Card = Card {
         line(label::ENTER, "    state := HELD; enter the critical section"),
     ],
     simplified: &[
-        "A process stays in the critical section for the time set by the “section” parameter, unless you make it \
-         leave earlier.",
+        "A process stays in the critical section for as long as the “Critical section” setting specifies, unless you \
+         make it leave earlier.",
         "In the paper, one process holds the resource initially. In Orrery, the resource starts out free.",
-        "Orrery omits two optimizations from the paper's footnotes. A process can skip the ACK if it has already sent \
-         the requester a later message, which saves up to N−1 messages. Also, a message with an equal clock value \
-         counts as later if its sender has a higher ID.",
+        "Orrery omits two optimizations from the paper's footnotes. One saves up to N−1 messages by skipping the ACK \
+         if the process has already sent the requester a later message. The other counts a message with an equal clock \
+         value as later if its sender has a higher ID.",
         "Crashes aren't handled. A process that recovers starts from scratch with an empty queue.",
     ],
     parameters: &[Parameter::new("section", "how long the critical section lasts, in ms", 30, 1..=10_000)],

@@ -18,7 +18,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             "Every process starts with a Lamport clock and an empty request queue.",
             "Timestamps put all requests in one total order, so the processes can agree on whose turn it is without a server.",
         ),
-        StepCause::Recovery => restart(me, "its clock or its request queue"),
+        StepCause::Recovery => restart(me, "its clock value or its request queue"),
         _ if step.ran_line(label::ENTER) => entering(step),
         StepCause::Request(Request::Enter) => {
             let headline = format!(
@@ -55,7 +55,8 @@ fn entering(step: &Step<'_>) -> Narration {
     let reason = match after.queue.first().filter(|head| head.process != me) {
         _ if !after.awaiting.is_empty() => {
             format!(
-                "{me}’s request is first in its queue, and in this run it doesn’t wait to hear from every other process."
+                "{me}’s request is first in its queue. In this run, {me} enters without waiting to hear from every \
+                 other process."
             )
         }
         Some(head) => format!(
@@ -86,13 +87,15 @@ fn request(step: &Step<'_>, from: ProcessId, theirs: LamportTimestamp) -> Narrat
         let reason = match (queue.iter().rfind(|other| **other < theirs), queue.iter().find(|other| **other > theirs)) {
             (Some(earlier), _) => {
                 format!(
-                    "The queue is sorted by clock value and then by process ID, so this request goes behind {}.",
+                    "The queue is sorted by clock value and then by process ID, so this request goes behind request \
+                     {}.",
                     earlier.to_value()
                 )
             }
             (_, Some(later)) => {
                 format!(
-                    "The queue is sorted by clock value and then by process ID, so this request goes ahead of {}.",
+                    "The queue is sorted by clock value and then by process ID, so this request goes ahead of request \
+                     {}.",
                     later.to_value()
                 )
             }

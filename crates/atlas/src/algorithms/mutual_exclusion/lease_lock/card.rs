@@ -36,21 +36,25 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "Client"),
-        line(label::ASK, "upon UPDATE, idle:  send ACQUIRE to the lock service"),
+        line(label::ASK, "upon UPDATE, if idle:  send ACQUIRE to the lock service"),
         line(
             label::OPEN,
-            "upon GRANT(t), asking, t newer than its last token:  store t; send READ(t) to the storage service",
+            "upon GRANT(t), if asking and t > its last token:  store t; send READ(t) to the storage service",
         ),
-        line(label::OPEN, "upon GRANT(t), not asking, t newer than its last token:  store t; if idle, send RELEASE(t)"),
-        line(label::WAIT, "upon BUSY, asking:  retry after a delay"),
-        line(label::WORK, "upon VALUE(t, v), reading with t:  work on v"),
-        line(label::TOO_LATE, "when the work is done and the lease has expired by the local clock:  send ACQUIRE"),
+        line(label::OPEN, "upon GRANT(t), if not asking and t > its last token:  store t; if idle, send RELEASE(t)"),
+        line(label::WAIT, "upon BUSY, if asking:  retry after a delay"),
+        line(label::WORK, "upon VALUE(t, v), if reading with token t:  work on v"),
+        line(
+            label::TOO_LATE,
+            "when the work is done, if “Clock check before writing” is on and the lease has expired by the local \
+             clock:  send ACQUIRE",
+        ),
         line(label::SAVE, "when the work is done, otherwise:  send WRITE(t, v + 1)"),
         line(label::DONE, "upon REPLY(t, stored):  the update is done; send RELEASE(its last token)"),
         line(label::START_OVER, "upon REPLY(t, refused):  send ACQUIRE"),
         line(label::AGAIN, "while waiting for a reply, periodically:  resend the last message"),
         line("", "Lock service"),
-        line(label::LEND, "upon ACQUIRE from c, no other client holds a lease:"),
+        line(label::LEND, "upon ACQUIRE from c, if no other client holds a lease:"),
         line(label::LEND, "    token := token + 1; give c a lease of duration L; send GRANT(token) to c"),
         line(label::BUSY, "upon ACQUIRE from c, otherwise:  send BUSY to c"),
         line(label::RELEASE, "upon RELEASE(token):  the lock is free"),
@@ -59,11 +63,15 @@ pub const CARD: Card = Card {
         line("", "Storage"),
         line(
             label::REFUSE,
-            "upon READ(t) or WRITE(t, v), no write with t yet, higher token seen:  send REPLY(t, refused)",
+            "upon READ(t) or WRITE(t, v), if a higher token has been seen and no write with t is stored:  send \
+             REPLY(t, refused)",
         ),
         line(label::READ, "upon READ(t), otherwise:  record t; send VALUE(t, file)"),
-        line(label::WRITE, "upon WRITE(t, v), otherwise:  record t; file := v; send REPLY(t, stored)"),
-        line(label::REPEAT, "upon WRITE(t, v), already stored:  send REPLY(t, stored)"),
+        line(
+            label::WRITE,
+            "upon WRITE(t, v), unless refused or already stored:  record t; file := v; send REPLY(t, stored)",
+        ),
+        line(label::REPEAT, "upon WRITE(t, v), if already stored:  send REPLY(t, stored)"),
     ],
     simplified: &[
         "The 1989 paper uses leases for cached files, where many clients can hold read leases and a write waits for \
@@ -81,7 +89,7 @@ pub const CARD: Card = Card {
         "The storage service remembers the token of every write. A real system would eventually discard old tokens.",
     ],
     parameters: &[
-        Parameter::new("work", "how long a client takes to compute the new contents, in ms", 30, 1..=10_000),
+        Parameter::new("work", "how long a client takes to compute the file's new contents, in ms", 30, 1..=10_000),
         Parameter::new("lease", "how long a lease lasts, in ms", 150, 1..=100_000),
         Parameter::new("retry", "how long a client waits before it retries, in ms", 60, 1..=100_000),
         Parameter::new(

@@ -85,12 +85,15 @@ fn no_update_is_lost(view: &Global<'_>) -> Option<Violation> {
     };
     // Counting isn't enough, because a write that was never confirmed also raises the number in the file.
     let sentence = if confirmed_count > value {
-        format!("an update was lost: {confirmed_count} increments were confirmed, but the file contains {value}")
+        format!(
+            "an update was lost: {confirmed_count} increments were confirmed, but the value in the file was only \
+            {value}"
+        )
     } else if let Some(repeated) = *view.ghost().repeated_value {
         format!("an update was lost: two confirmed increments both wrote {repeated}")
     } else {
         let overwritten = view.ghost().confirmed_values.iter().find(|confirmed| **confirmed > value)?;
-        format!("an update was lost: a write of {overwritten} was confirmed, but the file has reverted to {value}")
+        format!("an update was lost: a write of {overwritten} was confirmed, but the file reverted to {value}")
     };
     Some(Violation { process: Some(STORAGE), variable: "file", sentence })
 }

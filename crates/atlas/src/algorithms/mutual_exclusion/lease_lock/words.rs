@@ -54,7 +54,7 @@ fn recovery(me: ProcessId, after: &LeaseLock) -> Narration {
         ),
         LeaseLock::Client(_) => Narration::new(
             format!("{me} restarts and abandons any update that it had begun."),
-            "It keeps only its last fencing token on disk, so that it never uses the same token twice.",
+            "It still has its last fencing token on disk, so it won’t use the same token twice.",
         ),
     }
 }
@@ -148,7 +148,7 @@ fn storage(step: &Step<'_>, before: &Storage, after: &Storage) -> Option<Narrati
             .caption(format!("stores value {value}"))
     } else {
         let reason = if before.write_tokens.contains(&token) {
-            format!("Token {token} has already been used for a write, so {me} records nothing new.")
+            format!("{me} has already seen token {token} in a WRITE, so this READ doesn’t raise its highest token.")
         } else if token < highest {
             unfenced
         } else if after.greatest_token == token {
@@ -201,7 +201,7 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
         )
         .caption("starts over"),
         ClientState::Asking => Narration::new(
-            format!("{me} wants to update the file, so it sends an ACQUIRE request to the lock service {SERVICE}."),
+            format!("{me} wants to update the file, so it sends an ACQUIRE request to the lock service, {SERVICE}."),
             "Without a lock, two clients could read the same value, and one update would overwrite the other.",
         )
         .caption("wants the lock"),

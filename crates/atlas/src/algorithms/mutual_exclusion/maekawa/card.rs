@@ -49,22 +49,27 @@ pub const CARD: Card = Card {
         line(label::LEAVE, "    leave the critical section; state := RELEASED; send RELEASE(r) to quorum"),
         line("", "members, upon REQUEST(r):  clock := max(clock, r's clock)"),
         line(label::LOCK, "    if lock = none:  lock := r; send LOCKED(r) to its sender"),
-        line("", "    else:  add r to queue, and"),
+        line("", "    else:  add r to queue"),
         line(label::FAIL, "        if lock or another request in queue precedes r:  send FAILED(r)"),
-        line(label::DISPLACE, "        else:  if the old head of queue precedes lock:  send FAILED to its sender"),
-        line(label::INQUIRE, "            send INQUIRE(lock) to its sender, unless already sent"),
+        line("", "        else:"),
+        line(
+            label::DISPLACE,
+            "            if r replaced h as the head of queue, and h precedes lock:  send FAILED(h) to h's sender",
+        ),
+        line(label::INQUIRE, "            send INQUIRE(lock) to lock's sender, unless already sent"),
         line(label::YIELDED, "upon YIELD(lock):  put lock back in queue, then continue as for RELEASE"),
-        line(label::RELEASE, "upon RELEASE(lock):  lock := none; then lock for the head of queue, as above"),
+        line(label::RELEASE, "upon RELEASE(lock):  lock := none"),
+        line(label::RELEASE, "    if queue isn't empty:  move its head to lock; send LOCKED(lock) to lock's sender"),
     ],
     simplified: &[
-        "A process stays in the critical section for the time set by the “section” parameter, unless you make it \
-         leave earlier.",
+        "A process stays in the critical section for as long as the “Critical section” setting specifies, unless you \
+         make it leave earlier.",
         "With 3, 7, or 13 processes, the quorums come from a projective plane, as in the paper. Otherwise, the \
          processes form a grid, and a quorum is one row plus one column. The grid works for any N, but the quorums are \
          about twice as large.",
         "The paper calls the YIELD message RELINQUISH. The paper's algorithm also doesn't send FAILED to a request \
-         that loses its position at the head of the queue. The “no-second-failed” variant shows the resulting \
-         deadlock.",
+         that loses its position at the head of the queue. Disable the “FAILED on displacement” rule to see the \
+         resulting deadlock.",
         "The paper's crash handling isn't included. A process that recovers starts from scratch and forgets its vote.",
     ],
     parameters: &[Parameter::new("section", "how long the critical section lasts, in ms", 30, 1..=10_000)],

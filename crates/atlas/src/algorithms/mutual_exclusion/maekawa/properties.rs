@@ -17,7 +17,7 @@ pub fn all() -> &'static [Property<Maekawa>] {
                 .with_label("one vote per process"),
             Property::eventually(
                 "every request enters",
-                "If no process crashes, there is no deadlock, and every request is eventually granted.",
+                "If no process crashes, then every request is eventually granted and there is no deadlock.",
                 every_request_enters,
             )
             .with_label("every request is granted"),
@@ -48,7 +48,7 @@ fn every_request_enters(view: &Global<'_>) -> LivenessProgress {
         process.quorum.iter().copied().find(|member| !process.locked.contains(member) && !view.is_up(*member))
     };
     if let Some((id, down)) = waiting().find_map(|(id, process)| Some((id, missing(process)?))) {
-        return LivenessProgress::Blocked(format!("{id} needs the vote of {down}, which has crashed"));
+        return LivenessProgress::Blocked(format!("{id} needs a vote from {down}, which has crashed"));
     }
     match (waiting().next(), ProcessId::all(view.count()).find(|&process| !view.is_up(process))) {
         (None, _) => LivenessProgress::Reached,

@@ -13,8 +13,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     Some(match step.cause {
         StepCause::Start => Narration::new(
             "Every process has one vote and a voting set.",
-            "To enter the critical section, a process needs the votes of its whole voting set. Any two sets intersect, so \
-             only one process can collect all the votes it needs.",
+            "To enter the critical section, a process needs a vote from every member of its voting set. Any two sets \
+             intersect, so only one process can collect all the votes it needs.",
         ),
         StepCause::Recovery => restart(me, "any record of its vote"),
         StepCause::Message { from, message: Message::Request(theirs) } => {
@@ -73,7 +73,7 @@ fn request(step: &Step<'_>, before: &Maekawa, theirs: LamportTimestamp) -> Narra
     let Some(voted) = before.lock else {
         return Narration::new(
             format!("{me} votes for {from} by replying with a LOCKED message."),
-            format!("{me} is in {from}’s voting set, and its vote was still available."),
+            format!("{me} is in {from}’s voting set and isn’t currently voting for any other request."),
         );
     };
     let holder = voted.process;
@@ -83,7 +83,7 @@ fn request(step: &Step<'_>, before: &Maekawa, theirs: LamportTimestamp) -> Narra
     let head = before.queue.first().copied();
     if step.ran_line(label::YIELDED) {
         let reason = format!(
-            "{priority}. {me} can’t collect all the votes that it needs yet, so it gives up its own vote to avoid a \
+            "{priority}. {me} can’t yet collect all the votes that it needs, so it gives up its own vote to avoid a \
              deadlock."
         );
         Narration::new(
@@ -176,9 +176,10 @@ fn vote_message(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<N
     let (votes, needed) = (after.locked.len(), after.quorum.len());
     if step.ran_line(label::ENTER) {
         let last_vote =
-            if matches!(message, Message::Locked(_)) { "" } else { "It got its vote back and voted for itself. " };
+            if matches!(message, Message::Locked(_)) { "" } else { "got its vote back and voted for itself, so it " };
         let reason = format!(
-            "{last_vote}{me} now has the vote of every member of its voting set, which overlaps with every other voting set."
+            "{me} {last_vote}now has a vote from every member of its voting set, which overlaps with every other \
+             voting set."
         );
         return Some(entry(me, format!("{receives} and enters the critical section."), reason));
     }
@@ -203,8 +204,8 @@ fn vote_message(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<N
         _ => (
             format!("{receives} but doesn’t give the vote back yet."),
             format!(
-                "{me} has no outstanding FAILED messages, so as far as {me} knows, it can still collect all the \
-                 votes that it needs."
+                "None of the voters that {me} is waiting for has sent FAILED, so as far as {me} knows, it can still \
+                 collect all the votes that it needs."
             ),
         ),
     };
@@ -219,8 +220,8 @@ fn yielding(step: &Step<'_>, receives: &str) -> Narration {
         _ => format!("sends a YIELD message to {voters}"),
     };
     let reason = format!(
-        "{me} can’t collect all the votes that it needs yet, and a higher-priority request needs one of the votes that {me} holds. Giving up that vote \
-         prevents a deadlock."
+        "{me} can’t yet collect all the votes that it needs, and a higher-priority request needs one of the votes \
+         that {me} holds. Giving up that vote prevents a deadlock."
     );
     serving(me, VOTING, Narration::new(format!("{receives} and {action}."), reason))
         .key(format!("{me} yields"))

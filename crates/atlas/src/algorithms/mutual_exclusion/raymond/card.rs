@@ -58,7 +58,8 @@ pub const CARD: Card = Card {
         Parameter::new("section", "how long the critical section lasts, in ms", 30, 1..=10_000),
         Parameter::new(
             "children",
-            "children per process in a fully connected network (1 gives a line, and 11 gives a star)",
+            "the maximum number of children per process in the tree, if the network is fully connected (1 gives a \
+             line, and 11 gives a star)",
             2,
             1..=11,
         ),

@@ -82,7 +82,8 @@ fn request(step: &Step<'_>, before: &Raymond) -> Narration {
         format!("{me} is in the critical section, so it keeps the token until it leaves.")
     } else if step.sender() == Some(holder) {
         format!(
-            "{me} is still waiting for the token from {holder}, so it doesn’t send another REQUEST. It will return the token later."
+            "{me} is still waiting for the token from {holder}, so it doesn’t send another REQUEST. It will send the \
+             token back to {holder} later."
         )
     } else {
         format!(
@@ -100,7 +101,7 @@ fn handover(step: &Step<'_>, next: ProcessId) -> Narration {
     let me = step.me;
     let action = match step.cause {
         StepCause::Message { message: Message::Request, .. } => {
-            format!("{me} receives {next}’s REQUEST and sends it the TOKEN")
+            format!("{me} receives {next}’s REQUEST and replies with the TOKEN")
         }
         StepCause::Message { .. } => format!("{me} forwards the TOKEN to {next}"),
         _ => format!("{me} leaves the critical section and sends {next} the TOKEN"),
@@ -128,14 +129,14 @@ fn handover(step: &Step<'_>, next: ProcessId) -> Narration {
             format!("{action} but doesn’t ask for it back."),
             format!(
                 "{waiting} is still in {me}’s queue, but the follow-up REQUEST is disabled, so {next} \
-                 won’t know to return it."
+                 won’t know to return the token."
             ),
         ),
         None => Narration::new(
             format!("{action}."),
             format!(
-                "{next} was first in {me}’s request queue. {me}’s holder variable now points to {next}, so it still \
-                 leads toward the token."
+                "{next} was first in {me}’s request queue. {me} sets its holder variable to {next} so that the \
+                 variable points toward the token."
             ),
         ),
     };

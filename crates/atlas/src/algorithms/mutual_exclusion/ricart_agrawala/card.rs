@@ -47,8 +47,8 @@ pub const CARD: Card = Card {
         line(label::LEAVE, "    send REPLY to every j in deferred; deferred := ∅"),
     ],
     simplified: &[
-        "A process stays in the critical section for the time set by the “section” parameter, unless you make it \
-         leave earlier.",
+        "A process stays in the critical section for as long as the “Critical section” setting specifies, unless you \
+         make it leave earlier.",
         "The paper tracks the highest sequence number seen and adds one for each new request. Orrery uses a Lamport \
          clock, which also ticks when a request arrives. This can change the numbers and therefore the order of \
          concurrent requests, but both versions grant requests in timestamp order.",
@@ -60,7 +60,7 @@ pub const CARD: Card = Card {
         Parameter::new("first-clock", "initial value of A's clock", 0, 0..=1_000),
         Parameter::new(
             "clock-step",
-            "how far each process's clock starts ahead of the previous process's clock",
+            "how far apart the clocks start (B's is this far ahead of A's, and so on)",
             0,
             0..=1_000,
         ),

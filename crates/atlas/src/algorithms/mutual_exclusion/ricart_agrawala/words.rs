@@ -23,7 +23,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             "Every process starts outside the critical section.",
             "To enter, a process needs a REPLY from every other process. When two requests conflict, the lower timestamp wins.",
         ),
-        StepCause::Recovery => restart(me, "its clock or its deferred requests"),
+        StepCause::Recovery => restart(me, "its clock value or its deferred requests"),
         StepCause::Request(Request::Enter) => {
             let headline =
                 format!("{me} wants the lock, so it broadcasts a REQUEST with timestamp {}.", after.stamp?.to_value());
@@ -116,7 +116,8 @@ fn comparison(mine: LamportTimestamp, theirs: LamportTimestamp, replies: bool) -
         )
     } else if replies {
         format!(
-            "Both requests have clock value {clock}, and {} replies because its own request doesn’t have priority over {winner}’s.",
+            "Both requests have clock value {clock}. {} replies because its own request doesn’t have priority over \
+             {winner}’s.",
             mine.process
         )
     } else {

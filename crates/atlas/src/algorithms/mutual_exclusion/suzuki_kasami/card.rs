@@ -16,7 +16,7 @@ pub const CARD: Card = Card {
     timing: Synchrony::Asynchronous,
     failures: FailureModel::None,
     links: LinkGuarantee::Perfect,
-    assumes: "No process crashes. If the token's holder did, the token would be lost. Messages may be reordered but \
+    assumes: "No process crashes. If the token holder crashed, the token would be lost. Messages may be reordered but \
               must not be duplicated, because a second token would let two processes in. Every process eventually \
               leaves the critical section.",
     roles: &[
@@ -37,8 +37,11 @@ pub const CARD: Card = Card {
         ("time from one process's exit to the next entry", "1 message delay"),
     ],
     pseudocode: &[
-        line("", "upon start:  state := RELEASED; RN := 0…; A has the token: LN := 0…, Q := ⟨⟩"),
-        line(label::RE_ENTER, "upon WANT, state = RELEASED, holding the token:  enter as below"),
+        line("", "upon start:  state := RELEASED; RN := [0, …, 0]; A holds the token, with LN = [0, …, 0] and Q = ⟨⟩"),
+        line(
+            label::RE_ENTER,
+            "upon WANT, state = RELEASED, holding the token:  state := HELD; enter the critical section",
+        ),
         line(label::WANT, "upon WANT, state = RELEASED, not holding the token:"),
         line(label::WANT, "    state := WANTED; RN[self] := RN[self] + 1"),
         line(label::WANT, "    send REQUEST(RN[self]) to all others"),
@@ -54,8 +57,8 @@ pub const CARD: Card = Card {
         line(label::HAND_ON, "        give up the token; send TOKEN(LN, Q) to j"),
     ],
     simplified: &[
-        "A process stays in the critical section for the time set by the “section” parameter, unless you make it \
-         leave earlier.",
+        "A process stays in the critical section for as long as the “Critical section” setting specifies, unless you \
+         make it leave earlier.",
         "In the paper, a process blocks inside a procedure until the token arrives. In Orrery, the token's arrival is \
          an event. The receiver always enters the critical section, because the token is sent only to a process that \
          requested it.",

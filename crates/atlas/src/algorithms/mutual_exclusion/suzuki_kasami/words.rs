@@ -30,7 +30,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             me,
             format!("{me} receives the TOKEN from {from} and enters the critical section."),
             match step.before?.state {
-                State::Wanted => format!("Holding the token is the only permission that {me} needs."),
+                State::Wanted => format!("The token is the only permission that {me} needs."),
                 _ => format!(
                     "{me} has no pending request, but the algorithm assumes that the token is sent only to a \
                      process that requested it."
@@ -96,7 +96,7 @@ fn request(step: &Step<'_>, before: &SuzukiKasami, from: ProcessId, number: u32)
     let records = format!("{me} receives {from}’s REQUEST and records its sequence number, {number}, in the RN array.");
     let narration = match served {
         Some(served) if step.ran_line(label::PASS) => Narration::new(
-            format!("{me} receives {from}’s REQUEST and sends it the TOKEN."),
+            format!("{me} receives {from}’s REQUEST and replies with the TOKEN."),
             if recorded != served + 1 {
                 format!(
                     "{}, so this request is outdated, but the check for outdated requests is disabled.",

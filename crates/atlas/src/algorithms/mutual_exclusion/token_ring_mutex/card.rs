@@ -27,8 +27,8 @@ pub const CARD: Card = Card {
     costs: &[
         (
             "messages per entry",
-            "1 if every process keeps requesting, and N if only one does; an idle ring still passes the token once \
-             per message delay",
+            "1 if every process keeps requesting, and N if only one does; the token keeps circulating even when no \
+             process wants it",
         ),
         ("time from request to entry, without contention", "0 to N message delays (N if the token has just left)"),
         (
@@ -47,18 +47,19 @@ pub const CARD: Card = Card {
         line(label::LEAVE, "    send TOKEN to the next process"),
     ],
     simplified: &[
-        "A process stays in the critical section for the time set by the “section” parameter, unless you make it \
-         leave earlier.",
+        "A process stays in the critical section for as long as the “Critical section” setting specifies, unless you \
+         make it leave earlier.",
         "Le Lann also shows how to detect a lost token and elect a process to regenerate it. Orrery omits token \
-         recovery, but the “second-token” variant shows what goes wrong when one process regenerates the token on its \
-         own.",
+         recovery, but you can disable the “Single token” rule to see what goes wrong when one process regenerates the \
+         token on its own.",
         "Crashes aren't handled. A process that recovers starts from scratch without the token.",
     ],
     parameters: &[
         Parameter::new("section", "how long the critical section lasts, in ms", 30, 1..=10_000),
         Parameter::new(
             "patience",
-            "how long A waits for the token before creating a new one, in ms (only with the “second-token” variant)",
+            "how long A waits for the token before creating a new one, in ms (only if the “Single token” rule is \
+             disabled)",
             100,
             1..=60_000,
         ),

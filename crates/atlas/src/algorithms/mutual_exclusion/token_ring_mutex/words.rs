@@ -86,7 +86,7 @@ fn arrival(step: &Step<'_>, next: Option<ProcessId>) -> Narration {
         (true, None) => entry(
             me,
             format!("{me} receives the TOKEN and enters the critical section."),
-            format!("Holding the token gives {me} permission to enter, and it keeps the token until it leaves."),
+            format!("The token gives {me} permission to enter. {me} won’t pass the token on until it leaves."),
         ),
         (true, Some(next)) => entry(
             me,

@@ -53,8 +53,8 @@ pub fn all() -> &'static [Property<Chord>] {
         &[
             Property::always(
                 "one ring",
-                "Following the successors from any node leads to the same cycle, which goes around the ring exactly \
-                 once.",
+                "Following successor pointers from any node leads to the same cycle, which goes around the ring \
+                 exactly once.",
                 one_ring,
             )
             .with_label("the nodes form a single ring"),
@@ -131,14 +131,13 @@ fn one_ring(view: &Global<'_>) -> Option<Violation> {
     }
     let id_ring = view.options().ring;
     let length: u32 = cycle.iter().map(|node| id_ring.distance(*node, live_successor(view, *node))).sum();
-    (length != id_ring.size()).then(|| {
-        violation(start, format!("following the successors from {start} leads around the ring more than once"))
-    })
+    (length != id_ring.size())
+        .then(|| violation(start, format!("the successor pointers from {start} go around the ring more than once")))
 }
 
 fn owner_found(view: &Global<'_>) -> Option<Violation> {
     let (id, key, owner, true_owner) = view.ghost().wrong_answer?;
-    let sentence = format!("{id} was told that key {key} is at {owner}, but it belongs to {true_owner}");
+    let sentence = format!("{id}’s lookup of key {key} returned {owner}, but it should have returned {true_owner}");
     Some(Violation { process: Some(id), variable: "found", sentence })
 }
 

@@ -160,7 +160,8 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
         Message::Find { key, asker, purpose } => find(step, *key, *asker, *purpose)?,
         Message::Found { key, owner, .. } if step.ran_line(label::FOUND) => Narration::new(
             format!("{from}’s FOUND reply tells {me} that key {key} belongs to {}.", with_id(step, *owner)),
-            "The last node before the key replies directly to the node that started the lookup. With accurate finger tables, a lookup takes O(log N) hops.",
+            "The key’s predecessor replies directly to the node that started the lookup. With accurate finger tables, \
+             a lookup takes O(log N) hops.",
         )
         .phase(ANSWERING)
         .key(format!("Key {key} at {owner}"))
@@ -177,13 +178,13 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
         }
         Message::Found { key, owner, .. } => Narration::new(
             format!("{me} receives FOUND and sets its finger for ID {key} to {owner}."),
-            "Each node periodically looks up one entry of its finger table to keep its fingers accurate as nodes \
-             join and crash.",
+            "Each node periodically refreshes one entry in its finger table to keep the table accurate as nodes join \
+             and crash.",
         )
         .phase(FIXING),
         Message::Neighbours => background(match after.predecessor {
             Some(predecessor) => format!("{me} sends a NEIGHBORS reply to {from}, naming {predecessor} as its predecessor."),
-            None => format!("{me} sends a NEIGHBORS reply to {from}, but it has no predecessor."),
+            None => format!("{me} sends a NEIGHBORS reply to {from}, saying that it has no predecessor."),
         }),
         Message::Known { .. } if step.ran_line(label::NEARER) => {
             let closer = after.asked_node?;
@@ -220,8 +221,8 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
         Message::Notify => Narration::new(
             format!("{me} receives a NOTIFY message and makes {from} its predecessor."),
             match before.predecessor {
-                Some(old) => format!("{from} is closer to {me} than the old predecessor is. That node, {old}, will \
-                                      learn about the change the next time it asks {me} for its neighbors."),
+                Some(old) => format!("{from} is closer than {me}’s old predecessor, {old}, which will learn about the \
+                    change the next time it asks {me} for its neighbors."),
                 None => format!("{me} had no predecessor, so it accepts the first node that notifies it."),
             },
         )
@@ -266,7 +267,7 @@ fn timeout(step: &Step<'_>, timer: Timer) -> Option<Narration> {
         }
         Timer::AnswerDue => Narration::new(
             format!("{me} gets no NEIGHBORS reply from {} and keeps {} as its successor.", before.asked_node?, successor?),
-            "The closer node may have crashed, so it isn’t safe to make it the successor.",
+            "The closer node may have crashed, so adopting it as the successor wouldn’t be safe.",
         ),
         Timer::PredecessorSilent => Narration::new(
             format!("{me} hasn’t received NOTIFY from {} recently, so it clears its predecessor.", before.predecessor?),
@@ -283,10 +284,7 @@ fn ignored(step: &Step<'_>, from: ProcessId, reason: &str) -> Option<Narration> 
     Some(match reason {
         reason::KNOWS_NEARER => Narration::new(
             format!("{me} ignores {from}’s NOTIFY and keeps {} as its predecessor.", step.after.predecessor?),
-            format!(
-                "The current predecessor is closer than {from}, and {me} has no reason to suspect that it has \
-                 crashed."
-            ),
+            format!("The current predecessor is closer than {from} and, as far as {me} knows, is still alive."),
         ),
         reason::NOT_ON_RING => Narration::routine(format!("{me} isn’t on the ring, so it ignores {from}’s message.")),
         reason::NOT_REQUESTED => Narration::routine(format!("{me} ignores a late NEIGHBORS reply from {from}.")),

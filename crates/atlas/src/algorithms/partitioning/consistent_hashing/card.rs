@@ -23,29 +23,32 @@ pub const CARD: Card = Card {
     assumes: "No node crashes. A node transfers its keys when it leaves, and at least one node always stays on the \
               ring. Every node learns of every join and leave, and all nodes use the same hash function.",
     roles: &[
-        ("on the ring", "has tokens and stores the keys in the range that ends at each token"),
+        ("on the ring", "has one or more tokens and stores the keys in the ranges that end at those tokens"),
         ("not on the ring", "stores no keys but knows which node owns each key"),
     ],
     costs: &[
         ("messages to put a key", "1, or 0 at the key's owner"),
-        ("keys that move when a node joins N others", "1 in N + 1 on average, compared with N in N + 1 for hash mod N"),
+        (
+            "keys that move when a node joins N others",
+            "1/(N + 1) of them on average, compared with N/(N + 1) for hash mod N",
+        ),
         ("messages for a node to join", "one to each other node, and one from each node that has keys to transfer"),
         ("time until a new node has its keys", "2 message delays"),
     ],
     pseudocode: &[
-        line("", "ring: the tokens of all nodes;  token i of n is at hash(n, i)"),
+        line("", "ring: the tokens of all nodes;  node n's token i is at hash(n, i)"),
         line("", "owner(k):  the node with the first token at or after k, going clockwise"),
         line(label::PUT, "put(k):  send PUT(k) to owner(k), or store k locally if this node is the owner"),
         line("", "upon PUT(k) or TRANSFER(K), for each key k received:"),
-        line(label::STORE, "    owner = self:  keys := keys ∪ {k}"),
-        line(label::FORWARD, "    otherwise:     forward k to its owner in a TRANSFER"),
+        line(label::STORE, "    if owner(k) = self:  keys := keys ∪ {k}"),
+        line(label::FORWARD, "    otherwise:  forward k to its owner in a TRANSFER"),
         line(label::JOIN, "join:   ring := ring ∪ tokens(self);  send JOIN to all other nodes"),
         line(label::LEAVE, "leave:  ring := ring ∖ tokens(self);  send LEAVE to all other nodes;  rebalance"),
         line(label::JOINED, "upon JOIN from n:   ring := ring ∪ tokens(n);  rebalance"),
         line(label::LEFT, "upon LEAVE from n:  ring := ring ∖ tokens(n)"),
         line(
             label::HAND_OVER,
-            "rebalance:  send TRANSFER(K) to n for the keys K with owner n ≠ self;  keys := keys ∖ K",
+            "rebalance:  for each n ≠ self that owns some keys K ⊆ keys:  send TRANSFER(K) to n;  keys := keys ∖ K",
         ),
     ],
     simplified: &[
@@ -60,7 +63,7 @@ pub const CARD: Card = Card {
     parameters: &[
         Parameter::new("on-ring", "number of nodes that start on the ring; the rest can join later", 3, 1..=9),
         Parameter::new("tokens", "number of tokens (virtual nodes) per node", 1, 1..=32),
-        token("token-a", "position of A's first token, in degrees; -1 uses its hash"),
+        token("token-a", "position of A's first token, in degrees; -1 means that the hash function chooses it"),
         token("token-b", "position of B's first token"),
         token("token-c", "position of C's first token"),
         token("token-d", "position of D's first token"),

@@ -99,9 +99,9 @@ fn ownership_rule(state: &ConsistentHashing, key: u32) -> String {
              {owner}, at position {}.",
             token.place
         ),
-        Some(token) if token.place == key => format!(
-            "{owner} is exactly at position {key} on the hash ring, and a node’s arc includes its own position."
-        ),
+        Some(token) if token.place == key => {
+            format!("Key {key} falls exactly on {owner}’s position on the hash ring, so it belongs to {owner}.")
+        }
         Some(token) => {
             format!("The first node clockwise from key {key} on the hash ring is {owner}, at position {}.", token.place)
         }

@@ -95,8 +95,10 @@ type Global<'a> = GlobalState<'a, Abd>;
 fn regularity(view: &Global<'_>) -> Option<Violation> {
     let (process, TaggedValue { tag, value }, later) = view.ghost().stale_read?;
     let [tag, later] = [tag, later].map(|tag| tag.to_value());
-    let sentence =
-        format!("{process} read {value} with timestamp {tag}, but the write with timestamp {later} had replaced it");
+    let sentence = format!(
+        "{process} read {value} with timestamp {tag}, but a write with timestamp {later} had already \
+            overwritten it"
+    );
     Some(Violation { process: Some(process), variable: "val", sentence })
 }
 
@@ -104,8 +106,7 @@ fn atomicity(view: &Global<'_>) -> Option<Violation> {
     let (process, tag, prior_tag) = view.ghost().inversion?;
     let [tag, prior_tag] = [tag, prior_tag].map(|tag| tag.to_value());
     let sentence = format!(
-        "{process}’s operation has timestamp {tag}, but an earlier operation already had timestamp \
-                 {prior_tag}"
+        "{process}’s operation got timestamp {tag}, but an earlier operation already had timestamp {prior_tag}"
     );
     Some(Violation { process: Some(process), variable: "ts", sentence })
 }

@@ -20,7 +20,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             format!("{me} recovers with the value {value} and the timestamp {ts}."),
             match own.tag.number {
                 0 => format!("No write was saved on {me}’s disk, so it starts again from the initial value."),
-                _ => "The value survived the crash because a replica saves it to disk before it sends ACK.".to_owned(),
+                _ => "The value survived the crash because replicas save to disk before sending ACK.".to_owned(),
             },
         ),
         StepCause::Request(_) if step.ignore_reason().is_some() => return None,
@@ -40,7 +40,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             format!("{me} answers {from}’s READ with its current value, {value}, and the timestamp {ts}."),
             format!(
                 "{from} is looking for the highest timestamp in a quorum. Readers need it to find the newest value, \
-                 and writers can use it to pick a higher one."
+                 and writers can use it to pick a higher timestamp."
             ),
         ),
         StepCause::Message { from, message: Message::Write { pair, .. } } => {
@@ -163,7 +163,7 @@ fn count_reply(step: &Step<'_>, from: ProcessId, name: &str, operation: &Operati
     let quorum = format!("{from}’s {name} reply completes the quorum");
     let (headline, reason) = match (&operation.phase, spread_pair(step), outcome(step)) {
         (Phase::Ask { .. }, Some(pair), _) if operation.request == Request::Read => (
-            format!("{quorum}, so {me} writes back the value {} with a WRITE.", pair.value),
+            format!("{quorum}, so {me} writes back the value {} in a WRITE message.", pair.value),
             format!(
                 "The highest timestamp in the replies is {}. The write-back stores the corresponding value on a \
                  write quorum before {me} returns it.",
@@ -190,13 +190,13 @@ fn count_reply(step: &Step<'_>, from: ProcessId, name: &str, operation: &Operati
             },
             match operation.request {
                 Request::Read => format!(
-                    "This value had the highest timestamp that {me} found, {}. Before returning it, {me} wrote it \
-                     back to a quorum so that later reads can find it.",
+                    "The highest timestamp that {me} found was {}. Before returning, {me} wrote the corresponding \
+                     value back to a quorum so that later reads can find it.",
                     pair.tag.to_value()
                 ),
                 Request::Write(_) => format!(
-                    "The write quorum has acknowledged the timestamp {}. As long as these replicas keep their data, \
-                     any later query that gets a fresh reply from one of them will find that timestamp or a higher one.",
+                    "The write quorum has acknowledged the timestamp {}. Unless those replicas lose their data, they \
+                     will answer every later READ with this write or a newer one.",
                     pair.tag.to_value()
                 ),
             },
@@ -208,7 +208,12 @@ fn count_reply(step: &Step<'_>, from: ProcessId, name: &str, operation: &Operati
             };
             (
                 format!("{me} receives {from}’s {name} and now has {count} of the {needed} replies it needs."),
-                format!("Any {needed} replicas form a quorum, so {me} never depends on one particular replica."),
+                match needed == step.process_count {
+                    true => format!("This quorum includes every replica, so {me} has to wait for all of them."),
+                    false => {
+                        format!("Any {needed} replicas form a quorum, so {me} never depends on one particular replica.")
+                    }
+                },
             )
         }
     };

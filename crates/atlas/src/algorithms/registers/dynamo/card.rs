@@ -36,7 +36,10 @@ pub const CARD: Card = Card {
             "2(N−1): one request and one reply for each of the other replicas",
         ),
         ("messages per read or write, with the client elsewhere", "2N, including the GET or PUT and its REPLY"),
-        ("latency", "2 message delays at a replica and 4 from elsewhere; with a quorum of 1, these drop to 0 and 2"),
+        (
+            "latency",
+            "2 message delays if the client is at a replica, and 4 otherwise; a quorum of 1 cuts these to 0 and 2",
+        ),
     ],
     pseudocode: &[
         line("", "Client's node"),
@@ -58,7 +61,7 @@ pub const CARD: Card = Card {
         line(label::REPAIR, "        send WRITE(merge of all replies) to each stale replica"),
         line(
             label::STAND_IN,
-            "when replicas time out, with sloppy quorums:  send to the next nodes in the preference list,",
+            "when replicas time out, with sloppy quorums:  send the request to the next nodes in the preference list,",
         ),
         line(label::STAND_IN, "    each with a hint that names the intended replica"),
         line(label::FAIL, "when too few nodes reply in time:  send FAILURE to the client; nothing is rolled back"),
@@ -71,7 +74,7 @@ pub const CARD: Card = Card {
         line("", "Fallback node"),
         line(label::HINT, "upon WRITE(X) with hint h:  hints[h] := merge(hints[h], X); send ACK"),
         line(label::HANDOFF, "periodically, for each h:  send HANDOFF(hints[h]) to h"),
-        line(label::DELETE_HINT, "upon ACK of a HANDOFF from h:  delete hints[h]"),
+        line(label::DELETE_HINT, "upon ACK from h for a HANDOFF:  delete hints[h]"),
         line("", "merge(X, Y):  X ∪ Y, minus every version whose dot is in another version's context"),
     ],
     simplified: &[
@@ -103,14 +106,14 @@ pub const CARD: Card = Card {
             0,
             0..=1,
         ),
-        Parameter::new("timeout", "time that a coordinator waits for replies, in ms", 50, 1..=100_000),
+        Parameter::new("timeout", "how long a coordinator waits for replies, in ms", 50, 1..=100_000),
         Parameter::new(
             "handoff",
             "interval between a fallback node's attempts to hand off its hints, in ms",
             100,
             1..=100_000,
         ),
-        Parameter::new("grace", "time that a replica keeps a tombstone, in ms; 0 means forever", 0, 0..=100_000),
+        Parameter::new("grace", "how long a replica keeps a tombstone, in ms; 0 means forever", 0, 0..=100_000),
     ],
     variants: &[
         Variant {

@@ -125,14 +125,14 @@ pub fn all() -> &'static [Property<Dynamo>] {
             .with_label("no successful write is lost"),
             Property::always(
                 "fresh reads",
-                "If R + W > N and quorums aren't sloppy, a read returns every write that completed before it began, \
-                 or a version that replaces it.",
+                "If R + W > N and quorums aren't sloppy, a read returns every write that completed before the read \
+                 began, or a version that replaces that write.",
                 fresh_reads,
             )
             .with_label("reads see all completed writes"),
             Property::eventually(
                 "every operation ends",
-                "Each client gets either a result or a failure.",
+                "Each client gets either a result or a FAILURE message.",
                 every_operation_ends,
             )
             .with_label("every operation finishes")
@@ -180,7 +180,10 @@ fn no_write_is_lost(view: &Global<'_>) -> Option<Violation> {
     };
     let (dot, value) = ghost.written.iter().find(|(dot, _)| !is_covered(dot))?;
     let value = value_text(*value);
-    let sentence = format!("the write of {value} is lost, even though no later writer had read it");
+    let sentence = format!(
+        "the write of {value} was lost, even though no client had knowingly overwritten or \
+        deleted it"
+    );
     Some(Violation { process: Some(dot.replica), variable: "store", sentence })
 }
 
@@ -196,7 +199,7 @@ fn fresh_reads(view: &Global<'_>) -> Option<Violation> {
 
 fn deleted_stays_deleted(view: &Global<'_>) -> Option<Violation> {
     let (client, value) = (*view.ghost().resurrected)?;
-    let sentence = format!("{client} read {value}, even though it had been deleted");
+    let sentence = format!("{client} read {value}, even though that value had been deleted");
     Some(Violation { process: Some(client), variable: "context", sentence })
 }
 
@@ -236,9 +239,10 @@ fn replicas_converge(view: &Global<'_>) -> LivenessProgress {
     let missing = missing.filter(|version| !view.ghost().is_collected(view.ghost().id(version)));
     let mut stand_ins = missing.filter_map(|version| view.ghost().hints.get(&(replica, version.dot)));
     match stand_ins.next() {
-        Some(stand_in) if view.is_up(*stand_in) => {
-            LivenessProgress::NotYet(format!("{replica} hasn’t received the write that {stand_in} accepted for it"))
-        }
+        Some(stand_in) if view.is_up(*stand_in) => LivenessProgress::NotYet(format!(
+            "{replica} hasn’t received the write that {stand_in} accepted on \
+                its behalf"
+        )),
         Some(stand_in) => LivenessProgress::Blocked(format!("{stand_in} holds a hint for {replica} but is down")),
         None => LivenessProgress::Blocked(format!("{replica} has missed a write, and no read has repaired it")),
     }

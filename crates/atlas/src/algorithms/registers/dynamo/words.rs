@@ -43,7 +43,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                 Message::Failure { .. } => "FAILURE",
                 _ => "REPLY",
             };
-            Narration::routine(format!("{me} receives {from}’s {name}, but it isn’t waiting for one."))
+            Narration::routine(format!("{me} ignores {from}’s {name} message because it isn’t waiting for one."))
         }
         StepCause::Message { from, message } => receive(step, *from, message)?,
     };
@@ -62,6 +62,11 @@ fn values_text<'a>(versions: impl IntoIterator<Item = &'a Version>) -> String {
         count @ 4.. => format!("{count} versions"),
         _ => join_with_and(&values),
     }
+}
+
+/// Puts “the value” before a lone number, which would otherwise read as a count.
+fn with_noun(values: &str) -> String {
+    if values.parse::<u32>().is_ok() { format!("the value {values}") } else { values.to_owned() }
 }
 
 fn receivers(step: &Step<'_>) -> String {
@@ -127,7 +132,7 @@ fn forward(step: &Step<'_>, request: Request) -> Option<Narration> {
     let mut reason =
         format!("{me} isn’t a replica, so it uses the first node in the preference list as its coordinator.");
     if request != Request::Read {
-        reason += " The message’s context records the client’s last read.";
+        reason += " The PUT includes a context, which records the versions that the client last read.";
     }
     Some(Narration::new(headline, reason).scope(scope(me, request)))
 }
@@ -175,12 +180,13 @@ fn put(step: &Step<'_>) -> Option<Narration> {
     let reason = if step.ran_line(label::COLLECT) {
         format!("Tombstones are disabled, so {me} keeps no record of the delete.")
     } else if !unread.is_empty() {
-        let unread = values_text(unread);
+        let unread = with_noun(&values_text(unread));
         format!(
-            "In this run, the higher vector clock always wins, so {clock} overwrites {unread} even though {client}’s context doesn’t cover it."
+            "In this run, the higher vector clock always wins. The new version has clock {clock}, so it overwrites \
+             {unread}, which {client} hadn’t read."
         )
     } else if !kept.is_empty() {
-        let kept = values_text(kept);
+        let kept = with_noun(&values_text(kept));
         format!(
             "The write can’t replace {kept}, which {client} hadn’t read. {me} keeps the concurrent versions as siblings."
         )
@@ -191,8 +197,9 @@ fn put(step: &Step<'_>) -> Option<Narration> {
         )
     } else if !replaced.is_empty() {
         format!(
-            "The new version, {dot}, replaces {old} because the write’s context shows that {client} had already read \
-            {old}."
+            "The write’s context shows that {client} had already read {}, so the new version, {dot}, replaces {}.",
+            with_noun(&old),
+            if replaced.len() == 1 { "it" } else { "them" }
         )
     } else if step.ran_line(label::REPLY) {
         "With W = 1, the coordinator’s own store is a write quorum, so the write succeeds before any other replica has it.".to_owned()
@@ -219,9 +226,9 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
             },
             match step.after.stable.versions().next() {
                 Some(version @ Version { dot, .. }) => format!(
-                    "{me} stores {} as version {dot}, which means write number {} at coordinator {}. It can’t tell \
-                     whether another replica has a newer version.",
-                    Siblings::only(version.clone()).contents_text(),
+                    "{me} has {} on disk as version {dot} (write number {} at coordinator {}). It can’t tell whether \
+                     another replica has a newer version.",
+                    with_noun(&Siblings::only(version.clone()).contents_text()),
                     dot.number,
                     dot.replica
                 ),
@@ -229,14 +236,17 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
             },
         ),
         Message::Handoff { versions, .. } => Narration::new(
-            format!("{me} receives {} in a HANDOFF message from {from}.", values_text(versions.iter())),
+            format!("{me} receives {} in a HANDOFF message from {from}.", with_noun(&values_text(versions.iter()))),
             format!("This is hinted handoff. {from} held the write while {me} was unreachable. {me} now stores it \
                      and replies with ACK, so it catches up without waiting for read repair."),
         )
         .key("Hinted handoff")
         .caption("caught up"),
         Message::Write { versions, hint: Some(replica), .. } => Narration::new(
-            format!("{me} keeps {} as a hint for {replica} and replies with ACK.", values_text(versions.iter())),
+            format!(
+                "{me} keeps {} as a hint for {replica} and replies with ACK.",
+                with_noun(&values_text(versions.iter()))
+            ),
             format!("In a sloppy quorum, a fallback node’s ACK counts toward W. {me} will try to deliver the write to {replica} later."),
         )
         .phase(HANDOFF)
@@ -266,7 +276,7 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
             narration.phase(REPLYING).scope(scope(me, request))
         }
         Message::Failure { .. } => Narration::new(
-            format!("{me} receives a FAILURE message from {from}, so its operation has failed."),
+            format!("{me} learns from {from}’s FAILURE message that its operation failed."),
             "The coordinator didn’t reach a quorum in time. Nothing is rolled back, so a failed write can still show up in later reads.",
         )
         .phase(REPLYING),
@@ -278,8 +288,7 @@ fn read_rule(versions: &Siblings) -> &'static str {
     match versions.iter().len() {
         0 => "None of the nodes in this read quorum had a version of the key.",
         _ if !versions.tombstones().is_empty() => {
-            "The read found a tombstone, which hides only the versions that the client had read before \
-             deleting the key."
+            "The read found a tombstone, which hides only the versions that the deleting client had read."
         }
         1 => {
             "The client gets the latest version in the read quorum. Its next write will carry a context showing that \
@@ -307,7 +316,8 @@ fn missed_delete(operation: &Operation, result: &Siblings) -> Option<String> {
 /// A WRITE at a replica, which belongs either to a client’s write or to a read repair.
 fn store(step: &Step<'_>, from: ProcessId, operation: u32, versions: &Siblings) -> Option<Narration> {
     let (me, before, after) = (step.me, &step.before?.stable.store, &step.after.stable.store);
-    let (sent, old) = (values_text(versions.iter()), values_text(before.iter()));
+    let (sent, old) = (with_noun(&values_text(versions.iter())), values_text(before.iter()));
+    let previous = with_noun(&old);
     if before == after {
         return Some(Narration::routine(format!(
             "{me} learns nothing new from {from}’s WRITE but still replies with an ACK."
@@ -315,8 +325,8 @@ fn store(step: &Step<'_>, from: ProcessId, operation: u32, versions: &Siblings) 
     }
     if step.after.answered_reads.get(&from) == Some(&operation) {
         let reason = format!(
-            "{me} returned {old} for the read. The coordinator, {from}, merged the replies, saw that {me} was missing a version, and \
-             sent it the merged result."
+            "{me}’s reply to the READ contained {previous}. The coordinator, {from}, merged the replies, saw that \
+             {me} was missing a version, and sent it the merged result."
         );
         let narration = Narration::new(
             format!("{me} receives {sent} in a WRITE message that {from} sent as a read repair."),
@@ -332,6 +342,7 @@ fn store(step: &Step<'_>, from: ProcessId, operation: u32, versions: &Siblings) 
     } else {
         let is_covered = |held: &Version| versions.iter().any(|new| held.is_replaced_by(new));
         let stored = values_text(versions.iter().filter(|new| after.iter().any(|kept| kept.dot == new.dot)));
+        let stored = with_noun(&stored);
         let reason = match after.iter().len() {
             2.. => format!(
                 "{me} now has {}. These versions were written concurrently, so it keeps them as siblings.",
@@ -341,9 +352,9 @@ fn store(step: &Step<'_>, from: ProcessId, operation: u32, versions: &Siblings) 
                 "Each replica writes the version to disk before acknowledging the write.".to_owned()
             }
             _ if !before.iter().all(is_covered) => {
-                format!("In this run, the higher vector clock always wins, so {me} discards {old}.")
+                format!("In this run, the higher vector clock always wins, so {me} discards {previous}.")
             }
-            _ => format!("The new version’s context shows that it supersedes {old}, so {me} discards the old data."),
+            _ => format!("The new version’s context shows that it supersedes {previous}, which {me} discards."),
         };
         Narration::new(format!("{me} stores {stored} from {from}’s WRITE message and replies with an ACK."), reason)
     };
@@ -387,8 +398,12 @@ fn count_reply(step: &Step<'_>, from: ProcessId, operation: &Operation) -> Narra
     };
     let mut reason = match result {
         Some(versions) => missed_delete(operation, versions).unwrap_or_else(|| read_rule(versions).to_owned()),
+        None if needed == operation.replica_count => {
+            format!("With {quorum} = N, the coordinator has to wait for as many replies as there are replicas.")
+        }
         None => format!(
-            "The coordinator needs only {needed} replies, counting its own, so a slow or crashed replica doesn’t block the client."
+            "The coordinator needs only {needed} replies, counting its own, so a slow or crashed replica doesn’t \
+             block the client."
         ),
     };
     if step.ran_line(label::REPAIR) {

@@ -26,7 +26,7 @@ pub const CARD: Card = Card {
         ("message delays per update", "0, because the replica applies it locally"),
         ("messages per period", "N, because each replica sends its state to one other replica"),
         (
-            "periods until every replica has an update, if no messages are lost",
+            "periods until an update reaches every replica, if no messages are lost",
             "for the first update, the smallest k such that k (k + 1) / 2 ≥ N − 1; for a later one, at most N − 1",
         ),
         (
@@ -35,8 +35,8 @@ pub const CARD: Card = Card {
         ),
     ],
     pseudocode: &[
-        line("", "G-Counter:     P := 0…                    value: ΣP"),
-        line("", "PN-Counter:    P := 0…, M := 0…           value: ΣP − ΣM"),
+        line("", "G-Counter:     P := [0, …, 0]             value: ΣP"),
+        line("", "PN-Counter:    P, M := [0, …, 0]          value: ΣP − ΣM"),
         line("", "LWW-Register:  x := ⊥, t := (0, A)        value: x"),
         line(label::INCREMENT, "increment:  P[self] := P[self] + 1"),
         line(label::DECREMENT, "decrement:  M[self] := M[self] + 1"),
@@ -64,7 +64,7 @@ pub const CARD: Card = Card {
         Variant {
             id: "sum-merge",
             rule: "A merge takes the element-wise maximum.",
-            instead: "A merge adds the entries together.",
+            instead: "A merge takes the element-wise sum.",
             breaks: "every update counts once",
         },
         Variant {

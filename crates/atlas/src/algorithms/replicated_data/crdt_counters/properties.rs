@@ -70,8 +70,8 @@ fn every_update_counts_once(view: &Global<'_>) -> Option<Violation> {
     }
     if let Some((process, number)) = *view.ghost().reused {
         let sentence = format!(
-            "{process} forgot that it had used update number {number} and reused it, so only one of the two updates is \
-             counted"
+            "{process} forgot that it had used update number {number} and reused it, so only one of the two updates \
+             was counted"
         );
         return Some(Violation { process: Some(process), variable: "value", sentence });
     }
@@ -96,6 +96,6 @@ fn replaced_for_good(view: &Global<'_>) -> Option<Violation> {
     };
     let (process, _, update) = assignments().find(replaces_it)?;
     let Indication::Assign { value, .. } = update.operation else { return None };
-    let sentence = format!("{id} reads {x}, even though {process} had overwritten it with {value}");
+    let sentence = format!("{id} read {x}, even though {process} had overwritten that value with {value}");
     Some(Violation { process: Some(id), variable: "x", sentence })
 }

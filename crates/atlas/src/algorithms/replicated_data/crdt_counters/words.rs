@@ -78,11 +78,11 @@ fn update(step: &Step<'_>, request: Request) -> Option<Narration> {
             },
         ),
         _ if options.one_vector => Narration::new(
-            format!("{me} applies a decrement directly to {entry} in P, so its value is now {value}."),
+            format!("{me} decrements {entry} in the vector P, so its counter value is now {value}."),
             "In this run, decrements aren’t counted separately. Merging takes the maximum, so an older, higher entry can undo this update.",
         ),
         _ => Narration::new(
-            format!("{me} records a decrement in {entry} of the vector M, so its value is now {value}."),
+            format!("{me} records a decrement in {entry} of vector M, so its counter value is now {value}."),
             "The PN-Counter counts decrements in a second vector, so its entries only ever grow. Its value is the sum of P minus the sum of M.",
         ),
     })
@@ -104,7 +104,7 @@ fn merge_counter(step: &Step<'_>, from: ProcessId, theirs: &Crdt) -> Option<Narr
     let value = step.after.reads();
     if before == after {
         let headline =
-            format!("{me} merges {from}’s state, which has no higher entries, so its value is still {value}.");
+            format!("{me} merges {from}’s state, which has no higher entries, so its counter value is still {value}.");
         return Some(match theirs == before || step.after.options.sum_merge {
             true if step.after.options.one_entry => Narration::routine(headline).caption(format!("still {value}")),
             true => Narration::routine(headline),
@@ -127,8 +127,8 @@ fn merge_counter(step: &Step<'_>, from: ProcessId, theirs: &Crdt) -> Option<Narr
              an increment is counted again every time it arrives in a STATE message."
             .to_owned(),
         [(column, owner, old, new)] if !step.after.options.one_entry => format!(
-            "Merging takes the maximum of each entry. The message has a higher count for {owner}, so that entry of \
-             {me}’s vector {column} goes from {old} to {new}."
+            "Merging takes the maximum of each entry. The message has a higher count for {owner}, so {owner}’s entry \
+             in {me}’s vector {column} goes from {old} to {new}."
         ),
         _ => "Merging takes the element-wise maximum of the two states, so it keeps the highest count that either \
              replica has seen for each entry."

@@ -26,9 +26,9 @@ pub const CARD: Card = Card {
         ("state size", "one tag for every add ever made, because removed tags are kept as tombstones"),
     ],
     pseudocode: &[
-        line("", "S := ∅, T := ∅: pairs (element, tag);  n := 0"),
+        line("", "S := ∅;  T := ∅;  n := 0  (S holds the live (element, tag) pairs, and T holds the removed ones)"),
         line(label::ADD, "add(e):  n := n + 1;  S := S ∪ {(e, (self, n))}"),
-        line(label::REMOVE, "remove(e), e in the set:  R := {(e, t) ∈ S};  S := S ∖ R;  T := T ∪ R"),
+        line(label::REMOVE, "remove(e), e in the set:  R := all pairs (e, t) in S;  S := S ∖ R;  T := T ∪ R"),
         line("", "lookup(e):  return whether (e, t) ∈ S for some t"),
         line(label::SEND, "every period:  send STATE(S, T) to the next replica in turn"),
         line(label::MERGE, "upon STATE(S', T'):  T := T ∪ T';  S := (S ∪ S') ∖ T"),

@@ -62,7 +62,7 @@ fn add_wins(view: &GlobalState<'_, CrdtOrSet>) -> Option<Violation> {
     for element in 1..=9 {
         let sentence = match (surviving_adders[element as usize], replica.object().lookup(element)) {
             (Some(adder), false) => {
-                format!("{id} is missing {element}, even though no remove observed {adder}’s add")
+                format!("{id} is missing {element}, even though no remove has observed {adder}’s add")
             }
             (None, true) => format!(
                 "{id} has {element}, even though every add of that element has been canceled \

@@ -47,7 +47,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         StepCause::Request(Request::Remove(element)) => {
             let tags: Vec<String> =
                 before.present.iter().filter(|pair| pair.element == element).map(|pair| tag_name(pair.tag)).collect();
-            let tags = if tags.len() > 3 { format!("its {} tags", tags.len()) } else { join_with_and(&tags) };
+            let tags = if tags.len() > 3 { format!("all {} tags", tags.len()) } else { join_with_and(&tags) };
             Narration::new(
                 format!("{me} removes the element {element} by moving {tags} to its tombstone set."),
                 format!("{me} records a tombstone for each tag of element {element} that it has observed. It doesn’t know about concurrent adds at other replicas."),
@@ -78,8 +78,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                     let (set, has_changed) =
                         (step.after.reads(), before.elements() != step.after.state.crdt.elements());
                     let headline = format!(
-                        "{me} merges {from}’s state, and its set is {} {set}.",
-                        if has_changed { "now" } else { "still" }
+                        "{me} merges {from}’s state, {} {set}.",
+                        if has_changed { "so its set is now" } else { "but its set is still" }
                     );
                     let caption = if set.len() <= MAX_CAPTIONED { format!("has {set}") } else { "merges".to_owned() };
                     let narration = Narration::new(headline, reason).phase(MERGING).caption(caption);
@@ -102,8 +102,8 @@ fn merge_reason(me: ProcessId, before: &OrSet, theirs: &OrSet, after: &OrSet) ->
     let mut gained = after.present.iter().filter(|pair| !before.present.contains(*pair));
     if let Some((element, tag)) = dropped.clone().find(|pair| !after.removed.contains(*pair)).map(name) {
         return Some(format!(
-            "In this run, a tombstone for {element} removes every add of {element}, as in a 2P-Set. As a result, \
-             {me} drops {tag}, even though that tag was never removed."
+            "In this run, a tombstone for element {element} cancels every add of that element, as in a 2P-Set. As a \
+             result, {me} drops {tag}, even though that tag was never removed."
         ));
     }
     if let Some((element, tag)) = gained.clone().find(|pair| after.removed.contains(*pair)).map(name) {
@@ -135,9 +135,9 @@ fn merge_reason(me: ProcessId, before: &OrSet, theirs: &OrSet, after: &OrSet) ->
             "The incoming state has element {element} with the tag {tag}, which is new to {me}. Neither state has a \
              tombstone for that tag, so {me} adds it."
         )),
-        None if before != after && after.present.iter().any(|pair| after.removed.contains(pair)) => Some(format!(
-            "{me} receives a tombstone for one of its tags, but in this run merging doesn’t apply tombstones."
-        )),
+        None if before != after && after.present.iter().any(|pair| after.removed.contains(pair)) => {
+            Some(format!("{me} receives a tombstone for one of its tags, but in this run, merging ignores tombstones."))
+        }
         None => (before != after).then(|| {
             let mut tombstones = after.removed.iter().filter(|pair| !before.removed.contains(*pair)).map(name);
             match (tombstones.next(), tombstones.next()) {

@@ -18,9 +18,9 @@ pub const CARD: Card = Card {
     timing: Synchrony::Asynchronous,
     failures: FailureModel::CrashStop,
     links: LinkGuarantee::Perfect,
-    assumes: "Every edit is eventually delivered, in any order. Any number of replicas can crash permanently, and the \
-              rest keep working. If a replica crashes while sending an edit, the edit might reach only some \
-              replicas.",
+    assumes: "Every edit is eventually delivered, but edits can arrive in any order. Any number of replicas can crash \
+              permanently, and the rest keep working. If a replica crashes while sending an edit, the edit might reach \
+              only some replicas.",
     roles: &[("replica", "applies its own edits immediately, and remote edits when they arrive")],
     costs: &[
         ("messages per edit", "N − 1"),
@@ -28,7 +28,7 @@ pub const CARD: Card = Card {
         ("state size", "one element for every character ever typed"),
     ],
     pseudocode: &[
-        line("", "list := ⟨⟩; clock := 0; timestamps compare by clock, then by name"),
+        line("", "list := ⟨⟩; clock := 0; ids are ordered by clock, then by replica name"),
         line(label::INSERT, "insert(char, position):  clock := clock + 1; id := (clock, self)"),
         line(label::INSERT, "    anchor := id of the visible character before position, or none"),
         line(label::INSERT, "    apply INSERT(char, id, anchor), and send it to all other replicas"),
@@ -50,8 +50,8 @@ pub const CARD: Card = Card {
          would need reliable broadcast.",
         "Tombstones are kept forever. This version omits the paper's tombstone purging, its Update operation, and \
          its hash table for finding characters.",
-        "A request specifies only a position. Replica A repeatedly types the characters of “cat,” B types “dog,” C \
-         types “hen,” D types “fly,” and E types “bus.”",
+        "A request specifies only a position. Replica A types “cat” over and over, one character per request; B types \
+         “dog,” C types “hen,” D types “fly,” and E types “bus.”",
         "Any position past the end of the text is treated as the end.",
         "Replicas have no stable storage. A replica that recovers starts with an empty document and might reuse a \
          timestamp.",

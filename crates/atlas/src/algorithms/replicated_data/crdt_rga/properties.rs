@@ -60,7 +60,7 @@ fn strong_convergence(view: &Global<'_>) -> Option<Violation> {
 
 fn inserted_where_typed(view: &Global<'_>) -> Option<Violation> {
     let (id, letter, position) = view.ghost().misplaced?;
-    let sentence = format!("{id} typed {letter} at position {position}, but it appears farther to the right");
+    let sentence = format!("{id} typed {letter} at position {position}, but it appeared farther to the right");
     Some(Violation { process: Some(id), variable: "text", sentence })
 }
 
@@ -78,7 +78,7 @@ fn agreement(view: &Global<'_>) -> LivenessProgress {
     let (ours, theirs) = (ours.quoted_text(), theirs.quoted_text());
     let difference = match ours.chars().chain(theirs.chars()).count() {
         ..=MAX_COMPARED_CHARS => format!("the replicas differ, with {ours} at {first} and {theirs} at {other}"),
-        _ => format!("{first} and {other} have different texts"),
+        _ => format!("{first} and {other} have different text"),
     };
     match ProcessId::all(view.count()).find(|&process| !view.is_up(process)) {
         Some(down) => LivenessProgress::Blocked(format!("{difference}, and {down} is down")),

@@ -42,14 +42,15 @@ pub const CARD: Card = Card {
         line("", "Client"),
         line(label::ASK_HEAD, "upon UPDATE-REQUEST:  send REQUEST(n, update) to the head"),
         line(label::ASK_TAIL, "upon QUERY-REQUEST:  send REQUEST(n, query) to the tail"),
-        line(label::ASK_AGAIN, "upon HEAD or TAIL from s:  resend the pending update or query to s"),
+        line(label::ASK_AGAIN, "upon HEAD (or TAIL) from s:  resend the pending update (or query) to s"),
         line(label::END, "upon REPLY(n, value):  the operation completes"),
         line("", "Server"),
-        line(label::HEAD, "upon REQUEST(n, update) at the head, update not in Hist:  process it"),
-        line(label::UPDATE, "upon UPDATE(i, u), i not in Hist:  process u"),
+        line(label::HEAD, "upon REQUEST(n, update) at the head, update not in Hist:  process(update)"),
+        line(label::UPDATE, "upon UPDATE(i, u), i not in Hist:  process(u)"),
         line(
             label::PASS_ON,
-            "process u:  append u to Hist; unless at the tail, add u to Sent and send UPDATE(i, u) to the successor",
+            "process(u):  append u to Hist; i := length of Hist; if not the tail:  add u to Sent; send UPDATE(i, u) to \
+             the successor",
         ),
         line(label::ANSWER, "    at the tail:  send REPLY(n, value) to the client, and ACK(i) to the predecessor"),
         line(label::QUERY, "upon REQUEST(n, query) at the tail:  send REPLY(n, value)"),
@@ -69,12 +70,16 @@ pub const CARD: Card = Card {
         line(label::HEARD, "upon PING from s:  mark s as up"),
         line(label::HEAD_FAILED, "when the head times out:  send PREDECESSOR(none) to its successor"),
         line(label::TAIL_FAILED, "when the tail times out:  send SUCCESSOR(none) to its predecessor"),
-        line(label::MIDDLE_FAILED, "when a middle server times out:  send PREDECESSOR(p) to its successor"),
+        line(
+            label::MIDDLE_FAILED,
+            "when a middle server with predecessor p times out:  send PREDECESSOR(p) to its successor",
+        ),
         line(label::MEND, "upon LAST(i) from s:  send SUCCESSOR(s, i) to the predecessor of s"),
     ],
     simplified: &[
         "The object is a single variable. In the paper, each server belongs to the chains of many objects.",
-        "The master detects failures through missing PINGs. The paper simply assumes that failures can be detected.",
+        "The master detects a failure when a server's PINGs stop arriving. The paper simply assumes that failures can \
+         be detected.",
         "A new head or tail notifies the clients itself. In the paper, the master notifies the clients, which takes \
          just as long.",
         "The master is a single process that never fails. In the paper, the master is replicated with Paxos.",
@@ -85,7 +90,12 @@ pub const CARD: Card = Card {
     parameters: &[
         Parameter::new("clients", "number of processes that are clients", 1, 1..=4),
         Parameter::new("period", "interval between a server's PINGs, in ms", 100, 1..=10_000),
-        Parameter::new("timeout", "time without a PING before a server is declared crashed, in ms", 250, 1..=100_000),
+        Parameter::new(
+            "timeout",
+            "how long the master waits for a PING before assuming that a server has crashed, in ms",
+            250,
+            1..=100_000,
+        ),
     ],
     variants: &[
         Variant {
@@ -96,7 +106,7 @@ pub const CARD: Card = Card {
         },
         Variant {
             id: "no-resend",
-            rule: "A server that gets a new successor sends any updates that the successor has missed.",
+            rule: "A server sends its new successor any updates that the successor has missed.",
             instead: "A server sends its new successor only future updates.",
             breaks: "update propagation",
         },

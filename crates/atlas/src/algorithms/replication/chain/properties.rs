@@ -71,7 +71,10 @@ fn update_propagation(view: &Global<'_>) -> Option<Violation> {
     let mut diverged =
         pairs.filter(|((_, predecessor), (_, successor))| !successor.history.is_prefix_of(&predecessor.history));
     let ((predecessor, _), (successor, _)) = diverged.next()?;
-    let sentence = format!("{successor}’s history isn’t a prefix of the history of its predecessor, {predecessor}");
+    let sentence = format!(
+        "{successor} follows {predecessor} in the chain, but its history isn’t a prefix of \
+        {predecessor}’s"
+    );
     Some(Violation { process: Some(*successor), variable: "Hist", sentence })
 }
 

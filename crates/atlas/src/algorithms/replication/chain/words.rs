@@ -78,7 +78,8 @@ fn server(step: &Step<'_>, from: ProcessId, before: &Server, after: &Server) -> 
         Message::Predecessor { server: Some(predecessor), .. } => Narration::new(
             format!("{me} makes {predecessor} its predecessor and sends a LAST message to the master."),
             format!(
-                "The LAST message reports that {me}’s history has length {}, so that {predecessor} can tell which updates {me} is missing.",
+                "The LAST message reports the length of {me}’s history, {}, so that {predecessor} can tell which \
+                 updates {me} is missing.",
                 after.history.len()
             ),
         ),
@@ -90,7 +91,8 @@ fn server(step: &Step<'_>, from: ProcessId, before: &Server, after: &Server) -> 
                 )
             } else if before.acked < before.history.len() {
                 format!(
-                    "In this run, {me} clears its Sent list without replying, even though the old tail may never have answered those clients."
+                    "In this run, {me} clears its Sent list without replying to the clients, even though the old tail \
+                     may never have answered them."
                 )
             } else {
                 format!("{me} has every update that the old tail had, so it can answer reads right away.")
@@ -105,7 +107,8 @@ fn server(step: &Step<'_>, from: ProcessId, before: &Server, after: &Server) -> 
                 Some(_) => (
                     "resends each missing UPDATE",
                     format!(
-                        "{me} keeps every update in its Sent list until the tail acknowledges it, so it can fill the gap that the removed server left."
+                        "{me} can fill the gap left by the removed server because each update stays in the Sent list \
+                         until the tail acknowledges it."
                     ),
                 ),
                 None if *seq < after.history.len() => (
@@ -161,7 +164,7 @@ fn master(step: &Step<'_>, from: ProcessId, before: &Master) -> Option<Narration
             let repair = match message {
                 _ if before.chain.first() == Some(&silent) => format!("Its successor, {to}, becomes the head."),
                 Message::Predecessor { server: Some(previous), .. } => {
-                    format!("It will link {previous} directly to {to}.")
+                    format!("The master will link {previous} directly to {to}.")
                 }
                 _ => format!("Its predecessor, {to}, becomes the tail."),
             };
@@ -176,8 +179,8 @@ fn master(step: &Step<'_>, from: ProcessId, before: &Master) -> Option<Narration
             Narration::new(
                 format!("{me} receives {from}’s LAST message and sends a SUCCESSOR message to {to}."),
                 format!(
-                    "The message tells {to} that {from} is its new successor and reports how many updates {from} \
-                     already has."
+                    "The SUCCESSOR message tells {to} that {from} is its new successor and reports how many updates \
+                     {from} already has."
                 ),
             )
         }

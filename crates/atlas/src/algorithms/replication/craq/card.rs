@@ -34,20 +34,26 @@ pub const CARD: Card = Card {
         line(label::ASK_NEAREST, "upon QUERY-REQUEST:  send REQUEST(n, query) to any server"),
         line(label::END, "upon REPLY(n, value):  the operation completes"),
         line("", "Server"),
-        line(label::HEAD, "upon REQUEST(n, u), at the head:  v := newest + 1; process u"),
-        line(label::UPDATE, "upon UPDATE(v, u):  process u"),
-        line(label::UPDATE, "    process u:  store version v as dirty; send UPDATE(v, u) to the successor"),
+        line(label::HEAD, "upon REQUEST(n, u), at the head:  v := newest + 1; process(v, u)"),
+        line(label::UPDATE, "upon UPDATE(v, u):  process(v, u)"),
+        line(
+            label::UPDATE,
+            "process(v, u):  store u as dirty version v; if not the tail:  send UPDATE(v, u) to the successor",
+        ),
         line(label::COMMIT, "    at the tail:  mark v clean; send REPLY to the client, and ACK(v) to the predecessor"),
         line(label::CLEAN, "upon ACK(v):  mark v clean; discard older versions; send ACK(v) to the predecessor"),
         line(label::ANSWER, "upon REQUEST(n, query), newest version clean:  send REPLY(n, its value)"),
         line(label::ASK_TAIL, "upon REQUEST(n, query), newest version dirty:  send VERSION-QUERY to the tail"),
         line(label::WHICH, "upon VERSION-QUERY from s, at the tail:  send VERSION(newest) to s"),
-        line(label::ANSWER, "upon VERSION(v):  send REPLY(n, value of version v, or of a newer clean one)"),
+        line(
+            label::ANSWER,
+            "upon VERSION(v):  send REPLY(n, value of version v), or use the newer clean version if v was discarded",
+        ),
     ],
     simplified: &[
-        "The object is a single variable. The paper stores many objects, each with its own versions.",
-        "Each client reads from a fixed server, as if that were the nearest one. In the paper, a client can choose \
-         any server.",
+        "The object is a single variable. The system in the paper stores many objects, each with its own versions.",
+        "Each client reads from a fixed server, which is treated as its nearest server. In the paper, a client can \
+         choose any server.",
         "The paper also offers eventual consistency, where a server returns a dirty version without contacting the \
          tail.",
         "An ACK can overtake the tail's VERSION message, in which case the requested version has already been \

@@ -54,7 +54,7 @@ fn server(step: &Step<'_>, from: ProcessId, after: &Server) -> Option<Narration>
             .caption("dirty")
         }
         (Message::Request(_), None) if step.ran_line(label::ASK_TAIL) => Narration::new(
-            format!("{me}’s newest version is dirty, so it sends a VERSION-QUERY to the tail."),
+            format!("{me} sends a VERSION-QUERY to the tail because its own newest version is dirty."),
             format!("{me} can’t tell whether version {newest} has committed, so it asks the tail before it answers {from}’s read."),
         )
         .key("Version query").caption("asks the tail"),
@@ -62,7 +62,8 @@ fn server(step: &Step<'_>, from: ProcessId, after: &Server) -> Option<Narration>
             format!("{me} answers {from}’s read locally with a REPLY that contains the value {value}."),
             match newest == after.clean {
                 true => format!("{me}’s newest version is clean. Every write passes through {me} before it commits, so there can’t be a newer committed version."),
-                false => format!("{me}’s newest version is dirty, but in this run it skips the version query, so the value may not be the committed one."),
+                false => format!("{me}’s newest version is dirty, but in this run, {me} skips the version query, so \
+                    the value may not be the committed one."),
             },
         )
         .phase(REPLYING),

@@ -16,9 +16,10 @@ pub const CARD: Card = Card {
     timing: Synchrony::Asynchronous,
     failures: FailureModel::CrashRecovery,
     links: LinkGuarantee::PerfectFifo,
-    assumes: "The view service always recovers from a crash, and at least one server with the full state is always \
-              up. A server that stays silent for the `timeout` period is suspected of having crashed. A false \
-              suspicion doesn't affect safety, but the system has one fewer copy until that server has caught up.",
+    assumes: "The view service always recovers from a crash, and at least one server with the full state is always up. \
+              A server that stays silent for longer than the “Failure timeout” setting is suspected of having \
+              crashed. A false suspicion doesn't affect safety, but the system has one fewer copy until that server \
+              has caught up.",
     roles: &[
         ("primary", "orders commands and replies to clients"),
         ("backup", "keeps a copy of the primary's log and takes over if the primary fails"),
@@ -43,8 +44,8 @@ pub const CARD: Card = Card {
         line("", "Client"),
         line(
             label::ASK,
-            "upon READ or WRITE:  n := n + 1; send REQUEST(n, command) to the primary, or to all servers if it is \
-             unknown",
+            "upon READ or WRITE:  n := n + 1; send REQUEST(n, command) to the primary, or to all servers if no primary \
+             is known",
         ),
         line(
             label::ASK_AGAIN,
@@ -68,19 +69,31 @@ pub const CARD: Card = Card {
             label::JOIN,
             "upon start without a view, or recovery:  log := ⟨⟩; send JOIN periodically until added to a view",
         ),
-        line(label::PING, "periodically, while in a view:  send PING(latest view in which it has the full state)"),
-        line(label::VIEW, "upon VIEW(v), v > view:  view := v, unless v makes it the primary and it has no state"),
-        line(label::LEAD, "    if it is the primary of v:  send VIEW(v) to all clients, UPDATE(v, log) to all backups"),
+        line(
+            label::PING,
+            "periodically, while in a view:  send PING(latest view in which this server had the full state)",
+        ),
+        line(
+            label::VIEW,
+            "upon VIEW(v), v > view:  view := v, unless this server is the primary of v and has no state",
+        ),
+        line(
+            label::LEAD,
+            "    if this server is now the primary:  send VIEW(v) to all clients and UPDATE(v, log) to all backups",
+        ),
         line("", "View service"),
         line(label::JOINED, "upon JOIN from s:  mark s as up, with no state"),
         line(label::HEARD, "upon PING(v) from s:  mark s as up"),
         line(
             label::ACKNOWLEDGED,
-            "    if s is the primary and v is the current view:  mark all servers in the view as complete",
+            "    if s is the primary and v is the current view:  mark v's servers as complete (having the full state)",
         ),
         line(label::SILENT, "when s times out:  mark s as down"),
         line(label::CHANGE_VIEW, "when the set of live servers differs from the view, or a server has lost its state:"),
-        line(label::CHANGE_VIEW, "    keep the primary if possible; otherwise promote the first live, complete backup"),
+        line(
+            label::CHANGE_VIEW,
+            "    keep the primary if possible; otherwise promote the first live backup that has the full state",
+        ),
         line(label::CHANGE_VIEW, "    make the other live servers backups; send VIEW(view + 1) to all live servers"),
     ],
     simplified: &[
@@ -107,7 +120,12 @@ pub const CARD: Card = Card {
         ),
         Parameter::new("clients", "number of processes that are clients", 1, 1..=4),
         Parameter::new("period", "interval between a server's PINGs, in ms", 100, 1..=10_000),
-        Parameter::new("timeout", "time without a PING before a server is suspected, in ms", 250, 1..=100_000),
+        Parameter::new(
+            "timeout",
+            "how long the view service waits for a PING before suspecting a server, in ms",
+            250,
+            1..=100_000,
+        ),
         Parameter::new(
             "form-views",
             "1: servers start without a view and join one by one; 0: all servers start in view 1",

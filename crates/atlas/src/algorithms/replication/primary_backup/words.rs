@@ -113,13 +113,13 @@ fn request(step: &Step<'_>, command: &Command, before: &Server, after: &Server) 
         let next = if step.ran_line(label::REPLY) {
             "just sends a REPLY"
         } else {
-            "will reply once its backups have acknowledged it"
+            "will reply once the backups have acknowledged the command"
         };
         Narration::new(
             format!("{me} finds that {client}’s REQUEST is already in its log."),
             format!(
-                "The client’s name and request number identify the duplicate, so {me} doesn’t execute the \
-                     command again and {next}."
+                "The client’s name and request number identify the duplicate, so {me} doesn’t execute the command \
+                 again. It {next}."
             ),
         )
         .key("Duplicate found")
@@ -127,7 +127,10 @@ fn request(step: &Step<'_>, command: &Command, before: &Server, after: &Server) 
     } else if backups.is_empty() {
         Narration::new(
             format!("{me} appends {text} to its log and sends a REPLY."),
-            format!("This view has no backups to wait for, so only {me} has the command."),
+            format!(
+                "This view has no backups, so {me} replies right away even though no other server has the \
+                command."
+            ),
         )
         .phase(REPLYING)
     } else if step.ran_line(label::REPLY) {
@@ -157,7 +160,7 @@ fn ack(step: &Step<'_>, from: ProcessId, before: &Server, after: &Server) -> Opt
     let behind = names(view.backups.iter().filter(is_behind));
     Some(if !clients.is_empty() {
         Narration::new(
-            format!("{me} receives the last ACK that it needs, from {from}, and sends a REPLY to {clients}."),
+            format!("{me} receives {from}’s ACK, the last one it needs, and sends a REPLY to {clients}."),
             format!("Every backup in view {} has acknowledged the command, so any of them could take over without losing it.", view.number),
         )
         .phase(REPLYING)
@@ -194,11 +197,13 @@ fn view_service(step: &Step<'_>, from: ProcessId, before: &ViewService, after: &
             None => "The first server to join becomes the primary, because there is no state to lose yet.".to_owned(),
             Some(old) if old != primary && !after.complete.contains(&primary) => {
                 format!(
-                    "In this run, the view service promotes {primary} without knowing whether it has {old}’s state."
+                    "In this run, the view service promotes {primary} without knowing whether {primary} has {old}’s \
+                     state."
                 )
             }
             Some(old) if old != primary => format!(
-                "This is a failover. The view service promotes {primary} because it is up and was a member of the last confirmed view."
+                "This is a failover. The view service promotes {primary} because {primary} is up and was a member of \
+                 the last confirmed view."
             ),
             Some(_) => match silent {
                 Some(silent) => {
@@ -255,7 +260,7 @@ fn client(step: &Step<'_>, from: ProcessId, before: &Client) -> Option<Narration
         ),
         StepCause::Message { message: Message::Reply(answer), .. } => reply_narration((me, from), before.open?, answer, [
             "From now on, the client expects every read to return this value or a later one.",
-            "This is the most recently written value in the log of the server that replied.",
+            "The server returned the most recently written value in its log.",
         ]),
         _ if before.open.is_some() => Narration::new(
             format!("{me} receives {from}’s VIEW message and resends its REQUEST to {from}."),

@@ -82,15 +82,17 @@ type Global<'a> = GlobalState<'a, SessionGuarantees>;
 fn violation_of(view: &Global<'_>, guarantee: Guarantee) -> Option<Violation> {
     let &(client, server) = view.ghost().violations.get(&guarantee)?;
     let sentence = match guarantee {
-        Guarantee::ReadYourWrites => format!("{client} reads from {server} and doesn’t see its own write"),
-        Guarantee::MonotonicReads => format!("{client} reads from {server} and doesn’t see a write that it saw before"),
-        Guarantee::WritesFollowReads => {
-            format!("{server} applies {client}’s write before applying a write that {client} had read")
-        }
-        Guarantee::MonotonicWrites => format!(
-            "{server} applies {client}’s write before applying {client}’s \
-                                               earlier write"
+        Guarantee::ReadYourWrites => format!("{client} read from {server} and didn’t see its own write"),
+        Guarantee::MonotonicReads => format!(
+            "{client} read from {server} and didn’t see a write that it had \
+            seen before"
         ),
+        Guarantee::WritesFollowReads => {
+            format!("{server} applied {client}’s write before applying a write that {client} had read")
+        }
+        Guarantee::MonotonicWrites => {
+            format!("{server} applied {client}’s write before applying {client}’s earlier write")
+        }
     };
     Some(Violation { process: Some(server), variable: "writes", sentence })
 }

@@ -66,14 +66,15 @@ fn server(step: &Step<'_>, before: &Server, after: &Server) -> Option<Narration>
         .caption(format!("waits for {}", needs.to_value())),
         Message::Read { needs } => Narration::new(
             format!("{me} replies to {from}’s READ with a VALUE message that has the version vector {has}."),
-            format!("{me}’s version vector covers the request’s vector, {}, so it answers without contacting another server.", needs.to_value()),
+            format!("{me}’s version vector covers the request’s vector, {}, so {me} answers without contacting another \
+                server.", needs.to_value()),
         )
         .caption(format!("returns {has}"))
         .phase(REPLYING),
         Message::Write { .. } => Narration::new(
             format!("{me} applies {from}’s WRITE and replies with a DONE message."),
-            format!("{me} has every write that the request depends on, so it counts the new write in its \
-                     own entry of the vector. Other servers will get the write later."),
+            format!("{me} has every write that the request depends on, so it applies the new write and increments its \
+                own entry in the version vector. Other servers will get the write later."),
         )
         .caption("applied")
         .phase(REPLYING),
@@ -99,18 +100,18 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
             };
             let reason = if !covers(needs, &after.written) {
                 format!(
-                    "In this run, the request omits the session’s write set, so the guarantee “{own}” can be violated."
+                    "In this run, the request omits the session’s write set, so the “{own}” guarantee can be violated."
                 )
             } else if !covers(needs, &after.read) {
                 format!(
-                    "In this run, the request omits the session’s read set, so the guarantee “{seen}” can be violated."
+                    "In this run, the request omits the session’s read set, so the “{seen}” guarantee can be violated."
                 )
             } else if needs.0.iter().all(|count| *count == 0) {
                 format!("{me} hasn’t made or seen any writes yet, so any server can answer immediately.")
             } else if covers(&after.written, needs) {
-                format!("{server} may answer only once it has everything that {me} wrote, which guarantees “{own}.”")
+                format!("{server} can’t answer until it has every write that {me} has made. This guarantees “{own}.”")
             } else if after.written.0.iter().all(|count| *count == 0) {
-                format!("{server} may answer only once it has every write that {me} saw, which guarantees “{seen}.”")
+                format!("{server} can’t answer until it has every write that {me} has seen. This guarantees “{seen}.”")
             } else {
                 format!(
                     "The vector covers the session’s own writes (to guarantee “{own}”) and the writes that \
@@ -137,7 +138,7 @@ fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration>
                 format!("{me} receives {from}’s VALUE reply, which has the version vector {}.", has.to_value()),
                 format!("{me} sees {}. {reason}", spelled_out(has)),
             )
-            .key(format!("{me} has read"))
+            .key(format!("{me} reads"))
             .caption(format!("sees {}", has.to_value()))
         }
         StepCause::Message { from, .. } => Narration::new(

@@ -70,7 +70,7 @@ pub fn all() -> &'static [Property<ChandyLamport>] {
         &[
             Property::always(
                 "consistent cut",
-                "No payment is received before the cut but sent after it.",
+                "Every payment that is received before the cut was also sent before the cut.",
                 consistent_cut,
             )
             .with_label("the cut is consistent"),
@@ -102,10 +102,8 @@ type Global<'a> = GlobalState<'a, ChandyLamport>;
 
 fn consistent_cut(view: &Global<'_>) -> Option<Violation> {
     let (snapshot, from, to) = view.ghost().orphan_payment?;
-    let sentence = format!(
-        "{to} received a payment before the cut of snapshot {snapshot}, but {from} sent it after \
-         the cut"
-    );
+    let sentence =
+        format!("in snapshot {snapshot}, {to} received a payment before the cut, but {from} sent it after the cut");
     Some(Violation { process: Some(to), variable: "recorded", sentence })
 }
 

@@ -132,8 +132,8 @@ fn later_marker(step: &Step<'_>, from: ProcessId, snapshot: u32) -> Option<Narra
         Narration::new(
             format!("{me} receives its last MARKER and records a balance of {recorded} instead of {earlier}."),
             format!(
-                "{me} records its balance when the last marker arrives, not when the first one does. That balance \
-                 is inconsistent with the markers that it has already sent."
+                "In this run, {me} records its balance at the last marker instead of the first. That balance is \
+                 inconsistent with the markers that {me} has already sent."
             ),
         )
         .caption(format!("records {recorded}"))

@@ -37,8 +37,8 @@ pub const CARD: Card = Card {
             "upon timeout while blocked:  n := n + 1; send PROBE(self, n) to every process in waits-for",
         ),
         line(label::PASS_ON, "upon PROBE(i, n) from q, with waits-for ≠ ∅, q ∈ owes, and n > seen[i]:"),
-        line(label::PASS_ON, "    seen[i] := n; send PROBE(i, n) to every process in waits-for"),
-        line(label::DEADLOCK, "    if i = self, report DEADLOCK instead"),
+        line(label::PASS_ON, "    seen[i] := n; if i ≠ self:  send PROBE(i, n) to every process in waits-for"),
+        line(label::DEADLOCK, "    if i = self:  report DEADLOCK"),
     ],
     simplified: &[
         "In the paper, processes represent transactions, and each site has a controller that handles the probes for \
@@ -53,10 +53,10 @@ pub const CARD: Card = Card {
         "The OR model, in which any one of several grants is enough, needs a different algorithm.",
     ],
     parameters: &[
-        Parameter::new("hold", "time that a process holds a resource before granting it, in ms", 200, 1..=100_000),
+        Parameter::new("hold", "how long a process holds a resource before granting it, in ms", 200, 1..=100_000),
         Parameter::new(
             "patience",
-            "time that a process is blocked before it sends a probe, in ms; 0 means only on request",
+            "how long a blocked process waits before sending a probe, in ms; 0 means that you send probes manually",
             50,
             0..=100_000,
         ),
@@ -64,7 +64,7 @@ pub const CARD: Card = Card {
     variants: &[
         Variant {
             id: "no-owes-check",
-            rule: "A process accepts a probe only if the sender is still waiting for it.",
+            rule: "A process accepts a probe only if it hasn't granted the sender's request yet.",
             instead: "A process forwards a probe even if it has already granted the sender's request.",
             breaks: "no false alarm",
         },

@@ -31,7 +31,7 @@ pub fn all() -> &'static [Property<ChandyMisraHaas>] {
         &[
             Property::always(
                 "no false alarm",
-                "Every process that reports a deadlock is on a cycle of the wait-for graph.",
+                "Every process that reports a deadlock is on a cycle in the wait-for graph.",
                 no_false_alarm,
             )
             .with_label("no phantom deadlock is reported"),
@@ -71,7 +71,7 @@ fn is_deadlocked(view: &Global<'_>, id: ProcessId) -> bool {
 fn no_false_alarm(view: &Global<'_>) -> Option<Violation> {
     let reporting = view.live().filter(|(_, process)| process.deadlocked);
     let (id, _) = reporting.into_iter().find(|(id, _)| !is_deadlocked(view, *id))?;
-    let sentence = format!("{id} reports a phantom deadlock, since it isn’t actually on a cycle of the wait-for graph");
+    let sentence = format!("{id} reports a deadlock, but it isn’t on a cycle in the wait-for graph");
     Some(Violation { process: Some(id), variable: "deadlocked", sentence })
 }
 

@@ -20,7 +20,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         ),
         (StepCause::Recovery, _) => Narration::new(
             format!("{me} recovers as an active process."),
-            "It has forgotten its edges in the wait-for graph. The algorithm assumes that no process crashes.",
+            "It lost its wait-for edges in the crash. The algorithm assumes that no process crashes.",
         ),
         (&StepCause::Message { from, message: &Message::Probe { initiator, number } }, _) => {
             probe(step, from, initiator, number)?.scope(format!("{initiator}’s probe {number}"))
@@ -96,7 +96,7 @@ fn probe(step: &Step<'_>, from: ProcessId, initiator: ProcessId, number: u32) ->
             format!("{me} has no outgoing edge in the wait-for graph, so this path can’t be part of a cycle."),
         ),
         Some(reason::SENDER_NOT_WAITING) => discards(
-            "the wait-for edge that it followed no longer exists",
+            "the probe followed an edge that no longer exists",
             format!("{me} has no pending request from {from}, so following this edge could report a phantom deadlock."),
         ),
         Some(_) if seen < Some(number) => discards(

@@ -25,7 +25,10 @@ pub const CARD: Card = Card {
     ],
     costs: &[
         ("messages", "one SIGNAL for each message that the computation sends"),
-        ("time from termination to its announcement", "one message delay per level of the tree at that moment"),
+        (
+            "time from termination to its announcement",
+            "one message delay per level of the tree that remains at termination",
+        ),
     ],
     pseudocode: &[
         line(label::BEGIN, "A, upon BEGIN:  engaged := true; become active"),
@@ -38,11 +41,17 @@ pub const CARD: Card = Card {
     ],
     simplified: &[
         "The example computation does nothing except hand out tasks. A task of size n runs for a while and then sends \
-         new tasks to the next processes. The sizes of the new tasks add up to n − 1.",
+         new tasks to the next few processes in alphabetical order, wrapping around. The sizes of the new tasks add up \
+         to n − 1.",
     ],
     parameters: &[
-        Parameter::new("work", "time that a task takes, in ms", 30, 1..=10_000),
-        Parameter::new("spread", "number of processes that share the remainder of a task", 2, 1..=5),
+        Parameter::new("work", "how long each task takes, in ms", 30, 1..=10_000),
+        Parameter::new(
+            "spread",
+            "maximum number of new tasks that a finished task creates, each at a different process",
+            2,
+            1..=5,
+        ),
     ],
     variants: &[
         Variant {

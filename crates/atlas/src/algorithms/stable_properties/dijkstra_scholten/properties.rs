@@ -33,7 +33,7 @@ type Global<'a> = GlobalState<'a, DijkstraScholten>;
 fn no_false_termination(view: &Global<'_>) -> Option<Violation> {
     view.process(ROOT).filter(|root| root.announced)?;
     if let Some((id, _)) = view.live().find(|(_, process)| !process.tasks.is_empty()) {
-        let sentence = format!("{ROOT} announced termination while {id} is still active");
+        let sentence = format!("{ROOT} announced termination while {id} was still active");
         return Some(Violation { process: Some(id), variable: "tasks", sentence });
     }
     let (sent, received) = view.live().fold((0, 0), |(sent, received), (_, process)| {
@@ -41,7 +41,7 @@ fn no_false_termination(view: &Global<'_>) -> Option<Violation> {
     });
     let all_up = view.live().count() == usize::from(view.count());
     (all_up && sent > received).then(|| {
-        let sentence = format!("{ROOT} announced termination while a TASK is still in flight");
+        let sentence = format!("{ROOT} announced termination while a TASK was still in flight");
         Violation { process: Some(ROOT), variable: "announced", sentence }
     })
 }

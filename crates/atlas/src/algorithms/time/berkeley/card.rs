@@ -28,7 +28,7 @@ pub const CARD: Card = Card {
         ("time from the poll to the last adjustment", "3 message delays"),
         (
             "skew between two clocks after a round",
-            "at most the sum of their reading errors, which are RTT/2 − d_min each",
+            "at most the sum of their reading errors, each of which is at most RTT/2 − d_min",
         ),
     ],
     pseudocode: &[
@@ -37,9 +37,9 @@ pub const CARD: Card = Card {
         line(label::ANSWER, "client, upon POLL(r):  send TIME(r, clock) to the master"),
         line(label::ESTIMATE, "master, upon TIME(r, C) from q:"),
         line(label::ESTIMATE, "    RTT := clock − P;  ahead[q] := C + RTT/2 − clock"),
-        line(label::ADJUST, "when every client has replied, or the timeout expires:"),
+        line(label::ADJUST, "master, when every client has replied or the timeout expires:"),
         line(label::ADJUST, "    S := largest set of clocks that differ pairwise by at most γ"),
-        line(label::ADJUST, "    mean := mean of ahead[q] over S"),
+        line(label::ADJUST, "    mean := average of ahead[q] over all q in S"),
         line(label::ADJUST, "    send ADJUST(r, mean − ahead[q]) to every q that replied"),
         line(label::ADJUST, "    clock := clock + mean"),
         line(label::LATE, "        (a client that replies too late misses this round)"),
@@ -53,11 +53,16 @@ pub const CARD: Card = Card {
         "A crashed master isn't replaced. The original algorithm elects a new master.",
     ],
     parameters: &[
-        Parameter::new("period", "time between rounds, in ms (0: only on request)", 500, 0..=1_000_000),
+        Parameter::new(
+            "period",
+            "time between rounds, in ms (0 means that you start each round manually)",
+            500,
+            0..=1_000_000,
+        ),
         Parameter::new("patience", "how long the master waits for replies, in ms", 100, 1..=100_000),
         Parameter::new(
             "tolerance",
-            "γ, the maximum difference between two clocks that are included in the average, in ms",
+            "γ, how far apart two clocks can be and still both count toward the average, in ms",
             200,
             1..=10_000_000,
         ),

@@ -60,8 +60,8 @@ fn precision(view: &Global<'_>) -> Option<Violation> {
             let Estimate { err, .. } = second;
             if skew > first.err + err + slack {
                 let sentence = format!(
-                    "after the round, {one}’s and {other}’s clocks differ by {}, which is more than their error \
-                     bounds of {} and {} allow",
+                    "after the round, {one}’s and {other}’s clocks differ by {}, which exceeds the sum of their error \
+                     bounds, {} and {}",
                     Time(skew),
                     Time(first.err),
                     Time(*err)
@@ -84,7 +84,7 @@ fn outliers_do_not_count(view: &Global<'_>) -> Option<Violation> {
         .filter_map(|process| Some((*process, adjustment_of(process)?)))
         .find(|(_, by)| by.unsigned_abs() > tolerance + ROUNDING_MICROS)?;
     let sentence = format!(
-        "{process}’s clock agreed with most others, but an outlier caused it to be adjusted by {}",
+        "{process}’s clock agreed with most of the others, but an outlier caused it to be adjusted by {}",
         signed_duration_text(by)
     );
     Some(Violation { process: Some(process), variable: "adjusted", sentence })

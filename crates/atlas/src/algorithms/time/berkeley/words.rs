@@ -20,7 +20,7 @@ pub fn narrate(step: &StepView<'_, Berkeley>) -> Option<Narration> {
         }
         StepCause::Recovery => {
             return Some(Narration::new(
-                format!("{me} recovers, and its clock has kept running."),
+                format!("{me} recovers with its clock still running."),
                 "The algorithm stores nothing on disk, so any round that was in progress is forgotten.",
             ));
         }
@@ -63,8 +63,8 @@ pub fn narrate(step: &StepView<'_, Berkeley>) -> Option<Narration> {
         StepCause::Message { from, message: Message::Set { clock, .. } } => Narration::new(
             format!("{me} receives an ADJUST message and sets its clock to {}.", clock_text(*clock)),
             format!(
-                "That was the average time when {from} sent the message, so {me}’s clock is now behind by an \
-                 amount equal to the message delay."
+                "In this run, {from} sends the average time instead of a relative adjustment, so {me}’s clock ends up \
+                 behind by the message delay."
             ),
         )
         .key("Members adjust")

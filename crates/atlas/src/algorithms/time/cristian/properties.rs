@@ -11,8 +11,8 @@ pub fn all() -> &'static [Property<Cristian>] {
         &[
             Property::always(
                 "reading within its error",
-                "When a client accepts a reply, its estimate is within RTT/2 − d_min of the server’s clock, plus \
-                 2ρ·RTT for drift.",
+                "When a client accepts a reply, its estimate differs from the server’s clock by at most RTT/2 − d_min, \
+                 plus 2ρ·RTT for drift.",
                 within_error,
             )
             .with_label("error stays within its bound"),

@@ -17,7 +17,7 @@ pub fn narrate(step: &StepView<'_, Cristian>) -> Option<Narration> {
              any one message takes.",
         ),
         StepCause::Recovery => Narration::new(
-            format!("{me} recovers, and its clock has kept running."),
+            format!("{me} recovers with its clock still running."),
             "The algorithm stores nothing on disk, so any exchange that was in progress is forgotten.",
         ),
         StepCause::Request(_) if step.ignore_reason().is_some() => {
@@ -52,8 +52,8 @@ pub fn narrate(step: &StepView<'_, Cristian>) -> Option<Narration> {
             let Message::TimeResp { time, .. } = step.sent().next()?.1 else { return None };
             Narration::new(
                 format!("{me} sends its clock reading, {time}, to {from} in a TIME-RESP message."),
-                "The server’s clock keeps running while the reply is in flight, so this time will be out of date when \
-                 it arrives.",
+                "The server’s clock keeps running while the reply is in flight, so the reading will be out of date \
+                 when it arrives.",
             )
             .phase(REPLY)
         }

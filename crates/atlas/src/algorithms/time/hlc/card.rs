@@ -28,12 +28,12 @@ pub const CARD: Card = Card {
     ],
     pseudocode: &[
         line("", "upon start:  l := 0; c := 0"),
-        line(label::LOCAL, "upon a local event, or before sending m:"),
+        line(label::LOCAL, "upon a local event, or before sending m (pt is the physical clock):"),
         line(label::LOCAL, "    l′ := l;  l := max(l′, pt)"),
-        line(label::LOCAL, "    c := c + 1 if l = l′, else 0"),
-        line(label::SEND, "    send (m, l, c)"),
-        line(label::REJECT, "upon (m, l.m, c.m), l.m > pt + ε:  drop m"),
-        line(label::RECEIVE, "upon (m, l.m, c.m), otherwise:"),
+        line(label::LOCAL, "    if l = l′:  c := c + 1;  else:  c := 0"),
+        line(label::SEND, "    if sending m:  send (m, l, c)"),
+        line(label::REJECT, "upon receiving (m, l.m, c.m) with l.m > pt + ε:  drop m"),
+        line(label::RECEIVE, "upon receiving any other (m, l.m, c.m):"),
         line(label::RECEIVE, "    l′ := l;  l := max(l′, l.m, pt)"),
         line(label::RECEIVE, "    if l = l′ = l.m:  c := max(c, c.m) + 1"),
         line(label::RECEIVE, "    else if l = l′:   c := c + 1"),
@@ -59,7 +59,7 @@ pub const CARD: Card = Card {
     variants: &[
         Variant {
             id: "pt-only",
-            rule: "A timestamp is the highest physical time that the process has seen, plus a logical counter.",
+            rule: "A timestamp consists of the highest physical time that the process has seen and a logical counter.",
             instead: "A timestamp is just the reading of the physical clock.",
             breaks: "causality",
         },

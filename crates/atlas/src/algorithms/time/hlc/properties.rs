@@ -56,11 +56,7 @@ fn causality(view: &Global<'_>) -> Option<Violation> {
 fn not_behind(view: &Global<'_>) -> Option<Violation> {
     let (id, HybridClock { stamp, pt, .. }) = view.touched()?;
     let pt = pt.filter(|pt| stamp.l < *pt)?;
-    violation(
-        id,
-        "l",
-        format!("{id}’s timestamp has a time part of {}, which is behind its physical clock reading of {pt}", stamp.l),
-    )
+    violation(id, "l", format!("{id}’s timestamp, {}, is behind its physical clock, which reads {pt}", stamp.l))
 }
 
 fn close_to_clock(view: &Global<'_>) -> Option<Violation> {
@@ -85,6 +81,6 @@ fn bounded_counter(view: &Global<'_>) -> Option<Violation> {
     violation(
         process,
         "c",
-        format!("{process}’s counter is {count}, which exceeds the number of earlier events with the same time"),
+        format!("{process}’s counter is {count}, which exceeds the number of earlier events with the same time part"),
     )
 }

@@ -74,8 +74,8 @@ fn receive(step: &StepView<'_, HybridClock>, from: ProcessId, theirs: Stamp) -> 
         told(format!("{me} uses only its physical clock, so it ignores the message’s timestamp, {theirs}."))
     } else if new.l == theirs.l && new.l > old.l {
         told(format!(
-            "{me}’s physical clock reads {pt}, so the message carries the highest time that {me} has seen. {me} \
-             adopts that time and sets its counter to one more than the message’s counter."
+            "The message’s time part is higher than {me}’s, and the physical clock ({pt}) hasn’t passed it, so {me} \
+             adopts that time and sets its counter to the message’s counter plus 1."
         ))
         .key(format!("{me} adopts the time"))
     } else if new.l == theirs.l {

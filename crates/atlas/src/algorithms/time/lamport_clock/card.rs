@@ -32,9 +32,9 @@ pub const CARD: Card = Card {
         line("", "upon start:  L := 0"),
         line(label::LOCAL, "upon a local event e:"),
         line(label::LOCAL, "    L := L + d;  C(e) := L"),
-        line(label::SEND, "upon sending m to q, event e:"),
+        line(label::SEND, "upon sending m to q (event e):"),
         line(label::SEND, "    L := L + d;  C(e) := L;  send (m, ts = L) to q"),
-        line(label::RECEIVE, "upon receiving (m, ts) from q, event e:"),
+        line(label::RECEIVE, "upon receiving (m, ts) from q (event e):"),
         line(label::RECEIVE, "    L := L + d"),
         line(label::JUMP, "    if L ≤ ts:  L := ts + 1"),
         line(label::RECEIVE, "    C(e) := L"),
@@ -52,7 +52,12 @@ pub const CARD: Card = Card {
     ],
     parameters: &[
         Parameter::new("first-step", "how much A's clock advances at each event", 1, 1..=1_000),
-        Parameter::new("step-growth", "how much the increment grows from one process to the next", 0, 0..=1_000),
+        Parameter::new(
+            "step-growth",
+            "how much more each process's clock advances per event than the previous process's",
+            0,
+            0..=1_000,
+        ),
     ],
     variants: &[
         Variant {

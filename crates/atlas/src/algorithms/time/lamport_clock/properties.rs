@@ -59,9 +59,6 @@ fn unique_stamps(view: &Global<'_>) -> Option<Violation> {
     let stamp = stamp_value(*latest.stamp, latest.process);
     violation(
         view,
-        format!(
-            "events {} and {} of {} both have the timestamp {stamp}",
-            duplicate.number, latest.number, latest.process
-        ),
+        format!("events {} and {} at {} both have timestamp {stamp}", duplicate.number, latest.number, latest.process),
     )
 }

@@ -21,7 +21,10 @@ pub const CARD: Card = Card {
               drift at a rate of at most ρ. Messages can take any amount of time, but longer delays widen the error \
               bound.",
     roles: &[
-        ("client without the time", "doesn't have matching replies from a majority of the servers yet"),
+        (
+            "client without the time",
+            "has no replies yet, or can't find an offset that most of the responding servers agree on",
+        ),
         ("client with the time", "has found an interval that contains its offset"),
         ("server", "replies with the times at which it received the request and sent the reply"),
     ],
@@ -34,21 +37,21 @@ pub const CARD: Card = Card {
         line(label::POLL, "client, every period or on request:"),
         line(label::POLL, "    T1 := clock; send NTP(T1) to every server"),
         line(label::QUESTION, "server, upon NTP(T1) from q:  T2 := clock"),
-        line(label::ANSWER, "    when it is ready:  T3 := clock; send NTP-R(T1, T2, T3) to q"),
+        line(label::ANSWER, "    when the reply is ready:  T3 := clock; send NTP-R(T1, T2, T3) to q"),
         line(label::DISCARD, "client, upon NTP-R that matches no pending request:  drop it"),
         line(label::SAMPLE, "client, upon NTP-R(T1, T2, T3) from s:  T4 := clock"),
         line(label::SAMPLE, "    θ := ((T2 − T1) + (T3 − T4)) / 2"),
         line(label::SAMPLE, "    δ := (T4 − T1) − (T3 − T2)"),
-        line(label::SAMPLE, "    keep (θ, δ) among the last 8 samples from s"),
+        line(label::SAMPLE, "    add (θ, δ) to the samples from s, keeping only the last 8"),
         line(label::SELECT, "    for each server:  take the sample with the smallest δ"),
-        line(label::SELECT, "        its interval:  θ ± (δ/2 + 2ρ · its age)"),
-        line(label::SELECT, "    offset := from the lowest to the highest point"),
+        line(label::SELECT, "        the server's interval := θ ± (δ/2 + 2ρ · age of the sample)"),
+        line(label::SELECT, "    offset := the range from the lowest to the highest point"),
         line(label::SELECT, "        that lies in a majority of the intervals"),
         line(label::NO_MAJORITY, "    if there is no such point:  the offset is unknown"),
     ],
     simplified: &[
-        "The client only computes the offset. Real NTP uses the offset to slew the clock by at most 500 parts per \
-         million, and steps the clock if it stays more than 128 ms off.",
+        "The client only computes the offset. Real NTP uses the offset to slew (gradually adjust) the clock by at most \
+         500 parts per million, and steps the clock if the offset stays above 128 ms.",
         "The RFC selects the largest group of servers that agree and then discards outliers by jitter. Orrery uses the \
          interval that spans every offset on which a majority of the servers agree. This interval contains the true \
          time whenever a majority of the servers are correct.",
@@ -57,7 +60,12 @@ pub const CARD: Card = Card {
         "Every server is at stratum 1, so servers don't query one another. The polling interval is fixed.",
     ],
     parameters: &[
-        Parameter::new("period", "time between polls, in ms (0: only on request)", 1_000, 0..=1_000_000),
+        Parameter::new(
+            "period",
+            "time between polls, in ms (0 means that you start each poll manually)",
+            1_000,
+            0..=1_000_000,
+        ),
         Parameter::new("turnaround", "how long a server takes to reply, in ms", 1, 0..=10_000),
         Parameter::new("drift-bound", "ρ, the maximum drift rate of a clock, in parts per million", 100, 0..=500_000),
     ],

@@ -14,8 +14,8 @@ pub fn all() -> &'static [Property<NtpOffset>] {
         &[
             Property::always(
                 "offset within half the delay",
-                "When a sample is taken, the true offset is within half the round-trip delay δ of the estimate θ, plus \
-                 the clocks’ drift during the exchange.",
+                "When a sample is taken, the estimate θ differs from the true offset by at most half the round-trip \
+                 delay δ, plus the clocks’ drift during the exchange.",
                 within_half_the_delay,
             )
             .with_label("error is at most half the delay"),
@@ -94,8 +94,8 @@ fn time_is_found(view: &Global<'_>) -> LivenessProgress {
             LivenessProgress::Blocked("there is no offset that a majority of the servers agree on".to_owned())
         }
         Some(_) if view.options().period == 0 && view.is_over() => LivenessProgress::Blocked(
-            "too few servers have replied or they disagree, and periodic polling is turned off".to_owned(),
+            "too few servers have sent replies that agree, and periodic polling is turned off".to_owned(),
         ),
-        Some(_) => LivenessProgress::NotYet("too few servers have replied, or they disagree".to_owned()),
+        Some(_) => LivenessProgress::NotYet("too few servers have sent replies that agree".to_owned()),
     }
 }

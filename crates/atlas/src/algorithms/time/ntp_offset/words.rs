@@ -17,7 +17,7 @@ pub fn narrate(step: &StepView<'_, NtpOffset>) -> Option<Narration> {
             "The client wants to know its clock’s offset. The servers are one level (stratum) closer to a reference clock, but some of them may be wrong.",
         ),
         (StepCause::Recovery, _) => Narration::new(
-            format!("{me} recovers, and its clock has kept running."),
+            format!("{me} recovers with its clock still running."),
             "The algorithm stores nothing on disk, so any samples or pending requests are lost.",
         ),
         (_, Some((_, Message::Ntp { t1 }))) => Narration::new(
@@ -29,8 +29,8 @@ pub fn narrate(step: &StepView<'_, NtpOffset>) -> Option<Narration> {
         (_, Some((to, Message::NtpReply { t2, t3, .. }))) => Narration::new(
             format!("{me} sends its reply (NTP-R) to {to} at time T3 = {t3}."),
             format!(
-                "The reply carries T1, the arrival time T2 = {t2}, and T3, so {to} can subtract the time that {me} spent on the \
-                 request."
+                "The reply carries T1, T2 = {t2} (the arrival time), and T3, so {to} can subtract the time that {me} \
+                 spent on the request."
             ),
         )
         .caption("T3"),
@@ -70,10 +70,10 @@ fn sample(step: &StepView<'_, NtpOffset>, from: ProcessId) -> Option<Narration> 
     let Some(selected) = after.offset else {
         return Some(
             told(
-                format!("{from}’s reply gives an offset of {measured}, which leaves {me} without a majority."),
+                format!("{from}’s reply gives an offset of {measured}, but {me} can’t find a majority that agrees."),
                 format!(
-                    "{me} can’t tell which servers to trust, because it needs a majority of the replies to have \
-                 overlapping error intervals."
+                    "{me} can’t tell which servers to trust unless a majority of the replies have overlapping error \
+                     intervals."
                 ),
             )
             .key("No majority"),
@@ -94,10 +94,10 @@ fn sample(step: &StepView<'_, NtpOffset>, from: ProcessId) -> Option<Narration> 
         .key("Average is off")
     } else if lowest_delay < delay {
         told(
-            format!("{from}’s reply gives an offset of {measured}, but an earlier, faster one is more reliable."),
+            format!("{from}’s reply gives an offset of {measured}, but an earlier reply is more reliable."),
             format!(
-                "This sample can be off by δ/2 = {}, so it is less reliable than an earlier sample from \
-                 {from}, which had a delay of {}. {me} estimates its offset as {result}.",
+                "This sample can be off by up to δ/2 = {}. An earlier sample from {from} is more reliable because its \
+                 delay δ was only {}. {me} estimates its offset as {result}.",
                 Time(delay / 2),
                 Time(lowest_delay)
             ),
@@ -110,8 +110,8 @@ fn sample(step: &StepView<'_, NtpOffset>, from: ProcessId) -> Option<Narration> 
         told(
             format!("{me} estimates from {from}’s reply that the offset between their clocks is {measured}."),
             format!(
-                "The offset θ is the average of T2 − T1 = {} and T3 − T4 = {}. It is accurate to within half of the \
-                 delay, δ = (T4 − T1) − (T3 − T2) = {}.",
+                "The offset θ is the average of T2 − T1 = {} and T3 − T4 = {}. It is accurate to within half the delay \
+                 δ, where δ = (T4 − T1) − (T3 − T2) = {}.",
                 signed_text(lead_micros(*t2, *t1)),
                 signed_text(lead_micros(*t3, t4)),
                 Time(delay)
@@ -122,8 +122,8 @@ fn sample(step: &StepView<'_, NtpOffset>, from: ProcessId) -> Option<Narration> 
         told(
             format!("{from}’s reply gives an offset of {measured}, which is consistent with {me}’s estimate."),
             format!(
-                "Within its error bound (half the delay), {from} agrees with the range of offsets that \
-                 {me} selects. The estimated offset is now {result}."
+                "{from}’s error interval (the offset ± half the delay) overlaps the range of offsets that {me} has \
+                 selected. The estimated offset is now {result}."
             ),
         )
         .key("Servers agree")
@@ -131,9 +131,8 @@ fn sample(step: &StepView<'_, NtpOffset>, from: ProcessId) -> Option<Narration> 
         told(
             format!("{from}’s reply gives an offset of {measured}, so {from} appears to have the wrong time."),
             format!(
-                "This server’s error interval, θ ± δ/2, doesn’t overlap the one that {me} selects, so \
-                 {from} appears to be a falseticker (a server with the wrong time). The estimated offset \
-                 is {result}."
+                "This server’s error interval, θ ± δ/2, doesn’t overlap the range that {me} has selected, so {from} \
+                 appears to be a falseticker (a server with the wrong time). The estimated offset is {result}."
             ),
         )
         .key(format!("{from} disagrees"))

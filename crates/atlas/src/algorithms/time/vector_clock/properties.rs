@@ -52,7 +52,8 @@ fn exactly_happened_before(view: &Global<'_>) -> Option<Violation> {
     let find_greater = || history.last_of_others().find(|other| latest.stamp.happened_before(other.stamp));
     let StampedEvent { process, number, stamp } = history.first_concurrent().find(is_smaller).or_else(find_greater)?;
     let sentence = format!(
-        "{process}’s event {number} and {}’s event {} are concurrent, but {stamp} and {} are ordered",
+        "{process}’s event {number} and {}’s event {} are concurrent, but their timestamps, {stamp} and {}, are \
+         ordered",
         latest.process, latest.number, latest.stamp
     );
     violation(latest.process, sentence)

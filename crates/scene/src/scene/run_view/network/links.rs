@@ -68,8 +68,8 @@ impl Network<'_> {
             }
             let state = match cuts {
                 (true, true) => " is cut".to_owned(),
-                (true, false) => format!(" is cut from {one} to {other}"),
-                (false, true) => format!(" is cut from {other} to {one}"),
+                (true, false) => format!(" is cut in one direction, from {one} to {other}"),
+                (false, true) => format!(" is cut in one direction, from {other} to {one}"),
                 _ if change.is_empty() => String::new(),
                 _ => format!(": {change}"),
             };

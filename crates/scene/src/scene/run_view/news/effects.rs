@@ -55,8 +55,8 @@ pub(super) fn obstacle(world: &World, process: ProcessId, reading: &Reading) -> 
     let (headline, reason) = match needed < total {
         true => (
             match reached {
-                0 => format!("{process} can’t {action}, because it reaches none of the {total} {noun}."),
-                _ => format!("{process} can’t {action}, because it reaches only {reached} of {total} {noun}."),
+                0 => format!("{process} can’t {action}, because it can’t reach any of the {total} {noun}."),
+                _ => format!("{process} can’t {action}, because it can reach only {reached} of {total} {noun}."),
             },
             format!("It needs {needed} of them, but {cause}."),
         ),
@@ -161,14 +161,14 @@ pub(super) fn with_lost_memory(step: &ReadStep<'_>, mut news: News) -> News {
     // Recovery may change a stored value, such as a count of restarts, but that isn't a loss.
     changed.retain(|(heading, _)| !step.after.is_some_and(|new| is_on_disk(world, new, heading)));
     let has_disk = world.algorithm().uses_storage(process);
-    let what = if has_disk { "what wasn’t on disk" } else { "its state" };
+    let what = if has_disk { "its in-memory state" } else { "its state" };
     let lost = changed.iter().filter(|(name, cell)| !name.is_empty() && *cell != StateCell::Blank);
     let with_value = lost.clone().filter_map(|(name, cell)| match cell {
         StateCell::Value(item) => Some(format!("{name} = {}", item.value)),
         _ => None,
     });
     let examples = with_value.chain(lost.map(|(name, _)| format!("“{name}”")));
-    let mut headlines = examples.map(|example| format!("{process} restarts and has lost {what}, including {example}."));
+    let mut headlines = examples.map(|example| format!("{process} restarts after losing {what}, including {example}."));
     news.headline = headlines.find(|headline| fits(headline)).unwrap_or_else(|| match has_disk {
         true => format!("{process} restarts with the data on its disk."),
         false => format!("{process} restarts with no memory of what happened before its crash."),
@@ -204,7 +204,7 @@ pub(super) fn forgotten(step: &ReadStep<'_>) -> Option<News> {
         0 => step.narration.reason.clone(),
         _ => format!("Everything on its old disk is lost, including {}.", listed(&values.collect::<Vec<_>>())),
     };
-    let headline = format!("{process} restarts with an empty disk and has forgotten {what}.");
+    let headline = format!("{process} restarts with an empty disk, having forgotten {what}.");
     let headline = if fits(&headline) { headline } else { step.narration.headline.clone() };
     Some(News::new(headline, reason, Weight::Loss))
 }
@@ -239,7 +239,7 @@ pub(super) fn overwritten(step: &ReadStep<'_>, is_deposed: bool) -> Option<News>
     let process = row.process;
     let headline = match is_deposed && row.role != RoleStyle::Leader {
         true if row.has(flags::ROLE) => format!("{process} steps down, and {what} overwritten."),
-        true => format!("{process} has stepped down, and {what} overwritten."),
+        true => format!("Now that {process} has stepped down, {what} overwritten."),
         false => format!("In {process}’s log, {what} overwritten."),
     };
     step.news(headline, Weight::Loss)

@@ -28,7 +28,7 @@ pub fn describe_picture(data: &PictureData) -> String {
                 format!("The curve “{series}” reaches {} at {}", decimal(*y, data.y_unit), along(*x))
             }
             Place::Mark(x) => format!("At {}", along(*x)),
-            Place::Level(y) => format!("At a height of {}", decimal(*y, data.y_unit)),
+            Place::Level(y) => format!("Horizontal line at {}", decimal(*y, data.y_unit)),
         };
         text += &format!(" {place}");
         if !part.text.is_empty() {
