@@ -27,7 +27,7 @@ pub fn crash_the_leader() -> Printed {
 
     let leader = loop {
         if !run.record() {
-            return Err("the run is over, and no process leads".into());
+            return Err("the run ended without a leader".into());
         }
         let world = run.head();
         if let Some(leader) = ProcessId::all(3).find(|process| world.style(*process) == RoleStyle::Leader) {
@@ -65,7 +65,7 @@ pub fn search() -> Printed {
     while !search.run_for(10_000) {}
     Ok(match search.answer(0) {
         PropertyResult::Found(finding) => {
-            // Its steps as a run, which can be told and drawn.
+            // Replay the counterexample to narrate or draw it.
             let acts = finding.schedule.acts().into_iter();
             let decisions = acts.map(|(after, action)| Decision { after: from + after, action }).collect();
             let mut run = Recording::new(raft.algorithm(&plan), plan, decisions);

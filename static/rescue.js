@@ -5,7 +5,7 @@
 "use strict";
 
 globalThis.orreryRescue = (() => {
-  const BUG = ["The simulator hit a bug.", "Your run isn't lost. You can go back to its last good step. Please send us this report:"];
+  const BUG = ["The simulator hit a bug.", "Your run isn't lost. You can go back to the last good step. Please send us this report:"];
   const FULL = [
     "The simulator has stopped.",
     "It probably ran out of memory because the run is too large for this browser. This report has the details:",

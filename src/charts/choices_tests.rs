@@ -112,7 +112,7 @@ fn a_counter_has_a_bar_for_each_process() {
     assert!(description(&viewer, 0).contains(", Layer 1 3, Layer 2 9, Layer 3 27."), "{}", description(&viewer, 0));
     assert!(description(&viewer, 1).contains(", Layer 1 1, Layer 2 1, Layer 3 3."));
     assert!(
-        ["Calls per request, by calling layer", "Layer 3", "27"]
+        ["Calls that each layer makes per request", "Layer 3", "27"]
             .iter()
             .all(|it| texts(&picture(&viewer, 0)).contains(it))
     );
@@ -192,7 +192,7 @@ fn each_client_has_a_row_of_ticks_and_the_headline_counts_the_writes() {
     assert!(
         ["Writes by process", "Client 1", "Client 8"].iter().all(|text| texts(&picture(&viewer, 0)).contains(text))
     );
-    assert!(words::heading(&viewer).headline.ends_with(" of the run had 36 writes and 8 successful updates."));
+    assert!(words::heading(&viewer).headline.ends_with(", the run had 36 writes and 8 successful updates."));
 }
 
 #[test]
@@ -201,8 +201,8 @@ fn an_error_in_the_section_names_its_line_and_leaves_the_other_lines_in_force() 
         ("plot speed", "unknown measure “speed”"),
         ("draw queue", "unknown chart statement “draw”; expected one of: plot, bars,"),
         ("bars queue", "expected a counter or a latency"),
-        ("bars goodput per response", "can't read “response”; expected a counter"),
-        ("down from failed", "expected “down from crashes to restarts”"),
+        ("bars goodput per response", "“response” isn't valid here; expected a counter"),
+        ("down from failed", "expected a line such as “down from crashes to restarts”"),
         ("unit load", "expected a unit in quotes"),
         ("unit load \"per second", "expected a closing quotation mark"),
         (
@@ -213,7 +213,7 @@ fn an_error_in_the_section_names_its_line_and_leaves_the_other_lines_in_force() 
         ("unit response \"hours\"", "a measure that doesn't have a unit yet"),
         ("label deadline \"a deadline\"", "unknown rule “deadline”; expected one of: deadlines"),
         ("label deadlines", "expected one name in quotes"),
-        ("load first_attempts", "expected “load attempts including retries”"),
+        ("load first_attempts", "expected a line such as “load attempts including retries”"),
         ("sweep response against load = 10, 20 from later", "expected a time such as 30 s"),
         ("cost queue", "expected a counter"),
         ("names retries \"never\"", "expected a name for each value from 0 to 3, but this line has 1"),

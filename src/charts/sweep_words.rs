@@ -69,6 +69,6 @@ fn method(viewer: &Viewer) -> String {
         Some((first, last)) if first == last => {
             period + "Each point is one run. Select one to see its numbers and open it."
         }
-        _ => period + "Each point represents several runs. Select one to see its numbers and open its median run.",
+        _ => period + "Each point represents several runs. Select a point to see its numbers and open its median run.",
     }
 }

@@ -55,7 +55,7 @@ fn the_storm_goes_on_after_the_pause_until_a_rule_cures_it() {
     let results = viewer.results().expect("the run has been played");
     let (gauge, run) = (results.queue.as_ref().expect("it has a queue"), &results.runs[0].1);
     let queue = gauge.at(run, viewer.now())[0].clone();
-    assert!(detail.ends_with(&format!("Now goodput is at 0 per second and the queue holds {}.", queue.length)));
+    assert!(detail.ends_with(&format!("Now goodput is at 0 per second and the queue length is {}.", queue.length)));
     let timed_out = queue.kinds.iter().take_while(|kind| *kind == "timed out").count() as u64;
     assert!(queue.kinds.len() as u64 == queue.length && (queue.length / 2..queue.length).contains(&timed_out));
     let picture = gauge.picture(run, &viewer.choices, viewer.now(), 480.0);
@@ -201,7 +201,7 @@ fn a_gauge_has_lanes_for_a_few_processes_and_a_sum_for_many() {
     let cases = [
         (set("processes", 5), "Open by process", "Client 4"),
         (set("processes", 9), "Open by process", "Client 8"),
-        (set("processes", 101), "Open, sum of 100 processes", "Queue length"),
+        (set("processes", 101), "Open, total across 100 processes", "Queue length"),
         (ChartMessage::SetSplit(Split::ByProcess), "Open by process", "Client 1"),
     ];
     for (message, title, label) in cases {

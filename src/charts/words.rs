@@ -301,8 +301,8 @@ fn compared(viewer: &Viewer, results: &Results) -> Option<Heading> {
         }
         PlanChange::Setting(..) => None,
     };
-    let reason =
-        reason.filter(|reason| !reason.is_empty()).map_or(String::new(), |reason| format!("The rule is “{reason}.” "));
+    let reason = reason.filter(|reason| !reason.is_empty());
+    let reason = reason.map_or(String::new(), |reason| format!("The runs differ in one rule: “{reason}.” "));
     let clause = |side: usize| recovery_clause(viewer, results, side);
     let contrast = clause(0).map_or(String::new(), |clause| format!("{first_name}, {clause}. "));
     let outcome = clause(1).or_else(|| difference(viewer, runs, until))?;

@@ -164,7 +164,7 @@ fn a_small_scenario_has_its_exact_capacity_and_no_load_of_zero() {
 #[test]
 fn the_comparison_of_hedging_states_its_cost() {
     let viewer = opened(own_copy("hedged-requests", "One of four shards is slow"), []);
-    assert!(headline(&viewer).ends_with("of the run had 1 slow request among 1 finished request."));
+    assert!(headline(&viewer).ends_with(", the run had 1 slow request out of 1 finished request."));
     let viewer = after(viewer, [compare("hedging")]);
     assert_eq!(headline(&viewer), "With hedging, there are 0 slow requests instead of 1. That takes 25% more calls.");
     let phrases = |side| counted(&viewer, side).iter().map(Total::phrase).collect::<Vec<_>>();

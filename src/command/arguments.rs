@@ -153,12 +153,14 @@ pub struct PlanArguments {
     /// Read additional files from the same run, such as one log per process. Pass a folder to read every log in it.
     #[arg(value_name = "more files", value_hint = ValueHint::FilePath, help_heading = None::<&'static str>)]
     pub files: Vec<String>,
-    /// Read FIELD (process, event, time, sends, receives, or clock) from this key in a JSON log. Use dots for nested
-    /// keys, as in process=event.node. May be repeated. By default, Orrery detects the keys separately for each file.
+    /// Read FIELD (process, event, time, sends, receives, or clock) from the key NAME in a JSON log. Use dots for
+    /// nested keys, as in process=event.node. May be repeated. By default, Orrery detects the keys separately for each
+    /// file.
     #[arg(long = "field", value_name = "FIELD=NAME", value_parser = values::parse_field)]
     pub fields: Vec<(usize, String)>,
     /// Select a scenario, which is a predefined run. If you omit this option, a built-in algorithm runs without any
-    /// requests. In a program, up to two processes receive the first declared request at 1 ms.
+    /// requests, but a program gets default requests: the first request that it declares is sent to up to two processes
+    /// at 1 ms.
     #[arg(long, value_name = "ID", value_parser = WithCompletions(values::scenario_ids), hide_possible_values = true)]
     pub scenario: Option<String>,
     /// Set the number of processes (default: taken from the scenario, file, or algorithm).
@@ -168,8 +170,8 @@ pub struct PlanArguments {
     #[arg(long = "variant", value_name = "V", value_parser = WithCompletions(values::variant_ids), hide_possible_values = true)]
     pub variants: Vec<String>,
     /// Set an algorithm parameter. May be repeated. The sweep and render commands can compare several values of a
-    /// parameter, or several process counts (NAME is “processes”). To compare values, give a range (10..90), a range
-    /// with a step (10..90:20), or a list (1,5,9).
+    /// parameter, or several process counts if you use “processes” as the NAME. To compare values, give a range
+    /// (10..90), a range with a step (10..90:20), or a list (1,5,9).
     #[arg(long = "set", value_name = "NAME=VALUE", value_parser = values::parse_setting)]
     pub settings: Vec<Setting>,
     /// Add a fault or request to the run, such as “300ms crash A” or “1s write x=7 at E”, or pass a file with one entry
@@ -217,7 +219,7 @@ pub struct RunArguments {
     #[command(flatten)]
     pub plan: PlanArguments,
     /// Set the random seed (default: taken from the scenario or file).
-    #[arg(long, value_name = "S", value_parser = number_parser::<u64>("a 64-bit integer"))]
+    #[arg(long, value_name = "S", value_parser = number_parser::<u64>("an unsigned 64-bit integer"))]
     pub seed: Option<u64>,
     /// Select a network preset, which determines message delays and losses (default: taken from the scenario or
     /// file).
@@ -288,15 +290,15 @@ pub struct RenderArguments {
 /// Print the share link for an algorithm or a file, or convert a share link to a file.
 #[derive(Debug, clap::Args)]
 pub struct LinkArguments {
-    /// Make the link open at this event. By default, it opens at the same event as the scenario or file. If that
-    /// doesn't specify an event, the link opens at the first violation or, failing that, at the last script entry.
+    /// Make the link open at this event. By default, it opens at the same event as the scenario or file. If no event is
+    /// saved there, the link opens at the first violation, or at the last script entry if nothing is violated.
     #[arg(long, value_name = "N", value_parser = number_parser::<u32>(EXPECTED_EVENT))]
     pub at: Option<u32>,
     /// Use this base URL for the link. It should be the address where you host Orrery.
     #[arg(long, value_name = "URL", value_hint = ValueHint::Url)]
     pub page: Option<String>,
     /// Set the random seed (default: taken from the scenario or file).
-    #[arg(long, value_name = "S", value_parser = number_parser::<u64>("a 64-bit integer"))]
+    #[arg(long, value_name = "S", value_parser = number_parser::<u64>("an unsigned 64-bit integer"))]
     pub seed: Option<u64>,
     /// Select a network preset, which determines message delays and losses (default: taken from the scenario or
     /// file).
@@ -415,7 +417,7 @@ pub struct CheckArguments {
     /// allows as many faults as the script contains.
     #[arg(long, value_name = "NAME=N,…", value_parser = values::parse_budget)]
     pub budget: Option<Budget>,
-    /// Search with links that are ordered, unordered, or duplicating, or select a network preset as with “run”
+    /// Use ordered, unordered, or duplicating links in the search, or select a network preset as you would for “run”
     /// (default: the links that the algorithm assumes).
     #[arg(long, value_name = "KIND", value_parser = WithCompletions(values::network_ids))]
     pub network: Option<String>,
@@ -460,7 +462,7 @@ pub struct CheckArguments {
     #[command(flatten)]
     pub plan: PlanArguments,
     /// Set the random seed (default: taken from the scenario or file).
-    #[arg(long, value_name = "S", value_parser = number_parser::<u64>("a 64-bit integer"))]
+    #[arg(long, value_name = "S", value_parser = number_parser::<u64>("an unsigned 64-bit integer"))]
     pub seed: Option<u64>,
 }
 
@@ -503,8 +505,8 @@ pub struct HistoryArguments {
     /// Set the type of object that the operations act on (default: the model named in the file).
     #[arg(long, value_parser = one_of(SequentialSpec::ALL.map(|model| (model.name(), model))))]
     pub model: Option<SequentialSpec>,
-    /// Set the input format. Use jepsen for jepsen.log or history.txt, and porcupine for Porcupine's key-value format
-    /// (default: detected automatically).
+    /// Set the input format (default: detected automatically). Use jepsen for jepsen.log or history.txt, and porcupine
+    /// for Porcupine's key-value format.
     #[arg(long, value_parser = one_of(HistoryFormat::ALL.map(|format| (format.name(), format))))]
     pub format: Option<HistoryFormat>,
     /// Set the initial value of a register, key-value store, or counter.
@@ -521,7 +523,7 @@ pub struct HistoryArguments {
     /// Set the color theme.
     #[arg(long, value_parser = one_of(Theme::ALL.map(|theme| (theme.name(), theme))), default_value = "light")]
     pub theme: Theme,
-    /// Give up after this much time (default: after 50 million steps).
+    /// Give up after this much time. By default, the search gives up after 50 million steps instead.
     #[arg(long, value_name = "T", value_parser = values::parse_seconds)]
     pub seconds: Option<u64>,
     /// Print the result as one JSON object.

@@ -137,7 +137,7 @@ fn write_scope(world: &World, out: &mut impl Write) -> Result<(), CommandError> 
     let gaps: Vec<&str> = gaps.into_iter().filter_map(|(applies, gap)| applies.then_some(gap)).collect();
     writeln!(
         out,
-        "not explored {}; without search options, the check tries everything that the assumptions allow",
+        "unexplored   {}; without search options, the check tries everything that the assumptions allow",
         gaps.join(", ")
     )?;
     Ok(())

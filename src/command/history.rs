@@ -225,7 +225,7 @@ fn write_report(report: &Report<'_>, history: &History, path: &str, out: &mut im
     let Report { verdict, operations, steps, model, consistency, processes, .. } = report;
     let operations = counted(*operations, "operation", "operations");
     let processes = counted(*processes, "process", "processes");
-    writeln!(out, "{}: {operations} by {processes} on a {model}", escape_controls(path))?;
+    writeln!(out, "{}: {operations} by {processes} (model: {model})", escape_controls(path))?;
     if history.skipped > 0 {
         writeln!(out, "skipped      {}", left_out(history.skipped))?;
         writeln!(out, "             on {}", describe_lines(&report.left_out))?;

@@ -63,7 +63,7 @@ pub fn sweep_from_each(
     if !options.json {
         let conclusion = match curve.lateness() {
             Lateness::Always => "every run ends in this violation".to_owned(),
-            Lateness::FromStart => "the violation was likely from the start, so check the algorithm's rules".to_owned(),
+            Lateness::FromStart => "the violation was likely all along, so check the algorithm's rules".to_owned(),
             Lateness::Never { max_violations } => {
                 format!("the violation was never likely: it happened in at most {max_violations} of {runs} runs")
             }

@@ -22,7 +22,8 @@ const CONVENTIONS: &str = "Timestamp conventions";
 /// Generate a printable sheet of exam problems and its answer key.
 #[derive(Debug, Args)]
 pub struct PracticeArguments {
-    /// Choose the types of problems to generate (up to 20 problems). Repeat a type to get several of that type.
+    /// Choose the types of problems to generate (up to 20 problems). To get several problems of one type, list it
+    /// more than once.
     #[arg(value_name = "type", required = true)]
     #[arg(value_parser = PossibleValuesParser::new(KINDS.iter().map(|kind| kind.id)))]
     kinds: Vec<String>,
@@ -36,7 +37,7 @@ pub struct PracticeArguments {
     /// Make a different version of the sheet for each student ID listed in this file (one ID per line).
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
     students: Option<String>,
-    /// Write the answer key to this HTML file (default: on separate pages after the sheets).
+    /// Write the answer key to this HTML file (default: add it after the sheets, on separate pages).
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
     solutions: Option<String>,
     /// Write the sheets to this HTML file (default: standard output).
@@ -104,7 +105,7 @@ fn check_paths(options: &PracticeArguments) -> Result<(), CommandError> {
         let path = absolute(path).ok();
         if taken.contains(&path) {
             return Err(invalid(
-                "-o names the same file; omit --solutions to put the sheets and the answer key in one file",
+                "this is the same file as -o; omit --solutions to put the sheets and the answer key in one file",
             ));
         }
         taken.push(path);

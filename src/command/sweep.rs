@@ -359,7 +359,7 @@ fn write_summary(
     write_histogram("events", totals.events.distribution(), format_number, out)?;
     write_histogram("time to the first decision", totals.decided.distribution(), format_time, out)?;
     for (info, reached) in properties.iter().zip(&totals.reached) {
-        write_histogram(&format!("time until satisfied: {}", info.name), reached.distribution(), format_time, out)?;
+        write_histogram(&format!("time to satisfy “{}”", info.name), reached.distribution(), format_time, out)?;
     }
     Ok(())
 }

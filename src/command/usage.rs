@@ -109,7 +109,7 @@ pub fn explain(error: &clap::Error, args: &[String]) -> CommandError {
         }
         ErrorKind::InvalidValue => CommandError::InvalidValue {
             option,
-            reason: format!("“{given}” is not {}", join_with_or(valid_values)),
+            reason: format!("invalid value “{given}”; expected one of: {}", valid_values.join(", ")),
         },
         ErrorKind::MissingRequiredArgument if option == "--open" => {
             CommandError::Usage("--port can only be used with --open".to_owned())
@@ -152,14 +152,6 @@ fn expected_subject(command: &str) -> &'static str {
 
 fn suggestion(similar: &str) -> String {
     if similar.is_empty() { String::new() } else { format!(" (did you mean {similar}?)") }
-}
-
-/// `a, b or c`
-fn join_with_or(names: &[String]) -> String {
-    match names {
-        [first @ .., last] if !first.is_empty() => format!("{} or {last}", first.join(", ")),
-        _ => names.concat(),
-    }
 }
 
 #[cfg(test)]

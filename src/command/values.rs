@@ -63,7 +63,7 @@ pub const BLANKS: [(&str, Blanks); 4] =
 /// Error in a value: the end of a sentence that begins with the option.
 #[derive(Debug, Error)]
 pub enum ValueError {
-    #[error("“{given}” is not {wanted}")]
+    #[error("invalid value “{given}”; expected {wanted}")]
     Malformed { given: String, wanted: &'static str },
     #[error("the range from {first} to {last} is empty; put the smaller number first")]
     EmptySeedRange { first: u64, last: u64 },
@@ -207,9 +207,7 @@ pub fn parse_field(given: &str) -> Result<(usize, String), ValueError> {
         let (field, name) = given.split_once('=').filter(|(_, name)| !name.trim().is_empty())?;
         Some((FieldNames::ALL.iter().position(|known| *known == field.trim())?, name.trim().to_owned()))
     };
-    read().ok_or_else(|| {
-        malformed(given, "process, event, time, sends, receives, or clock, followed by “=” and a key from the log")
-    })
+    read().ok_or_else(|| malformed(given, "FIELD=NAME, where FIELD is process, event, time, sends, receives, or clock"))
 }
 
 /// `A..B` or `A-B`, both included; `B` alone from 1 on.
@@ -218,7 +216,7 @@ pub fn parse_seeds(given: &str) -> Result<(u64, u64), ValueError> {
         let (first, last) = given.split_once("..").or_else(|| given.split_once('-')).unwrap_or(("1", given));
         Some((first.parse().ok()?, last.parse().ok()?))
     };
-    let (first, last): (u64, u64) = read().ok_or_else(|| malformed(given, "two 64-bit integers separated by “..”"))?;
+    let (first, last): (u64, u64) = read().ok_or_else(|| malformed(given, "a range of seeds, such as 1..200"))?;
     if last < first {
         return Err(ValueError::EmptySeedRange { first, last });
     }

@@ -296,10 +296,10 @@ impl Document {
             check_id("origin", id)?;
         }
         for name in self.plan.parameters.keys() {
-            check_text_line("plan, parameters", name, MAX_NAME)?;
+            check_text_line("plan.parameters", name, MAX_NAME)?;
         }
         for id in &self.plan.variants {
-            check_text_line("plan, variants", id, MAX_NAME)?;
+            check_text_line("plan.variants", id, MAX_NAME)?;
         }
         let scripts = || self.branches.iter().filter_map(|branch| branch.script.as_ref());
         let given = self.plan.script.len() + scripts().map(Vec::len).sum::<usize>();
@@ -376,7 +376,7 @@ impl Document {
             return Err(DocumentError::LargeZoom { given });
         }
         check_event_number(*event, || "view".to_owned())?;
-        let ids = [("view, axis", axis), ("view, lens", lens), ("view, stamps", stamps), ("view, layout", layout)];
+        let ids = [("view.axis", axis), ("view.lens", lens), ("view.stamps", stamps), ("view.layout", layout)];
         for (location, text) in ids {
             if let Some(text) = text {
                 check_id(location, text)?;

@@ -16,7 +16,7 @@ use crate::trace::MAX_BRANCHES;
 pub enum DocumentError {
     #[error("this isn't an Orrery link or file; a link contains “#s=”, and a file starts with “{{”")]
     Unknown,
-    #[error("the {what} is too long: it has {given} characters, but the limit is {limit}; {instead}")]
+    #[error("the {what} is too long: it has {given} {}, but the limit is {limit}; {instead}", size_unit(what))]
     TooLong { what: &'static str, given: usize, limit: usize, instead: &'static str },
     #[error("the recorded run exceeds the {} KB limit for links; share it as a file instead", limit >> 10)]
     LongRecord { limit: usize },
@@ -33,7 +33,7 @@ pub enum DocumentError {
     NoVersion,
     #[error("the {what} is invalid: {problem}")]
     Json { what: &'static str, problem: String },
-    #[error("the link is incomplete because it doesn't specify a scenario or {what}; create a new link")]
+    #[error("the link is incomplete because it doesn't specify {what}; create a new link")]
     Incomplete { what: &'static str },
     #[error("the program has an error: {first}{}", more_mistakes_suffix(*more))]
     Program { first: String, more: usize },
@@ -45,7 +45,7 @@ pub enum DocumentError {
     UnknownScenario { algorithm: &'static str, id: String },
     #[error("plan: {0}")]
     Plan(#[from] PlanError),
-    #[error("plan, script: there are {given} entries, but the limit is {MAX_SCRIPT_ENTRIES}")]
+    #[error("plan.script: there are {given} entries, but the limit is {MAX_SCRIPT_ENTRIES}")]
     LongScript { given: usize },
     #[error("{place}: too long ({given} characters; the limit is {limit})")]
     LongText { place: String, given: usize, limit: usize },
@@ -73,18 +73,18 @@ pub enum DocumentError {
     Order { branch: usize, decision: usize, after: u32 },
     #[error("branch {branch}, decision {decision}: the group lists {given} processes, which is more than the run has")]
     LargeGroup { branch: usize, decision: usize, given: usize },
-    #[error("plan, script, entry {entry}: the group lists {given} processes, which is more than the run has")]
+    #[error("plan.script, entry {entry}: the group lists {given} processes, which is more than the run has")]
     LargeGroupInScript { entry: usize, given: usize },
     #[error(
-        "view, moved, entry {entry}: expected valid process numbers in ascending order, with offsets between -1000 \
+        "view.moved, entry {entry}: expected valid process numbers in ascending order, with offsets between -1000 \
          and 1000"
     )]
     BadMove { entry: usize },
     #[error("view: there is no branch {given}")]
     NoSuchBranch { given: u32 },
-    #[error("view, zoom: {given} exceeds the limit of {MAX_ZOOM}")]
+    #[error("view.zoom: {given} exceeds the limit of {MAX_ZOOM}")]
     LargeZoom { given: u32 },
-    #[error("view, lanes: {given} isn't a process or is listed twice")]
+    #[error("view.lanes: process {given} either doesn't exist or is listed twice")]
     NoSuchLane { given: u16 },
     #[error("opening all the branches would replay {given} events, but the limit is {MAX_REPLAY_EVENTS}")]
     LongReplay { given: u64 },
@@ -112,14 +112,14 @@ pub enum Warning {
          shared"
     )]
     ScenarioChanged { title: &'static str },
-    #[error("this run uses an older version of the rules, without these later corrections: {corrections}")]
+    #[error("this run uses an older version of the algorithm, which doesn't include these corrections: {corrections}")]
     EarlierRules { corrections: String },
     /// The remarks of one kind about a recorded run: how many there are, and the first of them.
     #[error("{first}{}", similar_remarks_suffix(*count))]
     Remarks { count: usize, first: String },
     #[error("the file contains {count} executions; each was opened as a separate fork, so you can compare any two")]
     Executions { count: usize },
-    #[error("fork “{branch}”: the action after event {after} can't be replayed: {why}")]
+    #[error("fork “{branch}”: the action after event {after} can't be replayed because {why}")]
     Refused { branch: String, after: u32, why: String },
     #[error("fork “{branch}”: the run ends before event {after}, so the action after that event was skipped")]
     Unreached { branch: String, after: u32 },
@@ -150,6 +150,11 @@ fn more_mistakes_suffix(more: usize) -> String {
         1 => " (and 1 more error)".to_owned(),
         more => format!(" (and {more} more errors)"),
     }
+}
+
+/// The unit in which the size of a file or a link is measured.
+fn size_unit(what: &str) -> &'static str {
+    if what == "file" { "bytes" } else { "characters" }
 }
 
 /// Shortens untrusted text for use in an error message.

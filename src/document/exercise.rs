@@ -62,18 +62,16 @@ impl Exercise {
             check_complexity(question).map_err(to_document_error)?;
         }
         if let Some(question_ref) = &self.asks {
-            check_id("exercise, asks", question_ref.algorithm.as_deref().unwrap_or_default())?;
-            check_id("exercise, asks", &question_ref.scenario)?;
+            check_id("exercise.asks", question_ref.algorithm.as_deref().unwrap_or_default())?;
+            check_id("exercise.asks", &question_ref.scenario)?;
         }
         check_count("notes", self.notes.len(), MAX_NOTES)?;
         self.notes.iter().enumerate().try_for_each(|(place, note)| {
             let place = format!("note {}", place + 1);
-            if count_json_objects(&note.at) > MAX_JSON_OBJECTS {
-                return Err(DocumentError::LongText {
-                    place,
-                    given: count_json_objects(&note.at),
-                    limit: MAX_JSON_OBJECTS,
-                });
+            let given = count_json_objects(&note.at);
+            if given > MAX_JSON_OBJECTS {
+                let problem = format!("“at” in {place} has {given} JSON objects, but the limit is {MAX_JSON_OBJECTS}");
+                return Err(DocumentError::Json { what: "exercise", problem });
             }
             check_text_line(&place, &note.text, MAX_NOTE_CHARS)
         })

@@ -32,12 +32,12 @@ impl Lesson {
     }
 
     fn check_metadata(&self) -> Result<(), InvalidLesson> {
-        check_text("title", &self.title, MAX_LABEL_CHARS)?;
-        check_text("chapter", &self.chapter, MAX_LABEL_CHARS)?;
+        check_text("“title”", &self.title, MAX_LABEL_CHARS)?;
+        check_text("“chapter”", &self.chapter, MAX_LABEL_CHARS)?;
         check_count("learns", self.learns.len(), MAX_LEARNING_GOALS)?;
         check_count("remember", self.remember.len(), MAX_LEARNING_GOALS)?;
-        self.remember.iter().try_for_each(|sentence| check_text("remember", sentence, MAX_SENTENCE_CHARS))?;
-        self.learns.iter().try_for_each(|sentence| check_text("learns", sentence, MAX_SENTENCE_CHARS))
+        self.remember.iter().try_for_each(|sentence| check_text("a “remember” item", sentence, MAX_SENTENCE_CHARS))?;
+        self.learns.iter().try_for_each(|sentence| check_text("a “learns” item", sentence, MAX_SENTENCE_CHARS))
     }
 }
 
@@ -82,10 +82,10 @@ impl Task {
 
 impl Challenge {
     pub(super) fn check(&self) -> Result<(), InvalidLesson> {
-        check_text("id", &self.id, MAX_LABEL_CHARS)?;
+        check_text("“id”", &self.id, MAX_LABEL_CHARS)?;
         self.task.check()?;
         check_count("solution", self.solution.len(), MAX_DECISIONS)?;
-        self.impossible.iter().try_for_each(|impossible| check_text("because", &impossible.because, MAX_SENTENCE_CHARS))
+        self.impossible.iter().try_for_each(|it| check_text("“because”", &it.because, MAX_SENTENCE_CHARS))
     }
 }
 
@@ -96,10 +96,10 @@ impl Setup {
 }
 
 fn check_sentences([situation, ask, hint, told]: [&str; 4]) -> Result<(), InvalidLesson> {
-    check_text("situation", situation, MAX_SENTENCE_CHARS)?;
-    check_text("ask", ask, MAX_SENTENCE_CHARS)?;
-    check_text("hint", hint, MAX_SENTENCE_CHARS)?;
-    check_text("told", told, MAX_SENTENCE_CHARS)
+    check_text("“situation”", situation, MAX_SENTENCE_CHARS)?;
+    check_text("“ask”", ask, MAX_SENTENCE_CHARS)?;
+    check_text("“hint”", hint, MAX_SENTENCE_CHARS)?;
+    check_text("“told”", told, MAX_SENTENCE_CHARS)
 }
 
 fn check_count(location: &'static str, given: usize, limit: usize) -> Result<(), InvalidLesson> {

@@ -35,7 +35,7 @@ pub enum InvalidLesson {
     Exercise,
     #[error("ask: the question's algorithm is missing")]
     NoAlgorithm,
-    #[error("do: no moves are allowed; list at least one in “allow”")]
+    #[error("do: “allow” is empty; list at least one move")]
     NoActs,
     #[error("run: {problem}")]
     Run { problem: String },

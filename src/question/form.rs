@@ -118,9 +118,9 @@ impl QuestionRef {
 impl Question {
     /// Checks that everything is there and within its limits.
     pub fn check(&self) -> Result<(), InvalidQuestion> {
-        check_text("situation", &self.situation, MAX_SENTENCE_CHARS)?;
-        check_text("ask", &self.ask, MAX_SENTENCE_CHARS)?;
-        check_text("consequence", &self.consequence, MAX_SENTENCE_CHARS)?;
+        check_text("“situation”", &self.situation, MAX_SENTENCE_CHARS)?;
+        check_text("“ask”", &self.ask, MAX_SENTENCE_CHARS)?;
+        check_text("“consequence”", &self.consequence, MAX_SENTENCE_CHARS)?;
         let answer_count = self.answers.len();
         if answer_count < 2 {
             return Err(InvalidQuestion::FewAnswers);

@@ -14,6 +14,8 @@ const REWORDED: &[(&str, &str)] = &[
     ("aborts and must retry", "has to begin again"),
     ("insufficient funds", "too little money"),
     (" because too few replicas answered", ": too few have answered"),
+    (" sent by ", " of "),
+    (" out of order, sent by ", " of "),
 ];
 
 /// Whether the sentence has these whole words, in today's wording or in the earlier one.
@@ -35,5 +37,7 @@ mod tests {
         assert!(!contains_phrase(sentence, "leads term 1"));
         assert!(!contains_phrase("is the leader for term 20", "leads term 2"));
         assert!(contains_phrase("has a local event, with timestamp 5", "event, stamped 5"));
+        assert!(contains_phrase("3 sent by A, 2 held back", "3 of A, 2 held back"));
+        assert!(contains_phrase("3 and 1 out of order, sent by A", "3 and 1 of A"));
     }
 }

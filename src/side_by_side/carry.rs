@@ -48,8 +48,8 @@ pub(super) fn carry_over(first: &Setup, second: &mut Setup, requests: &[(String,
     };
     if !is_same_algorithm && second.plan.script.iter().any(names_message) {
         notes.push(
-            "Actions refer to messages by link and sequence number, so they may affect different kinds of \
-             messages in the second run."
+            "Actions identify a message by its link and send order, so they may affect a different kind of \
+             message in the second run."
                 .to_owned(),
         );
     }
@@ -130,7 +130,7 @@ impl Translator<'_> {
             Fault::Forge { .. } | Fault::Byzantine { strategy: ByzantineStrategy::Forge(_), .. }
                 if !self.is_same_algorithm =>
             {
-                return Err(self.lacks("that forged message"));
+                return Err(self.lacks("that kind of forgery"));
             }
             Fault::CrashAfterSends { kind, .. } | Fault::Byzantine { kind, .. } => *kind = self.kind(*kind)?,
             Fault::Isolate { group } => self.require_processes(group)?,

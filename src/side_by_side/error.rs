@@ -33,7 +33,7 @@ pub enum ComparisonError {
     Value { name: String, min: i64, max: i64 },
     #[error("This run already uses that value. Enter a different one.")]
     SameValue,
-    #[error("A comparison can have at most {MAX_FAULTS} added faults. Undo one first.")]
+    #[error("You can add at most {MAX_FAULTS} faults to a comparison. Undo one first.")]
     ManyFaults,
     #[error("Enter the time as a number of milliseconds from 0 to 3,600,000, such as 25.")]
     Time,

@@ -198,7 +198,7 @@ fn the_eventually_perfect_detector_says_since_when_it_is_accurate() {
         [
             "Holds",
             "◇P only guarantees this eventually; for now, A suspects B, which is up",
-            "◇P only guarantees this eventually; so far it has held since 150 ms",
+            "◇P only guarantees this eventually; it has held since 150 ms",
         ]
     );
 }

@@ -105,8 +105,8 @@ fn a_proposer_with_a_fast_quorum_is_not_said_to_lack_promises() {
 #[test]
 fn votes_are_the_reason_only_for_the_promises_that_they_call_for() {
     let plan = plan().processes(5).set("promise-quorum", 4).at(0).act(propose(0, 7));
-    assert!(reasons(plan.clone()).contains("Any 2 of the 5 acceptors could have chosen a value"));
-    assert!(!reasons(plan.set("vote-quorum", 4)).contains("could have chosen"));
+    assert!(reasons(plan.clone()).contains("Any group of 2 of the 5 acceptors could already have chosen a value"));
+    assert!(!reasons(plan.set("vote-quorum", 4)).contains("could already have chosen"));
 }
 
 /// The reasons given for the first steps of a run.

@@ -237,7 +237,7 @@ fn a_headline_states_the_conclusion() {
     for (id, scenario, event, conclusion) in [
         ("three-phase-commit", "two-crashes", 18, "D is also in the wait state"),
         ("ntp-offset", "falseticker", 13, "E appears to have the wrong time"),
-        ("epaxos", "cycle-by-name", 28, "can’t execute it yet"),
+        ("epaxos", "cycle-by-name", 28, "can’t execute the command yet"),
         ("epaxos", "conflict", 20, "C.1 is already committed"),
         ("pbft", "two-orders", 63, "D catches up and executes E’s write of 5 at sequence number 1"),
     ] {

@@ -123,7 +123,7 @@ fn a_transfer_that_commits_at_the_secondary_first_is_lost_only_if_it_is_undone()
     let world = play("percolator", plan(), script, 5_000);
     assert_eq!(
         violation(&world, "no transfer is lost"),
-        "B started with a balance of 10 and transferred 7, but its balance is 10"
+        "B started with a balance of 10 and transferred 7, but it ended up with 10"
     );
 }
 

@@ -94,7 +94,7 @@ test("Causality pins an event and repairs a cut, and chips turn the view options
   const cut = tool.getByRole("region", { name: "Cut" });
   const handle = page.getByRole("slider", { name: "The cut at process A" });
   await cut.getByRole("switch").click();
-  for (const [repair, position] of [["Include the send", /^after step/], ["Omit the receive", /^before its first event/]]) {
+  for (const [repair, position] of [["Include the send", /^after step/], ["Exclude the receive", /^before its first event/]]) {
     await handle.press("Home");
     await cut.getByText(/is inconsistent/).waitFor();
     await click(page, repair);
@@ -200,7 +200,7 @@ test("Share and the places lead to an export, a question, a lecture, a lab, and 
 
   await goTo(page, "Teach");
   await click(page, "Build your own lecture");
-  await click(page, "Add the last run");
+  await click(page, "Add the last run you opened");
   assert.equal(await page.locator(".lecture li > b", { hasText: "Two leaders at once" }).count(), 2);
 
   await goTo(page, "Practice", "What may a read return?");

@@ -55,7 +55,7 @@ test("a run that never finishes says what a crash cut off, what repeats, and wha
   const page = await visit(t, "atomic-commit");
   const text = await story(page, COMMIT, 8);
   assert.match(text, /“everyone decides” is violated because it never becomes true\.\s+The requirement .* Steps 7 and 8 repeat forever\./);
-  assert.match(text, /Participant \d to crash in the middle of its handler in step \d/);
+  assert.match(text, /Participant \d to crash partway through its handler at step \d/);
   assert.match(text, /is asked to vote\(0\)\. It saves to disk, but then crashes before it can send VOTE\(0\) to Coordinator.* mine = 0 on its disk/);
   assert.match(text, /It ignores this event because the handler runs only when p not in votes\./);
   assert.match(text, /same state as at step 6, except for changes to “tries”/);

@@ -54,7 +54,7 @@ test("the page and the command word a verdict alike, and both count the script's
   await result.getByRole("button", { name: "Search" }).click();
   await done(result);
   const shown = await result.locator(".search-answer p").first().textContent();
-  assert.match(shown, /the script's \d faults/);
+  assert.match(shown, /\d scripted faults/);
   const printed = command()("check", "raft", "--scenario", "vote-forgotten", "--property", "election safety", "--pace", "clock");
   assert.equal(printed.split("\n")[0], `property     ${shown}`);
 });
@@ -66,7 +66,7 @@ test("a worker finds a shortest way to two leaders, and it opens as a fork at th
   await done(result);
   const answer = result.locator(".search-answer");
   assert.match(await answer.textContent(), /election safety: violated in 6 steps without faults, under any-order scheduling \(there is no shorter run/);
-  assert.match(await answer.textContent(), /This property is listed as “At most one leader per term\.”/);
+  assert.match(await answer.textContent(), /In the Check tool, this property is called “At most one leader per term\.”/);
   assert.equal(await answer.locator("li").count(), 6);
   assert.deepEqual(await axe(page), []);
   assert.ok((await overflow(page)) <= 0);

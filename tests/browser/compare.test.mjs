@@ -47,7 +47,7 @@ test("two forks are compared by pointer", async () => {
     await layout(page, name).click();
     assert.equal(await layout(page, name).getAttribute("aria-pressed"), "true");
   }
-  await side(page).getByRole("button", { name: "Why the runs decide differently" }).click();
+  await side(page).getByRole("button", { name: "Why the runs reach different decisions" }).click();
   assert.match(await side(page).locator("ol").textContent(), /The runs are identical up to step 20/);
   await names(page).first().click();
   assert.equal((await where(page)).fork, 0);
@@ -90,7 +90,7 @@ test("what is compared can be read by everybody", async () => {
     await forked(page);
     await press(page, "Shift+F");
     await side(page).waitFor();
-    await side(page).getByRole("button", { name: "Why the runs decide differently" }).click();
+    await side(page).getByRole("button", { name: "Why the runs reach different decisions" }).click();
     assert.deepEqual(await axe(page), [], `${width}×${height} ${theme}`);
     await check(page);
     const { scrollHeight, innerHeight } = await page.evaluate(() => ({ scrollHeight: document.documentElement.scrollHeight, innerHeight }));

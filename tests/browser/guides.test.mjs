@@ -111,7 +111,7 @@ test("a section of the route is checked off by hand, by its lab, or by finishing
   const { page, context, faults } = await open(site, { path: "/guides/route/", wait: false, theme: "dark" });
   const done = () => page.locator("tr:has(input:checked)").evaluateAll((rows) => rows.map((row) => row.id));
   assert.equal(await page.locator("tbody tr").count(), 82);
-  await page.getByText("Orrery covers 82 of the 82 sections.").waitFor();
+  await page.getByText("Orrery covers all 82 sections.").waitFor();
   const withoutRun = page.locator('tbody tr:not(:has(a[href*="section="])) th');
   assert.deepEqual(await withoutRun.allTextContents(), [], "every section links to a run");
   assert.deepEqual(await axe(page), []);

@@ -44,7 +44,7 @@ test("a point is dragged along its bar: the order fails, and the witness can be 
   const { page, faults, result } = await opened(SMALL);
   assert.match(await verdict(result), /linearizable: there is a valid order that explains every result\./);
   const first = await order(result);
-  assert.deepEqual(first, ["read → 0 of E", "write 5 of B", "read → 5 of D"]);
+  assert.deepEqual(first, ["read → 0 by E", "write 5 by B", "read → 5 by D"]);
   assert.match(await judged(result), /These linearization points explain every result\./);
   assert.deepEqual(await axe(page), []);
   assert.ok((await overflow(page)) <= 0);
@@ -52,8 +52,8 @@ test("a point is dragged along its bar: the order fails, and the witness can be 
   const canvas = await result.locator(".history-canvas").boundingBox();
   const y = canvas.y + 56;
   await drag(page, [canvas.x + canvas.width * 0.2, y], [canvas.x + 2, y]);
-  assert.deepEqual(await order(result), ["write 5 of B", "read → 0 of E", "read → 5 of D"]);
-  assert.match(await judged(result), /read → 0 of E isn't possible with these points, because the register holds 5/);
+  assert.deepEqual(await order(result), ["write 5 by B", "read → 0 by E", "read → 5 by D"]);
+  assert.match(await judged(result), /read → 0 by E isn't possible with these points, because the register holds 5/);
   await result.getByRole("button", { name: "Restore the checker's order" }).click();
   assert.deepEqual(await order(result), first);
   assert.match(await judged(result), /points explain every result/);
@@ -71,7 +71,7 @@ test("in a hall the picture is larger, and its points are where they are drawn",
   assert.equal(canvas.height, whole.height, "all lanes are painted at once");
   const y = canvas.y + 56 * 1.3;
   await drag(page, [canvas.x + canvas.width * 0.2, y], [canvas.x + 2, y]);
-  assert.deepEqual(await order(result), ["write 5 of B", "read → 0 of E", "read → 5 of D"]);
+  assert.deepEqual(await order(result), ["write 5 by B", "read → 0 by E", "read → 5 by D"]);
   assert.ok((await overflow(page)) <= 0);
   assert.deepEqual(await faults(), []);
 });
@@ -80,7 +80,7 @@ test("by the keyboard alone a point is moved, and a bar leads to its event", asy
   const { page, faults, result } = await opened(SMALL);
   await result.locator(".history-room").focus();
   await press(page, "ArrowUp", "ArrowUp", "ArrowUp", "ArrowRight");
-  assert.deepEqual(await order(result), ["write 5 of B", "read → 0 of E", "read → 5 of D"]);
+  assert.deepEqual(await order(result), ["write 5 by B", "read → 0 by E", "read → 5 by D"]);
   assert.match(await judged(result), /isn't possible with these points/);
   await press(page, "ArrowLeft");
   assert.match(await judged(result), /points explain every result/);

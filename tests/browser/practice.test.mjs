@@ -53,7 +53,7 @@ test("a misconception is named, can be stepped through, and is remembered after 
   await page.getByRole("row", { name: "Add 1 to B's entry ? ? ?" }).waitFor();
   assert.deepEqual(await axe(page), []);
   await choose(page, "Step through your mistake");
-  await headline(page, "Your rule, step 1 of 11");
+  await headline(page, "Your mistake, step 1 of 11");
   await page.keyboard.press("Escape");
   await choose(page, "Step through the solution");
   await page.keyboard.press("ArrowRight");
@@ -76,7 +76,7 @@ test("a misconception is named, can be stepped through, and is remembered after 
   const row = page.getByRole("listitem").filter({ hasText: "Watch for: adding 1 on receive" });
   assert.equal(await row.getByRole("img").getAttribute("aria-label"), "missed");
   await button(page, "Continue: Vector timestamps").waitFor();
-  await choose(page, "Practice a mix");
+  await choose(page, "Practice a mix of problems");
   await page.waitForURL(/#practice=mix\/[a-z-]+\/1\/\d+$/);
 });
 

@@ -34,7 +34,7 @@ test("a violated property opens into its events, and the rule that was off is sw
     assert.equal(await opened(page).count(), 1, "the key opens it too");
     assert.equal(await overflow(page), 0);
     assert.deepEqual(await axe(page), []);
-    await opened(page).getByRole("button", { name: "Replay with the rule on" }).click();
+    await opened(page).getByRole("button", { name: "Replay with the rule enabled" }).click();
     await orrery(page, "seek", 1_000);
     await painted(page);
     assert.match(await opened(page).textContent(), /Holds so far/);

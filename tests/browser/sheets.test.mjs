@@ -40,7 +40,7 @@ test("a sheet is found by search, and prints the command's problems with the key
   await page.getByLabel("Seed").fill("7");
   await page.getByLabel("Title").fill("<i>Quiz");
   await page.getByText("Timestamp conventions").click();
-  await page.getByLabel("Increment").selectOption({ label: "2" });
+  await page.getByLabel(/^Increment(?! clocks)/).selectOption({ label: "2" });
   await page.getByRole("switch").press("Space");
   await page.getByLabel("Student IDs").fill("ann\nAnn");
   await page.getByText("line 2: the ID “ann” is listed twice").waitFor();

@@ -31,8 +31,8 @@ test("200 seeds run in workers, and a click opens one of the runs", async () => 
   assert.match(await state(result).textContent(), /using (one worker|\d+ workers)/);
   assert.match(await result.locator(".sweep-sums").textContent(), /overall.*reached 200/);
   assert.ok((await result.locator(".histogram rect").count()) > 5);
-  const words = await result.getByRole("img", { name: /^Time to the first decision: minimum/ }).getAttribute("aria-label");
-  assert.match(words, /quartiles .* ms, .* ms, .* ms, maximum/);
+  const words = await result.getByRole("img", { name: /^Time to the first decision: min / }).getAttribute("aria-label");
+  assert.match(words, /Q1 .* ms, median .* ms, Q3 .* ms, max /);
   assert.equal((await rows(result)).length, 100);
   await result.getByRole("button", { name: /^Show more/ }).click();
   assert.equal((await rows(result)).length, 200);

@@ -93,7 +93,7 @@ test("a run of an older version keeps its rules until the current ones are chose
     page.waitForEvent("console", (message) => message.type() === "warning"),
     orrery(page, "load", { orrery: 1, algorithm: "raft", title: "Old", plan: { processes: 3, seed: 1, network } }),
   ]);
-  assert.match(warning.text(), /^orrery\.load: Opened, but this run uses an older version of the rules/);
+  assert.match(warning.text(), /^orrery\.load: Opened, but this run uses an older version of the algorithm/);
   const hint = (await openTool(page, "Check")).locator(".shortfalls", { hasText: "Older rules" });
   assert.equal((await orrery(page, "scenario")).plan.rules, 1);
   await hint.getByRole("button", { name: "Rerun with the current rules" }).click();

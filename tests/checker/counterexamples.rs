@@ -62,7 +62,7 @@ fn a_liveness_violation_marks_the_step_at_which_the_property_turned_false() {
 fn a_property_that_was_never_true_or_that_flaps_is_described_as_such() {
     let never = "state: done = False\non start: send GO to others\non GO: pass\neventually \"it ends\": A.done\n";
     for (subject, course) in
-        [(file("never.orr", never), "never comes true"), (program("flapping"), "keeps turning false")]
+        [(file("never.orr", never), "never becomes true"), (program("flapping"), "keeps turning false")]
     {
         for svg in pictures(&checked(&subject).1) {
             assert!(svg.contains(course) && !svg.contains("stays false"), "{svg}");

@@ -168,7 +168,7 @@ fn draws_and_time_are_steps_that_can_be_read() {
 fn a_livelock_without_a_proof_is_undecided() {
     let words = ["check", &program("livelock"), "--max-states", "8000"];
     let said = printed(&words);
-    for part in ["it ends: undecided: ", "for 5,000 steps", "A receives and ignores OK(n=1)", "This isn't a pass"] {
+    for part in ["it ends: undecided: ", "in a 5,000-step run", "A receives and ignores OK(n=1)", "This isn't a pass"] {
         assert!(said.contains(part), "{part}: {said}");
     }
     let verdict = json(&[&words[..], &["--json"]].concat(), 3).remove(0);
@@ -208,7 +208,7 @@ fn the_verdict_has_three_parts_and_offers_to_keep_going() {
 #[test]
 fn a_narrower_search_says_what_it_leaves_out_and_saves_a_run_that_stays_violated() {
     let said = answer(&["check", &program("links-in-order"), "--pace", "free"]);
-    assert!(said.contains("not explored messages that overtake each other"), "{said}");
+    assert!(said.contains("unexplored   messages that overtake each other"), "{said}");
     for name in ["saved-run-heals", "skipped-delivery"] {
         fails(&program(name), &["--pace", "free", "--network", "unordered"]);
     }
@@ -218,7 +218,7 @@ fn a_narrower_search_says_what_it_leaves_out_and_saves_a_run_that_stays_violated
 fn the_faults_of_the_script_are_counted() {
     let words =
         ["check", &program("fault-of-the-script"), "--script", "10ms crash B; 20ms recover B", "--pace", "clock"];
-    assert!(printed(&words).contains("violated in 2 steps with the script's 2 faults"), "{}", printed(&words));
+    assert!(printed(&words).contains("violated in 2 steps with 2 scripted faults"), "{}", printed(&words));
 }
 
 #[test]

@@ -20,7 +20,10 @@ fn a_search_finds_a_shortest_way_and_saves_it_as_a_run() {
     let people = orrery(&words);
     let said = String::from_utf8_lossy(&people.stdout);
     assert!(
-        said.contains("violated in 6 steps without faults, in any order (there is no shorter run with at most timers="),
+        said.contains(
+            "violated in 6 steps without faults, under any-order scheduling (there is no shorter run with at \
+             most 3 timeouts"
+        ),
         "{said}"
     );
     assert!(
@@ -50,8 +53,8 @@ fn a_search_that_finds_nothing_says_what_it_has_seen() {
     assert!(said.contains("differed only by swapping A, B, C"));
     refused(
         &["check", "chang-roberts", "--pace", "free", "--property", "one leader", "--reduce", "symmetry"],
-        "--reduce symmetry: the processes aren't interchangeable because Chang–Roberts ring election or the available \
-         requests depend on process names",
+        "--reduce symmetry: the processes aren't interchangeable because Chang–Roberts ring election distinguishes \
+         them by name or they accept different requests",
     );
     refused(
         &["check", "raft", "--pace", "clock", "--reduce", "symmetry"],
@@ -74,7 +77,7 @@ fn a_search_that_finds_nothing_says_what_it_has_seen() {
         refused(
             &["check", "raft", option, value],
             &format!(
-                "{option} only applies to a single run; limit a search with --max-depth, --max-states, or --seconds"
+                "{option} only applies to a single run; to limit a search, use --max-depth, --max-states, or --seconds"
             ),
         );
     }
@@ -97,16 +100,16 @@ fn each_property_has_the_verdict_of_its_own_search() {
     let [safety, leader] = lines.as_slice() else { panic!("{lines:?}") };
     assert!(
         safety.contains(
-            "election safety: no violation in any order with at most crashes=1, where no timer fires and no \
-             request is made: this bounded search explored all 5 states"
+            "election safety: no violation under any-order scheduling with at most 1 crash, where no timer fires and \
+             no request is made: this bounded search explored all 5 states"
         ),
         "{safety}"
     );
-    assert!(leader.contains("by the clock") && !leader.contains("no timer fires"), "{leader}");
+    assert!(leader.contains("under clock-based scheduling") && !leader.contains("no timer fires"), "{leader}");
     // What there is to fire and to ask for, and may, is no silence.
     let words = ["--property", "election safety", "--budget", "timers=1,requests=1"];
     let (lines, _) = checked(&[&HALF[..], &words].concat());
-    assert!(lines[0].contains("with at most timers=1,requests=1: this bounded search explored all"), "{lines:?}");
+    assert!(lines[0].contains("with at most 1 timeout and 1 request: this bounded search explored all"), "{lines:?}");
 }
 
 #[test]
@@ -115,13 +118,17 @@ fn no_search_goes_deeper_than_is_asked() {
     let (lines, status) = checked(&[&HALF[..], &words, &["--max-depth", "3"]].concat());
     assert_eq!(status, Some(0), "{lines:?}");
     assert!(
-        lines[0].contains("to depth 4 by the clock") && lines[0].contains("; the limit of depth was reached"),
+        lines[0].contains("(up to depth 4) under clock-based scheduling")
+            && lines[0].contains("; the depth limit was reached"),
         "{lines:?}"
     );
     assert_eq!(checked(&[&HALF[..], &words, &["--max-depth", "7"]].concat()).1, Some(1));
     let (lines, status) = checked(&[&HALF[..], &words[..2], &["--max-depth", "3"]].concat());
     assert_eq!(status, Some(0), "{lines:?}");
-    assert!(lines[0].contains("in any order") && lines[0].contains("; the limit of depth was reached"), "{lines:?}");
+    assert!(
+        lines[0].contains("under any-order scheduling") && lines[0].contains("; the depth limit was reached"),
+        "{lines:?}"
+    );
 }
 
 #[test]
@@ -130,7 +137,7 @@ fn what_is_violated_where_the_search_begins_needs_no_steps() {
     let words = ["--property", "election safety", "--from", "20", "--save", &path];
     let output = orrery(&[&HALF[..], &words].concat());
     let said = String::from_utf8_lossy(&output.stdout);
-    let verdict = "violated before the search starts (since event 7): A and C were both elected in term 1\n";
+    let verdict = "violated before the search started (since event 7): A and C were both elected in term 1\n";
     assert!(said.contains(&format!("election safety: {verdict}")), "{said}");
     let aside = String::from_utf8_lossy(&output.stderr);
     assert_eq!(aside, format!("orrery: {path} wasn't written because the search found no steps to save\n"));

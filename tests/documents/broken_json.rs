@@ -43,6 +43,6 @@ fn a_syntax_error_is_reported_with_its_line_and_column() {
 #[test]
 fn the_preview_says_what_is_wrong_with_a_run_of_orrery() {
     let text = r#"{"orrery": 4, "algorithm": "rafter", "plan": {"processes": 3, "seed": 1, "network": "textbook"}}"#;
-    assert_eq!(preview_error(text), "Orrery can't open this: algorithm: unknown algorithm “rafter”.");
+    assert_eq!(preview_error(text), "Orrery can't open this: unknown algorithm “rafter”.");
     assert!(preview_error("https://example.org/#s=BAFmmkXLQQ").contains("the link is corrupted"));
 }

@@ -221,7 +221,7 @@ fn what_cannot_be_done_again_is_said_and_the_run_goes_on() {
     let output = orrery(&["run", &path]);
     assert_eq!(output.status.code(), Some(0));
     let said = String::from_utf8_lossy(&output.stderr);
-    assert_eq!(said, "orrery: fork “main”: the action after event 12 can't be replayed: D has crashed\n");
+    assert_eq!(said, "orrery: fork “main”: the action after event 12 can't be replayed because D has crashed\n");
 }
 
 #[test]
@@ -239,20 +239,32 @@ fn whatever_is_wrong_is_one_sentence_and_exit_status_two() {
     refused(&["run", "raft", "raft"], "run: unexpected extra argument “raft”");
     refused(&["run", "raft", "--quick"], "run: unknown option --quick; see “orrery help run”");
     refused(&["run", "raft", "--seed"], "--seed: missing value (for example, --seed 7)");
-    refused(&["run", "raft", "--seed", "-3"], "--seed: “-3” is not a 64-bit integer");
+    refused(&["run", "raft", "--seed", "-3"], "--seed: invalid value “-3”; expected an unsigned 64-bit integer");
     refused(&["run", "raft", "--seed=1", "--seed=2"], "--seed: this option can't be used more than once");
-    refused(&["run", "raft", "--events", "0"], "--events: “0” is not a number of events from 1 to 1000000");
-    refused(&["run", "raft", "--until", "soon"], "--until: “soon” is not a time such as 5s, 300ms, or 250us");
-    refused(&["run", "raft", "--links", "rope"], "--links: “rope” is not fair-loss, stubborn, perfect or perfect-fifo");
+    refused(
+        &["run", "raft", "--events", "0"],
+        "--events: invalid value “0”; expected a number of events from 1 to 1000000",
+    );
+    refused(
+        &["run", "raft", "--until", "soon"],
+        "--until: invalid value “soon”; expected a time such as 5s, 300ms, or 250us",
+    );
+    refused(
+        &["run", "raft", "--links", "rope"],
+        "--links: invalid value “rope”; expected one of: fair-loss, stubborn, perfect, perfect-fifo",
+    );
     for timing in ["soon", "synchronous", "synchronous:5", "synchronous:5ms:5ms", "partially-synchronous:5ms"] {
         let wanted = "asynchronous, synchronous:Δ, or partially-synchronous:GST:Δ, with times such as 50ms";
-        refused(&["run", "raft", "--timing", timing], &format!("--timing: “{timing}” is not {wanted}"));
+        refused(
+            &["run", "raft", "--timing", timing],
+            &format!("--timing: invalid value “{timing}”; expected {wanted}"),
+        );
     }
     refused(
         &["run", "raft", "--network", "continents", "--timing", "synchronous:5ms"],
-        "timing: Δ is 5 ms, but the network takes at least 40 ms; increase Δ or make the links faster",
+        "timing: Δ is 5 ms, but messages on the network take at least 40 ms; increase Δ or make the links faster",
     );
-    refused(&["run", "raft", "--set", "k"], "--set: “k” is not a name followed by “=” and an integer");
+    refused(&["run", "raft", "--set", "k"], "--set: invalid value “k”; expected a name followed by “=” and an integer");
     let unknown = |name: &str, meant: &str| {
         refused(
             &["run", name],
@@ -305,7 +317,7 @@ fn whatever_is_wrong_is_one_sentence_and_exit_status_two() {
     let path = file("free.orrery.json", &free.to_json().expect("valid"));
     refused(
         &["run", &path, "--scenario", "residue"],
-        "--scenario can't be used with a saved run or a link because it would replace that run",
+        "--scenario can't be used with a saved run or a link; remove the option",
     );
     let folder = format!("{}/nothing-to-read", env!("CARGO_TARGET_TMPDIR"));
     std::fs::create_dir_all(&folder).expect("a folder can be made here");
@@ -336,7 +348,10 @@ fn shells_complete_commands_options_and_names() {
         assert!(missing.is_empty(), "{shell}: {missing:?}");
     }
     refused(&["completion"], "completion: missing argument; expected a shell: bash, zsh, fish, powershell, or elvish");
-    refused(&["completion", "tcsh"], "completion: “tcsh” is not bash, elvish, fish, powershell or zsh");
+    refused(
+        &["completion", "tcsh"],
+        "completion: invalid value “tcsh”; expected one of: bash, elvish, fish, powershell, zsh",
+    );
 }
 
 #[test]
@@ -412,7 +427,7 @@ fn a_range_of_seeds_that_makes_no_sense_is_refused() {
     refused(&["sweep", "raft"], "--seeds is required (for example, --seeds 1..200)");
     refused(&["sweep", "raft", "--seeds"], "--seeds: missing value (for example, --seeds 1..200)");
     for bad in ["", "a..b", "1..", "..9", "1..18446744073709551616", "-1..4"] {
-        let sentence = format!("--seeds: “{bad}” is not two 64-bit integers separated by “..”");
+        let sentence = format!("--seeds: invalid value “{bad}”; expected a range of seeds, such as 1..200");
         refused(&["sweep", "raft", "--seeds", bad], &sentence);
     }
     refused(
@@ -501,11 +516,14 @@ fn a_picture_that_cannot_be_drawn_leaves_no_file() {
         &["--at", "50", "--events", "40"],
         "--at: event 50 is out of range (the last event is 39); use --events or --until to extend the run",
     );
-    no(&["--at", "-1"], "--at: “-1” is not an event number");
+    no(&["--at", "-1"], "--at: invalid value “-1”; expected an event number");
     no(&["--at", "1", "--at", "2"], "--at: this option can't be used more than once");
-    no(&["--view", "ring"], "--view: “ring” is not space-time, arena, both, watch, timeline, network, state or charts");
-    no(&["--theme", "sepia"], "--theme: “sepia” is not light, dark, projector or greys");
-    no(&["--axis", "lunar"], "--axis: “lunar” is not step, real, logical or local");
+    no(
+        &["--view", "ring"],
+        "--view: invalid value “ring”; expected one of: space-time, arena, both, watch, timeline, network, state, charts",
+    );
+    no(&["--theme", "sepia"], "--theme: invalid value “sepia”; expected one of: light, dark, projector, greys");
+    no(&["--axis", "lunar"], "--axis: invalid value “lunar”; expected one of: step, real, logical, local");
     no(&["--json"], "render: unknown option --json; see “orrery help render”");
     no(&["--processes", "0"], "processes: Raft requires 3 to 9 processes, not 0");
     refused(&["render"], "render: missing argument; expected an algorithm, a file, or a share link");

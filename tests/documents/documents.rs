@@ -291,14 +291,14 @@ fn what_is_not_ours_is_refused_in_one_sentence() {
         "#json=%7",
         "the link is corrupted: a “%” must be followed by two hexadecimal digits; copy the whole link again",
     );
-    refused(&packed("{\"a\":\"chorus\"}"), "algorithm: unknown algorithm “chorus”");
+    refused(&packed("{\"a\":\"chorus\"}"), "unknown algorithm “chorus”");
     refused(
         &packed("{\"a\":\"rumor-mongering\",\"s\":[\"gone\",1]}"),
         "origin: Rumor mongering has no scenario “gone”",
     );
     refused(
         &packed("{\"a\":\"rumor-mongering\",\"n\":4,\"e\":1}"),
-        "the link doesn't name a scenario and is missing the network; create a new link",
+        "the link is incomplete because it doesn't specify the network; create a new link",
     );
 }
 
@@ -316,12 +316,12 @@ fn a_lost_or_changed_character_is_noticed() {
 
 #[test]
 fn every_rule_is_checked_before_anything_runs() {
-    invalid(|d| d.algorithm = "x".repeat(500), &format!("algorithm: unknown algorithm “{}…”", "x".repeat(60)));
+    invalid(|d| d.algorithm = "x".repeat(500), &format!("unknown algorithm “{}…”", "x".repeat(60)));
     invalid(|d| d.title = "x".repeat(201), "title: too long (201 characters; the limit is 200)");
     invalid(|d| d.title = "two\nlines".into(), "title: line breaks and control characters are not allowed");
     invalid(
         |d| d.origin = Some("Not an id".into()),
-        "origin: “Not an id” may contain only lowercase letters, digits, and hyphens",
+        "origin: “Not an id” is invalid; use only lowercase letters, digits, and hyphens",
     );
     invalid(|d| d.plan.processes = 1, "plan: processes: Rumor mongering requires 2 to 1000 processes, not 1");
     invalid(
@@ -333,7 +333,7 @@ fn every_rule_is_checked_before_anything_runs() {
         "plan: script: entry 1 is scheduled at 18446744073709.55 s, but the latest allowed time is 100000000.00 s",
     );
     invalid(|d| d.branches.clear(), "branches: expected at least one branch");
-    invalid(|d| d.branches = vec![DocumentBranch::main(); 65], "branches: there are 65 branches, but the limit is 64");
+    invalid(|d| d.branches = vec![DocumentBranch::main(); 65], "too many branches (found 65, but the limit is 64)");
     invalid(|d| d.branches[2].parent = Some(2), "branch 2: its parent, 2, must come before it");
     invalid(|d| d.branches[2].parent = None, "branch 2: missing parent; expected one of the earlier branches");
     invalid(
@@ -357,15 +357,15 @@ fn every_rule_is_checked_before_anything_runs() {
     invalid(|d| d.view.branch = 3, "view: there is no branch 3");
     invalid(
         |d| d.view.moved = vec![(1, 0, 0), (1, 5, 5)],
-        "view, moved, entry 1: expected the run's processes in order, each moved by -1000 to 1000 thousandths",
+        "view.moved, entry 1: expected valid process numbers in ascending order, with offsets between -1000 and 1000",
     );
     invalid(
         |d| d.view.moved = vec![(0, 0, 1001)],
-        "view, moved, entry 0: expected the run's processes in order, each moved by -1000 to 1000 thousandths",
+        "view.moved, entry 0: expected valid process numbers in ascending order, with offsets between -1000 and 1000",
     );
     invalid(
         |d| d.view.lens = Some("<b>".into()),
-        "view, lens: “<b>” may contain only lowercase letters, digits, and hyphens",
+        "view.lens: “<b>” is invalid; use only lowercase letters, digits, and hyphens",
     );
     invalid(
         |d| d.branches[1].decisions[0].action = Action::Fault(Fault::Isolate { group: vec![ProcessId(0); 10] }),
@@ -376,7 +376,7 @@ fn every_rule_is_checked_before_anything_runs() {
             d.branches[0].decisions[1].after = 900_000;
             d.branches[1].decisions[1].after = 900_000;
         },
-        "branches: opening them would replay 1800002 events, but the limit is 1000000",
+        "opening all the branches would replay 1800002 events, but the limit is 1000000",
     );
     invalid(
         |d| d.branches[0].decisions = (0..10_001).map(|after| decision(after, crash(0))).collect(),
@@ -422,10 +422,10 @@ fn what_cannot_be_done_again_is_said() {
     assert_eq!(
         warnings,
         [
-            "fork “main”: the action after event 2 can't be replayed: there is no process J",
-            "fork “main”: the action after event 6 can't be replayed: B has crashed",
+            "fork “main”: the action after event 2 can't be replayed because there is no process J",
+            "fork “main”: the action after event 6 can't be replayed because B has crashed",
             "fork “main”: the run ends before event 5000, so the action after that event was skipped",
-            "the run ends before event 6000, where it was supposed to open",
+            "can't open the run at event 6000 because the run ends earlier",
         ]
     );
 }

@@ -192,7 +192,7 @@ fn mistakes_in_the_options_are_explained() {
         (&["serve", "--host", "localhost:80"], "invalid address “localhost:80”"),
         (&["serve", "raft"], "use “orrery open”"),
         (&["open", "rafft"], "did you mean raft?"),
-        (&["open", "#lesson=snapshots", "--seed", "1"], "isn't a run"),
+        (&["open", "#lesson=snapshots", "--seed", "1"], "only apply to runs"),
         (&["export", "#lesson=snapshot", "-o", "lesson.html"], "unknown lesson; expected one of: clocks,"),
         (&["open", "#own-lecture=damaged"], "the link: "),
         (&["open", &file("no-steps.json", r#"{"title": "Empty", "steps": []}"#)], "a lecture must have between 1 and"),

@@ -154,7 +154,7 @@ fn what_is_wrong_is_said_with_the_line() {
     assert_eq!(json(r#"{"process": 0, "function": "write", "call": 0, "return": 5}"#), "line 2: “argument” is missing");
     assert_eq!(json("7"), "line 2: each operation must be a map");
     assert_eq!(json(""), "the history has no operations");
-    assert_eq!(jepsen(&["nemesis :info :kill nil"]), "the history has no operations, only 1 entry of another kind");
+    assert_eq!(jepsen(&["nemesis :info :kill nil"]), "the history has no operations (skipped 1 unrelated entry)");
     let other = |text: &str| read(text, None).expect_err("something is wrong").to_string();
     assert_eq!(other("[]"), "the history has no operations");
     let neither = "line 1: an operation needs either “process”, “function”, “call”, and “return”, or “process”, “type”, “f”, and “value”";

@@ -362,7 +362,7 @@ fn standard_input_is_read() {
     let log = recorded::history("register-2.log");
     let (status, said, _) = piped(&["history", "-", "--model", "cas-register"], log.as_bytes());
     assert_eq!(status, Some(1));
-    assert!(said.starts_with("standard input: 60 operations by 9 processes on a cas-register\n"), "{said}");
+    assert!(said.starts_with("standard input: 60 operations by 9 processes (model: cas-register)\n"), "{said}");
     let (status, _, said) = piped(&["history", "-", "--model", "register"], b"0 :invoke :read nil\n\xe9");
     assert_eq!(status, Some(2));
     let why = "line 2 isn't valid UTF-8 or UTF-16; save the file as UTF-8";
@@ -448,7 +448,7 @@ fn operations_are_drawn_as_bars() {
     });
     golden("history_allowed.svg", &svg(&drawn, Theme::Light, &words));
     let open = "Process C: write 3 …. It never returned, so it may take effect at any time after it was called, or not at \
-                all. It is number 4 in the order.";
+                all. It is at position 4 in the sequential order.";
     assert_eq!(drawn.label(HitTarget::Handle(4)), Some(open));
     let history = small(2);
     let HistoryVerdict::Refused(refusal) = decided(&history) else { panic!("it is not linearizable") };
@@ -532,7 +532,7 @@ fn one_is_not_called_many() {
     let text = "[{:process 0 :type :invoke :f :read :value nil}\n{:process :nemesis}]";
     let path = file("one.edn", text);
     let said = answer(&["history", &path, "--model", "register"]);
-    assert!(said.starts_with(&format!("{path}: 1 operation by 1 process on a register\n")), "{said}");
+    assert!(said.starts_with(&format!("{path}: 1 operation by 1 process (model: register)\n")), "{said}");
     assert!(said.contains("skipped      1 entry that isn't a client operation\n"), "{said}");
 }
 
@@ -560,9 +560,15 @@ fn broken_guarantees_are_named() {
 #[test]
 fn wrong_histories_are_refused_in_a_sentence() {
     let good = own_history("register-1.log");
-    let models = "register, cas-register, kv, queue, stack, set, counter, mutex or append-log";
-    refused(&["history", &good], &format!("--model is required; expected {}", models.replace(" or", ", or")));
-    refused(&["history", &good, "--model", "heap"], &format!("--model: “heap” is not {models}"));
+    let models = "register, cas-register, kv, queue, stack, set, counter, mutex, append-log";
+    refused(
+        &["history", &good],
+        &format!("--model is required; expected {}", models.replace("append-log", "or append-log")),
+    );
+    refused(
+        &["history", &good, "--model", "heap"],
+        &format!("--model: invalid value “heap”; expected one of: {models}"),
+    );
     refused(
         &["history", &good, "--model", "register"],
         &format!("{good}: line 1: the register model has no function “cas”; expected one of: read, write"),
@@ -585,6 +591,6 @@ fn wrong_histories_are_refused_in_a_sentence() {
     refused(&["history", &path, "--model", "register"], &format!("{path}: {sentence}"));
     refused(
         &["history", &path, "--model", "register", "--initial", "[1"],
-        "--initial: “[1” is not a value such as 0, nil, or a word",
+        "--initial: invalid value “[1”; expected a value such as 0, nil, or a word",
     );
 }

@@ -35,7 +35,11 @@ fn messages_are_said_to_wait_only_where_they_do() {
                 one_way,
                 in_transit,
             });
-            assert_eq!(text.contains("wait") || text.contains("are delayed") || text.contains("are held back"), in_transit == CutPolicy::Wait, "{text}");
+            assert_eq!(
+                text.contains("wait") || text.contains("are delayed") || text.contains("are held back"),
+                in_transit == CutPolicy::Wait,
+                "{text}"
+            );
         }
     }
 }

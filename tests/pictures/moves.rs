@@ -127,7 +127,7 @@ fn a_write_to_a_stale_leader_is_told_until_it_is_overwritten() {
     run.play(write(leader.expect("the majority has a leader"), 4), 40);
     let healed = run.play(Action::Fault(Fault::HealAll), 60).expect("it can heal");
     let headlines = run.headlines_after(healed);
-    assert!(headlines.iter().any(|it| it.starts_with("B ") && it.ends_with("down, and x=3 is overwritten.")));
+    assert!(headlines.iter().any(|it| it == "Now that B has stepped down, x=3 is overwritten."));
 
     let input = SceneInput::at(&run.recording, run.recording.last(), &FontTable);
     let table = state_table(&input, &run.outline(), &[B]);

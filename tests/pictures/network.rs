@@ -119,7 +119,10 @@ fn a_live_run_shows_its_partition_and_its_slow_and_cut_links() {
     let sent = (0..run.last()).rfind(|event| run.row(*event).is_some_and(|row| row.sent == 4)).expect("a broadcast");
     let list = live(&run, run.row(sent).expect("it is recorded").at.after(9_000), RunOptions::default()).list;
     assert_eq!(list.label(HitTarget::Link(1, 4)), Some("The link between B and E: 3× slower."));
-    assert_eq!(list.label(HitTarget::Link(3, 4)), Some("The link between D and E is cut in one direction, from D to E."));
+    assert_eq!(
+        list.label(HitTarget::Link(3, 4)),
+        Some("The link between D and E is cut in one direction, from D to E.")
+    );
     let seam = list.hits.iter().find(|hit| hit.id == HitTarget::Seam(0)).expect("the sides sit together");
     assert_eq!(seam.label, "The network is partitioned into a group of 2 and a group of 3.");
     assert!(discs(&list).iter().all(|(at, radius, _)| seam.shape.distance(*at) > *radius));

@@ -86,7 +86,7 @@ fn every_picture_follows_its_run_and_can_be_read() {
                 let place = format!("{}/{} at {event} on {:?}", entry.card.id, scenario.id, screen.0);
                 let mut note = |kind, detail: &str| found.entry(kind).or_default().push(format!("{place}: {detail}"));
                 let (words, all) = (words(&list), texts(&list));
-                if all.contains("The picture stops") {
+                if all.contains("The picture is incomplete") {
                     note("fails", &all);
                 }
                 // A later scenario may be about a system that is too large to show in full.

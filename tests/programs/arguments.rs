@@ -64,13 +64,14 @@ fn a_script_gives_arguments_by_name_or_by_position() {
 fn a_wrong_argument_is_refused() {
     for (request, error) in [
         ("put key=4 at Admin", "“key=4” needs a number from 1 to 3"),
-        ("put kye=1 at Admin", "write “put key=1 value=5 at A”"),
-        ("put key=1 key=2 at Admin", "can't read “put key=1 key=2 at Admin”; write “put key="),
-        ("suspect peer=Admin at Member 1", "expected Member 1 to Member 3"),
+        ("put kye=1 at Admin", "try “put key=1 value=5 at A”"),
+        ("put key=1 key=2 at Admin", "“put key=1 key=2 at Admin” isn't valid here; try “put key="),
+        ("suspect peer=Admin at Member 1", "expected a process from Member 1 to Member 3"),
     ] {
         assert_says(&output_of("run", MEMBERS, &["--script", &format!("5ms {request}")], 2), error);
     }
-    for (signature, error) in [("peer in Membr", "a role, or “processes”"), ("a, b, c, d, peer", "smaller ranges")]
+    for (signature, error) in
+        [("peer in Membr", "a role, “processes”, or a range such as 1..9"), ("a, b, c, d, peer", "smaller ranges")]
     {
         assert_says(&output_of("run", &MEMBERS.replace("peer in Member", signature), &[], 2), error);
     }
@@ -84,7 +85,7 @@ fn a_request_may_have_the_name_of_a_fault() {
 
 #[test]
 fn the_checker_tries_combinations_of_arguments() {
-    assert_says(&output_of("check", MEMBERS, &[], 1), "The request put is made with key=2 value=42.");
+    assert_says(&output_of("check", MEMBERS, &[], 1), "The “put” request is made with key=2 value=42.");
     let harmless = MEMBERS.replace("5..99", "5..6");
     assert_says(&output_of("check", &harmless, &[], 0), "key 1..3, value 5..6, every peer");
     let picky = harmless.replace("indicate suspected(peer)", "assert (number(me), number(peer)) != (3, 2)");
@@ -97,11 +98,14 @@ fn clients_can_see_a_key_value_store() {
     output_of("check", text, &[], 0);
     let script = ["--script", "5ms put(1, 2) at Store; 6ms get key=2 at Store"];
     let printed = output_of("run", &text.replace("data.get(key)", "data.get(1)"), &script, 1);
-    assert_says(&printed, "Store's get(2) returns 2, but a single copy could only have returned None");
+    assert_says(&printed, "Store's get(2) returns 2, but linearizability allows only None");
     output_of("check", &text.replace("data[key] =", "data[1] ="), &[], 1);
-    assert_says(&output_of("run", &text.replace("get(key in 1..2)", "get(key, at)"), &[], 2), "expected “get(key)”");
+    assert_says(
+        &output_of("run", &text.replace("get(key in 1..2)", "get(key, at)"), &[], 2),
+        "must have the form “get(key)”",
+    );
     let swapped = "clients see kv\non request put(value, key): answer\n";
-    assert_says(&output_of("run", swapped, &[], 2), "expected “put(key, value)”");
+    assert_says(&output_of("run", swapped, &[], 2), "must have the form “put(key, value)”");
 }
 
 #[test]
@@ -109,7 +113,7 @@ fn clients_can_see_a_register_with_compare_and_set() {
     let text = REGISTER;
     output_of("check", text, &[], 0);
     let report = output_of("check", &text.replace("held == old", "held >= old"), &[], 1);
-    assert_says(&report, "returns True, but a single copy could only have returned False");
+    assert_says(&report, "returns True, but linearizability allows only False");
 }
 
 /// The app at the end of a run with this script.

@@ -32,11 +32,14 @@ fn the_checker_lets_time_pass_for_an_assertion_that_reads_the_clock() {
 
 #[test]
 fn an_assertion_that_could_never_fail_or_be_seen_is_refused() {
-    assert_says(&output_of("run", "on start: assert (1 > 2, \"no\")\n", &[], 2), "without parentheses");
-    assert_says(&output_of("run", "on start: assert \"1 > 2\"\n", &[], 2), "without quotes");
+    assert_says(&output_of("run", "on start: assert (1 > 2, \"no\")\n", &[], 2), "remove the parentheses");
+    assert_says(&output_of("run", "on start: assert \"1 > 2\"\n", &[], 2), "remove the quotes");
     assert_says(&output_of("run", "on start: assert (p == A for p in processes)\n", &[], 2), "write all(");
     let hidden = "def sure():\n    assert False\non start: say \"{sure()}\"\n";
-    assert_says(&output_of("run", hidden, &[], 2), "sure(), which has side effects");
+    assert_says(
+        &output_of("run", hidden, &[], 2),
+        "sure() isn't allowed here because this code can't have side effects",
+    );
 }
 
 #[test]

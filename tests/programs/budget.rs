@@ -32,7 +32,7 @@ fn cut_short(name: &str, text: &str, limit: &str) -> Value {
 #[test]
 fn a_heavy_handler_is_named_by_every_command_and_by_the_page() {
     let summary = cut_short("heavy-handler", HEAVY_HANDLER, "work");
-    let why = "the program did too much work (its most expensive event starts on line 4)";
+    let why = "the program did too much work (its most expensive handler starts on line 4)";
     assert_eq!(summary["cut_short"]["why"], why);
     let mut session = Session::landing();
     session.update(RunMessage::Open(HEAVY_HANDLER.to_owned()));

@@ -84,7 +84,7 @@ fn typographic_quotes_and_dashes_get_a_correction() {
 fn a_name_that_only_looks_like_another_keeps_its_meaning_and_gets_a_warning() {
     let text = COUNTER.replace("first = 1", "ﬁrst = 1");
     assert_eq!(digest(&text), digest(&COUNTER.replace("first = 1", "local = 1")));
-    let warning = "line 7, column 5: “ﬁrst” looks like “first” on line 2, but it is a different name because it has \
+    let warning = "line 7, column 5: “ﬁrst” looks like “first” on line 2, but it is a different name because it contains \
                    U+FB01; if they should be the same, retype it";
     assert_eq!(warnings("ligature.orr", &text, &[]), format!("orrery: warning: {warning}\n"));
     let mut session = Session::landing();
@@ -106,7 +106,7 @@ fn an_empty_program_gets_a_warning() {
 #[test]
 fn the_limit_on_the_length_of_a_program_is_given_in_bytes() {
     let text = format!("# {}\n", "ж".repeat(900)).repeat(41);
-    assert_eq!(errors(&text), ["line 1, column 1: the program has more than 65536 bytes; make it shorter"]);
+    assert_eq!(errors(&text), ["line 1, column 1: the program exceeds the limit of 65536 bytes"]);
 }
 
 #[test]

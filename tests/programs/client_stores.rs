@@ -93,7 +93,7 @@ fn a_wrong_report_says_how_to_fix_it() {
     assert_judged(PLAIN, "A commit", 1, "A commits outside a transaction; start one with “indicate begin”");
     assert_judged(PLAIN, "A begin; A try_commit; A write(x, 1); A commit", 1, "after asking to commit");
     assert_judged(PLAIN, "A begin; A scan(x, y, {}); A commit", 1, "A reports an invalid search");
-    assert_judged(PLAIN, "A read(x); A commit", 2, "expected “read(key, value)”");
+    assert_judged(PLAIN, "A read(x); A commit", 2, "requires this indication to have the form “read(key, value)”");
     assert_judged(PLAIN, "A begin", 2, "report each commit with “indicate commit”");
     for (lines, status, phrase) in [
         ("clients see causal kv = 0", 1, "must be a map"),

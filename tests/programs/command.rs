@@ -35,7 +35,7 @@ fn mistakes_are_printed_with_their_lines() {
     let said = String::from_utf8_lossy(&output.stderr).replace(&path, "mistakes.orr");
     assert_eq!((output.status.code(), output.stdout.len()), (Some(2), 0));
     let expected = "\
-orrery: mistakes.orr: line 5, column 17: there is no variable or word “hold”; did you mean “held”?
+orrery: mistakes.orr: line 5, column 17: “hold” isn't defined; did you mean “held”?
         if phase == hold:
                     ^^^^
 orrery: mistakes.orr: line 7, column 5: ";

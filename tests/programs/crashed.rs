@@ -68,7 +68,7 @@ fn a_gap_in_the_middle_of_a_run_is_reported() {
     let path =
         file("gap.orr", &LATE_COPY.replace(POOLED, "len(Primary.data) < 9").replace("crash-stop", "crash-recovery"));
     let out = answer(&["run", &path, "--script", "50ms crash Primary; 60ms recover Primary", "--summary"]);
-    assert!(out.contains("lost: holds, but it wasn't checked at 1 event because Primary was down"), "{out}");
+    assert!(out.contains("lost: holds, but 1 event went unchecked because Primary was down"), "{out}");
 }
 
 #[test]

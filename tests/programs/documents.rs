@@ -52,7 +52,7 @@ fn what_is_no_program_of_this_language_is_refused_with_its_place() {
     let wrong = file(ProgramText::new("state:\n    n = 0\n\non start:\n    m += 1\n"));
     assert!(wrong.starts_with("plan: program: line 5, column 5: "), "{wrong}");
     let long = file(ProgramText::new("#".repeat(MAX_SOURCE_BYTES + 1)));
-    assert_eq!(long, "plan: program: line 1, column 1: the program has more than 65536 bytes; make it shorter");
+    assert_eq!(long, "plan: program: line 1, column 1: the program exceeds the limit of 65536 bytes");
     let program = document(example("greeting")).plan;
     let other = Document::of_plan("raft", "", program.clone()).to_json();
     assert!(matches!(other, Err(DocumentError::Plan(PlanError::ForeignProgram { .. }))));
@@ -85,7 +85,7 @@ always \"busy\": count(x >= 0 for x in range(2000)) > 0
     session.update(PlaybackMessage::Newest);
     session.update(PlaybackMessage::Step(1));
     let said = session.feedback.notice.as_ref().map_or("", |notice| &notice.text);
-    let why = "the program did too much work (its most expensive event starts on line 7)";
+    let why = "the program did too much work (its most expensive handler starts on line 7)";
     assert_eq!(said, format!("The run ends here because {why}. Any property not yet violated is undecided."));
 }
 

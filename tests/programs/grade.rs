@@ -74,12 +74,13 @@ fn a_failed_stage_is_followed_by_its_counterexample_which_can_be_saved() {
 #[test]
 fn a_refusal_names_the_file_and_quotes_the_line() {
     let cheat = submission("reliable-broadcast/assumes-no-failures.orr");
-    let reason = "the assignment sets the assumptions, so remove this line\n    assumes no failures\n    ^^^^^^^";
+    let reason =
+        "the assignment already specifies the assumptions, so remove this line\n    assumes no failures\n    ^^^^^^^";
     refused(&["grade", "#assignment=reliable-broadcast", &cheat], &format!("{cheat}: line 4, column 1: {reason}"));
     let teacher = file("broken-assignment.orr", &ECHO.replace("not owed", "not owd"));
     assert_says(&printed(&["grade", &teacher, &cheat], 2), &format!("{teacher}: line 7, column 51"));
     assert_says(&printed(&["grade", "paxos", &cheat], 2), "the built-in assignments are: exactly-once, ");
-    assert_says(&printed(&["grade", "consensus", &cheat, &cheat, "--open"], 2), "grade one program");
+    assert_says(&printed(&["grade", "consensus", &cheat, &cheat, "--open"], 2), "grade a single program");
 }
 
 #[test]

@@ -38,7 +38,7 @@ fn run_and_sweep_report_a_stale_read() {
     let output = orrery(&["run", &path, "--script", STALE_READ]);
     let text = String::from_utf8_lossy(&output.stdout);
     assert_eq!(output.status.code(), Some(1), "{text}");
-    assert!(text.contains("B's read returns 1, but a single copy could only have returned 7"), "{text}");
+    assert!(text.contains("B's read returns 1, but linearizability allows only 7"), "{text}");
     assert!(
         answer(&["run", &path, "--script", "500ms write x=7 at A; 900ms read at B"]).contains("linearizable: holds")
     );

@@ -127,11 +127,11 @@ fn options_that_make_no_sense_are_refused() {
     let path = file("refused.orr", QUEUE);
     refused(
         &["run", &path, "--set", "gap=10..90"],
-        "--set: run takes a single value; use “orrery sweep” to try several",
+        "--set: “orrery run” takes only one value; use “orrery sweep” to try several",
     );
     refused(
         &["run", &path, "--set", "outage-length=-5"],
-        "--set: “outage-length=-5” is not a duration of 0 ms or more",
+        "--set: invalid value “outage-length=-5”; expected a duration of 0 ms or more",
     );
     refused(&["sweep", &path, "--set", "gap=500,2000"], "parameters: gap must be between 10 and 1000, not 2000");
     refused(

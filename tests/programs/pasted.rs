@@ -64,7 +64,7 @@ fn minutes_are_a_unit_and_other_habits_get_advice() {
     for (line, advice) in [
         ("busy for 2 hours", "the units of time are us, ms, s, and min"),
         ("first = next(x for x in pair)", "[0] for the first match"),
-        ("send PAIR(*pair) to others", "write each value, as in “pair[0], pair[1]”"),
+        ("send PAIR(*pair) to others", "list the values, as in “pair[0], pair[1]”"),
     ] {
         assert_says(&output_of("run", &program(line), &[], 2), advice);
     }

@@ -72,7 +72,7 @@ fn a_crash_erases_only_what_was_lost() {
     for text in [">green1<", ">turns1<", ">turns0<"] {
         assert_says(&svg, text);
     }
-    assert!(!svg.contains("green2") && !svg.contains("red2") && !svg.contains("picture stops"));
+    assert!(!svg.contains("green2") && !svg.contains("red2") && !svg.contains("picture is incomplete"));
 }
 
 #[test]
@@ -80,7 +80,7 @@ fn a_picture_never_changes_the_run() {
     let picture = "picture graph \"Lamps\":\n    while \"blue\" != \"green\": draw node(1)\n";
     let with_picture = LAMPS.replace("role Lamp", &format!("{picture}role Lamp"));
     assert_eq!(recorded(&with_picture).head().digest(), recorded(LAMPS).head().digest());
-    assert_says(&said(picture, 1), "1. The picture stops at line 9");
+    assert_says(&said(picture, 1), "1. The picture is incomplete because of an error on line 9");
 }
 
 #[test]
@@ -98,8 +98,8 @@ fn mistakes_say_what_to_do() {
         ("picture grid \"T\": draw node(1)", "expected one of: cell, caption"),
         ("picture grid \"T\": draw cell(1, 2) as blue", "expected one of: plain, active"),
         ("picture grid \"T\": draw caption(timer_span(Lamp[1], \"trun\"))", "turn"),
-        ("picture grid \"T\": draw caption(random(1, 2))", "a random draw isn't allowed"),
-        ("on request go: draw cell(1, 2)", "move “draw” into the “picture” section"),
+        ("picture grid \"T\": draw caption(random(1, 2))", "generating a random value isn't allowed"),
+        ("on request go: draw cell(1, 2)", "“draw” can only be used in the “picture” section"),
         ("", "this run has none"),
     ] {
         assert_says(&output_of("render", &format!("{LAMPS}{added}\n"), &["--view", "state"], 2), advice);
@@ -135,6 +135,6 @@ fn extreme_numbers_can_be_drawn() {
     ] {
         let text = format!("{LAMPS}const BIG = 2 ** 62 - 1 + 2 ** 62\npicture {part}\n");
         let svg = output_of("render", &text, &["--view", "state"], 0);
-        assert!(!svg.contains("\"NaN") && !svg.contains("picture stops"), "{part}");
+        assert!(!svg.contains("\"NaN") && !svg.contains("picture is incomplete"), "{part}");
     }
 }

@@ -155,7 +155,7 @@ fn a_request_says_when_it_can_be_made() {
     let refused = |run: &mut crate::support::Run, process, offer| {
         run.apply(&Action::Request { process, offer, argument: 0 }).err().map(|refusal| refusal.to_string())
     };
-    assert_eq!(refused(&mut run, B, 0).as_deref(), Some("its handler runs only when me == A and phase == working"));
+    assert_eq!(refused(&mut run, B, 0).as_deref(), Some("the handler runs only when me == A and phase == working"));
     assert_eq!(refused(&mut run, B, 1), None);
-    assert_eq!(refused(&mut run, B, 1).as_deref(), Some("its handler runs only when me != A and not refuses"));
+    assert_eq!(refused(&mut run, B, 1).as_deref(), Some("the handler runs only when me != A and not refuses"));
 }

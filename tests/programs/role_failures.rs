@@ -36,9 +36,9 @@ fn the_report_says_which_assumption_was_inferred() {
 #[test]
 fn the_report_names_the_roles_that_are_spared() {
     for (role, failures, exemption) in [
-        ("Ledger", "crash-recovery", "crashes of Broker (that role is assumed not to fail)"),
-        ("Broker", "no failures", "crashes of Broker (that role is assumed not to fail)"),
-        ("Broker", "crash-stop", "restarts of Broker (that role is assumed to be crash-stop)"),
+        ("Ledger", "crash-recovery", "crashes of Broker processes (they are assumed not to fail)"),
+        ("Broker", "no failures", "crashes of Broker processes (they are assumed not to fail)"),
+        ("Broker", "crash-stop", "restarts of Broker processes (they are assumed to be crash-stop)"),
     ] {
         let report = output_of("check", &assuming(NUMBERS, role, failures), &[], 0);
         assert_says(&report, exemption);
@@ -77,7 +77,7 @@ eventually \"the client is done\": Client.is_done
 fn a_run_says_when_its_script_breaks_the_assumption_of_a_role() {
     let script = "1ms publish at Broker; 50ms crash Broker; 60ms recover Broker; 70ms publish at Broker";
     let printed = output_of("run", &assuming(NUMBERS, "Ledger", "crash-recovery"), &["--script", script], 1);
-    assert_says(&printed, "assumes no failures in the role Broker");
+    assert_says(&printed, "assumes that Broker processes never fail");
 }
 
 #[test]

@@ -49,12 +49,12 @@ fn the_shorthand_has_a_form_for_each_rare_fault() {
 #[test]
 fn a_mistake_in_a_rare_fault_says_what_to_write() {
     for (text, advice) in [
-        ("1 ms fire elections at A", "write “election” or “"),
-        ("1 ms crash A after 1 send of VOTE", "write “RequestVote” or “"),
-        ("1 ms omit 101% of sends at A", "write “omit 50% of sends at A”"),
-        ("1 ms byzantine A lies", "write “byzantine A is silent”"),
-        ("1 ms clock A", "write “clock A ahead 5ms”"),
-        ("once A becomes leader crash A", "write “once A decides: crash A”"),
+        ("1 ms fire elections at A", "try “election” or “"),
+        ("1 ms crash A after 1 send of VOTE", "try “RequestVote” or “"),
+        ("1 ms omit 101% of sends at A", "try “omit 50% of sends at A”"),
+        ("1 ms byzantine A lies", "try “byzantine A is silent”"),
+        ("1 ms clock A", "try “clock A ahead 5ms”"),
+        ("once A becomes leader crash A", "try “once A decides: crash A”"),
     ] {
         let error = entry("raft", text).unwrap_err();
         assert!(error.contains(advice), "{text}: {error}");
@@ -106,20 +106,23 @@ fn a_scenario_of_a_rust_algorithm_can_ask_about_its_variables() {
 #[test]
 fn no_line_of_a_scenario_file_is_dropped_silently() {
     for (text, expected) in [
-        ("scenario a \"A\":\n1 ms crash A\n", "line 2: can't read “1 ms crash A”; expected an indented statement"),
-        ("    seed 2\nscenario a \"A\":\n", "line 1: can't read “seed 2”"),
-        ("scenario a \"A\":\nscenario a \"B\":\n", "line 2: can't read"),
-        ("scenario a \"A\" without fig8:\n", "line 1: can't read"),
+        (
+            "scenario a \"A\":\n1 ms crash A\n",
+            "line 2: “1 ms crash A” isn't valid here; expected an indented statement",
+        ),
+        ("    seed 2\nscenario a \"A\":\n", "line 1: “seed 2” isn't valid here"),
+        ("scenario a \"A\":\nscenario a \"B\":\n", "line 2: “scenario a \"B\":” isn't valid here"),
+        ("scenario a \"A\" without fig8:\n", "line 1: “scenario a \"A\" without fig8:” isn't valid here"),
         ("scenario a \"A\": like b\nscenario b \"B\":\n", "line 1: unknown earlier scenario “b”"),
         ("scenario a \"A\":\nscenario b \"B\": like a; like a\n", "line 2: “like” appears twice"),
-        ("scenario a \"A\": seed x\nscenario b \"B\": like a\n", "line 1: can't read “x”"),
-        ("scenario a \"A\": no link yet from A to B\n", "line 1: can't read “no link yet"),
+        ("scenario a \"A\": seed x\nscenario b \"B\": like a\n", "line 1: “x” isn't valid here"),
+        ("scenario a \"A\": no link yet from A to B\n", "line 1: “no link yet from A to B” isn't valid here"),
         ("scenario a \"A\": question \"Q\"; answer \"Y\" if Z crashes; why \"W\"\n", "line 1: unknown process"),
         (
             r#"scenario a "A": question "Q"; answer "X" if A crashes; why "V"; answer "Y" if Z crashes; why "W""#,
             "line 1: unknown process",
         ),
-        ("scenario a \"A\": set heartbeat = 60\n", "line 1: the parameter “heartbeat” is a time"),
+        ("scenario a \"A\": set heartbeat = 60\n", "line 1: the parameter “heartbeat” must be a time"),
     ] {
         let errors = &read("raft", text).errors;
         assert!(errors.len() == 1 && errors[0].to_string().starts_with(expected), "{text}: {errors:?}");

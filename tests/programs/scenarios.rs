@@ -80,7 +80,7 @@ fn a_long_scenario_ends_at_its_time_and_answers_its_question_from_its_measures()
     assert_eq!(output.status.code(), Some(1));
     assert!(errors.contains("line 16: expected max(wait) to be between 4.9 s and 5.1 s, but it is 4 ms"), "{errors}");
     assert!(
-        errors.contains("line 17: the answer marked as correct (it has no “why” line) is “Several seconds”, but the run matches “Less"),
+        errors.contains("line 17: the answer marked as correct (the one without a “why” line) is “Several seconds”, but the run's outcome matches “Less"),
         "{errors}"
     );
 }
@@ -88,7 +88,10 @@ fn a_long_scenario_ends_at_its_time_and_answers_its_question_from_its_measures()
 #[test]
 fn a_mistake_in_a_scenario_is_refused_with_its_line() {
     let path = file("slip.orr", &QUEUE.replace("delay 1 ms", "1 s pause Sever"));
-    refused(&["run", &path], &format!("{path}: line 14: unknown process “Sever”; expected Server to Client"));
+    refused(
+        &["run", &path],
+        &format!("{path}: line 14: unknown process “Sever”; expected a process from Server to Client"),
+    );
 }
 
 #[test]

@@ -60,7 +60,7 @@ fn table_of_keys() -> String {
             text += &format!("| {} | {} |\n", keys.join(" "), command.name);
         }
         if group == "Faults and requests" {
-            text += "| `1` … `9` | Run the event with that number under “Choose what happens next” |\n";
+            text += "| `1` … `9` | Run a numbered event under “Choose what happens next” |\n";
         }
     }
     text

@@ -294,10 +294,10 @@ fn what_the_script_forces_is_told() {
         .then(at(2), Action::Fire { process: ProcessId(0), timer: 0 });
     let mut recording = Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new());
     recording.record_to(4);
-    assert_eq!(sentence::event(&recording, 1), "B receives PING from A, forced by the script, and sends ACK to A.");
+    assert_eq!(sentence::event(&recording, 1), "B receives PING from A (forced by the script) and sends ACK to A.");
     let timeout = sentence::event(&recording, 2);
     assert!(
-        timeout.starts_with("A's heartbeat timer fires, forced by the script; A sends PING to B, C, D"),
+        timeout.starts_with("A's heartbeat timer fires (forced by the script); A sends PING to B, C, D"),
         "{timeout}"
     );
     assert_eq!(sentence::event(&recording, 3), "C receives PING from A and sends ACK to A.");

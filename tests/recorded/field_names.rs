@@ -124,7 +124,7 @@ fn numbers_that_python_writes_are_read_and_other_errors_are_named() {
         [
             "Line 2: this line isn't valid JSON (key must be a string), so it was skipped.",
             "Line 3: this line is truncated, so it was skipped.",
-            "Line 5: the time “noon” can't be parsed, so 1 event has no time. Use a number, or a date like \
+            "Line 5: the time “noon” can't be parsed, so 1 event has no timestamp. Use a number, or a date like \
              2026-03-14T09:26:10Z.",
         ]
     );
@@ -202,7 +202,11 @@ fn a_header_line_is_skipped_and_a_nested_clock_is_suggested() {
         let text = format!("{header}\n{events}");
         let run = one(&text);
         assert_eq!(lanes(&run), ["a", "b"]);
-        assert!(remarks(&run)[0].contains("use --field clock=packet.vc (in the app"), "{:?}", run.remarks);
+        assert!(
+            remarks(&run)[0].contains("use --field clock=packet.vc (or “Field names” in the app"),
+            "{:?}",
+            run.remarks
+        );
         assert_eq!(remarks(&run)[1], "Line 1: this line names neither a process nor an event, so it was skipped.");
         let output = orrery(&["run", &file("header-line.ndjson", &text), "--field", "clock=packet.vc"]);
         assert!(String::from_utf8_lossy(&output.stdout).contains("b receives a message from a"));

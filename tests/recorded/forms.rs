@@ -247,7 +247,8 @@ fn json_lines_say_what_does_not_fit() {
         said,
         [
             "Line 3: B receives “A7”, but no process sends it. Is a process's log file missing?",
-            "Line 3: B receives a message at 0 µs that A sends at 3 ms, so their clocks differ by at least 3 ms.",
+            "Line 3: B receives a message at 0 µs, but A doesn't send it until 3 ms, so their clocks \
+             differ by at least 3 ms.",
             "Line 4: this line is truncated, so it was skipped.",
         ]
     );

@@ -84,7 +84,7 @@ fn what_a_clock_cannot_mean_is_said_at_its_line() {
         said,
         [
             "Line 3: a's clock doesn't advance: its own entry was 1 and is now 1.",
-            "Line 5: this clock counts 5 events at a, but the log is missing those after event 1.",
+            "Line 5: this clock implies 5 events at a, but the log is missing the ones after event 1.",
         ]
     );
 }

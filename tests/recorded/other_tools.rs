@@ -95,7 +95,7 @@ fn a_trace_may_start_at_zero_and_write_kinds_with_a_point() {
     }
     let since_1970 =
         span("shop", ["a", ""], "", [0, 9], "") + &span("shop", ["b", ""], "", [1_700_000_000_000_000, 9], "");
-    assert_eq!(one(&since_1970).remarks[0].text, "1 span is missing a time and can't be drawn.");
+    assert_eq!(one(&since_1970).remarks[0].text, "1 span is missing a timestamp and can't be drawn.");
 }
 
 fn fressian_text(text: &str) -> Vec<u8> {

@@ -43,8 +43,7 @@ fn a_wrong_vector_names_the_rule_that_was_broken() {
     }
     assert_eq!(mark(LogicalClock::Vector, "a4", "4 3 3", &[]), StampGrade::Right);
     assert_eq!(mark(LogicalClock::Vector, "a4", "4 3", &[]), StampGrade::Unread(3));
-    let alone =
-        StampGrade::Wrong("This event doesn't receive a message, so only the process's own entry changes.".to_owned());
+    let alone = StampGrade::Wrong("This isn't a receive event, so only the process's own entry changes.".to_owned());
     assert_eq!(mark(LogicalClock::Vector, "b2", "2,2,1", &[]), alone);
 }
 

@@ -81,7 +81,7 @@ fn each_mistake_is_a_sentence_and_the_rest_is_read() {
             4,
             "q2 can't send to p1 because p1 happened before q2 (p1 → p2 → q1 → q2).",
         ),
-        ("Q: q1 q2 q3\nA -> q8", 2, "There is no q8. Q has q1 to q3."),
+        ("Q: q1 q2 q3\nA -> q8", 2, "There is no event q8. Q only has q1 to q3."),
         ("A: a\nB: b a", 2, "a is already an event at A. To reuse a label, put it in parentheses: (a)."),
         (
             "A: x = 1",
@@ -90,11 +90,11 @@ fn each_mistake_is_a_sentence_and_the_rest_is_read() {
         ),
         ("A -> B\nA -> B -> C", 2, "Write one arrow per line."),
         ("A -> B\nwhat is this", 2, "This is neither a lane (A: a b) nor an arrow (A -> B)."),
-        ("A: a@soon", 1, "“@soon” isn't a valid time. Write @20ms or @1.5s."),
+        ("A: a@soon", 1, "“@soon” isn't a valid time. Use a time such as @20ms or @1.5s."),
         ("A: a1 a2\na1 -> a2", 2, "Both ends of this arrow are at A, but a message must go to a different process."),
         ("A: a ]", 1, "This “]” has no matching “[” to start the span."),
         ("A: (never closed", 1, "A “(” has no matching “)”."),
-        ("A -> B\ncut: b7", 2, "There is no b7."),
+        ("A -> B\ncut: b7", 2, "There is no event named b7."),
     ] {
         let run = read_text(text).unwrap();
         let mistake = run.mistake().unwrap_or_else(|| panic!("{text} has no mistake"));

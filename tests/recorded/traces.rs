@@ -58,7 +58,7 @@ fn times_are_numbers_of_every_kind_and_none_is_made_up() {
     let run = one(&format!("[{},{},{}]", span("a1", "1000.0"), span("a2", "\"2000\""), span("a3", "null")));
     let times: Vec<Option<i64>> = run.events.iter().map(|event| event.time).collect();
     assert_eq!(times, [1_000, 1_005, 2_000, 2_005].map(Some));
-    assert_eq!(run.remarks[0].to_string(), "1 span is missing a time and can't be drawn.");
+    assert_eq!(run.remarks[0].to_string(), "1 span is missing a timestamp and can't be drawn.");
 }
 
 #[test]

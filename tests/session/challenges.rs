@@ -255,7 +255,7 @@ fn a_bad_link_or_file_is_refused_in_a_sentence() {
         (" ".repeat(200_000), "exceeds the size limit"),
         (
             text.replacen("\"A is the leader, and all the other servers are its followers.\"", "\"\"", 1),
-            "challenge 1: situation must not be empty",
+            "challenge 1: “situation” must not be empty",
         ),
     ] {
         let error = read_challenges(&text).expect_err(place).to_string();

@@ -108,20 +108,20 @@ fn what_is_beyond_a_limit_is_refused_with_a_sentence() {
     };
     refused(
         |exercise| exercise.questions = vec![question(4); MAX_QUESTIONS + 1],
-        "questions: too many (found 21, but the limit is 20)",
+        "questions: too many entries (found 21, but the limit is 20)",
     );
     refused(
         |exercise| exercise.notes = vec![exercise.notes[0].clone(); MAX_NOTES + 1],
-        "notes: too many (found 65, but the limit is 64)",
+        "notes: too many entries (found 65, but the limit is 64)",
     );
     refused(|exercise| exercise.notes[0].text = "x".repeat(81), "note 1: too long (81 characters; the limit is 80)");
     refused(
         |exercise| exercise.questions[1].ask = "two\nlines".to_owned(),
-        "question 2: ask: line breaks and control characters are not allowed",
+        "question 2: “ask”: line breaks and control characters are not allowed",
     );
     refused(
         |exercise| exercise.questions[0].answers[0].condition = Some(Condition::All(vec![says("commit"); 70])),
-        "question 1: parts of its conditions: too many (found 147, but the limit is 128)",
+        "question 1: conditions and other JSON objects: found 147, but the limit is 128",
     );
 }
 

@@ -160,7 +160,7 @@ fn a_lesson_file_is_done_and_graded_without_being_built_in() {
 #[test]
 fn homework_that_cannot_be_opened_says_why() {
     let unknown_algorithm = own_lesson("How many?").replace("lamport-clock", "lamprot");
-    for (text, reason) in [("#homework=AAAA", "the link is corrupted"), (&unknown_algorithm, "beat 1: run:")] {
+    for (text, reason) in [("#homework=AAAA", "the link is corrupted"), (&unknown_algorithm, "part 1: run:")] {
         let mut session = Session::landing();
         session.update(RunMessage::Open(text.to_owned()));
         let notice = session.feedback.notice.as_ref().expect("a notice");

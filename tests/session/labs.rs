@@ -292,8 +292,8 @@ fn too_late_is_asked_first_and_understood_by_a_flat_curve_but_not_by_a_lucky_see
     assert!(story.sentence.starts_with("Watch this run first.") && story.playhead == 0, "{story:?}");
     let asked = choose(&mut session, "Skip to the end");
     assert!(asked.sentence.starts_with("This run violates") && asked.violation_percents.is_empty(), "{asked:?}");
-    let told = choose(&mut session, "From this step on");
-    assert!(told.sentence.starts_with("You chose step 22. After step 13: D "), "{told:?}");
+    let told = choose(&mut session, "Choose this step");
+    assert!(told.sentence.starts_with("You chose step 22. The violation became likely at step 13: D "), "{told:?}");
     session.update(LabMessage::Search(told.choices));
     let thing = session.chosen_result("go there").unwrap();
     session.messages_to_open(thing).into_iter().for_each(|message| session.update(message));

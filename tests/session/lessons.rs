@@ -466,15 +466,18 @@ fn what_comes_from_outside_is_refused_in_a_sentence() {
     for (text, place) in [
         ("{}", "is invalid"),
         (r#"{"id": "x", "title": "t", "chapter": "c", "minutes": 1, "learns": [], "beats": []}"#, "has the ID “x”"),
-        (r#"{"id": "raft", "title": "t", "chapter": "c", "minutes": 1, "learns": [], "beats": []}"#, "0 beats"),
+        (
+            r#"{"id": "raft", "title": "t", "chapter": "c", "minutes": 1, "learns": [], "beats": []}"#,
+            "0 parts in “beats”",
+        ),
         (
             r#"{"id": "raft", "title": "t", "chapter": "c", "minutes": 1, "learns": [], "beats": [{}]}"#,
-            "beat 1: expected either",
+            "part 1: expected either",
         ),
         (
             r#"{"id": "raft", "title": "t", "chapter": "c", "minutes": 1, "learns": [], "beats": [{"run": {"algorithm": "raf"},
                 "fill": {"situation": "s", "ask": "a", "stop": 0, "blanks": [], "hint": "h", "told": "t"}}]}"#,
-            "beat 1: run: unknown algorithm “raf”",
+            "part 1: run: unknown algorithm “raf”",
         ),
     ] {
         let error = lessons.add("raft", text).expect_err(place).to_string();

@@ -37,16 +37,19 @@ fn a_question_without_a_scenario_is_accepted() {
 fn what_is_refused_is_named_with_its_place() {
     let long = "x".repeat(301);
     let told = [
-        (refusal(|it| it["ask"] = json!(" ")), "question 1: ask must not be empty"),
-        (refusal(|it| it["situation"] = json!(long)), "question 1: situation has 301 characters, but the limit is 300"),
+        (refusal(|it| it["ask"] = json!(" ")), "question 1: “ask” must not be empty"),
+        (
+            refusal(|it| it["situation"] = json!(long)),
+            "question 1: “situation” has 301 characters, but the limit is 300",
+        ),
         (
             refusal(|it| it["consequence"] = json!("a\nb")),
-            "question 1: consequence: line breaks and control characters are not allowed",
+            "question 1: “consequence”: line breaks and control characters are not allowed",
         ),
-        (refusal(|it| it["answers"] = json!([])), "question 1: answers: expected at least two answers"),
+        (refusal(|it| it["answers"] = json!([])), "question 1: a question needs at least two answers"),
         (
             refusal(|it| it["answers"] = json!(vec![good()["answers"][0].clone(); 7])),
-            "question 1: answers: too many (found 7, but the limit is 6)",
+            "question 1: answers: found 7, but the limit is 6",
         ),
         (
             refusal(|it| it["answers"][1] = json!({"text": "Wait"})),

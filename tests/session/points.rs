@@ -193,21 +193,21 @@ fn points_are_moved_by_hand_and_put_back() {
     let mut session = shown("abd-register", "read-beside-write");
     let message = message_for_key("x", true).expect("a key");
     assert_eq!(message, SessionMessage::History(HistoryMessage::Show));
-    assert_eq!(judged_history(&session).summary(), "3 operations by 3 clients on a register.");
+    assert_eq!(judged_history(&session).summary(), "3 operations by 3 clients (model: register).");
     assert_eq!(judged_history(&session).history.clients, ["B", "D", "E"]);
     let order = |session: &Session| {
         let said = judged_history(session).orders().remove(0).rows;
         said.into_iter().map(|(_, said)| said).collect::<Vec<_>>().join(", ")
     };
-    assert_eq!(order(&session), "read → 0 of E, write 5 of B, read → 5 of D");
+    assert_eq!(order(&session), "read → 0 by E, write 5 by B, read → 5 by D");
     // The write takes effect before the read of 0.
     tell(&mut session, HistoryMessage::Choose(0));
     tell(&mut session, HistoryMessage::Pass(false));
     sound(judged_history(&session));
-    assert_eq!(order(&session), "write 5 of B, read → 0 of E, read → 5 of D");
-    let wrong = "read → 0 of E isn't possible with these points, because the register holds 5 at that moment.";
+    assert_eq!(order(&session), "write 5 by B, read → 0 by E, read → 5 by D");
+    let wrong = "read → 0 by E isn't possible with these points, because the register holds 5 at that moment.";
     assert_eq!(judged(&session), (JudgementStatus::Fails, wrong.to_owned()));
-    assert_eq!(judged_history(&session).describe_chosen().as_deref(), Some("write 5 of B: number 1 of 3."));
+    assert_eq!(judged_history(&session).describe_chosen().as_deref(), Some("write 5 by B: number 1 of 3."));
     // Nothing stands before it any more.
     tell(&mut session, HistoryMessage::Pass(false));
     let held = session.feedback.notice.as_ref().map(|notice| notice.text.as_str());
@@ -226,7 +226,7 @@ fn points_are_moved_by_hand_and_put_back() {
     assert!(judged_history(&session).has_moved());
     tell(&mut session, HistoryMessage::PutBack);
     assert!(!judged_history(&session).has_moved());
-    assert_eq!(order(&session), "read → 0 of E, write 5 of B, read → 5 of D");
+    assert_eq!(order(&session), "read → 0 by E, write 5 by B, read → 5 by D");
     // From a bar into the run.
     tell(&mut session, HistoryMessage::Choose(2));
     tell(&mut session, HistoryMessage::Jump);
@@ -244,7 +244,7 @@ fn where_no_order_can_be_found_every_order_fails() {
     let (standing, said) = judged_history(&session).verdict();
     let told = "not linearizable: process C, read → 0: between its call and its return, the register could only be 5.";
     assert!(standing == JudgementStatus::Fails && said.starts_with(told), "{said}");
-    let wrong = "read → 0 of C isn't possible with these points, because the register holds 5 at that moment.";
+    let wrong = "read → 0 by C isn't possible with these points, because the register holds 5 at that moment.";
     assert_eq!(judged(&session), (JudgementStatus::Fails, wrong.to_owned()));
     let mut dice = Dice::new(1);
     for _ in 0..200 {

@@ -165,10 +165,10 @@ fn what_cannot_be_is_refused_with_a_sentence_and_changes_nothing() {
     set(&mut session, FieldId::Offset(A), "3");
     let before = plan(&session);
     let refused = [
-        (FieldId::Bound, "1", "Δ is 1 ms, but the network takes at least 10 ms"),
+        (FieldId::Bound, "1", "Δ is 1 ms, but messages on the network take at least 10 ms"),
         (all(LinkField::Bandwidth), "5", "can wait longer than any Δ"),
         (all(LinkField::Spread), "2", "the minimum delay"),
-        (all(LinkField::Loss), "1001", "at most 1000 per thousand"),
+        (all(LinkField::Loss), "1001", "at most 1000 (which means 100%)"),
         (all(LinkField::Loss), "-1", "out of range"),
         (all(LinkField::Loss), "1.5", "an integer"),
         (all(LinkField::Least), "0.0001", "decimal places"),
@@ -200,7 +200,7 @@ fn what_the_algorithm_assumes_and_the_run_lacks_is_told() {
     let told = session.unmet_assumptions();
     assert_eq!(told.len(), 1, "{told:?}");
     assert!(
-        told[0].ends_with("assumes that no message is lost, but the network loses 100 in every 1,000."),
+        told[0].ends_with("assumes that no message is lost, but the network loses 10% of messages."),
         "{}",
         told[0]
     );

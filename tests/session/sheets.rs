@@ -57,7 +57,7 @@ fn a_sheet_that_cannot_be_made_is_refused_with_a_reason() {
         (&["vectors"], "vectors"),
         (&["--increment", "0"], "expected a number from 1 to 9"),
         (&["-o", &ids], "must end in .html"),
-        (&["-o", &out, "--solutions", &out], "-o names the same file"),
+        (&["-o", &out, "--solutions", &out], "this is the same file as -o"),
     ] {
         let output = shell::orrery(&[&["practice", "cut"], options].concat());
         let error = String::from_utf8_lossy(&output.stderr);
@@ -89,7 +89,7 @@ fn a_submission_is_graded_against_the_version_that_was_printed_for_its_id() {
     assert!(table.contains("\"tries 1\",\"student ID\",\"mistakes\"\n"), "{table}");
     assert!(table.contains("\"2\",\"ann\",\"part 1: when a timeout starts\"\n"), "{table}");
     let newer = shell::orrery(&["mark", &shell::file("newer-sheet.txt", &link("ann", "detection/9/1"))]);
-    assert!(String::from_utf8_lossy(&newer.stderr).contains("this release has no version 9"));
+    assert!(String::from_utf8_lossy(&newer.stderr).contains("this release doesn't include version 9"));
 }
 
 #[test]

@@ -68,7 +68,8 @@ fn judge(headline: &str, session: &Session, moved: u32) -> (&'static str, bool) 
     } else if says(" restarts ") {
         let restart = subject.map(|process| Action::Fault(Fault::Recover { process }));
         let has_restarted = recording.acts(moved, event).iter().any(|(_, action)| Some(action) == restart.as_ref());
-        ("restart", has_restarted && subject.is_some_and(|it| world.algorithm().uses_storage(it) == says(" disk")))
+        let implies_disk = says(" disk") || says(" in-memory state");
+        ("restart", has_restarted && subject.is_some_and(|it| world.algorithm().uses_storage(it) == implies_disk))
     } else if says(" overwritten.") {
         ("overwritten", (moved..=event).any(|step| recording.row(step).is_some_and(|row| row.badge > 0)))
     } else if says(" lost because the link") || says(" lost on the way") || says(" never sent") {
@@ -96,7 +97,7 @@ fn is_true_of_properties(line: &str, world: &World) -> bool {
     let denies = |name: &String| ["never", "isn’t"].iter().any(|not| line.contains(&format!("“{name}” {not}")));
     violated.iter().any(|name| line.contains(&format!("“{name}” was violated"))) != violated.is_empty()
         && (violated.is_empty() || !line.contains("been violated"))
-        && (!line.contains("never becomes true") || !world.clone().advance(&mut Step::default()))
+        && (!line.contains("never became true") || !world.clone().advance(&mut Step::default()))
         && !reached.iter().any(denies)
 }
 
@@ -253,7 +254,7 @@ fn a_lost_disk_is_told_with_what_was_on_it() {
     fault(&mut session, Fault::Crash { process });
     change_and_play(&mut session, ActMessage::Action(Action::Fault(Fault::NewDisk { process })));
     let (headline, second_line) = outcome(&session);
-    assert_eq!(headline, "D restarts with an empty disk and has forgotten its vote for B.");
+    assert_eq!(headline, "D restarts with an empty disk, having forgotten its vote for B.");
     assert!(second_line.contains("No safety property has been violated"), "{second_line}");
 }
 

@@ -198,7 +198,7 @@ fn the_space_between_two_processes_splits_the_network() {
     let split = &touched.groups[0][0];
     assert_eq!(
         (split.name.as_str(), split.effect.as_deref()),
-        ("Split here: A, B | C, D, E", Some("Only C, D, E form a majority."))
+        ("Split here: A, B | C, D, E", Some("The side with C, D, E has a majority."))
     );
 }
 

@@ -158,7 +158,7 @@ fn a_mistake_takes_the_last_good_run_away_from_nobody() {
     let wrong = view(&session);
     let mistake = wrong.first_error.unwrap();
     assert_eq!((mistake.line, mistake.correction.as_deref()), (28, Some("held")));
-    assert_eq!(mistake.sentence, "There is no variable or word “hold”; did you mean “held”?");
+    assert_eq!(mistake.sentence, "“hold” isn't defined; did you mean “held”?");
     assert_eq!(wrong.heading.unwrap().context_line, " as it was before line 28 changed");
     assert_eq!(wrong.hint, "Fix the error on line 28 to update the run.");
     let others = || lit.iter().filter(|view| view.line != 28).cloned().collect::<Vec<_>>();
@@ -189,7 +189,7 @@ fn lines_and_events_find_each_other() {
     let heading = looked.heading.unwrap();
     assert_eq!(heading.context_line, format!("Line {line}: send REPLY to q"));
     let events = session.numbered_events();
-    assert_eq!(heading.sentence.unwrap(), "This line has run 3 times: at B, and twice at C.");
+    assert_eq!(heading.sentence.unwrap(), "This line has run 3 times: once at B and twice at C.");
     assert_eq!((events.len(), told(&looked.lines)), (3, vec![format!("{line} 3 times")]));
     change(&mut session, "state:", "# Who is inside?\nstate:");
     assert_eq!(session.selection.program_line, Some(line + 1), "a line is found again below a change");
@@ -290,7 +290,7 @@ fn what_a_program_does_not_have_is_said_when_a_run_goes_on_with_it() {
     let rule = "When two requests have equal clock values, the one from the process with the lower ID comes first.";
     assert_eq!(
         notice(&session),
-        format!("The program can't reproduce this run exactly: it doesn't support disabling this rule: {rule}")
+        format!("The program can't reproduce this run exactly. It doesn't support disabling this rule: {rule}")
     );
     load(&mut session, "ricart-agrawala", "two-at-once");
     session.update(RunMessage::Configure(SetupMessage::Processes(12)));
@@ -317,7 +317,7 @@ fn a_verdict_names_its_bounds_and_ends_with_the_program_that_it_is_about() {
     );
     session.update(WriteMessage::FindBug("duplicates=0".to_owned()));
     await_search(&mut session);
-    assert_eq!(view(&session).search_bounds, "on FIFO channels, with at most 3 timers, 2 requests");
+    assert_eq!(view(&session).search_bounds, "on FIFO channels, with at most 3 timeouts and 2 requests");
     change(&mut session, "phase == held or ", "");
     assert_eq!(view(&session).search, BugSearch::Idle);
     search(&mut session);

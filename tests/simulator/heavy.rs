@@ -150,7 +150,7 @@ fn orrery(words: &[&str]) -> (String, String) {
 fn a_search_that_is_ended_says_by_what_and_what_it_has_searched() {
     let (told, said) = orrery(&["check", "raft", "--property", "election safety", "--pace", "free", "--seconds", "0"]);
     let lines: Vec<&str> = told.lines().collect();
-    assert!(lines[0].contains("; the limit of time was reached. This is a bounded search, not a proof."), "{told}");
+    assert!(lines[0].contains("; the time limit was reached. This is a bounded search, not a proof."), "{told}");
     assert!(lines[lines.len() - 2].starts_with("searched ") && lines[lines.len() - 2].contains(" states, "), "{told}");
     assert_eq!(lines.last(), Some(&"             stopped after 0 s; use --seconds to change the limit"));
     assert_eq!(said, "", "it took no time that anybody would notice");

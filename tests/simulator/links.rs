@@ -344,12 +344,12 @@ fn contradictions_are_explained_before_the_run() {
     let refused = |plan: Plan| plan.validate(&CARD).expect_err("it contradicts itself").to_string();
     assert_eq!(
         refused(plan().network(constant(10 * MILLISECOND)).timing(synchronous)),
-        "timing: Δ is 5 ms, but the network takes at least 10 ms; increase Δ or make the links faster"
+        "timing: Δ is 5 ms, but messages on the network take at least 10 ms; increase Δ or make the links faster"
     );
     let slow = LinkOverride { from: A, to: B, both: false, network: Some(constant(20 * MILLISECOND)) };
     assert!(
         refused(plan().network(fast).link(slow).timing(synchronous))
-            .contains("the link from A to B takes at least 20 ms")
+            .contains("messages on the link from A to B take at least 20 ms")
     );
     assert!(
         refused(plan().network(Network { bandwidth: 9, ..fast }).timing(synchronous)).contains("longer than any Δ")
@@ -360,14 +360,16 @@ fn contradictions_are_explained_before_the_run() {
     let bad = |network: Network| refused(plan().network(network));
     assert!(
         bad(Network { corrupt: 1_001, ..fast })
-            .contains("corruption must be at most 1000 per thousand messages, not 1001")
+            .contains("corruption must be at most 1000 (which means 100%), not 1001")
     );
     assert!(bad(Network { bandwidth: u32::MAX, ..fast }).contains("messages per second"));
     assert!(bad(Network { flap: flap(10, 100, 0, CutPolicy::Lose), ..fast }).contains("period"));
-    assert!(bad(Network { flap: flap(SECOND, 1_000, 0, CutPolicy::Lose), ..fast }).contains("down for 1 to 999"));
+    assert!(
+        bad(Network { flap: flap(SECOND, 1_000, 0, CutPolicy::Lose), ..fast }).contains("“down” must be from 1 to 999")
+    );
     assert!(
         bad(Network::reliable(DelayDistribution::Pareto { min: 1, alpha: 0, max: 2 }))
-            .contains("alpha must be from 1 to 1000 (in hundredths)")
+            .contains("alpha must be from 1 to 1000 (100 means 1.0)")
     );
     let nowhere = LinkOverride { from: A, to: C, both: false, network: None };
     assert_eq!(refused(plan().link(nowhere)), "links, rule 1: there is no link from A to C");
@@ -405,7 +407,7 @@ fn shortfalls_are_said_and_allowed() {
     assert_eq!(short(&plan().network(network("continents")).timing(synchronous)).len(), 1);
     let wifi = short(&plan().network(network("bad-wifi")).timing(synchronous));
     assert!(
-        wifi.contains(&"assumes that no message is lost, but the network loses 100 in every 1,000".to_owned()),
+        wifi.contains(&"assumes that no message is lost, but the network loses 10% of messages".to_owned()),
         "{wifi:?}"
     );
     assert!(wifi.iter().any(|sentence| sentence.contains("any number of retransmissions")));

@@ -177,7 +177,7 @@ fn a_message_on_its_way_is_forged_only_for_a_byzantine_sender() {
     lab.ask(A, SAY, 7);
     let message = MessageId { from: A, to: B, nth: 0, copy: 0 };
     assert_eq!(lab.refused_fault(Fault::Forge { message, forgery: 0 }), Refusal::Correct(A));
-    assert_eq!(Refusal::Correct(A).to_string(), "A is correct, and only a Byzantine process can forge messages");
+    assert_eq!(Refusal::Correct(A).to_string(), "A can't forge messages because it isn't Byzantine");
     lab.fault(byzantine(&[A], &[], ByzantineStrategy::Honest));
     assert_eq!(lab.refused_fault(Fault::Forge { message, forgery: 9 }), Refusal::NoForgery);
     lab.fault(Fault::Forge { message, forgery: 0 });

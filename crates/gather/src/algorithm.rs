@@ -49,7 +49,7 @@ impl Algorithm {
             return Err(Error::new(&guide_file, format!("line {line}: {problem}")));
         }
         if !id.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-')) {
-            return Err(Error::new(&guide_file, "\"algorithm\" is an id, so use lowercase words with hyphens"));
+            return Err(Error::new(&guide_file, "\"algorithm\" must be lowercase words separated by hyphens"));
         }
         let is_program = !folder.join("mod.rs").exists();
         if is_program && id != name_of(&folder) {

@@ -127,7 +127,7 @@ fn mistakes_in_the_text_are_reported_on_their_lines() {
         ("[^paper]: [The", "[^paper]:  [The", "never cited"),
         ("Elections are rare.", "An <b>election</b>", "HTML"),
         ("algorithm: raft\ntitle", "algorithm: zab\ntitle", "expected \"algorithm: raft\""),
-        ("picture: cold-start, 7 lead", "picture: cold-start, 7 vote", "event 7 isn't \"vote\""),
+        ("picture: cold-start, 7 lead", "picture: cold-start, 7 vote", "event 7 doesn't match \"vote\""),
         ("## When to use it", "## History", "doesn't belong here"),
     ];
     assert_refused(&edits, |new| new);
@@ -145,7 +145,7 @@ fn a_formula_under_about_must_agree_with_its_measurement() {
         ("election: {{election.messages}}", "election: 16", "invalid entry \"16\""),
         ("{{election.delays}}; unchecked because this example is short", "{{election.delays}}", "one entry for each"),
         ("unchecked because this example has no read", "unchecked because ", "one entry for each"),
-        ("{{write.messages.formula}}", "{{write.ms.formula}}", "no formula under About uses {{write.ms}}"),
+        ("{{write.messages.formula}}", "{{write.ms.formula}}", "no formula on the card uses {{write.ms}}"),
     ];
     assert_refused(&edits, |new| if new == "unchecked because " { "messages per read" } else { new });
     let edits = [("```about\n", "```about\nn = processes - 1\n", "(12 for N = 4), but {{election.messages}} is 16")];
@@ -176,7 +176,7 @@ fn mistakes_in_a_figure_are_reported_on_their_lines() {
         ("state: currentTerm", "state: currentTurn", "unknown column"),
         ("lanes: B, A, C, D, E", "lanes: B, Z", "unknown process"),
         ("break: gap", "hide: Gossip\nbreak: cold-start", "unknown kind of message"),
-        ("33 commit: @B", "33 campaign: @B", "event 33 isn't \"campaign\""),
+        ("33 commit: @B", "33 campaign: @B", "event 33 doesn't match \"campaign\""),
     ];
     assert_refused(&edits, |new| new);
     assert_refused(&[("view: state", "view: table", "unknown view")], |new| new);

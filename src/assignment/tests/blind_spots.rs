@@ -69,9 +69,15 @@ fn a_search_of_a_script_finds_a_livelock_in_any_order() {
 
 #[test]
 fn a_search_of_a_script_refuses_what_it_would_ignore() {
-    for line in ["assumes synchronous", "assumes fair-loss links", "assumes crash-recovery", "loss 10%"] {
+    let no_faults = "can't combine faults with both a script and “search”";
+    for (line, phrase) in [
+        ("assumes synchronous", "to use “synchronous”, remove the script or the “search” line"),
+        ("assumes fair-loss links", no_faults),
+        ("assumes crash-recovery", no_faults),
+        ("loss 10%", no_faults),
+    ] {
         let errors = Assignment::read(&own("True", &format!("{line}\n    1 ms ask at A; search 1000 states"))).err();
-        assert_says(&errors.expect(line)[0].sentence(), "a scripted “search” stage");
+        assert_says(&errors.expect(line)[0].sentence(), phrase);
     }
 }
 

@@ -44,7 +44,11 @@ fn a_submission_cannot_declare_what_is_the_teachers() {
 #[test]
 fn a_submission_must_fit_the_interface() {
     let cases = [
-        ("role Server:", "role Server:\n    assumes no failures", "21, column 5: the assignment sets the assumptions"),
+        (
+            "role Server:",
+            "role Server:\n    assumes no failures",
+            "21, column 5: the assignment already specifies the assumptions",
+        ),
         ("role Server:", "role Boss:", "20, column 6: the assignment has no role “Boss”; use Server or Client"),
         ("role Client:", "role Client * 1:", "4, column 13: the assignment sets the number of processes"),
         ("add(x):", "add(x in 1..1):", "6, column 22: the assignment decides when"),
@@ -58,10 +62,10 @@ fn a_submission_must_fit_the_interface() {
         ("result(total)", "result", "the assignment declares “result(total)”"),
         ("execute(client, x)", "result(x)", "26, column 22: “result” belongs to the role Client"),
         ("indicate result(total)", "answer total", "doesn't use “answer”"),
-        ("result(total)", "result(sum_so_far)", "there is no variable or word “sum_so_far”"),
-        ("result(total)", "result(crashed)", "there is no variable or word “crashed”"),
+        ("result(total)", "result(sum_so_far)", "“sum_so_far” isn't defined"),
+        ("result(total)", "result(crashed)", "“crashed” isn't defined"),
         ("last = {}", "last = {}, Client = 0", "21, column 34: “Client” is already a role"),
-        ("language 2", &"\n".repeat(1_960), "more than 2000 lines"),
+        ("language 2", &"\n".repeat(1_960), "exceeds the limit of 2000 lines"),
     ];
     for (old, new, phrase) in cases {
         assert_says(&refusal(&changed(&reference("exactly-once"), old, new)), phrase);
@@ -71,14 +75,14 @@ fn a_submission_must_fit_the_interface() {
 #[test]
 fn a_mistake_in_a_teachers_file_is_reported_on_its_line() {
     let cases = [
-        ("reliable-broadcast \"", "a b \"", 2, "an ID of up to 40"),
+        ("reliable-broadcast \"", "a b \"", 2, "the ID must be 1 to 40"),
         ("run 3 processes", "state: x = 0", 6, "goes under “starter:”"),
-        ("run 3 processes", "role Node * 3:", 6, "a role has no body"),
+        ("run 3 processes", "role Node * 3:", 6, "a role in an assignment has no body"),
         ("times(broadcast)", "times(brodcast)", 8, "did you mean “broadcast”?"),
         ("times(broadcast)", "len(sent)", 8, "only the observer and properties"),
         ("1..2) when", "1..2) at Node when", 8, "there is no role “Node”"),
         ("got = {}", "got = {}, crashed = {}", 11, "already a built-in name"),
-        ("got = {}", "got = now", 11, "only the order of events"),
+        ("got = {}", "got = now", 11, "only check the order of events"),
         ("after request broadcast(x)", "after request broadcast", 13, "but was given 0"),
         ("after request broadcast(x)", "after every event", 13, "“request”, “indication”, or “answer”"),
         ("after indication deliver", "after indication give", 16, "there is no indication “give”"),
@@ -86,12 +90,12 @@ fn a_mistake_in_a_teachers_file_is_reported_on_its_line() {
         ("x=2 at B", "x=3 at B", 27, "a number from 1 to 2"),
         ("assumes no failures", "assumes luck", 29, "unknown assumption"),
         ("search 50000", "search 5", 30, "from 1000 to 1000000"),
-        ("search 50000", "seek 50000", 30, "expected an entry"),
+        ("search 50000", "seek 50000", 30, "expected an “assumes” line or an entry"),
         ("    search 100000 states\n", "", 31, "a stage with a script"),
         ("search 100000", "1 ms crash A; search 100000", 31, "only requests"),
         ("stage cost", "stage first", 33, "already defined on line 26"),
         ("9 messages", "9 messages; search 1000 states", 33, "either “search” or “expect”"),
-        ("deliver(me, x)", "deliver(x)", 39, "in the starter, this line has the wrong number"),
+        ("deliver(me, x)", "deliver(x)", 39, "in the starter code: this line has the wrong number"),
     ];
     for (old, new, line, phrase) in cases {
         let text = changed(shipped("reliable-broadcast"), old, new);

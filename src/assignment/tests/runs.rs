@@ -33,7 +33,7 @@ fn a_replay_fails_again_until_the_mistake_is_fixed() {
         assert_says(&same.sentence, "still fails");
         assert_eq!((&same.run, same.skipped), (&run, 0));
         let fixed = run.replay(shipped(id), &reference(id), 2).unwrap();
-        assert_says(&fixed.sentence, "no longer fails, but it's only one run");
+        assert_says(&fixed.sentence, "no longer fails, but other runs might");
         assert!(run.replay(shipped(id), "assumes no failures", 2).is_err());
     }
 }

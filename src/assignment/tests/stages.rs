@@ -74,7 +74,7 @@ fn a_search_of_a_script_finds_a_dead_end_and_a_loop() {
 fn a_request_can_be_called_release() {
     let [assignment, program] =
         [shipped("mutual-exclusion"), &reference("mutual-exclusion")].map(|it| it.replace("unlock", "release"));
-    assert_eq!(grade(&assignment, &program, "cost").summary, "every property held, with 4 messages");
+    assert_eq!(grade(&assignment, &program, "cost").summary, "every property held, and the run sent 4 messages");
 }
 
 #[test]

@@ -30,7 +30,7 @@ pub struct SubjectArguments {
     #[arg(long, value_name = "N", value_parser = number_parser::<u32>(EXPECTED_EVENT))]
     pub at: Option<u32>,
     /// Set the random seed (default: taken from the scenario or file).
-    #[arg(long, value_name = "S", value_parser = number_parser::<u64>("a 64-bit integer"))]
+    #[arg(long, value_name = "S", value_parser = number_parser::<u64>("an unsigned 64-bit integer"))]
     pub seed: Option<u64>,
     /// Select a network preset, which determines message delays and losses (default: taken from the scenario or
     /// file).

@@ -12,7 +12,7 @@ pub enum ServeError {
     PortTaken(u16),
     #[error("ports {first} to {last} are all in use; choose another port with --port")]
     NoFreePort { first: u16, last: u16 },
-    #[error("can't listen on port {port} of {address}: {error}; choose another port with --port")]
+    #[error("can't listen on port {port} at {address}: {error}; choose another port with --port")]
     Listen { address: IpAddr, port: u16, error: io::Error },
     #[error(
         "--host: {0} is not an address of this computer; use --host without a value to detect the address \

@@ -98,7 +98,9 @@ fn describe(run: &RecordedRun) -> String {
         sentences.push(format!("{} sends a message{} {target}.", run.label(sent), remark(&message.text)));
     }
     for span in &run.spans {
-        sentences.push(format!("{} is {} after {} of its events.", run.name_of(span.process), span.words, span.from));
+        let last = run.lane(span.process).iter().take(span.from as usize).next_back();
+        let when = last.map_or("from the start".to_owned(), |event| format!("after {}", run.label(*event)));
+        sentences.push(format!("{} is {} {when}.", run.name_of(span.process), span.words));
     }
     sentences.join(" ")
 }

@@ -53,7 +53,7 @@ impl CheckPanel {
         let states = digits.parse().ok().filter(|states| (1_000..=MAX_STATES).contains(states));
         (states.is_some() || typed.is_empty()).then_some(states).ok_or_else(|| {
             let is_large = digits.parse::<u64>().is_ok_and(|states| states > MAX_STATES.into());
-            let advice = if is_large { "Use the CLI for a larger search" } else { "Leave it empty for the default" };
+            let advice = if is_large { "Use the CLI for a larger search" } else { "Leave it empty to use the default" };
             format!(
                 "In the app, the state limit must be between 1000 and {MAX_STATES}, but you entered {typed}. {advice}."
             )

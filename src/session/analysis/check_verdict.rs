@@ -55,7 +55,7 @@ impl<'a> Verdict<'a> {
         let name = self.json_name();
         let timeout = if self.is_out_of_time { "; the time limit was reached" } else { "" };
         match self.reply {
-            PropertyReply::Found { steps: 0, .. } => format!("{name} before the search starts"),
+            PropertyReply::Found { steps: 0, .. } => format!("{name} before the search started"),
             PropertyReply::Found { events, faults, shortest, minimal, free, .. } => {
                 let length = match shortest {
                     Some(budget) => format!("there is no shorter run{}", clause(" with ", &describe_budget(budget))),
@@ -97,7 +97,7 @@ impl<'a> Verdict<'a> {
             _ => {
                 let name = limit.as_ref().map(|it| it.trim_end_matches('s'));
                 let limit = name.map_or(timeout.to_owned(), |it| format!("; the {it} limit was reached"));
-                format!("{result} in {states} states to depth {depth} {bounds}{limit}. {disclaimer}")
+                format!("{result} in {states} states (up to depth {depth}) {bounds}{limit}. {disclaimer}")
             }
         }
     }
@@ -140,13 +140,12 @@ pub(crate) fn describe_order(is_free: bool) -> &'static str {
 /// The faults of a counterexample that the search chose, and those that come from the script.
 fn describe_faults(chosen: usize, scripted: usize) -> String {
     let own = if chosen == 1 { "one fault".to_owned() } else { format!("{chosen} faults") };
-    let script =
-        if scripted == 1 { "the script's fault".to_owned() } else { format!("the script's {scripted} faults") };
+    let script = if scripted == 1 { "one scripted fault".to_owned() } else { format!("{scripted} scripted faults") };
     match (chosen, scripted) {
         (0, 0) => "without faults".to_owned(),
         (_, 0) => format!("with {own}"),
         (0, _) => format!("with {script}"),
-        _ => format!("with {own} and {script}"),
+        _ => format!("with {own} chosen by the search and {script}"),
     }
 }
 

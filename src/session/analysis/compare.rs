@@ -145,18 +145,22 @@ fn knowledge_view(shown: &Shown, process: ProcessId, comparison: &RunComparison,
     };
     let sentence = match history_match.differs {
         [None, None] => {
-            let events = if history_match.same == 1 { "event" } else { "events" };
-            format!(
-                "{process} can't tell the runs apart yet. It has seen the same {} {events} in both since they \
-                 diverged.",
-                history_match.same
-            )
+            let seen = match history_match.same {
+                0 => "hasn't seen any events".to_owned(),
+                1 => "has seen the same event in both".to_owned(),
+                count => format!("has seen the same {count} events in both"),
+            };
+            format!("{process} can't tell the runs apart yet. Since they diverged, it {seen}.")
         }
         [Some(one), Some(two)] => {
             format!("{process} can tell the runs apart. In {} In {}", event(0, one), event(1, two))
         }
-        [Some(one), None] => format!("{process} has seen extra events, starting in {}", event(0, one)),
-        [None, Some(two)] => format!("{process} has seen extra events, starting in {}", event(1, two)),
+        [Some(one), None] => {
+            format!("{process} has seen more events in one run. The first extra event is in {}", event(0, one))
+        }
+        [None, Some(two)] => {
+            format!("{process} has seen more events in one run. The first extra event is in {}", event(1, two))
+        }
     };
     let chosen = shown.comparison.compare.is_some_and(|compare| compare.twin == Some(process));
     KnowledgeView { process, twin: history_match.is_indistinguishable(), sentence, chosen }

@@ -239,7 +239,7 @@ impl JudgedHistory {
 
     fn operation_text(&self, number: u32) -> String {
         let operation = &self.history.operations[number as usize];
-        format!("{operation} of {}", self.client_name(operation))
+        format!("{operation} by {}", self.client_name(operation))
     }
 
     fn client_name(&self, operation: &Operation) -> &str {
@@ -257,7 +257,7 @@ impl JudgedHistory {
             if self.cut { " The run is too long, so its last operations aren't included." } else { "" };
         let operations = counted(operations.len(), "operation", "operations");
         let clients = counted(clients.len(), "client", "clients");
-        format!("{operations} by {clients} on a {}.{skipped}{truncation_note}", self.model.name())
+        format!("{operations} by {clients} (model: {}).{skipped}{truncation_note}", self.model.name())
     }
 
     /// Verdict on the history under the chosen consistency, with the reason.
@@ -268,7 +268,7 @@ impl JudgedHistory {
                 (JudgementStatus::Fits, format!("{name}: there is a valid order that explains every result."))
             }
             HistoryVerdict::Refused(refusal) => {
-                let shortest = if refusal.shortest { ", and that's the shortest such prefix" } else { "" };
+                let shortest = if refusal.shortest { ", but every shorter prefix has one" } else { "" };
                 let (why, prefix) = (&refusal.why, refusal.prefix);
                 let mut text = format!(
                     "not {name}: {why} There's no valid order for the first {prefix} calls and \

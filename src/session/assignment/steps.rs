@@ -49,7 +49,7 @@ impl GradedStep<'_> {
                 self.handling(format!("{me} receives {message} from {}.", self.name(from)))
             }
             (EventKind::Fire, _) => self.handling(match self.timer(row.timer) {
-                Some(timer) => format!("{me} sees its timer {timer} expire."),
+                Some(timer) => format!("{me} times out on its {timer} timer."),
                 None => format!("{me} finishes its work."),
             }),
             (EventKind::Recover, _) => self
@@ -58,7 +58,7 @@ impl GradedStep<'_> {
             (EventKind::CrashArmed, _) => {
                 let mut later = recording.rows(self.event, recording.last());
                 let (crash, _) = later.find(|(_, row)| row.process == me && row.has(flags::CRASHED))?;
-                format!("No code runs yet. Orrery picks {me} to crash in the middle of its handler in step {crash}.")
+                format!("No code runs yet. Orrery schedules {me} to crash partway through its handler at step {crash}.")
             }
             (EventKind::Drop, _) => {
                 let (message, from, to) = self.message()?;

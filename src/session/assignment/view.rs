@@ -96,7 +96,7 @@ impl Desk {
             if *program != self.solution.program {
                 return neutral(
                     "You've changed the program since this replay.",
-                    "Replay it again, or check all stages.",
+                    "Run the replay again, or check all stages.",
                 );
             }
             return replay_verdict(replay);

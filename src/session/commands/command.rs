@@ -133,7 +133,7 @@ fn view_commands() -> Vec<Command> {
         view_command("Schedule faults", &["f"], ViewMessage::ToggleTracks),
         view_command("Show the causal past, causal future, and concurrent events", &[","], CausalityMessage::Cone),
         view_command("Pin this event to compare it with others", &["p"], CausalityMessage::Pin),
-        view_command("Cut the run here", &["c"], CausalityMessage::CutHere),
+        view_command("Draw a cut here", &["c"], CausalityMessage::CutHere),
         view_command("Fix the cut by including the send", &["v"], CausalityMessage::Widen),
         view_command("Fix the cut by omitting the receive", &["b"], CausalityMessage::Narrow),
         view_command("Remove the cut", &["n"], CausalityMessage::NoCut),

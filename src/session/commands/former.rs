@@ -98,6 +98,7 @@ const FORMER_NAMES: &[(&str, &str)] = &[
         "Show the causal past, the future and concurrent events",
     ),
     ("Pin this event to compare it with others", "Pin this event, to compare others with it"),
+    ("Draw a cut here", "Cut the run here"),
     ("Move the cut earlier at this process", "Move the cut's handle at this process earlier"),
     ("Move the cut later at this process", "Move the cut's handle at this process later"),
     (

@@ -106,7 +106,7 @@ pub fn input_commands() -> Vec<InputCommand> {
             input: Input::Go(Page::Teach.into()),
         },
         InputCommand {
-            name: "Continue the lecture at its next slide",
+            name: "Continue the lecture from the next slide",
             synonyms: &["next slide", "stop improvising"],
             input: Input::Speaker(SpeakerMessage::NextStep),
         },

@@ -23,7 +23,7 @@ impl DrawingPanel {
         Some(match self.grade(event)? {
             StampGrade::Right => format!("{name} is correct."),
             StampGrade::Follows(cause) => {
-                format!("{name} is consistent with your incorrect timestamp for {}.", self.run.label(cause))
+                format!("{name} follows the rule but carries over your error at {}.", self.run.label(cause))
             }
             StampGrade::Wrong(why) => format!("{name}: {why}"),
             StampGrade::Unread(1) => format!("{name}: enter a single number."),

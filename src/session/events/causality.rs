@@ -330,7 +330,7 @@ impl Shown {
             let verdict = if is_definite { "in every order (definitely)" } else { "in some orders (possibly)" };
             let event_count = lattice.cuts[first_cut].size() - lattice.cuts[0].size();
             sentences.push(format!(
-                "“{}” {word} {verdict}, after {} at the earliest.",
+                "“{}” {word} {verdict}. The earliest this can happen is after {}.",
                 info.name,
                 event_count_text(event_count)
             ));

@@ -361,10 +361,10 @@ fn partition_group(shown: &Shown, world: &World) -> GroupView {
         })
         .collect();
     let mut fields = vec![in_transit_field(shown)];
-    let directions = to_strings(&["both ways", "only from earlier groups to later ones"]);
+    let directions = to_strings(&["both ways", "only from lower to higher group numbers"]);
     fields.push(choice_field(
         "Direction",
-        "A one-way cut only blocks messages from earlier groups to later ones",
+        "A one-way cut only blocks messages from a lower-numbered group to a higher-numbered one",
         FieldId::OneWay,
         directions,
         draft.one_way.into(),

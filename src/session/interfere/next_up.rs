@@ -78,7 +78,7 @@ impl Shown {
             (Some(reason), _) => reason.to_string(),
             (None, Some(due)) if due <= world.now() => "now".to_owned(),
             (None, Some(due)) => format!("in {}", crate::model::Time(due.since(world.now()))),
-            (None, None) => "when you send it".to_owned(),
+            (None, None) => "when you choose it".to_owned(),
         };
         let action = self.with_fresh_argument(choice.action);
         let (kind, text, message) = match &action {

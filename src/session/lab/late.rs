@@ -93,9 +93,7 @@ impl TooLateQuestion {
                 format!("This run has no violation, but up to {peak} out of 100 runs still go wrong.")
             }
             Lateness::Always => "Every run ends this way, so the violation was unavoidable from the start.".to_owned(),
-            Lateness::FromStart => {
-                "The violation was likely from the start, so look for its cause in the rules.".to_owned()
-            }
+            Lateness::FromStart => "The violation was likely all along, so check the algorithm's rules.".to_owned(),
             Lateness::Never { max_violations: peak } => {
                 format!(
                     "The violation was never likely. At most {} out of 100 runs end like this.",
@@ -103,7 +101,8 @@ impl TooLateQuestion {
                 )
             }
             Lateness::From(event) => {
-                return (Some(event), format!("After step {event}: {}", telling::narrate(recording, event)));
+                let step = telling::narrate(recording, event);
+                return (Some(event), format!("The violation became likely at step {event}: {step}"));
             }
         };
         (None, sentence)
@@ -221,7 +220,7 @@ impl Labs {
             playhead,
             playhead_caption: format!("Step {playhead} of {}", question.last_event),
             choices: vec![
-                ("From this step on".to_owned(), TooLateMessage::ShowCurve(Some(playhead)).into()),
+                ("Choose this step".to_owned(), TooLateMessage::ShowCurve(Some(playhead)).into()),
                 ("Just show me".to_owned(), TooLateMessage::ShowCurve(None).into()),
             ],
             is_solved: question.is_solved(),
@@ -244,7 +243,7 @@ impl Labs {
             curve.points.iter().map(|point| (point.event, curve.percent(point.violations))).collect();
         let (step, percent) =
             violation_percents.iter().rfind(|(event, _)| *event <= playhead).or(violation_percents.first())?;
-        let playhead_caption = format!("Rerunning from step {step} goes wrong {percent} times out of 100.");
+        let playhead_caption = format!("Starting from step {step}, {percent} out of 100 runs go wrong.");
         Some(TooLateView {
             sentence,
             too_late_event: event,

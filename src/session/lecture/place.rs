@@ -168,7 +168,7 @@ impl LectureLibrary {
             },
             SpeakerMessage::NotesClosed { was_blocked } => {
                 self.interrupted.iter_mut().for_each(|paused| paused.shows_notes = false);
-                let refusal = "The browser blocked the notes window. Press N, or allow pop-ups.";
+                let refusal = "The browser blocked the notes window. Press N to try again, or allow pop-ups.";
                 change_presentation(shown, |it| it.shows_notes = false)
                     .and(was_blocked.then(|| Response::refuse(refusal.to_owned())))
             }

@@ -32,7 +32,7 @@ impl ConditionKind {
             Claim::Says(process) => (3, "a process reports something".to_owned(), "process", process.to_string()),
             Claim::Property(..) => (4, "a property holds or fails".to_owned(), "property", words.clone()),
             Claim::Variable(process, name) => {
-                (5, format!("{process}'s variable has a given value after its next step"), "variable", name.clone())
+                (5, format!("a variable has a given value after {process}'s next step"), "variable", name.clone())
             }
         };
         ConditionKind { name, member_label, members: vec![(index, member)], rank }

@@ -299,7 +299,7 @@ pub(crate) fn claim_hint(shown: &Shown, claim: &Claim, stop: u32) -> Option<Stri
             let world = run.world_at(next_event);
             let variables = run.algorithm().variables(&**world.host(*process)?.state.as_ref()?);
             let variable = variables.iter().find(|variable| variable.name == name)?;
-            Some(format!("In this run, its value at that point is “{}”.", variable.value))
+            Some(format!("In this run, the value after {process}'s next step is “{}”.", variable.value))
         }
         _ => None,
     }

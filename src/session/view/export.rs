@@ -160,7 +160,7 @@ pub(crate) fn figure_fields(shown: &Shown) -> Vec<FieldView> {
         ),
         choice_field(
             "size",
-            "where you'll use the image",
+            "depends on where you'll use the image",
             field_id(ExportField::Format),
             formats,
             format.unwrap_or(SIZE_PRESETS.len()),

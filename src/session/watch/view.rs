@@ -128,7 +128,7 @@ pub(in crate::session) fn watched_text_at(shown: &Shown, event: u32) -> (String,
         step.reason = format!("This step makes “{}” false. {}", incident.name, step.reason).trim_end().to_owned();
     }
     if let Some(reminder) = reminder {
-        step.reason = format!("{reminder} {}", step.reason).trim_end().to_owned();
+        step.reason = format!("{} {reminder}", step.reason).trim_start().to_owned();
     }
     match conclusion.filter(|conclusion| *conclusion != step.headline) {
         Some(conclusion) => (conclusion, format!("{} {}", step.headline, step.reason).trim_end().to_owned()),

@@ -486,7 +486,7 @@ fn format_ranges(numbers: &[u16]) -> String {
 fn undecided_sentence(world: &World) -> Option<String> {
     let open = world.open_questions(world.cutoff(u32::MAX));
     match (open.cut_short, open.undecided.first()) {
-        (Some(cut), _) => Some(format!("The run is undecided. It was cut short because {}.", cut.why)),
+        (Some(cut), _) => Some(format!("The result is undecided. The run was cut short because {}.", cut.why)),
         (None, first) => first.map(|remark| format!("“{}” is undecided: {}.", remark.property, remark.why)),
     }
 }

@@ -33,7 +33,7 @@ pub fn page(shared: &SharedSession, dispatch: &Callback<Input>) -> Html {
     html! {
         <div class={classes!("assignment", shows, desk.run().map(|_| "has-run"))}>
             { heading(desk, dispatch) }
-            <div class="pane-tabs pane-bar" role="group" aria-label="Part of the assignment">
+            <div class="pane-tabs pane-bar" role="group" aria-label="Assignment tabs">
                 { tab("Task", Pane::Task, pane == Pane::Task, dispatch) }
                 { tab("Program", Pane::Program, is_code, dispatch) }
                 if desk.run().is_some() { { tab("Counterexample", Pane::Counterexample, pane == Pane::Counterexample, dispatch) } }

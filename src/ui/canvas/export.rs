@@ -261,7 +261,7 @@ pub fn panel(shown: &Shown, link: &Scope<App>, film_progress: Option<f64>) -> Ht
             { fields::fields(&film_fields(shown), &dispatch) }
             <p class="hint">{ format!("The video will be {}.{} seconds long.", film_length(shown) / 1000, film_length(shown) % 1000 / 100) }</p>
             if let Some(progress) = film_progress {
-                <label class="film"><span>{ "Recording. This is fastest if you keep the tab in the foreground" }</span>
+                <label class="film"><span>{ "Recording… Keep this tab in the foreground to finish sooner" }</span>
                     <progress max="1" value={progress.to_string()}></progress>
                 </label>
                 <button type="button" class="boxed" onclick={link.callback(|_: MouseEvent| AppMessage::Export(ExportCommand::CancelFilm))}>{ icon(GlyphKind::IconClose) }{ "Cancel" }</button>

@@ -203,7 +203,7 @@ pub fn foot(frame: &Frame<'_>, viewer: &Viewer) -> Html {
                 if viewer.state.view == View::Compare {
                     { comparison_choice(frame, viewer) }
                 } else {
-                    <button type="button" title="Open the diagram of this run at the marked moment" onclick={frame.send.reform(|_| Message::Watch(0))}>{ "Watch messages" }</button>
+                    <button type="button" title="Open the diagram of this run at the selected moment" onclick={frame.send.reform(|_| Message::Watch(0))}>{ "Watch messages" }</button>
                     { frame.button("boxed", "Compare…", ChartMessage::Show(View::Compare)) }
                 }
             </div>

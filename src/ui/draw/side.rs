@@ -27,7 +27,7 @@ pub const COUNTING_LABELS: [&str; 4] =
     ["every event", "every event and message (Fidge 1988)", "all events except receives", "send events only"];
 
 const BLANKS_LABELS: [&str; 4] =
-    ["filled in", "all blank", "blank except the first in each lane", "receive events blank"];
+    ["filled in", "all blank", "blank except the first in each lane", "blank for receive events"];
 
 pub fn sidebar(session: &Session, shared: &SharedSession, colours: &Rc<Colours>, dispatch: &Callback<Input>) -> Html {
     let panel = &session.workspace.drawing;
@@ -45,7 +45,7 @@ pub fn sidebar(session: &Session, shared: &SharedSession, colours: &Rc<Colours>,
             <div class="fields">
                 { select_field(dispatch, "Timestamps", &CLOCKS.map(|(_, name)| name), clock_choice, |index| DrawMessage::Stamps(CLOCKS[index].0)) }
                 if panel.clock.is_some() {
-                    { select_field(dispatch, "Clocks count", &COUNTING_LABELS, counting_choice, |index| DrawMessage::Counting(CountingRule::ALL[index])) }
+                    { select_field(dispatch, "Increment clocks on", &COUNTING_LABELS, counting_choice, |index| DrawMessage::Counting(CountingRule::ALL[index])) }
                     { select_field(dispatch, "Worksheet timestamps", &BLANKS_LABELS, blanks_choice, |index| DrawMessage::Blanks(Blanks::ALL[index])) }
                 }
             </div>

@@ -56,7 +56,7 @@ fn two_events(shown: &Shown, view: &CausalityView, dispatch: &Callback<Input>) -
     let second = Some(view.event).filter(|event| *event != first);
     let (label, hint) = match view.pinned {
         Some(pinned) if pinned == view.event => ("Unpin this event", "Now click a second event, or step to one."),
-        Some(_) => ("Pin f instead", ""),
+        Some(_) => ("Pin event f instead", ""),
         None => ("Pin this event to compare it", ""),
     };
     html! {
@@ -98,7 +98,7 @@ fn cut(cut: Option<&CutView>, dispatch: &Callback<Input>) -> Html {
                 <div class="verbs">
                     if !cut.consistent {
                         { button("Include the send".to_owned(), CausalityMessage::Widen) }
-                        { button("Omit the receive".to_owned(), CausalityMessage::Narrow) }
+                        { button("Exclude the receive".to_owned(), CausalityMessage::Narrow) }
                     }
                     { button(format!("Earlier at {}", cut.handled), CausalityMessage::Handle(-1)) }
                     { button(format!("Later at {}", cut.handled), CausalityMessage::Handle(1)) }

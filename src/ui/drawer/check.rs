@@ -107,7 +107,7 @@ fn explained(shown: &Shown, index: u8, view: &ExplanationView, dispatch: &Callba
             }
             for rule in view.rules.iter() {
                 <p class="hint">{ "Disabled rule: " }{ rule.rule }</p>
-                <div class="verbs is-wide">{ text_button(dispatch, rule.restore.clone(), "boxed", html! { "Replay with the rule on" }) }</div>
+                <div class="verbs is-wide">{ text_button(dispatch, rule.restore.clone(), "boxed", html! { "Replay with the rule enabled" }) }</div>
             }
             if is_violated {
                 <Disclosure class="tool-fold" summary={html! { "All events that led to the violation" }}>{ causes(shown, &property.name, dispatch) }</Disclosure>

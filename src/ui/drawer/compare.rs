@@ -45,10 +45,10 @@ fn findings(view: &CompareView, dispatch: &Callback<Input>) -> Html {
             <p class="verdict-box">{ view.divergence.clone() }</p>
             if view.cut { <p class="hint">{ format!("Only the first {MAX_COMPARED_EVENTS} events after the runs diverge are compared.") }</p> }
             { differences_table(view) }
-            <h3>{ "Which process can tell the two runs apart?" }</h3>
+            <h3>{ "Which processes can tell the two runs apart?" }</h3>
             <ul class="plain twins">for row in view.knowledge().iter() { <li>{ row.sentence.clone() }</li> }</ul>
             <button type="button" class="tool-row" aria-expanded={view.explained.is_some().to_string()} onclick={on_click_send(dispatch, CompareMessage::Explain)}>
-                { "Why the runs decide differently" }
+                { "Why the runs reach different decisions" }
             </button>
             if let Some(sentences) = &view.explained {
                 <ol class="plain">for sentence in sentences.iter() { <li>{ sentence.clone() }</li> }</ol>

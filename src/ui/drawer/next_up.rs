@@ -37,7 +37,7 @@ pub fn next_up(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let has_message = rows.iter().any(|row| row.choice.message.is_some());
     let has_many_more =
         shown.lens.process.is_none() && shown.world().pending().len() > rows.len() + later.len() + blocked.len();
-    let later_summary = format!("{} more{}", later.len(), if has_many_more { ", of many" } else { "" });
+    let later_summary = format!("{} more{}", later.len(), if has_many_more { " (partial list)" } else { "" });
     html! {
         <section class="tray" aria-label="Choose what happens next">
             <div class="sub"><h3>{ "Choose what happens next" }</h3></div>

@@ -79,8 +79,10 @@ fn new_entry_form(shown: &Shown, dispatch: &Callback<Input>) -> Html {
             (number(ACTION_FIELD_ID), number_or(COUNT_FIELD_ID, 1), number_or(DELAY_FIELD_ID, 0))
         else {
             return add_dispatch.emit(
-                PanelMessage::Say("Choose an action, and enter integers for the delay and the occurrence.".to_owned())
-                    .into(),
+                PanelMessage::Say(
+                    "Choose an action, and enter integers in the Occurrence and Delay fields.".to_owned(),
+                )
+                .into(),
             );
         };
         let moment = number(MOMENT_FIELD_ID).map(|moment| moment as usize);

@@ -289,7 +289,7 @@ fn property_result(
     html! {
         <section class="search-answer">
             <p><span class="standing">{ coloured_icon(glyph, hue) }<strong>{ name.to_owned() }</strong></span>{ format!(": {result}") }</p>
-            if let Some(label) = label { <p>{ format!("This property is listed as “{label}.”") }</p> }
+            if let Some(label) = label { <p>{ format!("In the Check tool, this property is called “{label}.”") }</p> }
             if let Some(waits) = verdict.waits() { <p>{ format!("{MAY_WAIT}: {waits}.") }</p> }
             if let PropertyReply::Found { not_promised, .. } = reply {
                 for reason in not_promised { <p>{ format!("Not guaranteed in this run: {reason}.") }</p> }

@@ -188,12 +188,12 @@ fn chosen_operation(history: &JudgedHistory, dispatch: &Callback<Input>) -> Html
                 if has_movable_points {
                     { message_button(dispatch, HistoryMessage::Pass(false), "Earlier") }
                     { message_button(dispatch, HistoryMessage::Pass(true), "Later") }
-                    if history.is_chosen_unanswered() { { message_button(dispatch, HistoryMessage::Toggle, "Include or exclude operation") } }
+                    if history.is_chosen_unanswered() { { message_button(dispatch, HistoryMessage::Toggle, "Include or exclude this operation") } }
                     <button type="button" class="boxed" disabled={!history.has_moved()} onclick={send_and_focus(dispatch, HistoryMessage::PutBack, "history-room")}>
                         { if history.refusal().is_none() { "Restore the checker's order" } else { "Reset the points" } }
                     </button>
                 }
-                if history.is_run() { { message_button(dispatch, HistoryMessage::Jump, "Go to its call in the run") } }
+                if history.is_run() { { message_button(dispatch, HistoryMessage::Jump, "Go to this call in the run") } }
             </div>
             if let Some(verdict) = history.points_verdict() { { verdict_line(verdict, "status") } }
         </div>

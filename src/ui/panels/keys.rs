@@ -137,7 +137,7 @@ pub fn panel(session: &Session, link: &Scope<App>, uses_single_keys: bool, shows
                     <ul>
                         for command in all_commands.iter().filter(|command| command.group == group).filter(is_listed) { { row(session, &dispatch, command) } }
                         if group == "Faults and requests" {
-                            <li><span>{ "While Steps is open, run the event with that number" }</span><kbd class="kbd">{ "1–9" }</kbd></li>
+                            <li><span>{ "Run a numbered event (while the Steps tool is open)" }</span><kbd class="kbd">{ "1–9" }</kbd></li>
                         }
                     </ul>
                 </section>

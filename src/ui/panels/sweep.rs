@@ -126,7 +126,7 @@ fn histogram(title: &str, distribution: Option<Distribution>, format_value: fn(u
     };
     let [lower, median, upper] = quartiles.map(format_value);
     let summary =
-        format!("minimum {}, quartiles {lower}, {median}, {upper}, maximum {}", format_value(min), format_value(max));
+        format!("min {}, Q1 {lower}, median {median}, Q3 {upper}, max {}", format_value(min), format_value(max));
     let max_count = bins.iter().copied().max().unwrap_or(1);
     // A bar is at most an eighth of the width, however few bins there are.
     let bar_pitch = HISTOGRAM_WIDTH / (bins.len() as u32).max(8);
@@ -135,7 +135,7 @@ fn histogram(title: &str, distribution: Option<Distribution>, format_value: fn(u
         let bin_start = first_bin_start + index as u64 * bin_width;
         html! {
             <rect x={(index as u32 * bar_pitch).to_string()} y={(HISTOGRAM_HEIGHT - bar_height).to_string()} width={(bar_pitch - 1).to_string()} height={bar_height.to_string()}>
-                <title>{ format!("{count} in the range starting at {}", format_value(bin_start)) }</title>
+                <title>{ format!("Runs in the range starting at {}: {count}", format_value(bin_start)) }</title>
             </rect>
         }
     };

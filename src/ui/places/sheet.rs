@@ -95,7 +95,7 @@ fn conventions(now: Conventions, on_change: &Callback<Conventions>) -> Html {
     let counting = CountingRule::ALL.iter().position(|rule| *rule == now.counting).unwrap_or(0);
     let orders = ["A, B, C", "C, B, A"].map(str::to_owned).into();
     let rows = [
-        row("Clocks count", COUNTING_LABELS.map(str::to_owned).into(), counting, |new, index| {
+        row("Increment clocks on", COUNTING_LABELS.map(str::to_owned).into(), counting, |new, index| {
             new.counting = CountingRule::ALL[index]
         }),
         row("Initial value", numbers(0, 9), now.initial.into(), |new, index| new.initial = index as u8),
@@ -135,7 +135,7 @@ fn output(form: &SheetForm, link: &Scope<App>, dispatch: &Callback<Input>) -> Ht
                 }
                 Err(reason) => reason.clone(),
             };
-            format!("{printing} Submissions are listed as “{}.”", homework.label())
+            format!("{printing} Your gradebook will list this homework as “{}.”", homework.label())
         }
     };
     let first = versions.iter().flatten().chain(homework.iter().filter_map(Homework::sheet)).next().cloned();

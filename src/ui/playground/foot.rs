@@ -126,7 +126,7 @@ fn request_menu(shown: &Shown, dispatch: &Callback<Input>) -> Html {
                 <ul onclick={|event: MouseEvent| menu::close_enclosing(&event)}>
                     for process in requesters(shown) { { for request_choices(shown, process).into_iter().map(|choice| request(process, choice)) } }
                 </ul>
-                <p>{ "For other processes or values, click a process." }</p>
+                <p>{ "Click any process to see more request options." }</p>
                 <label class="play-switch">
                     <input type="checkbox" checked={interval_ms.is_some()} onclick={press(PlayButton::AutomaticRequests, dispatch)} />{ "Automatic requests" }
                 </label>

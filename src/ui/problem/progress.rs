@@ -43,7 +43,7 @@ pub fn overview(practice: &Practice, dispatch: &Callback<Input>) -> Html {
             <div class="mastery-line">
                 <p>{ "The circles show how you did on your first try at each of the last three problems." }</p>
                 <a href={SHEET_ADDRESS} onclick={input_for(SHEET_ADDRESS).map(|input| on_follow_send(dispatch, input))}>{ "Make a problem sheet" }</a>
-                <button type="button" class="boxed" onclick={on_click_send(dispatch, LessonMessage::Open(MIX_LINK.to_owned()))}>{ "Practice a mix" }</button>
+                <button type="button" class="boxed" onclick={on_click_send(dispatch, LessonMessage::Open(MIX_LINK.to_owned()))}>{ "Practice a mix of problems" }</button>
             </div>
         </section>
     }

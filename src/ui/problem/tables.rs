@@ -63,7 +63,7 @@ pub fn logs(view: &ProblemView<'_>, logs: &[Vec<u32>], dispatch: &Callback<Input
                     <p class="exam-log" aria-hidden="true">for index in 1..=length { <small>{ index }</small> }</p>
                 </th>
                 <th scope="col"><span class="exam-label">{ if view.state.walk.is_some() { "Solution" } else { "Your answer" } }{ fields::mark(view, 0) }</span></th>
-                <th scope="col" class="exam-scratch">{ "Who would vote for it?" }<p><small>{ "This is scratch space, and it isn't graded." }</small></p></th>
+                <th scope="col" class="exam-scratch">{ "Who would vote for this server?" }<p><small>{ "This is scratch space, and it isn't graded." }</small></p></th>
             </tr></thead>
             <tbody>{ for (0..).zip(servers.iter().zip(logs)).map(row) }</tbody>
         </table>

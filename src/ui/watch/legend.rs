@@ -66,8 +66,8 @@ fn faults() -> Vec<Entry> {
         ),
         (glyph(GlyphKind::Recover, Tone::Hue(Hue::Green)), "Recovery", "The process restarts after a crash."),
         (glyph(GlyphKind::Pause, Tone::Hue(Hue::Amber)), "Pause", "The process is paused, but it keeps its state."),
-        (glyph(GlyphKind::Resume, Tone::Hue(Hue::Amber)), "End of a pause", "The process resumes."),
-        (glyph(GlyphKind::Slow, Tone::Hue(Hue::Amber)), "Change of speed", "The process slows down or speeds up."),
+        (glyph(GlyphKind::Resume, Tone::Hue(Hue::Amber)), "Resume", "The process resumes."),
+        (glyph(GlyphKind::Slow, Tone::Hue(Hue::Amber)), "Speed change", "The process slows down or speeds up."),
         (
             glyph(GlyphKind::Change, Tone::Hue(Hue::Amber)),
             "Gold diamond",
@@ -92,7 +92,7 @@ fn network() -> Vec<Entry> {
             "This is a message in flight. It travels along the right-hand side of its link. Replies are hollow. \
              A dashed arrow marks a message that was just sent, and a solid arrow marks one that has just arrived.",
         ),
-        (capsule(true), "Small dot", "This is a heartbeat, or another message that is drawn small to save space."),
+        (capsule(true), "Small dot", "This is a heartbeat or another message, shown as a dot to save space."),
         (
             Symbol::Timer(Hue::Blue, String::new()),
             "Arc around a process",

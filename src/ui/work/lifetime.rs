@@ -12,7 +12,7 @@ const WARNED_KEY: &str = "orrery.warned-of-expiry";
 
 const FILE_WARNING: &str = "You opened Orrery as a file. Some browsers store your work separately for each file, so \
                             if you move this file, rename it, or download it again, your work may seem to be gone. \
-                            Export your work first, and then import it in the new copy.";
+                            Export your work first, and then import it into the new copy.";
 const EXPIRY_WARNING: &str = "Safari and all iPhone and iPad browsers delete a site's saved data if you don't \
     use the site for seven days. Export your work to keep it.";
 

@@ -85,10 +85,12 @@ fn read_stage(teacher: &Definition, declaration: &StageDeclaration) -> Result<St
             return Err(expected(line, "a script with only requests; move the faults to a stage without “search”"));
         }
         Some(_) if declaration.has_own_faults || script.iter().any(is_fault) => {
-            return Err(expected(line, "a stage without faults; a “search” stage with a script can't have any"));
+            let wanted = "a stage without faults; you can't combine faults with both a script and “search”";
+            return Err(expected(line, wanted));
         }
         Some(_) if declaration.assumptions.timing == Some(Synchrony::Synchronous) => {
-            let wanted = "a stage that isn't “synchronous”; to keep that assumption, remove the script or “search”";
+            let wanted = "a stage that isn't “synchronous”; to use “synchronous”, remove the script or the \
+                          “search” line";
             return Err(expected(line, wanted));
         }
         Some(_) => {

@@ -183,8 +183,8 @@ pub fn build_history(entries: Vec<HistoryEntry>, skipped: u32) -> Result<History
         HistoryError::Overlap { line, .. } | HistoryError::Unmatched { line, .. } if is_sorted_by_time => {
             HistoryError::Syntax {
                 line,
-                what: "the lines aren't sorted by time, and one client has several lines with the same time; use more \
-                 precise timestamps",
+                what: "the lines are out of order and can't be sorted because one client has several with the same \
+                 timestamp; use more precise timestamps",
             }
         }
         error => error,

@@ -140,7 +140,7 @@ pub enum NetworkError {
     TooSlow { micros: u64 },
     #[error("network: the minimum delay ({min} µs) exceeds the maximum delay ({max} µs)")]
     Backwards { min: u64, max: u64 },
-    #[error("network: {what} is in hundredths and must be from 1 to 1000, not {given}")]
+    #[error("network: {what} must be from 1 to 1000 (100 means 1.0), not {given}")]
     Shape { what: &'static str, given: u16 },
     #[error("network: a link can carry at most {MAX_BANDWIDTH} messages per second, not {given}")]
     Bandwidth { given: u32 },
@@ -149,7 +149,7 @@ pub enum NetworkError {
          is {period} µs and the phase is {phase} µs"
     )]
     Period { period: u64, phase: u64 },
-    #[error("network: “down” is in thousandths of the flapping period and must be from 1 to 999, not {given}")]
+    #[error("network: “down” must be from 1 to 999 (500 means half of the flapping period), not {given}")]
     Down { given: u16 },
 }
 

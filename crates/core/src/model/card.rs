@@ -81,7 +81,7 @@ impl FailureModel {
 impl LinkGuarantee {
     pub fn label(self) -> &'static str {
         match self {
-            LinkGuarantee::FairLoss => "may lose, duplicate, and reorder",
+            LinkGuarantee::FairLoss => "lossy, may duplicate and reorder",
             LinkGuarantee::Perfect => "perfect, may reorder",
             LinkGuarantee::PerfectFifo => "perfect, FIFO",
         }

@@ -164,7 +164,7 @@ impl Checker<'_> {
             if let Some(first) = first.filter(|first| (first.key_count > 0) != (handler.key_count > 0)) {
                 let (takes, must) = if first.key_count > 0 { ("takes", "must") } else { ("doesn't take", "can't") };
                 let line = first.code.location.line;
-                let message = format!("the handler on line {line} {takes} a key, so this one {must} take one");
+                let message = format!("the handler on line {line} {takes} a key, so this handler {must} take one");
                 self.report(handler.code.location, ErrorKind::custom(&message));
             }
         }

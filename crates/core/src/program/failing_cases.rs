@@ -100,7 +100,8 @@ impl FailingCases<'_> {
         }
         if self.variables.len() == 1 && !parts.is_empty() {
             parts.extend(self.cases.iter().skip(1).flatten().map(text));
-            parts.extend((self.more > 0).then(|| format!("{} more", self.more)));
+            let values = if self.more == 1 { "value" } else { "values" };
+            parts.extend((self.more > 0).then(|| format!("{} other {values}", self.more)));
             conjunction = "or";
         }
         let last = parts.pop()?;

@@ -141,7 +141,7 @@ pub fn tokenise<'a>(text: &'a str, errors: &mut Vec<ProgramError>) -> Vec<TokenL
         let first_column = u16::try_from(margin + 1).unwrap_or(u16::MAX);
         let mut lexer = LineLexer { rest: line, line: line_number, column: first_column, tokens: Vec::new() };
         if whole_line.chars().count() > MAX_LINE_CHARS {
-            let problem = ErrorKind::TooLong { most: MAX_LINE_CHARS, of: "characters in one line" };
+            let problem = ErrorKind::TooLong { most: MAX_LINE_CHARS, of: "characters per line" };
             errors.push(ProgramError { location: lexer.location(1), problem });
             continue;
         }

@@ -97,13 +97,13 @@ pub enum ErrorKind {
     // Lexical errors.
     #[error("this program uses version {given} of the language, which requires a newer version of Orrery")]
     UnsupportedVersion { given: u8 },
-    #[error("the program has more than {most} {of}; make it shorter")]
+    #[error("the program exceeds the limit of {most} {of}")]
     TooLong { most: usize, of: &'static str },
     #[error("{}", unknown_character(*sign))]
     UnknownCharacter { sign: char },
     #[error("write “{write}” instead of “{sign}”")]
     ForeignPunct { sign: String, write: &'static str },
-    #[error("unterminated string; add a “\"” on the same line")]
+    #[error("unterminated string; add the closing quote on the same line")]
     UnclosedQuote,
     #[error("decimals aren't supported; use an integer, such as 1500 ms instead of 1.5 s")]
     Fraction,
@@ -189,17 +189,19 @@ pub enum ErrorKind {
     RemoteVariable,
     #[error("each process has its own “{name}”; specify which process you mean, as in p.{name}")]
     VariableNeedsProcess { name: String },
-    #[error("{name}() depends on the current process, but there is no current process here")]
+    #[error("{name}() must run inside a process, but this code doesn't belong to one")]
     FunctionNeedsProcess { name: String },
-    #[error("“{name}” can't be used here because there is no current process")]
+    #[error("“{name}” can't be used here because this code doesn't belong to a process")]
     NoCurrentProcess { name: String },
-    #[error("a variable's initial value can't depend on another variable; set “{name}” in “on start:”")]
+    #[error("an initial value can't depend on the variable “{name}”; compute the value in “on start:” instead")]
     VariableInInitialiser { name: String },
     #[error("a “when” condition can't read the clock; use a timer instead")]
     ClockInCondition,
     #[error("only the observer and properties can read “{name}”")]
     ObserverOnly { name: String },
-    #[error("{what} isn't allowed here because this code can't have side effects; move it into a handler")]
+    #[error(
+        "{what} isn't allowed here because this code can't have side effects; move it to its own line in a handler"
+    )]
     EffectNotAllowed { what: String },
     #[error("the observer can only assign to its own variables")]
     ObserverSetsState,

@@ -49,7 +49,8 @@ impl Cursor<'_, '_> {
             let argument = match (self.peek(), self.peek_at(1)) {
                 (Some(Token::Name(_)), Some(Token::Punct("="))) => self.parse_keyword_argument()?,
                 _ if positional_count(&arguments) < arguments.len() => {
-                    return self.fail_expected("“name=”; a positional argument can't follow a keyword argument");
+                    let message = "a positional argument can't follow a keyword argument; write it as name=value";
+                    return fail(self.location(), ErrorKind::custom(message));
                 }
                 _ => self.parse_expr()?,
             };

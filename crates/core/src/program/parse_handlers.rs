@@ -120,7 +120,8 @@ impl SectionParser<'_, '_> {
     fn parse_timer_handler(&mut self, cursor: &mut Cursor<'_, '_>) -> ParseResult<()> {
         let name = cursor.expect_name("the name of a timer")?;
         if cursor.peek() == Some(Token::Punct("(")) {
-            return cursor.fail_expected("“[”; put the key in square brackets, as in “on timer expiry[id]:”");
+            let message = "a timer's key goes in square brackets, as in “on timer expiry[id]:”";
+            return fail(cursor.location(), ErrorKind::custom(message));
         }
         let mut parameters = if cursor.eat("[") { cursor.parse_locals_until("]")? } else { Vec::new() };
         let key_count = index_as_u16(parameters.len());

@@ -269,7 +269,8 @@ fn parse_set_timer(cursor: &mut Cursor<'_, '_>) -> ParseResult<StatementKind> {
 fn parse_timer_reference(cursor: &mut Cursor<'_, '_>) -> ParseResult<TimerReference> {
     let name = cursor.expect_name("the name of a timer")?;
     if cursor.peek() == Some(Token::Punct("(")) {
-        return cursor.fail_expected("“[”; put the key in square brackets, as in “timer expiry[id] in 1 s”");
+        let message = "a timer's key goes in square brackets, as in “timer expiry[id] in 1 s”";
+        return fail(cursor.location(), ErrorKind::custom(message));
     }
     let mut key = None;
     if cursor.eat("[") {

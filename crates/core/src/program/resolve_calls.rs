@@ -105,7 +105,7 @@ impl Scope<'_> {
     /// Resolves a copy of a default value. One default may not need another, or they could expand without end.
     fn resolve_default(&mut self, mut default: Expr, call: SourceLocation) -> ParseResult<Expr> {
         if std::mem::replace(&mut self.in_default, true) {
-            let message = "a call inside a default value can't rely on other defaults; pass every argument";
+            let message = "this call is part of a default value, so it must pass every argument explicitly";
             return fail(call, ErrorKind::custom(message));
         }
         self.resolve_expr(&mut default);

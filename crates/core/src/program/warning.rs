@@ -45,9 +45,7 @@ pub enum Concern {
          back to the original"
     )]
     ChangesCopy { name: String },
-    #[error(
-        "this line sends nothing, because “send” skips the sending process; write “to myself” to deliver the message"
-    )]
+    #[error("this line sends nothing, because “send” skips the sender; write “to myself” to deliver the message")]
     SendsToMe,
     #[error("this handler never runs, because “on {event}” can't have a condition; add “language 2” to allow one")]
     GuardedStartup { event: String },

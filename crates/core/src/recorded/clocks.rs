@@ -84,8 +84,9 @@ pub fn infer_messages(builder: &mut RunBuilder) {
     }
     for (process, (line, event, value, entry)) in log_gaps {
         let name = &builder.run.processes[usize::from(process)].name;
-        let text =
-            format!("this clock counts {value} events at {name}, but the log is missing those after event {entry}.");
+        let text = format!(
+            "this clock implies {value} events at {name}, but the log is missing the ones after event {entry}."
+        );
         remarks.push((line, event, text));
     }
     for (line, event, text) in remarks {

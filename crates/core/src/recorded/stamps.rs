@@ -48,8 +48,8 @@ impl CountingRule {
         match self {
             CountingRule::Every => "Every event, including a receive, adds 1 to the clock.",
             CountingRule::Fidge => {
-                "Every event adds 1, and a receive event sets the sender's entry to one more than the value in the \
-                     message."
+                "Every event adds 1 to the clock. A receive event also sets the sender's entry to one more than the \
+                 value in the message."
             }
             CountingRule::NoReceipts => "Send events and local events add 1 to the clock, but receive events don't.",
             CountingRule::Sendings => "Only send events add 1 to the clock.",
@@ -264,7 +264,7 @@ impl ClockRule {
         let wrong_index = given.iter().zip(&expected).position(|(given, expected)| given != expected).unwrap_or(0);
         let process_count = run.processes.len().max(1);
         match self.clock {
-            LogicalClock::Lamport => format!("The timestamp is one more than the highest one that {name} has seen."),
+            LogicalClock::Lamport => format!("Add 1 to the highest timestamp that {name} has seen."),
             LogicalClock::Vector => {
                 let process = run.name_of(ProcessId(wrong_index as u16));
                 match received {

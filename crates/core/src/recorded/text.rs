@@ -286,8 +286,8 @@ impl DrawingReader {
         let (owner, verb) =
             process.map_or(("The events", "are"), |process| (self.builder.run.name_of(process), "only has"));
         Err(match first == last {
-            true => format!("There is no {name}. Did you mean {first}?"),
-            false => format!("There is no {name}. {owner} {verb} {first} to {last}."),
+            true => format!("There is no event {name}. Did you mean {first}?"),
+            false => format!("There is no event {name}. {owner} {verb} {first} to {last}."),
         })
     }
 
@@ -335,7 +335,7 @@ impl DrawingReader {
             ArrowEnd::Unseen(process) => return Ok((None, process)),
             // The lookup fails if the line that declares the event had a mistake.
             ArrowEnd::ForwardRef(name) => {
-                *self.event_by_name.get(&name).ok_or_else(|| format!("There is no {name}."))?
+                *self.event_by_name.get(&name).ok_or_else(|| format!("There is no event named {name}."))?
             }
         };
         Ok((Some(event), Some(self.builder.run.events[event as usize].process)))
@@ -385,7 +385,7 @@ impl DrawingReader {
         let mut mistakes = Vec::new();
         let unknown_event_remark = |line: u32, name: &str| Remark {
             line,
-            text: format!("There is no {name}."),
+            text: format!("There is no event named {name}."),
             event: None,
             is_mistake: true,
         };
@@ -430,7 +430,7 @@ fn parse_arrow_end(scanner: &mut Scanner<'_>) -> Result<ParsedArrowEnd, String> 
 }
 
 fn bad_time_error(given: &str) -> String {
-    format!("“@{given}” isn't a valid time. Write @20ms or @1.5s.")
+    format!("“@{given}” isn't a valid time. Use a time such as @20ms or @1.5s.")
 }
 
 /// Element of a lane's line.

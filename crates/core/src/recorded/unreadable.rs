@@ -29,7 +29,8 @@ pub fn explain_unknown_fields(text: &str) -> Option<String> {
     let objects = sampled_objects(text);
     (objects.len() > 1 && text.trim_start().starts_with(['{', '['])).then(|| {
         format!(
-            "can't tell which fields in these JSON lines hold the process and the event; {} to choose from: {}",
+            "can't tell which fields in these JSON lines hold the process and the event; {} to pick from these \
+             fields: {}",
             how_to_name(&[Field::Process, Field::Event]),
             describe_fields(&objects.iter().collect::<Vec<_>>())
         )

@@ -43,7 +43,7 @@ pub enum ParseActionError {
     InvalidArgument { given: String, min: u32, max: u32, example: String },
     #[error("“{given}” doesn't identify a message; write “{verb} A->B #1” for the first message from A to B")]
     NoMessage { given: String, verb: String },
-    #[error("can't read “{given}”; write “{example}”")]
+    #[error("“{given}” isn't valid here; try “{example}”")]
     ExtraWords { given: String, example: String },
 }
 

@@ -170,7 +170,7 @@ impl Plan {
                     interned(&format!("assumes that {name} processes never fail, but the script makes one fail"))
                 }
                 _ => interned(&format!(
-                    "assumes that {name} processes have only crash-stop failures, but the script includes other kinds"
+                    "assumes that {name} processes are crash-stop, but the script makes one fail in another way"
                 )),
             })
         })

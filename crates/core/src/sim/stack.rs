@@ -489,9 +489,9 @@ impl DynAlgorithm for LinkLayer {
             let delivered = links.inboxes.iter().map(|((from, _), inbox)| {
                 let held_count = inbox.out_of_order.values().flatten().count();
                 match (inbox.out_of_order.len(), held_count) {
-                    (0, _) => format!("{} of {from}", inbox.next_expected),
-                    (_, 0) => format!("{} and {} of {from}", inbox.next_expected, inbox.out_of_order.len()),
-                    (_, held_count) => format!("{} of {from}, {held_count} held back", inbox.next_expected),
+                    (0, _) => format!("{} sent by {from}", inbox.next_expected),
+                    (early, 0) => format!("{} and {early} out of order, sent by {from}", inbox.next_expected),
+                    (_, held_count) => format!("{} sent by {from}, {held_count} held back", inbox.next_expected),
                 }
             });
             link_variables.push(Variable::volatile("delivered", list(delivered.collect())));

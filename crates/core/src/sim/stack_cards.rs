@@ -5,7 +5,7 @@ use crate::model::{Card, FailureModel, LinkGuarantee, ProcessRange, Synchrony, l
 pub const STUBBORN: Card = Card {
     id: "stubborn-links",
     name: "Stubborn links",
-    purpose: "Retransmits every message forever, so it is delivered even if the network loses some copies.",
+    purpose: "Retransmits every message forever, so each one arrives even if the network loses some copies.",
     sources: &[
         "Cachin, Guerraoui, Rodrigues: Introduction to Reliable and Secure Distributed Programming, 2011, 2.4.3",
     ],

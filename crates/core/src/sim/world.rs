@@ -327,7 +327,7 @@ impl World {
             Some(LivenessProgress::NotYet(why)) => {
                 let sentence = match self.exceeded_bound(property) {
                     _ if self.is_over() => why,
-                    Some(bound) => format!("{why}, {bound} after the last fault or request"),
+                    Some(bound) => format!("{why}, even {bound} after the last fault or request"),
                     None => return PropertyStatus::Open(why),
                 };
                 let variable =

@@ -80,7 +80,7 @@ fn view(algorithm: &Algorithm, listed: &ListedProgram) -> Result<String, Error> 
         [] => String::new(),
         ["chain"] => ".chain()".to_owned(),
         ["overlay", variable] => format!(".overlay({variable:?})"),
-        _ => return Err(error("\"network\" must be either \"chain\" or \"overlay\" followed by a variable name")),
+        _ => return Err(error("\"network\" must be either \"chain\" or \"overlay VARIABLE\"")),
     };
     let settings = listed.view.settings;
     let parameters: Vec<&str> = listed.card.parameters.iter().map(|parameter| parameter.name).collect();

@@ -63,7 +63,7 @@ pub fn check(writer: &mut Writer<'_>, cost_line: usize) {
         if !lines.iter().chain(&elsewhere).any(|(text, _)| split_row(text).is_some_and(|(own, _)| own == *label)) {
             let problem = format!(
                 "the card lists \"{label}\" as \"{amount}\", but nothing checks it; add the line \"{label}: …\" to an \
-                 \"about\" block, and for each of {} give {TIE_FORM}",
+                 \"about\" block, and match each formula ({}) with {TIE_FORM}",
                 listed(formulas)
             );
             writer.mistakes.add(cost_line, problem);

@@ -60,7 +60,7 @@ pub fn route(library: &Library, assets: &Assets) -> Route {
     let covered = rows.iter().filter(|row| row.is_covered()).count();
     let partly = rows.iter().filter(|row| row.is_covered() && !row.gap.is_empty()).count();
     let coverage = match (rows.len(), partly) {
-        (all, 0) if covered == all => format!("Orrery covers {covered} of the {all} sections."),
+        (all, 0) if covered == all => format!("Orrery covers all {all} sections."),
         (all, _) => format!(
             "Orrery has a guide or a run for {covered} of the {all} sections listed, including {partly} that \
              are only partly covered. The gaps are marked so that you know where to rely on the book."

@@ -19,7 +19,7 @@ pub const ANCHOR: &str = "pseudocode";
 pub const TITLE: &str = "Pseudocode";
 
 const ABOUT_PROGRAM: &str = "This is the program that Orrery runs, without its narration, measurements, and checks.";
-const ABOUT_RULES: &str = " The name of a <mark>rule</mark> is true unless you or a scenario disable that rule.";
+const ABOUT_RULES: &str = " A <mark>rule</mark> name evaluates to true unless you or a scenario disable the rule.";
 
 /// The content of the part that unfolds. A concept or an overview has none.
 pub fn html(page: &Page) -> Option<String> {

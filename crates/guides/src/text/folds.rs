@@ -61,7 +61,8 @@ pub fn check(page: &Page, section: &SourceSection<'_>, mistakes: &mut Mistakes) 
                 open = None;
             }
             (None, Some((SOLUTION, _))) if matches!(event, Event::Start(Tag::Strong | Tag::Heading { .. })) => {
-                let problem = "a solution can't define a term or have a heading, because links would give it away";
+                let problem =
+                    "a solution can't define a term or have a heading, because a link to it would reveal the answer";
                 mistakes.add(*line, format!("{problem}; use italics"));
             }
             (None, _) => {}

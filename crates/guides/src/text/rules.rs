@@ -129,7 +129,7 @@ pub fn check_outline(page: &Page, form: &Form, sections: &[SourceSection<'_>], m
 
 pub fn check_length(form: &Form, words: WordCount, figure_count: usize, mistakes: &mut Mistakes) {
     for (count, limit, place) in [
-        (words.visible, form.max_words, "outside figures, folded parts, and sources"),
+        (words.visible, form.max_words, "outside figures, collapsible sections, and sources"),
         (words.folded, MAX_FOLDED_WORDS, "in proofs and solutions"),
     ] {
         if count > limit {

@@ -214,7 +214,7 @@ impl<'a> Writer<'a> {
             self.mistakes
                 .add(line, format!("\"{term}\" is bold more than once; make it bold only where it is defined"));
         } else if term.split_whitespace().count() > MAX_TERM_WORDS {
-            self.mistakes.add(line, format!("\"{term}\" is too long for a term; use bold only to define one"));
+            self.mistakes.add(line, format!("\"{term}\" is too long to be a term; use bold only for terms"));
         }
         let tag = format!("<dfn id=\"{anchor}\">");
         self.defined_terms.push(anchor);

@@ -136,11 +136,11 @@ fn build(broadcasts: &[Broadcast]) -> Option<Problem> {
     }
     Some(Problem {
         ask: "When does D deliver each broadcast?".to_owned(),
-        situation: "These processes use causal-order broadcast. The table lists every arrival, in ms. The diagram \
-                    omits messages to A, B, or C if the receiver has no broadcasts left to send."
+        situation: "These processes use causal-order broadcast. The table lists all arrival times in ms. The diagram \
+                    shows a message to A, B, or C only if that process broadcasts after receiving it."
             .to_owned(),
         conventions: "Senders deliver their own messages immediately, and receivers deliver as early as they can. \
-                      Only delivered messages create dependencies. Messages aren't relayed."
+                      A broadcast depends only on messages that its sender has delivered. Messages aren't relayed."
             .to_owned(),
         figures: vec![sketch.figure()?, table("Arrival times", &["Message", "A", "B", "C", "D"], rows)],
         fields,
@@ -162,7 +162,7 @@ fn misconceptions(broadcasts: &[Broadcast]) -> Option<Vec<Misconception>> {
     let on_arrival = Diagnosis::new(
         "on-arrival",
         "holding a message back",
-        &format!("The sender of {waiting} had delivered {cause}, so {waiting} must wait."),
+        &format!("The sender of {waiting} had already delivered {cause}, so D must deliver {cause} first."),
         "You delivered every message on arrival, which preserves only the order of each sender's own messages.",
     );
     let sending_order = Diagnosis::new(

@@ -79,7 +79,7 @@ fn build(period: u32, timeout: u32, crash: u32) -> Option<Problem> {
         hint: "When does A restart its timeout for the last time?".to_owned(),
         told: "A can't observe the crash. It only notices that the heartbeats have stopped arriving.".to_owned(),
         steps: vec![
-            Step::new(format!("B sends its last heartbeat at {sent} ms, because it crashes at {crash} ms."), &[]),
+            Step::new(format!("B sends its last heartbeat at {sent} ms, before it crashes at {crash} ms."), &[]),
             Step::new(format!("That heartbeat arrives at {arrived} ms, and A restarts its timeout."), &[]),
             Step::new(format!("Nothing else arrives, so A suspects B at {arrived} + {timeout} = {answer} ms."), &[0]),
         ],

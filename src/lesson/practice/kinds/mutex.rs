@@ -128,7 +128,7 @@ fn misconceptions(requests: Requests, order: &[ProcessId], first_entry: u32) -> 
         "instant-handover",
         "the delay of a deferred reply",
         "The deferred reply still has to arrive.",
-        "When a process leaves, the next one doesn't know until it receives the REPLY.",
+        "The next process doesn't know that the critical section is free until it receives the REPLY.",
     );
     let asking_order = requests.map(|request| request.1);
     vec![

@@ -94,8 +94,8 @@ fn build(exchange: &Exchange) -> Option<Problem> {
         ask: "How far apart are the two clocks?".to_owned(),
         situation: format!(
             "A sends a request at {t1} ms. B receives it at {t2} and replies at {t3}, and A receives the reply at \
-             {t4}. Each process reads its own clock. Find the delay, NTP's estimate of B's offset, and the largest \
-             possible error of that estimate."
+             {t4}. Each process measures these times on its own clock. Find the delay, NTP's estimate of B's offset, \
+             and the largest possible error of that estimate."
         ),
         conventions:
             "A positive offset means that B is ahead. The delay is the total time that the two messages spend \

@@ -12,7 +12,7 @@ use crate::sim::prelude::{A, B, C, D, E};
 
 pub static KIND: ProblemKind = ProblemKind {
     id: "paxos",
-    title: "Which value Paxos proposes",
+    title: "Picking a value in Paxos",
     topic: Topic::Consensus,
     algorithms: &[ALGORITHM],
     minutes: 4,

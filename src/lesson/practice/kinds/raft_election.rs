@@ -131,8 +131,8 @@ fn build(terms: &Terms) -> Option<Problem> {
                     again, and any server could be the first to time out. Select every server that could become the \
                     leader."
             .to_owned(),
-        conventions: "All five servers are up. The election is for a new term, in which no server has voted yet. No \
-                      log changes during the election."
+        conventions: "All five servers are up. The election is for a new term, in which no server has voted yet. The \
+                      logs don't change during the election."
             .to_owned(),
         figures: vec![Figure::Logs(logs)],
         fields: vec![Field::new(
@@ -162,7 +162,7 @@ fn misconceptions(ends: LogEnds) -> Vec<Misconception> {
     let best = Diagnosis::new(
         "best-log",
         "how many votes a candidate needs",
-        "A candidate needs only a majority, including itself.",
+        "A candidate needs only a majority of the votes, including its own.",
         "You selected only the most up-to-date log, but a candidate can win even if two servers reject it.",
     );
     let last_term = Diagnosis::new(

@@ -167,7 +167,8 @@ fn build(schedule: &[Access]) -> Problem {
             [false, answers[1] == yes_or_no(is_serializable), accepted.contains(&answers[2])][blank].then_some(0)
         })),
         misconceptions: misconceptions(schedule),
-        hint: "Take one item at a time. Two operations on the same item conflict if at least one of them is a write."
+        hint: "Check one data item at a time. Two operations on it conflict if they are in different \
+               transactions and at least one of them is a write."
             .to_owned(),
         told: "A schedule is conflict serializable exactly when its precedence graph has no cycle.".to_owned(),
         steps,
@@ -192,7 +193,7 @@ fn misconceptions(schedule: &[Access]) -> Vec<Misconception> {
             "write-first",
             "conflicts with a later write",
             feedback,
-            "If the write came first instead, the outcome could change, so that pair adds an edge too.",
+            "Swapping the two operations could change the outcome, so they add an edge to the graph too.",
         )
     };
     vec![

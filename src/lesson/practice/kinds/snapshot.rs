@@ -112,13 +112,13 @@ fn build(initiator: ProcessId, start: u32, payments: &[Payment]) -> Option<Probl
     let balance = |bank| {
         (
             format!("{bank}'s balance"),
-            "Count the payments that this bank sent or received before it recorded its balance.",
+            "Include the payments that this bank sent or received before it recorded its balance.",
         )
     };
     let channel = |(from, to)| {
         (
             format!("{from}→{to}"),
-            "Count the payments that arrive after the receiver records its balance but before this channel's marker.",
+            "Add up the payments that arrive after the receiver records its balance but before this channel's marker.",
         )
     };
     let blanks = BANKS.map(balance).into_iter().chain(CHANNELS.map(channel)).enumerate();

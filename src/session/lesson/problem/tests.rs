@@ -123,7 +123,7 @@ fn a_problem_in_a_lesson_file_is_homework_that_keeps_its_solution_until_it_is_so
     let mut session = Session::landing();
     session.update(RunMessage::Open(file.replace("cut/1", "cut/9")));
     let refusal = session.feedback.notice.clone().unwrap().text;
-    assert!(refusal.contains("no version 9 of “cut”") && refusal.contains("line 2"), "{refusal}");
+    assert!(refusal.contains("doesn't include version 9 of “cut”") && refusal.contains("line 2"), "{refusal}");
     session.update(RunMessage::Open(file.to_owned()));
     session.handle(ProblemMessage::ShowSolution.into());
     assert_eq!(view(&session).state.walk, None);

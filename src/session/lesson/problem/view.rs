@@ -76,7 +76,7 @@ impl ProblemView<'_> {
     fn add_step(&mut self, walk: Walk) {
         let (problem, steps) = (&self.state.problem, self.state.walked_steps());
         let Some(step) = steps.get(walk.step) else { return };
-        let subject = if walk.is_mistake { "Your rule" } else { "Solution" };
+        let subject = if walk.is_mistake { "Your mistake" } else { "Solution" };
         self.headline = format!("{subject}, step {} of {}", walk.step + 1, steps.len());
         self.detail.clone_from(&step.text);
         self.texts = self.state.checked.clone().filter(|_| walk.is_mistake).unwrap_or_else(|| problem.answers());

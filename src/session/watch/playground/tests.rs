@@ -403,7 +403,7 @@ fn after_a_change_of_settings_a_write_goes_to_the_new_leader() {
     assert!(
         has_other_leader && matches!(last_move, Action::Request { process, .. } if *process == leaders(&session)[0])
     );
-    let said = format!("{old} is no longer the leader at that time, so your request went to {}.", leaders(&session)[0]);
+    let said = format!("{old} wasn't the leader at that point, so your request went to {}.", leaders(&session)[0]);
     assert!(notice(&session).ends_with(&said), "{}", notice(&session));
 }
 
@@ -415,7 +415,7 @@ fn a_run_that_ends_short_of_its_goal_counts_as_a_violation() {
     let violates_only_liveness = |session: &Session| {
         let recording = session.recording();
         recording.head().violations().is_empty()
-            && session.narration(recording.last()).reason.contains("which violates")
+            && session.narration(recording.last()).reason.contains("Nothing else will happen, so “")
     };
     let mut session = scenarios.find(violates_only_liveness).expect("a scenario that gets stuck");
     let last = session.recording().last();

@@ -167,7 +167,7 @@ impl List<'_> {
                 Some(_) => self.add(true, "timers that keep firing too early (partial synchrony is assumed)"),
                 None => self.add(
                     !rules.hints.is_open_ended,
-                    "loops in which timers keep firing too early but the liveness properties sometimes hold",
+                    "loops in which timers keep firing too early and the liveness properties hold only intermittently",
                 ),
             }
         }

@@ -136,7 +136,8 @@ impl TeacherParser<'_, '_> {
         let role = self.sections.parse_role_header(cursor)?;
         push_bounded(&mut self.sections.program.roles, role, cursor.start_location())?;
         if !cursor.is_at_end() {
-            return cursor.fail_expected("the end of the line; in an assignment, a role has no body");
+            let message = "a role in an assignment has no body; remove the rest of this line";
+            return fail(cursor.location(), ErrorKind::custom(message));
         }
         Ok(())
     }

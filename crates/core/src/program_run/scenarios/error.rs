@@ -23,7 +23,7 @@ pub enum ScenarioProblem {
          {known}"
     )]
     UnknownKeyword { word: String, known: String },
-    #[error("can't read “{given}”; expected {wanted}")]
+    #[error("{}expected {wanted}", invalid_prefix(given))]
     Malformed { given: String, wanted: &'static str },
     #[error("unknown {of} “{name}”; {}", alternatives(known))]
     UnknownName { of: &'static str, name: String, known: Vec<String> },
@@ -60,6 +60,10 @@ impl From<ParseActionError> for ScenarioProblem {
     fn from(error: ParseActionError) -> ScenarioProblem {
         ScenarioProblem::Script(error.to_string())
     }
+}
+
+fn invalid_prefix(given: &str) -> String {
+    if given.is_empty() { String::new() } else { format!("“{given}” isn't valid here; ") }
 }
 
 fn alternatives(known: &[String]) -> String {

@@ -36,7 +36,8 @@ impl Quantity {
         let read_window = |text: &str| -> Parsed<Window> {
             let ends = text.strip_prefix("from ").and_then(|ends| ends.split_once(" to ")).ok_or_else(invalid)?;
             let window = Window { from: time(ends.0)?, until: time(ends.1)? };
-            if window.from < window.until { Ok(window) } else { Err(malformed(text, "the earlier time first")) }
+            let wanted = "a start time that is before the end time";
+            if window.from < window.until { Ok(window) } else { Err(malformed(text, wanted)) }
         };
         let window = Some(window.trim()).filter(|window| !window.is_empty()).map(read_window).transpose()?;
         let is_duration = statistic.is_duration(&measures[measure]);

@@ -93,7 +93,7 @@ impl QuestionReader {
                     "a “why” line under each wrong answer, and none under the right one",
                 ),
                 (form["consequence"].is_null(), "an “explain” line, which is shown after the answer"),
-                (form["situation"].is_null(), "a “given” line, unless its scenario has a “situation” line"),
+                (form["situation"].is_null(), "a “given” line because its scenario has no “situation” line"),
             ];
             let missing = needs.into_iter().find(|(is_missing, _)| *is_missing);
             report(*line, missing.map_or(Ok(()), |(_, what)| Err(ScenarioProblem::IncompleteQuestion(what))));

@@ -66,8 +66,8 @@ fn settings_and_a_script_with_role_names_make_the_plan() {
 fn every_mistake_is_reported_on_its_line() {
     let mistakes = [
         ("crash Server", "can't start with “crash”"),
-        ("1 ms crash Client 3", "unknown process “Client3”; expected Server to Client 2"),
-        ("set work = 5", "“work” is a time in whole milliseconds"),
+        ("1 ms crash Client 3", "unknown process “Client3”; expected a process from Server to Client 2"),
+        ("set work = 5", "“work” must be a time in whole milliseconds"),
         ("set limit = 10", "limit must be between 1 and 9"),
         ("set limt = 1", "unknown parameter “limt”; expected one of: work, limit"),
         ("delay 9 ms..1 ms", "exceeds the maximum delay"),

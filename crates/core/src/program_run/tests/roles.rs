@@ -103,12 +103,12 @@ fn a_scenario_keeps_its_body_as_written() {
 #[test]
 fn mistakes_with_roles_say_what_to_write() {
     let with = |line: &str| first_error(&format!("role X:\n    state: a = 0\nrole Y * 2:\n    state: b = 0\n{line}\n"));
-    assert!(with("    on start: b = a").ends_with("there is no variable in this role named “a”"));
-    assert!(with("always \"p\": Y.b == 0").contains("like Y[1] or “p for p in Y”"));
-    assert!(with("always \"p\": X.b == 0").contains("there is no variable in that role named “b”"));
+    assert!(with("    on start: b = a").ends_with("“a” belongs to another role, so this role can't use it"));
+    assert!(with("always \"p\": Y.b == 0").contains("as in Y[1], or use “for p in Y”"));
+    assert!(with("always \"p\": X.b == 0").contains("that role has no variable “b”"));
     assert!(with("    on start: b = X.a").contains("only a property can"));
     assert!(with("    always \"p\": True").contains("must not be indented"));
-    assert!(with("run 5 processes").contains("says 5, but the roles add up to 3"));
-    assert!(with("language 2\nassumes fifo links, fair-loss links").contains("only one assumption about links"));
+    assert!(with("run 5 processes").contains("specifies 5 processes, but the roles add up to 3"));
+    assert!(with("language 2\nassumes fifo links, fair-loss links").contains("has two assumptions about links"));
     assert!(with("language 3").contains("requires a newer version of Orrery"));
 }

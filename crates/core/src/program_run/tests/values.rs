@@ -40,25 +40,25 @@ fn expressions_and_statements_mean_what_they_do_in_python() {
 #[test]
 fn mistakes_are_refused_with_the_real_reason() {
     for (lines, expected) in [
-        ("x = Call()", "Call takes 1 to 3 values in parentheses but was given 0"),
-        ("x = Call(tries=1)", "expected a value for “id” here"),
+        ("x = Call()", "“Call” takes 1 to 3 arguments but was given 0"),
+        ("x = Call(tries=1)", "missing argument “id”"),
         ("x = Call(1, trys=1)", "there is no argument named “trys”; did you mean “tries”?"),
         ("x = Call(1, id=1)", "“id” is already defined"),
-        ("x = Call(1).trys", "there is no record field named “trys”; did you mean “tries”?"),
+        ("x = Call(1).trys", "no record has a field named “trys”; did you mean “tries”?"),
         ("LIMIT = 4", "“LIMIT” is already a constant"),
         ("phase = \"gone\"", "“phase” can never be “gone”"),
         ("x = len([], key=abs)", "there is no argument named “key”"),
         ("x = choice([1])", "write choose(collection)"),
-        ("x[x.sort()].sort()", "“sort” returns nothing"),
+        ("x[x.sort()].sort()", "“sort” doesn't return a value"),
         ("busy for 20", "missing time unit"),
-        ("say \"{y}\"", "column 11: there is no variable or word “y”"),
+        ("say \"{y}\"", "column 11: “y” isn't defined"),
         ("say \"{x.pop()}\"", "isn't allowed here"),
-        ("counter c += 1; latency c = 1", "“c” is already another kind of measure"),
+        ("counter c += 1; latency c = 1", "“c” is already used for another kind of measure"),
     ] {
         let error = first_error(&program(lines));
         assert!(error.contains(expected), "{lines}: {error}");
     }
-    assert!(first_error("const X = Y, Y = 1\n").contains("an earlier constant"));
+    assert!(first_error("const X = Y, Y = 1\n").contains("and earlier constants"));
     assert!(first_error("record R(next=R())\n").contains("part of a default value"));
 }
 

@@ -197,7 +197,7 @@ glyphs! {
     Past "in the causal past of the selected event":
         fill(Current, "M-2.5 0A4 4 0 1 1 5.5 0A4 4 0 1 1 -2.5 0Z"),
         line(Current, 2.5, "M-6 -6V6");
-    Future "in the causal future":
+    Future "in the selected event's causal future":
         fill(Current, "M-5.5 0A4 4 0 1 1 2.5 0A4 4 0 1 1 -5.5 0Z"),
         line(Current, 2.5, "M6 -6V6");
     Pinned "pinned for comparison":

@@ -82,7 +82,7 @@ impl ChartChoices {
             ("successes", []) => self.successes = Some(self.counter(rest)?),
             ("failures", []) => self.failures = Some(self.counter(rest)?),
             ("load", []) => {
-                let wanted = "“load attempts including retries”";
+                let wanted = "a line such as “load attempts including retries”";
                 let (attempts, retries) = rest.split_once(" including ").ok_or_else(|| malformed(code, wanted))?;
                 self.load = Some(LoadChoice { attempts: self.counter(attempts)?, retries: self.counter(retries)? });
             }
@@ -91,7 +91,8 @@ impl ChartChoices {
             ("plot", []) => self.plot = rest.split(',').map(|name| self.measure(name)).collect::<Parsed<_>>()?,
             ("down", []) => {
                 let names = rest.strip_prefix("from ").and_then(|names| names.split_once(" to "));
-                let (start, end) = names.ok_or_else(|| malformed(code, "“down from crashes to restarts”"))?;
+                let wanted = "a line such as “down from crashes to restarts”";
+                let (start, end) = names.ok_or_else(|| malformed(code, wanted))?;
                 self.downtime = Some((self.counter(start)?, self.counter(end)?));
             }
             ("sweep", []) => self.sweep = Some(self.read_sweep(rest)?),
@@ -209,7 +210,8 @@ impl ChartChoices {
         let from = read_time(&from.replace(' ', "")).ok_or_else(|| malformed(from, "a time such as 30 s"))?;
         let (main, curves) = text.split_once(" by ").map_or((text, None), |(main, curves)| (main, Some(curves)));
         let pieces = main.split_once(" against ").and_then(|(name, rest)| Some((name, rest.split_once('=')?)));
-        let (plotted, (name, values)) = pieces.ok_or_else(|| malformed(text, "“wait against load = 10..90”"))?;
+        let wanted = "a sweep such as “wait against load = 10..90”";
+        let (plotted, (name, values)) = pieces.ok_or_else(|| malformed(text, wanted))?;
         let (setting, min, max) = self.setting_named(name)?;
         let offset = self.resizable_role().filter(|_| setting == SweptSetting::Processes).map_or(0, |role| role.1);
         let given = read_values(values).map_err(|error| ScenarioProblem::Script(error.to_string()))?;
@@ -229,7 +231,7 @@ impl ChartChoices {
 
     fn read_theory(&self, text: &str, name: &str) -> Parsed<Theory> {
         let (statistic, formula) =
-            text.split_once('=').ok_or_else(|| malformed(text, "“wait.mean =” and a formula"))?;
+            text.split_once('=').ok_or_else(|| malformed(text, "a statistic, “=”, and a formula"))?;
         let plotted = self.statistic(statistic)?;
         if plotted.statistics.len() > 1 {
             return Err(malformed(statistic, "a single statistic, such as “wait.mean”"));

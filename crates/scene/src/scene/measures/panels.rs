@@ -327,8 +327,8 @@ fn panel(run: &Measurements, subject: &Subject, runs: &[&Measurements], end: Tim
             let series = &run.series[index];
             let suffix = match series.reporters().len() {
                 0 | 1 => String::new(),
-                count if series.measure.is_duration => format!(", longest of {count} processes"),
-                count => format!(", sum of {count} processes"),
+                count if series.measure.is_duration => format!(", maximum across {count} processes"),
+                count => format!(", total across {count} processes"),
             };
             Panel { curves: vec![level(series, buckets(LEVEL_POINTS))], ..titled(series, &suffix) }
         }

@@ -53,7 +53,7 @@ pub fn queue_picture(
         let count = queues.iter().flat_map(|queue| &queue.kinds).filter(|own| own == kind).count() as u64;
         entries.push((Some(index), format!("{} {kind}", Amount::whole(count).text(false))));
     }
-    entries.extend((per_square > 1).then(|| (None, format!("Each square stands for {per_square}."))));
+    entries.extend((per_square > 1).then(|| (None, format!("Each square stands for {per_square} items."))));
     for (kind, text) in entries {
         let entry_width = width(&text, Font::BODY) + if kind.is_some() { 34.0 } else { 0.0 };
         if x > 0.0 && x + entry_width > full_width + 16.0 {

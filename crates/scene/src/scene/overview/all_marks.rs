@@ -19,8 +19,8 @@ pub fn sheet() -> DisplayList {
     let mut y = MARGIN;
     list.text(Text::new("All symbols", pt(MARGIN, y + 33.0), Font::new(28.0).weight(FontWeight::Strong), Tone::Ink0));
     for (line, text) in [
-        "Color shows the family, shape shows the kind, and line style shows the outcome. Hatching shows",
-        "a fault, and position shows when and where. No information depends on color alone.",
+        "Color shows an event's category, shape shows its type, and position shows when and where it happened.",
+        "Line style shows a message's outcome, and hatching marks a fault. No information depends on color alone.",
     ]
     .iter()
     .enumerate()
@@ -44,7 +44,7 @@ pub fn sheet() -> DisplayList {
         &mut list,
         y,
         "States",
-        "how a receive event looks when you use the mouse, the keyboard, or a process's view",
+        "how an event looks as you hover, select events, step through a run, or open a process's view",
     );
     y += 44.0;
     draw_states(&mut list, y);
@@ -99,8 +99,8 @@ fn draw_states(list: &mut DisplayList, y: f32) {
         (Hovered, "hovered"),
         (Focused, "focused"),
         (Selected, "selected"),
-        (Past, "in its past"),
-        (Future, "in its future"),
+        (Past, "in the causal past"),
+        (Future, "in the causal future"),
         (Concurrent, "concurrent"),
         (NotYet, "not yet"),
         (Unknown, "unknown to the process"),

@@ -201,7 +201,7 @@ fn message_fault(recording: &Recording, row: &EventRow) -> Option<Narration> {
              or lost.",
         ),
         EventKind::Duplicate => ("is duplicated", "The receiver will get the same message twice."),
-        EventKind::Corrupt => ("is corrupted in transit", "The receiver’s checksum will detect the damage."),
+        EventKind::Corrupt => ("is corrupted in transit", "The receiver will find that the checksum is wrong."),
         EventKind::Forge => ("is forged", "Its contents differ from what a correct process would have sent."),
         _ => return None,
     };

@@ -18,9 +18,9 @@ pub fn last_heard_sentence(viewpoint: &Viewpoint, other: ProcessId) -> String {
     let Some(heard) = viewpoint.last_heard(other) else { return format!("{process} hasn't heard from {other} yet.") };
     let count = counted(heard.events as usize, "event", "events");
     match heard.ago {
-        Some(0) => format!("{process} knows about {count} at {other} and got an update just now."),
+        Some(0) => format!("{process} knows about {count} at {other}. The last update arrived just now."),
         Some(ago) => format!(
-            "{process} knows about {count} at {other} and last got an update {} ago by its own clock.",
+            "{process} knows about {count} at {other}. The last update arrived {} ago on {process}'s clock.",
             Time(ago)
         ),
         None => format!("{process} knows about {count} at {other}."),
@@ -55,6 +55,6 @@ pub fn known_status_line(viewpoint: &Viewpoint, world: &World, process: ProcessI
     if process == viewpoint.process {
         status
     } else {
-        format!("Last known status: {status}. {}", last_heard_sentence(viewpoint, process))
+        format!("Last known status of {status}. {}", last_heard_sentence(viewpoint, process))
     }
 }

@@ -93,7 +93,7 @@ impl Violated<'_> {
     fn verdict(&self) -> String {
         match self.is_stuck {
             // The last step of a run that gets stuck is usually not to blame.
-            true => format!("Nothing else will happen, which violates “{}.”", self.property),
+            true => format!("Nothing else will happen, so “{}” is violated.", self.property),
             false => format!("This violates the property “{}.”", self.property),
         }
     }

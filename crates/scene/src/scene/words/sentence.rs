@@ -88,10 +88,7 @@ pub fn event(recording: &Recording, number: u32) -> String {
     match row.kind {
         EventKind::Start => sentence.push_str(&initial_sends_suffix(recording, &sent)),
         _ if sent.is_empty() => {}
-        EventKind::Deliver => {
-            let comma = if forced_suffix(row).is_empty() { "" } else { "," };
-            sentence.push_str(&format!("{comma} and sends {}", describe_sends(recording, &sent)));
-        }
+        EventKind::Deliver => sentence.push_str(&format!(" and sends {}", describe_sends(recording, &sent))),
         // A duplicate is made by the link, not sent by a process.
         EventKind::Duplicate => {}
         // The process is not the subject of the sentence so far, so it is named.
@@ -109,7 +106,7 @@ pub fn event(recording: &Recording, number: u32) -> String {
 
 /// Addition for an event that the script forced before its time.
 fn forced_suffix(row: &EventRow) -> &'static str {
-    if row.has(flags::SCRIPT) { ", forced by the script" } else { "" }
+    if row.has(flags::SCRIPT) { " (forced by the script)" } else { "" }
 }
 
 /// Names of the properties that an event violates.
@@ -316,18 +313,18 @@ fn describe_fault(algorithm: &dyn DynAlgorithm, fault: &Fault) -> String {
         Fault::Byzantine { processes, to, kind, strategy } => {
             let what = kind.and_then(|kind| algorithm.kinds().get(usize::from(kind))).map(|kind| kind.name);
             let to = if to.is_empty() { String::new() } else { format!(" toward {}", names(to)) };
+            let only_kind = what.map_or(String::new(), |what| format!(", {what} only"));
             let how = match strategy {
-                ByzantineStrategy::Honest => "follows the algorithm".to_owned(),
+                ByzantineStrategy::Honest => return format!("make {} honest{to}{only_kind}", names(processes)),
                 ByzantineStrategy::Silent => "sends nothing".to_owned(),
                 ByzantineStrategy::Forge(forgery) => format!("forges messages ({})", forgery_name(algorithm, *forgery)),
                 ByzantineStrategy::Replay(of) => format!("replays the last message it sent to {of}"),
                 ByzantineStrategy::Arbitrary => "sends arbitrary messages".to_owned(),
             };
-            let only_kind = what.map_or(String::new(), |what| format!(", {what} only"));
             format!("make {} Byzantine{to}: {how}{only_kind}", names(processes))
         }
         Fault::Impersonate { message, sender } => format!("make {message} appear to come from {sender}"),
-        Fault::Forge { message, forgery } => format!("forge {message} to say {}", forgery_name(algorithm, *forgery)),
+        Fault::Forge { message, forgery } => format!("forge {message} ({})", forgery_name(algorithm, *forgery)),
         Fault::Cut { from, to, both: is_both } => {
             format!("cut the link {} {from} {} {to}", both(is_both), conjunction(is_both))
         }
@@ -347,7 +344,7 @@ fn describe_fault(algorithm: &dyn DynAlgorithm, fault: &Fault) -> String {
         Fault::Partition { groups, one_way, in_transit } => {
             let names = |group: &Vec<ProcessId>| group.iter().map(ProcessId::to_string).collect::<Vec<_>>().join(", ");
             let groups: Vec<String> = groups.iter().map(names).collect();
-            let direction = if *one_way { ", from left to right only" } else { "" };
+            let direction = if *one_way { ", blocking only left-to-right messages" } else { "" };
             let in_transit_text = match in_transit {
                 CutPolicy::Lose => "",
                 CutPolicy::Arrive => "; messages in flight still arrive",
@@ -519,7 +516,7 @@ pub fn changes(replayed: &ReplayedEvent, folded: bool) -> Vec<String> {
             }
             SentMessage { forged: true, .. } => {
                 sentences.push(format!(
-                    "Its message to {} is forged: {}.",
+                    "{process}'s message to {} was forged: {}.",
                     sent.id.to,
                     name_with_verdict(algorithm.as_ref(), sent.kind, sent.sign)
                 ));

@@ -93,7 +93,7 @@ fn build(line: &str) -> Option<Problem> {
     let goal = PropertyCondition { property: property.name.to_owned(), is: ExpectedStatus::Violated, at: None };
     let task = Task {
         situation: format!(
-            "{}: normally, {} In this version, {} The property to violate is: “{}”",
+            "{}: normally, {} In this version, {} Try to violate this property: “{}”",
             card.name,
             continued(change.rule),
             continued(change.instead),
@@ -197,7 +197,7 @@ fn diagnose(goal: &ProblemTask, moves: &[Decision]) -> Option<Diagnosis> {
             "still-holds",
             "runs in which the property still holds",
             &format!("The changed rule made a difference at step {step}, but “{label}” still holds."),
-            "Try to make that difference affect another process.",
+            "Try to make its effect spread to another process.",
         ),
     })
 }

@@ -47,7 +47,7 @@ fn problem(sketch: &Sketch, event: usize) -> Option<Problem> {
     let step = |text: String, focus: &[String]| Step { text, fills: Vec::new(), focus: focus.to_vec() };
     let options = Entry::Set(sketch.names_where(&|other| other != event));
     let rule = format!(
-        "An event is concurrent with {name} only if no path of lanes and arrows leads from either one to the other."
+        "An event is concurrent with {name} only if no path of lanes and arrows connects them in either direction."
     );
     Some(Problem {
         ask: format!("Select every event that is concurrent with {name}."),

@@ -97,8 +97,8 @@ pub fn problem(sketch: Sketch, clock: Clock) -> Problem {
 
 const LAMPORT_TOLD: &str = "Timestamps never decrease along a path of lanes and arrows, but a lower timestamp doesn't \
                             prove that there is such a path.";
-const VECTOR_TOLD: &str = "Each entry records how much of one process's history is known at that event, \
-     either directly or through other processes.";
+const VECTOR_TOLD: &str = "Each entry in an event's vector records how much of one process's history is known at \
+     that event, either directly or through other processes.";
 
 fn conventions(clock: Clock) -> String {
     let (initial, increment) = (clock.conventions.initial, clock.conventions.increment);
@@ -167,7 +167,7 @@ fn working(sketch: &Sketch, clock: Clock, event: &SketchEvent, tick: &Tick) -> T
     rows.push(row(format!("Add {}", addition(clock, tick)), &tick.after));
     let columns = if clock.is_vector { clock.ordered(&PROCESSES) } else { vec!["Clock"] };
     let header = ["Step"].into_iter().chain(columns).map(str::to_owned).collect();
-    Table { caption: format!("Work through {}", event.name), header, rows }
+    Table { caption: format!("Calculation for {}", event.name), header, rows }
 }
 
 fn steps(sketch: &Sketch, clock: Clock, stamps: &[StampEntries], slip: Option<Slip>) -> Vec<Step> {

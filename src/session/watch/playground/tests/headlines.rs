@@ -59,7 +59,7 @@ fn a_restart_says_what_was_lost_and_then_that_the_replicas_differ() {
     run_for(&mut session, 8);
     after(&mut session, PlayButton::CrashOrRestart, 1);
     let lines = after(&mut session, PlayButton::CrashOrRestart, 20);
-    assert_says(&lines[..1], "restarts and has lost");
+    assert_says(&lines[..1], "restarts after losing");
     assert_says(&lines[..1], "text = “c”");
     assert_says(&lines[1..], "The replicas differ");
 }
@@ -69,7 +69,7 @@ fn under_load_the_news_is_about_goodput_and_queues() {
     for id in ["cascading-failure", "retry-storm", "single-queue", "load-balancing"] {
         let lines = told(&mut playground(id), 12);
         assert_says(&lines, "succeeded in the last");
-        assert_says(&lines, "queue reached");
+        assert_says(&lines, "queue length peaked at");
         assert!(!lines.iter().any(|line| line.contains("finishes request")), "{lines:#?}");
     }
     for id in ["hedged-requests", "retry-amplification"] {
@@ -140,7 +140,10 @@ fn the_last_step_isnt_blamed_for_a_deadlock() {
     run_for(&mut session, 3);
     choose(&mut session, Selection::Process(ProcessId(0)), "Crash A");
     run_for(&mut session, 8);
-    assert_says(&after(&mut session, PlayButton::CrashOrRestart, 10), "Nothing else will happen, which violates");
+    assert_says(
+        &after(&mut session, PlayButton::CrashOrRestart, 10),
+        "Nothing else will happen, so “every request is granted” is violated",
+    );
 }
 
 #[test]

@@ -61,7 +61,7 @@ pub const CARD: Card = Card {
         line(label::TAKE_OVER, "    if coordinator = self, or upon HELP at an undecided participant:"),
         line(
             label::TAKE_OVER,
-            "        send the remaining processes PRE-COMMIT if state = PREPARED, or a WAIT message if not",
+            "        if state = PREPARED, send PRE-COMMIT to the remaining processes; otherwise, send them WAIT",
         ),
         line(label::TAKE_OVER, "        wait for all ACKs or the timeout, then decide as above"),
         line(label::ANSWER, "upon HELP, PRE-COMMIT, or WAIT, outcome known:  reply with the outcome"),

@@ -80,8 +80,8 @@ pub const CARD: Card = Card {
          own.",
         "All processes know each other. In the original descriptions, PREPARE lists the participants so that a participant in \
          doubt knows which ones to ask.",
-        "A participant that aborts in response to an INQUIRE doesn't vote afterward. The coordinator aborts when it \
-         times out.",
+        "A participant that aborts in response to an INQUIRE doesn't vote afterward, so the coordinator times out and \
+         aborts.",
     ],
     parameters: &[
         Parameter::new("vote-timeout", "how long the coordinator waits for votes, in ms", 80, 1..=100_000),

@@ -44,8 +44,8 @@ pub const CARD: Card = Card {
         line(label::RECOVER, "upon recovery:  read n, total, and last from disk; no call is pending"),
     ],
     simplified: &[
-        "In the paper, a server that crashes forgets its clients, and their calls fail with an error. \
-         In Orrery, the server keeps its saved results on disk, as a replicated log would.",
+        "In the paper, a server that crashes forgets its clients, and their calls fail with an error. In Orrery, the \
+         server keeps its saved results on disk, so they survive a crash.",
         "Arguments and results fit in one message, and there are no acknowledgments to distinguish a \
          slow server from a crashed one.",
         "The client retries at a fixed interval, without backoff.",

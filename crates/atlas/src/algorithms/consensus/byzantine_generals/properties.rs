@@ -63,7 +63,7 @@ fn every_loyal_general_decides(view: &Global<'_>) -> LivenessProgress {
         Some((id, general)) if general.round > view.options().rounds => {
             LivenessProgress::Blocked(format!("{id} missed the message exchange while it was down"))
         }
-        Some((id, general)) => LivenessProgress::NotYet(format!("{id} is in round {}", general.round)),
+        Some((id, general)) => LivenessProgress::NotYet(format!("{id} is still undecided in round {}", general.round)),
     }
 }
 

@@ -27,7 +27,7 @@ pub const CARD: Card = Card {
         ("a commit on the fast path", "3(N−1) messages, 2 message delays"),
         ("a commit on the slow path", "5(N−1) messages, 4 message delays"),
         ("time until the other replicas learn of the commit", "1 more message delay"),
-        ("a recovery", "a timeout and 4 message delays, or 6 if it has to start over"),
+        ("a recovery", "a timeout and 4 message delays, or 6 if it has to redo PRE-ACCEPT"),
     ],
     pseudocode: &[
         line(label::PROPOSE, "upon a request for command c:  i := this replica’s next instance; b := (0, self)"),
@@ -96,8 +96,9 @@ pub const CARD: Card = Card {
         "A replica keeps two ballots per instance, one for its promise and one for its vote. Sutra showed that both \
          ballots are necessary.",
         "PRE-ACCEPT goes to every replica, so the fast path needs replies that match the proposal, not just each \
-         other. Recovery counts only those replies (section 4.4). With three replicas, sending PRE-ACCEPT to just one \
-         other replica would avoid the second round trip even when commands conflict.",
+         other. Likewise, recovery counts only matching replies as evidence of a fast-path commit (section 4.4). With \
+         three replicas, sending PRE-ACCEPT to just one other replica would avoid the second round trip even when \
+         commands conflict.",
         "The paper’s Figure 3 considers only the replies with the highest ballot. Orrery follows the authors’ TLA+ \
          specification, in which recovery considers every reply. Recovery rules out a fast-path commit if the command \
          leader replies that it hasn’t committed.",

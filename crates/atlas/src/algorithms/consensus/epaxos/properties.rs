@@ -168,7 +168,7 @@ pub fn all() -> &'static [Property<EPaxos>] {
                  first.",
                 |view| to_violation(view.ghost().real_time_violation.as_ref(), "executed"),
             )
-            .with_label("earlier writes are executed first")
+            .with_label("earlier writes execute first")
             .under(Synchrony::Asynchronous, FailureModel::CrashRecovery),
             Property::eventually(
                 "commands are executed",

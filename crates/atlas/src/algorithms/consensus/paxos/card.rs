@@ -85,7 +85,8 @@ pub const CARD: Card = Card {
         "An acceptor sends a NACK when it rejects a request, which the paper mentions as an \
          optimization. A proposer abandons its ballot as soon as it promises a higher one.",
         "There is no leader election. Instead, a preempted proposer waits for a random time before it retries. The \
-         longest wait is the “Maximum backoff” setting times the proposer’s round number, up to a factor of 16.",
+         longest wait is the “Maximum backoff” setting times the proposer’s round number, but at most 16 times the \
+         setting.",
         "A process that recovers has forgotten both the value that it proposed and the value that it learned.",
         "ACCEPTED messages aren’t retransmitted, so a learner that misses them finds out only when some process \
          proposes again. In the paper, the learner asks a proposer to issue a new proposal.",
@@ -113,7 +114,7 @@ pub const CARD: Card = Card {
         Parameter::new(
             "backoff",
             "the maximum random wait after a proposer is preempted, in ms; the proposer multiplies this by its round \
-             number, up to a factor of 16",
+             number, but by no more than 16",
             40,
             0..=10_000,
         ),

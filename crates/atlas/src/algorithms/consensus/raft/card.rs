@@ -63,7 +63,7 @@ pub(super) const CARD: Card = Card {
         "An AppendEntries message carries at most 64 entries, whereas the paper sets no limit. Any remaining entries \
          are sent with the next heartbeat.",
         "If a follower’s disk loses entries that it had acknowledged, the leader sends them again. The paper assumes \
-         that this never happens. If a majority of the disks lose an entry, it can be lost permanently.",
+         that disks never lose data. If a majority of the disks lose an entry, it can be lost permanently.",
     ],
     parameters: &[
         Parameter::new("election-timeout", "the minimum election timeout, in ms", 150, 1..=60_000),
@@ -283,7 +283,8 @@ const PSEUDOCODE: &[PseudocodeLine] = &[
     line("", "with the quorum check, pre-vote, or leader leases:"),
     line(
         label::CHECK_QUORUM,
-        "    after each minimum election timeout, as leader: step down if no majority replied during it",
+        "    once per minimum election timeout, as leader: step down unless a majority has replied since the last \
+         check",
     ),
     line("", "with snapshots:"),
     line(

@@ -109,9 +109,8 @@ pub const CARD: Card = Card {
         ),
     ],
     simplified: &[
-        "During state transfer, a replica keeps its log until the new one arrives. The paper \
-         truncates the log first, which can lose a committed operation (Vanlightly). State is always \
-         requested from the primary.",
+        "During state transfer, a replica keeps its log until the new one arrives. The paper truncates the log first, \
+         which Vanlightly showed can lose a committed operation. State is always requested from the primary.",
         "View change and recovery messages carry crash vectors, which in Orrery are growing sets of random nonces. \
          Michael et al. show that without them, the paper’s protocol can lose a committed operation. Their fix uses \
          crash vectors to build virtual stable storage. Putting the vectors in STARTVIEWCHANGE is our adaptation, and \

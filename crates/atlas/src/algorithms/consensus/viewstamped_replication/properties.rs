@@ -91,8 +91,7 @@ fn commits_survive(global: &Global<'_>) -> Option<Violation> {
 fn agreement(global: &Global<'_>) -> Option<Violation> {
     let (replica, op) = global.ghost().conflict?;
     let sentence = format!(
-        "{replica} executed a command as op {op}, but a different command had already been executed as \
-            that op"
+        "{replica} executed a command as op {op}, but a different command had already been executed with that op number"
     );
     Some(Violation { process: Some(replica), variable: "log", sentence })
 }

@@ -66,7 +66,7 @@ pub const CARD: Card = Card {
         line(label::HEARD, "upon PING from the leader, with no gap:  send ACK; reset the timeout"),
         line(
             label::HAS_MAJORITY,
-            "l, once per longest possible leader timeout:  if a majority has sent ACK since the last check, keep \
+            "l, at intervals of the maximum leader timeout:  if a majority has sent ACK since the last check, keep \
              leading",
         ),
         line(label::GIVE_UP, "    otherwise:  step down"),
@@ -89,8 +89,8 @@ pub const CARD: Card = Card {
          one.",
         "The leader sends its whole history to a follower. ZooKeeper sends only the part of the history that the \
          follower is missing.",
-        "In the paper, a broken connection ends the session on both sides. In Orrery, a follower \
-         notices the gap in its history.",
+        "In the paper, a broken connection ends the session on both sides. In Orrery, a follower detects lost messages \
+         by noticing a gap in its history.",
         "The commands read and write a single variable. In ZooKeeper, any replica can serve reads, so \
          a read may be stale, although a client never sees the state go backward.",
     ],

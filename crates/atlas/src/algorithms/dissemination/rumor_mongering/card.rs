@@ -28,7 +28,7 @@ pub const CARD: Card = Card {
     costs: &[
         (
             "rounds of push gossip, if F = 1 and no process stops",
-            "≈ log₂ N + ln N with synchronized rounds, and ≈ 2 ln N with random phases",
+            "≈ log₂ N + ln N with synchronized rounds, and ≈ 2 ln N with staggered rounds",
         ),
         (
             "rounds of pull gossip after half of the processes are infected",
@@ -40,11 +40,11 @@ pub const CARD: Card = Card {
             "at least (k + 1) m − 1 pushes for m infected processes, and the same number of replies",
         ),
         (
-            "share of 1,000 processes that push gossip misses, using feedback and a counter",
+            "share of 1,000 processes missed by push gossip, using feedback and a counter",
             "≈ 18%, 3.7%, and 1.1% for k = 1, 2, and 3 (table 1)",
         ),
         (
-            "share of 1,000 processes that pull gossip misses, using feedback and a counter",
+            "share of 1,000 processes missed by pull gossip, using feedback and a counter",
             "≈ 3.1% for k = 1, and 0.06% for k = 2 (table 3)",
         ),
         (
@@ -118,8 +118,8 @@ pub const CARD: Card = Card {
         ),
         Parameter::new(
             "k",
-            "how many wasted contacts in a row make a process stop spreading a rumor (in coin mode, each one has a 1/k \
-             chance; without feedback, rounds are counted instead)",
+            "how many wasted contacts in a row make a process stop spreading a rumor (in coin mode, it stops with \
+             probability 1/k after each one; without feedback, rounds are counted instead)",
             2,
             1..=100,
         ),

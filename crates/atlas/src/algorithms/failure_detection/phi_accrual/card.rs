@@ -34,11 +34,11 @@ pub const CARD: Card = Card {
     simplified: &[
         "The application is notified at three fixed values of φ. In the paper, an application can query φ at any \
          time, and each application chooses its own threshold.",
-        "Some systems use other distributions. Cassandra uses an exponential distribution, and Akka \
-         approximates the normal one.",
-        "The paper keeps the last 1,000 intervals without filtering them. Orrery follows Akka in \
-         ignoring outages and setting a minimum standard deviation. As a result, every lost heartbeat can look \
-         like a crash, no matter how common losses are.",
+        "Orrery models the intervals with a normal distribution. Akka approximates that distribution, and Cassandra \
+         uses an exponential one.",
+        "The paper keeps the last 1,000 intervals without filtering them. Orrery follows Akka in ignoring outages and \
+         setting a minimum standard deviation. Because the detector doesn’t learn from outages, every lost heartbeat \
+         can look like a crash, no matter how common losses are.",
     ],
     parameters: &[
         Parameter::new("period", "h, the time between heartbeats, in ms", 100, 1..=100_000),

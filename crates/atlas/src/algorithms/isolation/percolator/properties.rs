@@ -49,7 +49,7 @@ pub fn all() -> &'static [Property<Percolator>] {
             .with_label("transfers are atomic"),
             Property::always(
                 "no transfer is lost",
-                "Every transfer that was reported as successful has been deducted from the first account.",
+                "Every transfer that was reported as successful has been deducted from the source account.",
                 no_transfer_is_lost,
             )
             .with_label("no transfer is lost"),

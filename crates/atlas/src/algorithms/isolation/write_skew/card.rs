@@ -6,7 +6,7 @@ use crate::sim::prelude::*;
 pub const CARD: Card = Card {
     id: "write-skew",
     name: "Write skew",
-    purpose: "Shows an anomaly that snapshot isolation allows. Validating reads prevents it by making transactions \
+    purpose: "Shows an anomaly that snapshot isolation allows. Read validation prevents it by making transactions \
               serializable.",
     sources: &[
         "H. Berenson, P. Bernstein, J. Gray, J. Melton, E. O'Neil, P. O'Neil: A Critique of ANSI SQL Isolation Levels, \

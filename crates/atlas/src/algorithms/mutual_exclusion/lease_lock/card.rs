@@ -80,8 +80,9 @@ pub const CARD: Card = Card {
         "In Kleppmann's version, the storage service checks only the tokens of writes. Orrery's storage service also \
          records the tokens of reads. Otherwise, an earlier lock holder could write between the current holder's read \
          and write, and the earlier holder's update would be lost.",
-        "A client that checks its clock measures the lease from its last ACQUIRE and leaves no margin for drift. The \
-         paper shortens the lease by the maximum clock skew, but in Orrery only the tokens protect the file.",
+        "If a client checks its clock before writing, it measures the lease from its last ACQUIRE and leaves no margin \
+         for drift. The paper shortens the lease by the maximum clock skew, but in Orrery only the tokens protect the \
+         file.",
         "A client that finds the lock taken retries after a delay. Some lock services queue the waiting clients \
          instead.",
         "The lock service is a single process with a disk. Production lock services are replicated so that they \

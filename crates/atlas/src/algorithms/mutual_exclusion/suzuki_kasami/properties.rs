@@ -39,7 +39,7 @@ pub fn all() -> &'static [Property<SuzukiKasami>] {
                 "A process enters the critical section only after requesting it.",
                 nobody_enters_unasked,
             )
-            .with_label("no entry without a request"),
+            .with_label("no process enters without a request"),
             Property::eventually(
                 "every request enters",
                 "If no process crashes, every request is eventually granted.",

@@ -34,7 +34,7 @@ pub fn all() -> &'static [Property<Chain>] {
                 "Each server's history is a prefix of its predecessor's history.",
                 update_propagation,
             )
-            .with_label("each history is a prefix of the one before"),
+            .with_label("a server’s history extends its successor’s"),
             Property::eventually(
                 "every operation ends",
                 "Each client gets a reply, as long as at least one server is up.",

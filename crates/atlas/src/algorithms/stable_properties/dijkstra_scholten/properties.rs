@@ -12,8 +12,12 @@ pub fn all() -> &'static [Property<DijkstraScholten>] {
                 no_false_termination,
             )
             .with_label("no false termination"),
-            Property::always("one tree", "Every engaged process except the root has an engaged parent.", one_tree)
-                .with_label("engaged processes form a tree"),
+            Property::always(
+                "one tree",
+                "Except for the root, every engaged process (one that is in the tree) has an engaged parent.",
+                one_tree,
+            )
+            .with_label("engaged processes form a tree"),
             Property::eventually(
                 "the end is announced",
                 "Once the computation has terminated, the root eventually announces it.",

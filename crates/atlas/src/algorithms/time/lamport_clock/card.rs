@@ -54,7 +54,7 @@ pub const CARD: Card = Card {
         Parameter::new("first-step", "how much A's clock advances at each event", 1, 1..=1_000),
         Parameter::new(
             "step-growth",
-            "how much more each process's clock advances per event than the previous process's",
+            "how much more B's clock advances per event than A's (and C's than B's, and so on)",
             0,
             0..=1_000,
         ),

@@ -53,7 +53,7 @@ fn within_half_the_delay(view: &Global<'_>) -> Option<Violation> {
         let max_drift = view.options().drift * sample.t4.since(sample.t1) / 1_000_000;
         if true_offset.abs_diff(sample.offset) > sample.delay.div_ceil(2) + max_drift + ROUNDING_MICROS {
             let sentence = format!(
-                "{server}’s true offset is {}, which is more than δ/2 away from θ = {}",
+                "{server}’s true offset is {}, which is more than δ/2 away from the estimate θ = {}",
                 signed_duration_text(true_offset),
                 signed_duration_text(sample.offset)
             );

@@ -65,7 +65,7 @@ fn own_entry_counts(view: &Global<'_>) -> Option<Violation> {
     if own_entry == number {
         return None;
     }
-    violation(process, format!("this is {process}’s event {number}, but {process}’s own entry is {own_entry}"))
+    violation(process, format!("at {process}’s event {number}, its own entry is {own_entry} instead of {number}"))
 }
 
 fn nobody_knows_more(view: &Global<'_>) -> Option<Violation> {

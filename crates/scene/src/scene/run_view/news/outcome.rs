@@ -141,7 +141,7 @@ fn verdict(world: &World, unreached: Option<&str>) -> String {
         _ => "No safety property has been violated".to_owned(),
     };
     let Some(name) = unreached.map(capital) else { return if held.is_empty() { held } else { held + "." } };
-    let open = if world.is_over() { "never becomes true" } else { "isn’t true yet" };
+    let open = if world.is_over() { "never became true" } else { "isn’t true yet" };
     format!("{held}{}“{name}” {open}.", if held.is_empty() { "" } else { ", but " })
 }
 

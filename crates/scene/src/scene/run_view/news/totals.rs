@@ -73,7 +73,7 @@ impl Load {
         let served = if self.successes == 0 { "No request".to_owned() } else { requests(self.successes) };
         let queue = match self.longest_queue {
             0 => String::new(),
-            length => format!(", and the longest queue reached {length}"),
+            length => format!(", and the queue length peaked at {length}"),
         };
         let headline = format!("{served} succeeded in the last {}{queue}.", short_duration(elapsed / 1_000 * 1_000));
         let is_down = |process: &ProcessId| !is_up(world, *process) || world.style(*process) == RoleStyle::Retired;
