@@ -130,7 +130,7 @@ fn write_scope(world: &World, out: &mut impl Write) -> Result<(), CommandError> 
         (algorithm.reads_clock(), "extra delays between events"),
         (
             algorithm.properties().iter().any(|it| it.kind != PropertyKind::Always),
-            "loops in which a counter grows or a property keeps turning false",
+            "infinite runs in which a counter keeps growing or a property keeps turning false",
         ),
         (true, "faults beyond the budget"),
     ];
@@ -282,7 +282,7 @@ fn write_totals(
     let query = staged_check.query();
     if let Some(symmetric_processes) = &report.alike {
         let crash_caveat =
-            if query.budget.allows(Budgeted::Crashes) { " (once no more crashes were possible)" } else { "" };
+            if query.budget.allows(Budgeted::Crashes) { " (but not while a crash was still possible)" } else { "" };
         writeln!(
             out,
             "             states were merged if they differed only by swapping {}{crash_caveat}",

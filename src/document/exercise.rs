@@ -83,7 +83,7 @@ fn check_count(location: &'static str, given: usize, limit: usize) -> Result<(),
 }
 
 fn check_complexity(question: &Question) -> Result<(), InvalidQuestion> {
-    let (given, location) = (count_json_objects(question), "conditions and other JSON objects");
+    let (given, location) = (count_json_objects(question), "too many JSON objects (including conditions)");
     if given > MAX_JSON_OBJECTS {
         return Err(InvalidQuestion::Many { place: location, given, limit: MAX_JSON_OBJECTS });
     }

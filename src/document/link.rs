@@ -280,7 +280,7 @@ pub(crate) fn read_plain_link(fragment: &str) -> Result<(OpenedDocument, Exercis
 }
 
 fn not_loaded() -> DocumentError {
-    DocumentError::Json { what: "link", problem: "the page is still loading".to_owned() }
+    DocumentError::Json { what: "link", problem: "it can't be used until the page has loaded".to_owned() }
 }
 
 /// The variables that a link pins as columns. Any other text pins none.

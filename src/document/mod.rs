@@ -132,7 +132,7 @@ fn remark_warnings(runs: &[RecordedRun]) -> Vec<Warning> {
         shown.iter().map(|kind| warning(kind.first.to_string(), kind.others.len())).collect();
     if !hidden.is_empty() {
         let count: usize = hidden.iter().map(|kind| 1 + kind.others.len()).sum();
-        let text = format!("Only the first {MAX_KINDS} kinds of warnings are shown (warnings omitted: {count}).");
+        let text = format!("Only the first {MAX_KINDS} kinds of warnings are shown, which leaves out {count} more.");
         warnings.push(warning(text, 0));
     }
     warnings

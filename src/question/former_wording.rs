@@ -14,14 +14,18 @@ const REWORDED: &[(&str, &str)] = &[
     ("aborts and must retry", "has to begin again"),
     ("insufficient funds", "too little money"),
     (" because too few replicas answered", ": too few have answered"),
-    (" sent by ", " of "),
+    (" in order and ", " and "),
     (" out of order, sent by ", " of "),
+    (" sent by ", " of "),
 ];
 
 /// Whether the sentence has these whole words, in today's wording or in the earlier one.
 pub(super) fn contains_phrase(sentence: &str, phrase: &str) -> bool {
     let mut changes = REWORDED.iter().filter(|(now, _)| sentence.contains(now));
-    has_words(sentence, phrase) || changes.any(|(now, before)| has_words(&sentence.replace(now, before), phrase))
+    let with_all_changes = changes.clone().fold(sentence.to_owned(), |text, (now, before)| text.replace(now, before));
+    has_words(sentence, phrase)
+        || has_words(&with_all_changes, phrase)
+        || changes.any(|(now, before)| has_words(&sentence.replace(now, before), phrase))
 }
 
 #[cfg(test)]
@@ -38,6 +42,6 @@ mod tests {
         assert!(!contains_phrase("is the leader for term 20", "leads term 2"));
         assert!(contains_phrase("has a local event, with timestamp 5", "event, stamped 5"));
         assert!(contains_phrase("3 sent by A, 2 held back", "3 of A, 2 held back"));
-        assert!(contains_phrase("3 and 1 out of order, sent by A", "3 and 1 of A"));
+        assert!(contains_phrase("3 sent by A, 2 in order and 1 out of order, sent by B", "3 of A, 2 and 1 of B"));
     }
 }

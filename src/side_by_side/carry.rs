@@ -38,9 +38,7 @@ pub(super) fn carry_over(first: &Setup, second: &mut Setup, requests: &[(String,
         }
     }
     if !shares_events && !std::mem::take(&mut second.decisions).is_empty() {
-        notes.push(
-            "The second run leaves out any actions that you took after the last step of the comparison.".to_owned(),
-        );
+        notes.push("The second run leaves out any actions that you took after the first run's last step.".to_owned());
     }
     let names_message = |entry: &ScriptEntry| match &entry.act {
         Action::Fault(fault) => fault.message().is_some(),

@@ -104,6 +104,6 @@ fn a_leader_whom_only_a_minority_follows_is_none() {
     let mut plan = Plan::new(raft().card).set("pre-vote", 1);
     plan.rules = 2;
     let run = half_connected(plan, 1);
-    let why = "A is the latest leader, but it isn’t followed by a majority of the servers".to_owned();
+    let why = "A is the latest leader, but fewer than a majority of the servers follow it".to_owned();
     assert_eq!((leaders(&run), status(&run, "a leader exists")), (vec![A], PropertyStatus::Open(why)));
 }

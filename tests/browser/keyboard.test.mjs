@@ -76,7 +76,7 @@ test("digits let rows of the next-up list happen", async () => {
   const rows = (await orrery(page, "enabled")).filter(({ possible }) => possible).length;
   if (rows < 9) {
     await press(page, "9");
-    assert.match(await page.getByRole("alert").textContent(), /Choice 9 under Steps isn't available right now/);
+    assert.match(await page.getByRole("alert").textContent(), /Choice 9 in the Steps tool isn't available right now/);
     assert.deepEqual(await where(page), before);
   }
   assert.deepEqual(await faults(), []);

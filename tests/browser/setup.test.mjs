@@ -285,7 +285,7 @@ test("more ways to interfere: by pointer, by keyboard and by name", async () => 
   await change(page, number(page, "Messages lost"), 30);
   await dialog.getByRole("button", { name: "Omit sends", exact: true }).click();
   await dialog.waitFor({ state: "detached" });
-  assert.match(await newest(), /^A fails to send 30\.0% of its messages/);
+  assert.match(await newest(), /^A fails to send 30% of its messages/);
   // The group is chosen with the keyboard; all of it lies.
   await press(page, ".");
   await dialog.getByRole("group", { name: "Byzantine processes" }).getByRole("button", { name: "B" }).press("Space");

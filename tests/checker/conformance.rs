@@ -404,10 +404,7 @@ fn every_size_on_offer_can_be_begun() {
             let words: Vec<&str> =
                 [model.id].into_iter().chain(given[..model.sizes.len()].iter().map(String::as_str)).collect();
             if let Err(refusal) = open(&words, Start) {
-                assert!(
-                    model.id == "abd" && refusal.to_string().contains("than a state can hold"),
-                    "{words:?}: {refusal}"
-                );
+                assert!(model.id == "abd" && refusal.to_string().contains("network can hold"), "{words:?}: {refusal}");
             }
         }
     }
@@ -418,12 +415,12 @@ fn what_cannot_be_read_is_refused_with_a_sentence() {
     for (words, sentence) in [
         ("", "unknown model “”; expected one of: two-phase-commit, single-copy-register"),
         ("raft 3", "unknown model “raft”"),
-        ("paxos", "paxos: the number of clients is missing"),
-        ("paxos 0", "paxos: the number of clients must be from 1 to 6, not “0”"),
-        ("paxos two", "paxos: the number of clients must be from 1 to 6, not “two”"),
+        ("paxos", "paxos: missing size “clients”"),
+        ("paxos 0", "paxos: the size “clients” must be from 1 to 6, not “0”"),
+        ("paxos two", "paxos: the size “clients” must be from 1 to 6, not “two”"),
         ("paxos 2 3", "paxos: unexpected extra size “3”"),
         ("two-phase-commit 16", "from 1 to 15, not “16”"),
-        ("abd 6 6", "abd: 6 clients and 6 servers would send more messages than a state can hold"),
+        ("abd 6 6", "abd: 6 clients and 6 servers would send more messages than the model's network can hold"),
         ("paxos 2 symmetry=yes", "paxos: unknown option “symmetry”; expected one of: elision, order, sleep"),
         ("paxos 2 elision=maybe", "elision must be yes or no, not “maybe”"),
         ("paxos 2 order=random", "order must be breadth or deepening, not “random”"),

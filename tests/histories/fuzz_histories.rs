@@ -157,7 +157,7 @@ fn what_is_wrong_is_said_with_the_line() {
     assert_eq!(jepsen(&["nemesis :info :kill nil"]), "the history has no operations (skipped 1 unrelated entry)");
     let other = |text: &str| read(text, None).expect_err("something is wrong").to_string();
     assert_eq!(other("[]"), "the history has no operations");
-    let neither = "line 1: an operation needs either “process”, “function”, “call”, and “return”, or “process”, “type”, “f”, and “value”";
+    let neither = "line 1: an operation needs either the fields (process, function, call, return) or the fields (process, type, f, value)";
     assert_eq!((other("{}"), other("{\"a\": 1}")), (neither.to_owned(), neither.to_owned()));
     assert_eq!(other("{:process 0 :type :invoke :f :write}"), "line 1: “value” is missing");
     assert_eq!(other(r#"[{"process": 0, "function": "read"}]"#), "line 1: “call” is missing");

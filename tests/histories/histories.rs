@@ -315,7 +315,7 @@ fn what_cannot_be_judged_here_is_said_in_its_own_words() {
     let calls = "0 :invoke :read nil\n0 :ok :read nil\n1 :invoke :cas [1 2 3]\n1 :ok :cas [1 2 3]\n";
     assert_eq!(said(calls, SequentialSpec::CasRegister), "line 3: “cas” takes two values, [from to]");
     let other = r#"[{"ClientId": 0, "Input": {"Op": 1}, "Call": 0, "Output": {}, "Return": 7}]"#;
-    let sentence = "line 1: an operation needs either “process”, “function”, “call”, and “return”, or “process”, “type”, “f”, and “value”";
+    let sentence = "line 1: an operation needs either the fields (process, function, call, return) or the fields (process, type, f, value)";
     assert_eq!(said(other, SequentialSpec::Kv), sentence);
     let time = |at: &str| format!(r#"[{{"process": 0, "function": "read", "call": {at}, "return": 9e9}}]"#);
     assert_eq!(

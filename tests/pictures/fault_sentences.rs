@@ -54,3 +54,29 @@ fn occurrences_have_english_ordinals() {
         assert!(text.ends_with(&format!("for the {nth} time")), "{text}");
     }
 }
+
+#[test]
+fn a_partition_names_only_the_links_that_it_cuts() {
+    let split = |groups: &[u16], one_way| {
+        let groups = groups.iter().map(|process| vec![ProcessId(*process)]).collect();
+        narrate(Fault::Partition { groups, one_way, in_transit: CutPolicy::Lose })
+    };
+    for (text, start) in [
+        (split(&[0, 1], false), "The network separates A from B, but not from the others. "),
+        (split(&[0, 1], true), "Messages from A to B stop getting through. "),
+        (split(&[0, 1, 2], false), "The network splits into 3 groups. "),
+    ] {
+        assert!(text.starts_with(start), "{text}");
+    }
+}
+
+#[test]
+fn healing_one_direction_of_a_link_says_nothing_about_the_other() {
+    let mut session = Session::free_run(catalog::find("ricart-agrawala").unwrap());
+    let (from, to) = (ProcessId(0), B);
+    for fault in [Fault::Cut { from, to, both: true }, Fault::Heal { from, to, both: false }] {
+        session.update(ActMessage::Action(Action::Fault(fault)));
+    }
+    let told = narration(session.recording(), session.playback.event);
+    assert_eq!(told.headline, "Messages from A to B get through again.");
+}

@@ -122,5 +122,5 @@ fn a_text_means_the_same_however_it_was_saved() {
 #[test]
 fn too_long_a_text_is_refused_at_once() {
     let text = "A -> B\n".repeat(50_000);
-    assert_eq!(read_text(&text).unwrap_err().to_string(), "the text is 341 kB, but the limit for typed text is 256 kB");
+    assert_eq!(read_text(&text).unwrap_err().to_string(), "the text is 342 kB, but the limit for typed text is 256 kB");
 }

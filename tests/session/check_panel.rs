@@ -106,7 +106,7 @@ fn with_the_rule_restored_only_what_is_of_the_schedule_happens() {
     let own = session.recording().decisions().iter().filter(|decision| decision.after >= *from).count();
     assert_eq!(own as u32, last - from);
     let told = &session.feedback.notice.as_ref().expect("it says how that ends").text;
-    assert!(told.starts_with("With all rules enabled, ") && told.ends_with("log matching holds."), "{told}");
+    assert!(told.starts_with("With all rules enabled, ") && told.ends_with("“log matching” holds."), "{told}");
     assert!(!session.run.branches.list().iter().any(|branch| branch.name.starts_with("Breaks")));
 }
 

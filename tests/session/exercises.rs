@@ -121,7 +121,7 @@ fn what_is_beyond_a_limit_is_refused_with_a_sentence() {
     );
     refused(
         |exercise| exercise.questions[0].answers[0].condition = Some(Condition::All(vec![says("commit"); 70])),
-        "question 1: conditions and other JSON objects: found 147, but the limit is 128",
+        "question 1: too many JSON objects (including conditions): found 147, but the limit is 128",
     );
 }
 

@@ -207,11 +207,12 @@ fn points_are_moved_by_hand_and_put_back() {
     assert_eq!(order(&session), "write 5 by B, read → 0 by E, read → 5 by D");
     let wrong = "read → 0 by E isn't possible with these points, because the register holds 5 at that moment.";
     assert_eq!(judged(&session), (JudgementStatus::Fails, wrong.to_owned()));
-    assert_eq!(judged_history(&session).describe_chosen().as_deref(), Some("write 5 by B: number 1 of 3."));
+    let description = judged_history(&session).describe_chosen();
+    assert_eq!(description.as_deref(), Some("write 5 by B: number 1 of 3 in the linearization."));
     // Nothing stands before it any more.
     tell(&mut session, HistoryMessage::Pass(false));
     let held = session.feedback.notice.as_ref().map(|notice| notice.text.as_str());
-    assert_eq!(held, Some("There's no other point between the operation's call and this point."));
+    assert_eq!(held, Some("There's no other point to move past between the operation's call and this point."));
     // By the pointer the same, far beyond its bar.
     tell(&mut session, HistoryMessage::Slide(1, -7.0));
     assert_eq!(judged_history(&session).points.as_ref().and_then(|points| points.at(1)), Some(1.0));

@@ -176,6 +176,23 @@ fn a_mistake_takes_the_last_good_run_away_from_nobody() {
 }
 
 #[test]
+fn in_a_long_run_a_line_is_counted_only_in_the_steps_that_were_searched() {
+    let mut session = exclusion();
+    let program = "state:\n    n = 0\non start:\n    timer tick in 1 ms\non timer tick:\n    timer tick in 1 ms\n";
+    session.update(WriteMessage::SetText(program.to_owned()));
+    session.update(PlaybackMessage::Start);
+    session.update(PlaybackMessage::Step(2_500));
+    assert_eq!(session.playback.event, 2_500);
+    let mut sentence_of = |line| {
+        session.update(WriteMessage::SelectLine(line));
+        view(&session).heading.unwrap().sentence.unwrap()
+    };
+    assert_eq!(sentence_of(4), "This line hasn't run in the last 2,000 steps.");
+    let busy = sentence_of(6);
+    assert!(busy.starts_with("This line has run 2,000 times in the last 2,000 steps: "), "{busy}");
+}
+
+#[test]
 fn lines_and_events_find_each_other() {
     let mut session = exclusion();
     session.update(PlaybackMessage::Seek(8));

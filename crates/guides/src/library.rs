@@ -115,7 +115,7 @@ impl Library {
         let terms = Glossary::shipped().concepts().map(|concept| concept.name.to_lowercase());
         let challenge_file = atlas.challenges()?;
         read_challenges(&challenge_file)
-            .map_err(|error| format!("can't read the challenges (numbered in rank order): {error}"))?;
+            .map_err(|error| format!("can't read the challenges: {error} (challenge numbers follow the rank field)"))?;
         Ok(Library {
             top: top.to_owned(),
             atlas,

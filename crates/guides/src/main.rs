@@ -186,5 +186,5 @@ fn write_pictures(folder: &Path, page: &Page, article: &Article) -> Done {
 
 fn write(file: &Path, bytes: &[u8]) -> Done {
     let written = file.parent().map_or(Ok(()), fs::create_dir_all).and_then(|()| fs::write(file, bytes));
-    Ok(written.map_err(|error| format!("{} can't be written: {error}", file.display()))?)
+    Ok(written.map_err(|error| format!("can't write {}: {error}", file.display()))?)
 }

@@ -69,7 +69,7 @@ fn a_search_of_a_script_finds_a_livelock_in_any_order() {
 
 #[test]
 fn a_search_of_a_script_refuses_what_it_would_ignore() {
-    let no_faults = "can't combine faults with both a script and “search”";
+    let no_faults = "to allow faults, remove the script or the “search” line";
     for (line, phrase) in [
         ("assumes synchronous", "to use “synchronous”, remove the script or the “search” line"),
         ("assumes fair-loss links", no_faults),

@@ -345,10 +345,10 @@ impl CheckJob {
             PropertyStatus::Blocked(_) => "isn't guaranteed in this run",
         };
         let sentence = match events - applied_count {
-            0 => format!("With all rules enabled, the same schedule is still possible, and {name} {verdict}."),
+            0 => format!("With all rules enabled, the same schedule is still possible, and “{name}” {verdict}."),
             skipped => {
                 format!(
-                    "With all rules enabled, {skipped} of the schedule's {events} events can't happen, and {name} \
+                    "With all rules enabled, {skipped} of the schedule's {events} events can't happen, and “{name}” \
                      {verdict}."
                 )
             }

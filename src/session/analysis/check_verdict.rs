@@ -91,8 +91,8 @@ impl<'a> Verdict<'a> {
                  holds only within these bounds."
             ),
             _ if *whole => format!(
-                "{result} {bounds}: all {states} states within these bounds were explored, to depth {depth}, but \
-                 the search went no further{timeout}. {disclaimer}"
+                "{result} {bounds}: the search explored all {states} states within these bounds, to depth {depth}, \
+                 but stopped before covering wider bounds{timeout}. {disclaimer}"
             ),
             _ => {
                 let name = limit.as_ref().map(|it| it.trim_end_matches('s'));

@@ -147,7 +147,7 @@ fn knowledge_view(shown: &Shown, process: ProcessId, comparison: &RunComparison,
         [None, None] => {
             let seen = match history_match.same {
                 0 => "hasn't seen any events".to_owned(),
-                1 => "has seen the same event in both".to_owned(),
+                1 => "has seen one event, which is the same in both".to_owned(),
                 count => format!("has seen the same {count} events in both"),
             };
             format!("{process} can't tell the runs apart yet. Since they diverged, it {seen}.")

@@ -48,7 +48,7 @@ pub fn explain_divergence(comparison: &RunComparison, recordings: [&Recording; 2
             }
         }
     }
-    sentences.push(format!("This leads to the outcome {}", event(target)));
+    sentences.push(format!("As a result, {}", event(target)));
     sentences.push(match comparison.pairing(side, target).other() {
         Some(other_event) => {
             format!(

@@ -353,7 +353,7 @@ impl JudgedHistory {
         let operation = &self.history.operations[number as usize];
         let order = self.points.as_ref().map_or(Vec::new(), LinearizationPoints::order);
         let nth = match order.iter().position(|other| *other == number) {
-            Some(index) => format!(": number {} of {}", index + 1, order.len()),
+            Some(index) => format!(": number {} of {} in the linearization", index + 1, order.len()),
             None if self.points.is_some() => ": doesn't take effect".to_owned(),
             None => String::new(),
         };
@@ -545,7 +545,7 @@ impl JudgedHistory {
                     } else {
                         "the operation's call and this point"
                     };
-                    return Response::notify(format!("There's no other point between {ends}."));
+                    return Response::notify(format!("There's no other point to move past between {ends}."));
                 }
                 self.check_points();
             }

@@ -66,8 +66,6 @@ pub(in crate::session) fn describe_json_error(error: &serde_json::Error) -> Stri
     let unquote = |text: &str| text.trim_matches(['`', '"']).to_owned();
     let describe_value = |text: &str| match text.split_once([' ']) {
         Some((_, value)) => unquote(value.trim_start_matches("point ")),
-        None if text == "map" => "an object".to_owned(),
-        None if text == "sequence" => "a list".to_owned(),
         None => text.to_owned(),
     };
     if let Some(name) = problem.strip_prefix("unknown variant ").or(problem.strip_prefix("unknown field ")) {
@@ -77,8 +75,10 @@ pub(in crate::session) fn describe_json_error(error: &serde_json::Error) -> Stri
         return format!("“{}” is missing", unquote(name));
     }
     match problem.strip_prefix("invalid type: ").or(problem.strip_prefix("invalid value: ")) {
+        Some("map") => format!("expected {expected}, found an object"),
+        Some("sequence") => format!("expected {expected}, found a list"),
         Some(value) => format!("invalid value “{}”; expected {expected}", describe_value(value)),
-        None if problem.starts_with("expected") => "expected a name, or an object that contains one".to_owned(),
+        None if problem.starts_with("expected") => "expected a name, or an object whose only key is a name".to_owned(),
         None if expected.is_empty() => problem.to_owned(),
         None => format!("expected {expected}"),
     }

@@ -197,7 +197,7 @@ fn why_reserved(key: &str) -> Option<String> {
     let bare = key.strip_prefix("Shift+").unwrap_or(key);
     let is_digit = bare.len() == 1 && bare.as_bytes()[0].is_ascii_digit() && bare != "0";
     if is_digit {
-        return Some("The digits 1 to 9 are reserved for answers and for the choices under Steps.".to_owned());
+        return Some("The digits 1 to 9 are reserved for answers and for choices in the Steps tool.".to_owned());
     }
     if RESERVED_KEYS.contains(&bare) {
         return Some(format!("{} is reserved, so you can't use it as a shortcut.", key_name(bare)));

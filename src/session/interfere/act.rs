@@ -55,7 +55,7 @@ pub(in crate::session) fn update_act(stage: &mut Stage<'_>, message: ActMessage)
             let rows = choices_through_lens(stage);
             match rows.get(usize::from(number).saturating_sub(1)).filter(|row| row.possible) {
                 Some(row) => _ = self::act(stage, &row.action),
-                None => stage.refuse(format!("Choice {number} under Steps isn't available right now.")),
+                None => stage.refuse(format!("Choice {number} in the Steps tool isn't available right now.")),
             }
         }
         ActMessage::Primary => apply_primary_action(stage),

@@ -41,7 +41,7 @@ pub(in crate::session) fn drawing_item(
     });
     let drawing = latest.as_ref().unwrap_or(panel);
     if drawing.refused.is_some() {
-        return Err("Your drawing has an error. Fix it under Create first.");
+        return Err("Your drawing has an error. Go to Create and fix it first.");
     }
     if drawing.run.events.is_empty() {
         return Err("You don't have a drawing yet. Draw one under Create.");

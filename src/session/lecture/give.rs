@@ -170,7 +170,7 @@ impl LectureLibrary {
         }
         if self.has_step_failed_to_load(shown, learning) {
             return Response::refuse(
-                "This slide couldn't be loaded. Check your connection, or skip it with Page Down.".into(),
+                "This slide couldn't be loaded. Check your connection, or press Page Down to skip the slide.".into(),
             );
         }
         if self.missing_questions(shown).is_some() {

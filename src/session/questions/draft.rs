@@ -149,7 +149,7 @@ impl QuestionDraft {
             return Ok(Ending::at(run, step.min(last_possible), ending.is_some()));
         }
         if step <= self.stop {
-            Err(format!("The question comes after step {}, so the run must play until a later step.", self.stop))
+            Err(format!("The question comes after step {}, so enter a later step.", self.stop))
         } else if step > last_possible {
             Err(format!("The run can't play past step {last_possible}."))
         } else if is_decided_by_event && step < deciding_event {
@@ -320,9 +320,7 @@ pub(in crate::session) fn validate_draft(shown: &Shown, draft: &QuestionDraft) -
         return Err(format!("Answer {} has no text yet.", index + 1));
     }
     if draft.has_no_condition() {
-        return Err(
-            "Under “is correct when”, mark the correct answer or choose a condition that determines it.".to_owned()
-        );
+        return Err("Use the “is correct when” menu to mark an answer as correct or to give it a condition.".to_owned());
     }
     if draft.right_answers.is_empty() {
         return Err("None of these answers is correct in this run. Change one of them, or add another.".to_owned());

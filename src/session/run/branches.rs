@@ -211,7 +211,7 @@ impl Stage<'_> {
                     let redo_entry = self.apply_undo_entry(entry, false);
                     self.undo_stack.redo_entries.extend(redo_entry);
                 }
-                None => self.refuse("There is nothing to undo because you haven't changed this run.".to_owned()),
+                None => self.refuse("There is nothing to undo.".to_owned()),
             },
             BranchMessage::Redo => match self.undo_stack.redo_entries.pop() {
                 Some(entry) => {

@@ -3,7 +3,7 @@
 use orrery_atlas::internal::program_of;
 use orrery_core::internal::SettingLabel;
 use orrery_core::internal::SweptSetting;
-use orrery_scene::internal::{ChartChoices, sentence_case};
+use orrery_scene::internal::{ChartChoices, property_label, sentence_case};
 
 use crate::model::{Parameter, Variant};
 use crate::scene::words::sentence::capital;
@@ -38,7 +38,12 @@ pub(crate) fn consequence(shown: &Shown, rule: &Variant) -> String {
     match shown.idle_variant(rule.id) {
         Some(why) => format!("This rule has no effect here: {why}."),
         None if rule.breaks.is_empty() => rule.instead.to_owned(),
-        None => format!("{} “{}” can now fail.", rule.instead, capital(rule.breaks)),
+        None => {
+            let world = shown.world();
+            let index = world.algorithm().properties().iter().position(|property| property.name == rule.breaks);
+            let label = index.map_or(rule.breaks, |index| property_label(&world, index as u8, None));
+            format!("{} “{}” can now fail.", rule.instead, capital(label))
+        }
     }
 }
 

@@ -102,7 +102,7 @@ impl Session {
     }
 
     fn notify_process_idle(&mut self, process: ProcessId) {
-        self.stage().notify(format!("Orrery looked ahead and found nothing new at {process}."));
+        self.stage().notify(format!("Orrery looked ahead and found no more steps to show for {process}."));
     }
 
     /// Seeks to the next or previous event of the process that `filter` accepts.

@@ -43,7 +43,7 @@ impl Chip {
             Action::Fault(Fault::Resume { .. }) => "paused",
             Action::Fault(Fault::Release { .. }) => "held",
             Action::Fault(Fault::Heal { .. }) => "links cut",
-            Action::Fault(Fault::Slow { .. }) => "slow or fast",
+            Action::Fault(Fault::Slow { .. }) => "speed changes",
             Action::Fault(Fault::Omit { .. }) => "lose messages",
             Action::Fault(Fault::Byzantine { .. }) => "Byzantine",
             _ => return (self.kind == ChipKind::Degraded).then_some("bad links"),

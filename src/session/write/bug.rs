@@ -72,7 +72,10 @@ impl WritingPanel {
         let Some(coverage) = coverage else { return String::new() };
         let is_fifo = coverage.free && shown.recording().plan().network.fifo;
         let order = if is_fifo { "on FIFO channels" } else { describe_order(coverage.free) };
-        format!("{order}, with {}", describe_budget(&coverage.budget))
+        match describe_budget(&coverage.budget).as_str() {
+            "" => order.to_owned(),
+            budget => format!("{order}, with {budget}"),
+        }
     }
 
     /// After progress of a search that was begun on this page: opens the shortest counterexample once it is over,

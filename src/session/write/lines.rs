@@ -69,11 +69,19 @@ pub(crate) fn events_of_line(shown: &Shown, line: u16) -> Vec<(u32, ProcessId)> 
 }
 
 fn recent_events(shown: &Shown) -> std::ops::RangeInclusive<u32> {
-    shown.playback.event.saturating_sub(MAX_SEARCHED_EVENTS)..=shown.playback.event
+    (shown.playback.event + 1).saturating_sub(MAX_SEARCHED_EVENTS)..=shown.playback.event
 }
 
-/// Lines of handlers that no event up to the playhead went through.
+/// The number of events that are searched, if that leaves out the beginning of the run.
+pub(in crate::session) fn search_limit(shown: &Shown) -> Option<u32> {
+    (!recent_events(shown).contains(&0)).then_some(MAX_SEARCHED_EVENTS)
+}
+
+/// Lines of handlers that no event up to the playhead went through. A run that is too long to search has none.
 pub(in crate::session) fn unused_lines(shown: &Shown, program: &Definition) -> Vec<u16> {
+    if search_limit(shown).is_some() {
+        return Vec::new();
+    }
     let mut used = Set::new();
     for event in recent_events(shown) {
         let labels = shown.recording().replayed(event).step.effects.steps;

@@ -37,7 +37,7 @@ impl WritingPanel {
         let run = match link.map_or_else(|| shown.document().to_json_with(&shown.exercise()), Ok) {
             Ok(run) => run,
             Err(error) => {
-                return Response::refuse(format!("Your program isn't saved because {error}. Download it instead."));
+                return Response::refuse(format!("Couldn't save your program: {error}. Download it instead."));
             }
         };
         let is_running = text == program_text(shown);

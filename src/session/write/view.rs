@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use orrery_core::internal::{Definition, RunVerdict, SENT_TO, listed, program_warnings};
+use orrery_core::internal::{Definition, RunVerdict, SENT_TO, listed, program_warnings, with_commas};
 use orrery_scene::internal::violation_heading;
 
 use crate::document::scenario_errors;
@@ -247,12 +247,16 @@ fn line_sentence(shown: &Shown, line: u16) -> String {
         times => format!("{times} times at {process}"),
     };
     let places = listed(&counts.iter().map(at).collect::<Vec<_>>());
+    let limit = lines::search_limit(shown);
+    let when = limit.map_or(String::new(), |limit| format!(" in the last {} steps", with_commas(limit.into())));
+    let total = with_commas(events.len() as u64);
     match events.len() {
+        0 if limit.is_some() => format!("This line hasn't run{when}."),
         0 => "This line has not run yet.".to_owned(),
         1 if counts[0].0 == NO_PROCESS => "This line ran at the start.".to_owned(),
-        1 => format!("This line has run {places}."),
-        total if counts.len() == 1 => format!("This line has run {total} times, all at {}.", counts[0].0),
-        total => format!("This line has run {total} times: {places}."),
+        1 => format!("This line has run {places}{when}."),
+        _ if counts.len() == 1 => format!("This line has run {total} times{when}, all at {}.", counts[0].0),
+        _ => format!("This line has run {total} times{when}: {places}."),
     }
 }
 

@@ -136,6 +136,6 @@ impl PartialEq for ValuesProps {
 
 #[function_component]
 fn ValuesField(ValuesProps { text, onchange }: &ValuesProps) -> Html {
-    let title = "A list such as 1, 5, 9, or a range such as 10..90 or 10..90:20";
+    let title = "A list (1, 5, 9), a range (10..90), or a range with a step (10..90:20)";
     html! { <input class="field" type="text" spellcheck="false" {title} value={text.clone()} {onchange} /> }
 }

@@ -195,7 +195,7 @@ impl Component for DrawingCanvas {
             <div class="draw-room" id="draw-room" ref={self.scrolled.viewport.clone()} tabindex="0" role="group" aria-label={label}
                 onkeydown={link.callback(CanvasMessage::Key)}>
                 <div class="draw-whole" ref={self.scrolled.content.clone()}>
-                    <canvas class="draw-canvas" ref={self.scrolled.canvas.clone()} role="img" aria-label="Processes as lanes, with their events and messages"
+                    <canvas class="draw-canvas" ref={self.scrolled.canvas.clone()} role="img" aria-label="Space-time diagram of the processes, events, and messages"
                         onpointerdown={link.callback(CanvasMessage::Press)} onpointermove={link.callback(CanvasMessage::Move)}
                         onpointerup={link.callback(CanvasMessage::Release)} onpointercancel={link.callback(|_| CanvasMessage::Cancel)}
                         onclick={link.callback(|_| CanvasMessage::Click)} />

@@ -4,6 +4,7 @@ use orrery_scene::internal::landmarks_of;
 use yew::prelude::*;
 
 use super::compare;
+use crate::history::counted;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::pt;
 use crate::scene::draw::theme::{Hue, Tone};
@@ -39,11 +40,12 @@ pub fn forks(session: &Session, dispatch: &Callback<Input>) -> Html {
 
 fn row(session: &Session, forks: &[BranchView], index: usize, dispatch: &Callback<Input>) -> Html {
     let (fork, max_events) = (&forks[index], forks.iter().map(|fork| fork.events).max().unwrap_or(0).max(1));
+    let steps = counted(fork.events as usize, "step", "steps");
     let origin = match fork.parent.zip(fork.from) {
         Some((parent, from)) => {
-            format!("{} steps, forked from “{}” after step {from}", fork.events, forks[parent].name)
+            format!("{steps}, forked from “{}” after step {from}", forks[parent].name)
         }
-        None => format!("{} steps", fork.events),
+        None => steps,
     };
     let rename = on_change(dispatch, move |name| BranchMessage::Rename(index, name));
     html! {

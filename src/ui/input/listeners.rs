@@ -193,7 +193,7 @@ pub fn open_files(files: Vec<web_sys::File>, dispatch: Callback<Input>) {
     if total_bytes > MAX_RECORD_BYTES as f64 {
         let notice = format!(
             "The files are too large to open ({} MB in total). The limit is {} MB.",
-            total_bytes as u64 >> 20,
+            (total_bytes as u64).div_ceil(1 << 20),
             MAX_RECORD_BYTES >> 20
         );
         return dispatch.emit(PanelMessage::Say(notice).into());

@@ -70,7 +70,7 @@ fn one_submission(graded: &Graded) -> Html {
     let outcome = match graded.first_try_totals() {
         _ if graded.program.is_some() => "stages passed.".to_owned(),
         Some((right, _)) => format!("correct, {right} on the first try."),
-        None => "correct. This link doesn't record every first try.".to_owned(),
+        None => "correct. The first-try score is unknown because this link doesn't record all attempts.".to_owned(),
     };
     html! {
         <>

@@ -3,6 +3,7 @@
 use orrery_core::internal::{RemarkKind, remark_kinds};
 use yew::prelude::*;
 
+use crate::history::counted;
 use crate::recorded::{Recorded, RecordedRun};
 use crate::session::{DrawMessage, Input, ReadMessage, Shown};
 use crate::ui::widgets::buttons::text_button;
@@ -48,7 +49,7 @@ fn RemarkList(RemarkListProps { recorded }: &RemarkListProps) -> Html {
         }
     }
     if kinds.len() > MAX_REMARKS {
-        lines.push(format!("… and other kinds of problems ({} more).", kinds.len() - MAX_REMARKS));
+        lines.push(format!("… and {} of problem.", counted(kinds.len() - MAX_REMARKS, "more kind", "more kinds")));
     }
     html! { <ul class="plain">for line in lines { <li>{ line }</li> }</ul> }
 }

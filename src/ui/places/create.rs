@@ -21,7 +21,7 @@ pub fn page(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) ->
     let draw = Route::from(Page::Draw);
     html! {
         <>
-            { heading("Create", "Everything that you create here opens in the same workspace.", html! {}) }
+            { heading("Create", "Everything that you create here opens as a run that you can step through.", html! {}) }
             <div class="open-run">
                 <div class="cols">
                     { tile("Write an algorithm", "Start from an example, run it, and let the checker look for bugs.", html! {

@@ -47,7 +47,7 @@ pub fn page(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) ->
     let on_students = send.reform(|event: InputEvent| SheetMessage::Students(browser::field_text(&event)));
     html! {
         <>
-            { heading(TITLE, "Anyone with the link or the seed can compute the answers, so use paper for exams.", html! {}) }
+            { heading(TITLE, "Anyone with the link or the seed can compute the answers, so print the sheets for exams.", html! {}) }
             <div class="sheet-maker">
                 <div class="sheet-form">
                     <TextField label="Title" value={form.title.clone()} placeholder={DEFAULT_TITLE} limit={MAX_TITLE_CHARS} on_text={send.reform(SheetMessage::Title)} />

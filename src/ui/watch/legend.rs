@@ -92,7 +92,7 @@ fn network() -> Vec<Entry> {
             "This is a message in flight. It travels along the right-hand side of its link. Replies are hollow. \
              A dashed arrow marks a message that was just sent, and a solid arrow marks one that has just arrived.",
         ),
-        (capsule(true), "Small dot", "This is a heartbeat or another message, shown as a dot to save space."),
+        (capsule(true), "Small dot", "Heartbeats and some other messages are drawn as dots to save space."),
         (
             Symbol::Timer(Hue::Blue, String::new()),
             "Arc around a process",

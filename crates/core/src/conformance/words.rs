@@ -57,14 +57,14 @@ const SEARCH_OPTIONS: &[&str] = &["order", "sleep", "depth", "states", "megabyte
 pub enum ModelRequestError {
     #[error("unknown model “{given}”; expected one of: {}", MODELS.map(|model| model.id).join(", "))]
     Model { given: String },
-    #[error("{model}: the number of {size} must be from {least} to {most}, not “{given}”")]
+    #[error("{model}: the size “{size}” must be from {least} to {most}, not “{given}”")]
     Size { model: &'static str, size: &'static str, least: u32, most: u32, given: String },
-    #[error("{model}: the number of {size} is missing")]
+    #[error("{model}: missing size “{size}”")]
     Missing { model: &'static str, size: &'static str },
     #[error("{model}: unexpected extra size “{given}”")]
     TooMany { model: &'static str, given: String },
     /// The numbers of clients (`one`) and servers (`two`) are each in range, but too large together.
-    #[error("{model}: {one} clients and {two} servers would send more messages than a state can hold")]
+    #[error("{model}: {one} clients and {two} servers would send more messages than the model's network can hold")]
     Together { model: &'static str, one: u32, two: u32 },
     #[error("{model}: unknown option “{given}”; expected one of: {}", option_names(model))]
     Option { model: &'static str, given: String },

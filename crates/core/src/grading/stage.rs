@@ -75,7 +75,7 @@ fn read_stage(teacher: &Definition, declaration: &StageDeclaration) -> Result<St
     let is_fault = |it: &Statement<'_>| matches!(it.text.split_whitespace().next(), Some("loss" | "duplication"));
     let description = match max_states.map(|states| counted(states.into(), "state")) {
         Some(_) if max_messages.is_some() => {
-            return Err(expected(line, "either “search” or “expect”; only fixed runs have message limits"));
+            return Err(expected(line, "either “search” or “expect”; a stage can't have both"));
         }
         Some(states) if entries.is_empty() => {
             let assumptions = describe_assumptions(declaration.assumptions, declaration.max_crashes);
@@ -85,11 +85,11 @@ fn read_stage(teacher: &Definition, declaration: &StageDeclaration) -> Result<St
             return Err(expected(line, "a script with only requests; move the faults to a stage without “search”"));
         }
         Some(_) if declaration.has_own_faults || script.iter().any(is_fault) => {
-            let wanted = "a stage without faults; you can't combine faults with both a script and “search”";
+            let wanted = "a stage without faults; to allow faults, remove the script or the “search” line";
             return Err(expected(line, wanted));
         }
         Some(_) if declaration.assumptions.timing == Some(Synchrony::Synchronous) => {
-            let wanted = "a stage that isn't “synchronous”; to use “synchronous”, remove the script or the \
+            let wanted = "a different timing assumption; to use “synchronous”, remove the script or the \
                           “search” line";
             return Err(expected(line, wanted));
         }

@@ -19,8 +19,8 @@ pub fn read_intervals(operations: &[Form]) -> Result<History, HistoryError> {
             return Err(HistoryError::Syntax { line, what: "each operation must be a map" });
         }
         if operation.get("process").is_none() && operation.get("function").is_none() {
-            let what = "an operation needs either “process”, “function”, “call”, and “return”, or “process”, “type”, \
-                 “f”, and “value”";
+            let what = "an operation needs either the fields (process, function, call, return) or the fields \
+                 (process, type, f, value)";
             return Err(HistoryError::Syntax { line, what });
         }
         let call = time_field(operation, "call")?.ok_or(HistoryError::Missing { line, field: "call" })?;

@@ -48,7 +48,7 @@ impl Synchrony {
         match self {
             Synchrony::Asynchronous => "There is no bound on how long a message or a step takes.",
             Synchrony::PartiallySynchronous => "Delays are bounded, but only after some unknown point in time.",
-            Synchrony::Synchronous => "Every message and every step takes at most a known amount of time.",
+            Synchrony::Synchronous => "There is a known bound on how long a message or a step takes.",
         }
     }
 }

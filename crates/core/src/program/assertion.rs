@@ -17,7 +17,7 @@ pub fn parse_assertion(cursor: &mut Cursor<'_, '_>) -> ParseResult<StatementKind
     // A string or a list that isn't empty counts as true, so these would hold whatever the values in them are.
     let instead = match condition.kind {
         ExprKind::List(_) => Some("remove the parentheses, as in: assert x > 0, \"message\""),
-        ExprKind::Text(_) => Some("remove the quotes, as in: assert x > 0, \"message\""),
+        ExprKind::Text(_) => Some("remove the quotes around it, as in: assert x > 0, \"message\""),
         ExprKind::Comprehension(_) if is_in_parentheses => Some("write all(… for …) or any(… for …)"),
         _ => None,
     };

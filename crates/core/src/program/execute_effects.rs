@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::datum::Datum;
 use super::interpreter::{EvalResult, Interpreter};
 use super::limits::MAX_KEYED_TIMERS;
-use super::mistake::{ErrorKind, SourceLocation, fail};
+use super::mistake::{ErrorKind, SourceLocation, TIMER_LIMIT, fail};
 use super::output::{Output, Report, SENT_TO, TIMER_INDEX_BITS, TaggedValues};
 use super::syntax::{Expr, Statement, StatementKind, TimerReference};
 use crate::model::{MILLISECOND, ProcessId, digest_of};
@@ -85,7 +85,7 @@ impl<'p> Interpreter<'p, '_> {
         self.trace_line(location, |this| {
             let names: Vec<String> = to.iter().map(|process| this.process_name(*process)).collect();
             if names.is_empty() {
-                format!("{SENT_TO}no one (“send” leaves out the sender)")
+                format!("{SENT_TO}no one (no other process is a receiver)")
             } else {
                 format!("{SENT_TO}{}", names.join(", "))
             }
@@ -148,7 +148,7 @@ impl<'p> Interpreter<'p, '_> {
         }
         if timers.len() >= MAX_KEYED_TIMERS {
             let found = "one more; cancel the timers that you no longer need".to_owned();
-            return fail(location, ErrorKind::WrongType { wanted: "at most 10,000 timers in one process", found });
+            return fail(location, ErrorKind::WrongType { wanted: TIMER_LIMIT, found });
         }
         // The id comes from the key, so that the order in which timers were set doesn't make equal states differ.
         let fresh_id = || {

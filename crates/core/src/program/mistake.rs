@@ -79,6 +79,22 @@ fn expected(wanted: &str, place: &str) -> String {
     format!("expected {wanted} {place}{advice}")
 }
 
+/// The limits that are reported as a [`ErrorKind::WrongType`]. Like the rest of that error, these texts feed digests.
+pub(crate) const TIMER_LIMIT: &str = "at most 10,000 timers in one process";
+pub(crate) const WAITING_LIMIT: &str = "at most 50,000 events to wait for a busy process";
+pub(crate) const VALUE_LIMIT: &str = "at most 2,000 values in a process and its new messages";
+
+/// Says that a value has the wrong type, or that a limit is exceeded. After a limit, `found` ends with advice.
+fn wrong_type(wanted: &str, found: &str) -> String {
+    let limit = match wanted {
+        TIMER_LIMIT => "a process can have at most 10,000 timers",
+        WAITING_LIMIT => "at most 50,000 events can wait for a busy process",
+        VALUE_LIMIT => "a process and its new messages can hold at most 2,000 values",
+        _ => return format!("expected {}, found {found}", wanted.trim_end_matches(',')),
+    };
+    format!("{limit}; {}", found.split_once("; ").map_or(found, |(_, advice)| advice))
+}
+
 /// Message about a character that the language doesn't have. Quoting an invisible one would show nothing.
 fn unknown_character(character: char) -> String {
     if is_invisible(character) {
@@ -234,7 +250,7 @@ pub enum ErrorKind {
     #[error("{left} is never equal to {right}; did you mean len(…)?")]
     NeverEqual { left: String, right: String },
     // A stopped process hashes both texts, so rewording one would change the digests of saved runs.
-    #[error("expected {}, found {found}", .wanted.trim_end_matches(','))]
+    #[error("{}", wrong_type(wanted, found))]
     WrongType { wanted: &'static str, found: String },
     #[error("the result doesn't fit in 64 bits")]
     Overflow,

@@ -80,6 +80,7 @@ pub use interpreter::{EvalResult, LineTrace};
 pub use keywords::ClientObjectKind;
 pub use limits::MAX_SOURCE_BYTES;
 pub use mistake::{ErrorKind, ProgramError, SourceLocation};
+pub(crate) use mistake::{VALUE_LIMIT, WAITING_LIMIT};
 pub use output::TaggedValues;
 pub use suggestion::nearest_name;
 pub use syntax::{Handler, ParameterDeclaration, PropertyDeclaration, TemporalOperator, VariableDeclaration};

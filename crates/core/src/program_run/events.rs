@@ -9,7 +9,9 @@ use crate::program::interpreter::{Interpreter, Memory};
 use crate::program::limits::{MAX_SUBMISSION_VALUES, MAX_WAITING_EVENTS};
 use crate::program::output::{Input, Output};
 use crate::program::setup::Setup;
-use crate::program::{Datum, ErrorKind, EvalResult, LineTrace, ProgramError, SourceLocation};
+use crate::program::{
+    Datum, ErrorKind, EvalResult, LineTrace, ProgramError, SourceLocation, VALUE_LIMIT, WAITING_LIMIT,
+};
 use crate::sim::HandlerEnv;
 use crate::sim::budget::note_work;
 
@@ -86,7 +88,7 @@ impl<'a> Turn<'a> {
             let handler = self.program.handlers_for(self.setup.role_of(self.env.me), input.event()).next();
             let location = handler.map_or(SourceLocation::default(), |handler| handler.code.location);
             let found = "one more; shorten the run or lower the load".to_owned();
-            let problem = ErrorKind::WrongType { wanted: "at most 50,000 events to wait for a busy process", found };
+            let problem = ErrorKind::WrongType { wanted: WAITING_LIMIT, found };
             return Err(Box::new(ProgramError { location, problem }));
         }
         self.outcome.waits = true;
@@ -153,7 +155,7 @@ impl<'a> Turn<'a> {
             && self.program.specification.is_some()
             && self.value_count(&outputs) > MAX_SUBMISSION_VALUES.into()
         {
-            let wanted = "at most 2,000 values in a process and its new messages";
+            let wanted = VALUE_LIMIT;
             let found = "more; look for a variable or a message that keeps growing".to_owned();
             let location = SourceLocation { line: first_line.max(1), column: 1, length: 0 };
             result = Err(Box::new(ProgramError { location, problem: ErrorKind::WrongType { wanted, found } }));

@@ -155,8 +155,11 @@ fn apply(builder: &mut RunBuilder, run: &RecordedRun, edit: &Edit) -> Result<(),
         }
         Edit::Rename { process, name } => {
             let name = name.trim();
-            if name.is_empty() || builder.process_ids.get(name).is_some_and(|process_of| *process_of != process.0) {
-                return Err(format!("The name “{name}” is empty or already belongs to another process."));
+            if name.is_empty() {
+                return Err("The name can't be empty.".to_owned());
+            }
+            if builder.process_ids.get(name).is_some_and(|process_of| *process_of != process.0) {
+                return Err(format!("The name “{name}” already belongs to another process."));
             }
             builder.run.processes.get_mut(process.index()).ok_or_else(missing_error)?.name = name.to_owned();
         }

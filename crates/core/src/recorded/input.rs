@@ -62,7 +62,7 @@ pub fn read_inputs(inputs: &[RecordInput<'_>], choices: &FieldChoices) -> Result
     if size > MAX_RECORD_BYTES {
         let text = format!(
             "the input is {} MB, but the limit is {} MB; import only part of it",
-            size >> 20,
+            size.div_ceil(1 << 20),
             MAX_RECORD_BYTES >> 20
         );
         return Err(RecordedError::Form(text));

@@ -134,12 +134,11 @@ fn add_execution(builder: &mut RunBuilder, mut execution: Execution, processes: 
         builder.add_event(RecordedEvent { process, words: event.into(), line, details, ..RecordedEvent::default() });
     }
     if let (count @ 1.., first_line) = execution.unread_lines {
-        let lines = if count == 1 {
-            "line that isn't part of any event was"
-        } else {
-            "lines that aren't part of any event were"
+        let text = match count {
+            1 => "this line isn't part of any event, so it was skipped.".to_owned(),
+            _ => format!("{count} lines aren't part of any event, so they were skipped. This is the first one."),
         };
-        builder.add_remark(first_line, None, format!("{count} {lines} skipped, starting here."));
+        builder.add_remark(first_line, None, text);
     }
 }
 

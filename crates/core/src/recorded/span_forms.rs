@@ -127,7 +127,7 @@ pub fn parse_spans(sources: &[Source<'_>], builder: &mut RunBuilder) -> Result<V
             skipped_lines = for_each_value(source.text, add)?;
         }
         if let Some(first) = skipped_lines.first() {
-            let of_file = if sources.len() > 1 { format!(" of {}", sanitise_line(source.name)) } else { String::new() };
+            let of_file = if sources.len() > 1 { format!(" in {}", sanitise_line(source.name)) } else { String::new() };
             let text = match skipped_lines.len() {
                 1 => format!("this entry{of_file} isn't a span, so it was skipped."),
                 count => format!("{count} entries{of_file} aren't spans, so they were skipped. This is the first one."),

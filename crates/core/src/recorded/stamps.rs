@@ -291,8 +291,8 @@ impl ClockRule {
                     .to_owned()
             }
             LogicalClock::Hybrid => {
-                "To get the counter c, find the timestamp with the highest l and add 1 to its counter. If the physical \
-                 clock is ahead of both timestamps, c resets to 0."
+                "To get the counter c, take the process's previous timestamp or the message's, whichever is higher, \
+                 and add 1 to its counter. If the physical clock is ahead of both timestamps, c resets to 0."
                     .to_owned()
             }
         }
@@ -358,7 +358,7 @@ fn explain_vector(
                 Some(format!("Every event adds 1 to {name}'s own entry."))
             }
             () => Some(format!(
-                "Each event adds 1 to {name}'s own entry, so it should be {} (it was {}).",
+                "Each event adds 1 to {name}'s own entry, so that entry should be {} (up from {}).",
                 before.previous[own_entry] + 1,
                 before.previous[own_entry]
             )),

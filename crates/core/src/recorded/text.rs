@@ -17,7 +17,7 @@ pub const MAX_DRAWING_BYTES: usize = 256 << 10;
 /// Reads a typed text. Mistakes are remarks of the run.
 pub fn read_text(text: &str) -> Result<RecordedRun, RecordedError> {
     if text.len() > MAX_DRAWING_BYTES {
-        let size_kb = text.len() >> 10;
+        let size_kb = text.len().div_ceil(1 << 10);
         let limit = MAX_DRAWING_BYTES >> 10;
         return Err(RecordedError::Form(format!(
             "the text is {size_kb} kB, but the limit for typed text is {limit} kB"

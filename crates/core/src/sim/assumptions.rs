@@ -112,7 +112,7 @@ pub enum UnmetAssumption {
 }
 
 /// A share in thousandths as a percentage, such as `2.5%`.
-fn percent(share: u16) -> String {
+pub fn percent(share: u16) -> String {
     match share % 10 {
         0 => format!("{}%", share / 10),
         tenths => format!("{}.{tenths}%", share / 10),

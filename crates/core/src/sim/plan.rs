@@ -98,7 +98,7 @@ pub enum PlanError {
     RecordedProcesses { recorded: usize, given: u16 },
     #[error("recorded: a recorded run can't be combined with the algorithm {algorithm}")]
     Recorded { algorithm: &'static str },
-    #[error("program: {algorithm} is written in Rust, so it can't run a program")]
+    #[error("program: {algorithm} is written in Rust, so it doesn't take a program; remove this field")]
     ForeignProgram { algorithm: &'static str },
     #[error("program: the source code is missing")]
     NoProgram,

@@ -487,11 +487,11 @@ impl DynAlgorithm for LinkLayer {
         let mut link_variables = vec![Variable::volatile(name, list(unacked))];
         if self.stack.kind != LinkAbstraction::Stubborn {
             let delivered = links.inboxes.iter().map(|((from, _), inbox)| {
-                let held_count = inbox.out_of_order.values().flatten().count();
+                let (in_order, held_count) = (inbox.next_expected, inbox.out_of_order.values().flatten().count());
                 match (inbox.out_of_order.len(), held_count) {
-                    (0, _) => format!("{} sent by {from}", inbox.next_expected),
-                    (early, 0) => format!("{} and {early} out of order, sent by {from}", inbox.next_expected),
-                    (_, held_count) => format!("{} sent by {from}, {held_count} held back", inbox.next_expected),
+                    (0, _) => format!("{in_order} sent by {from}"),
+                    (early, 0) => format!("{in_order} in order and {early} out of order, sent by {from}"),
+                    (_, held_count) => format!("{in_order} sent by {from}, {held_count} held back"),
                 }
             });
             link_variables.push(Variable::volatile("delivered", list(delivered.collect())));

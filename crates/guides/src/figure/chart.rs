@@ -38,7 +38,7 @@ pub fn chart(writer: &mut Writer<'_>, text: &str, line: usize, number: usize) ->
     let drawn = match (fields.get("sweep"), fields.get("versus"), fields.get("curves")) {
         (Some(sweep), None, curves) => across_sweep(&setup, &fields, sweep, curves),
         (None, versus, None) => over_time(&setup, &fields, versus),
-        _ => Err("\"curves\" needs \"sweep\", and \"versus\" can't be combined with either".to_owned()),
+        _ => Err("\"curves\" requires \"sweep\"; \"versus\" can't be used with \"sweep\" or \"curves\"".to_owned()),
     };
     let Drawn { pictures, description, address } = writer.mistakes.check(line, drawn)?;
     let mut body = String::new();

@@ -20,7 +20,7 @@ pub fn check(section: &SourceSection<'_>, mistakes: &mut Mistakes) {
         let line = events[0].1;
         match events.split(|(event, _)| Mark::of(event).is_some()).collect::<Vec<_>>()[..] {
             [task, _, []] if text_of(task) == COUNTEREXAMPLE && count_links(task, &["challenge:"]) == 0 => {
-                mistakes.add(line, "nothing grades this exercise; add a \"challenge:\" link before its solution");
+                mistakes.add(line, "this exercise can't be graded; add a \"challenge:\" link before its solution");
             }
             [_, _, []] => {}
             _ => mistakes.add(line, "end this exercise with one \":::solution\""),

@@ -84,6 +84,6 @@ fn check_start(page: &Page, section: &str, kind: &str, title: &str) -> Result<()
         }
         SOLUTION if section != EXERCISES => Err(format!("move this solution to \"{EXERCISES}\"")),
         PROOF | SOLUTION => Ok(()),
-        _ => Err(unknown("kind of part", kind, [PROOF, SOLUTION])),
+        _ => Err(unknown("block type", kind, [PROOF, SOLUTION])),
     }
 }

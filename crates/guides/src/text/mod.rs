@@ -127,7 +127,7 @@ fn read_measurements(writer: &mut Writer<'_>, text: &str) {
     for (text, line) in block_lines(text, "measure") {
         let Some(measurement) = writer.mistakes.check(line, Measurement::read(&text)) else { continue };
         if writer.measurements.iter().any(|other| other.name == measurement.name) {
-            writer.mistakes.add(line, format!("\"{}\" is measured twice; rename one", measurement.name));
+            writer.mistakes.add(line, format!("two measurements are named \"{}\"; rename one", measurement.name));
         }
         writer.measurements.push(measurement);
     }

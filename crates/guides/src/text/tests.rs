@@ -25,7 +25,7 @@ fn proofs_solutions_and_pseudocode_unfold() {
 #[test]
 fn a_folded_part_must_be_known_closed_and_in_its_place() {
     let edits = [
-        ("Servers crash.", ":::hint\nLook.\n:::", "unknown kind of part"),
+        ("Servers crash.", ":::hint\nLook.\n:::", "unknown block type"),
         ("Use it often.", ":::proof Use\nIt helps.\n:::", "move this proof"),
         ("Elections are rare.", ":::solution\nRare.", "isn't closed"),
         (":::proof One leader", ":::  ", "doesn't close anything"),
@@ -47,7 +47,7 @@ fn a_core_guide_needs_its_proof_and_exercises() {
     ];
     assert_refused(&edits, |_| "---");
     let edits = [
-        ("[Prevent a winner.](challenge:split-vote)", "Try.", "nothing grades this exercise"),
+        ("[Prevent a winner.](challenge:split-vote)", "Try.", "this exercise can't be graded"),
         (":::solution\nIt could vote twice.\n:::", "", "end this exercise"),
         ("### Calculate", "### Count", "expected these exercises"),
     ];

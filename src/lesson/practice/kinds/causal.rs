@@ -126,7 +126,7 @@ fn build(broadcasts: &[Broadcast]) -> Option<Problem> {
             ),
             (None, Some(other)) => format!(
                 "D delivers {message} on arrival at {time} ms. It doesn't wait for {other}, because {sender} hadn't \
-                 delivered {other} yet."
+                 delivered {other} before sending {message}."
             ),
             (None, None) => {
                 format!("D delivers {message} on arrival at {time} ms, because it isn't missing any earlier message.")
@@ -137,10 +137,10 @@ fn build(broadcasts: &[Broadcast]) -> Option<Problem> {
     Some(Problem {
         ask: "When does D deliver each broadcast?".to_owned(),
         situation: "These processes use causal-order broadcast. The table lists all arrival times in ms. The diagram \
-                    shows a message to A, B, or C only if that process broadcasts after receiving it."
+                    includes an arrow to A, B, or C only if that process broadcasts after the message arrives."
             .to_owned(),
         conventions: "Senders deliver their own messages immediately, and receivers deliver as early as they can. \
-                      A broadcast depends only on messages that its sender has delivered. Messages aren't relayed."
+                      Each broadcast depends only on messages that its sender has delivered. Messages aren't relayed."
             .to_owned(),
         figures: vec![sketch.figure()?, table("Arrival times", &["Message", "A", "B", "C", "D"], rows)],
         fields,

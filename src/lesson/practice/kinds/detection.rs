@@ -70,7 +70,7 @@ fn build(period: u32, timeout: u32, crash: u32) -> Option<Problem> {
             "A suspects B at",
             Entry::Number("ms"),
             answer.to_string(),
-            "Find the last heartbeat that reaches A, including any that are still in flight.",
+            "Find the last heartbeat that reaches A. It may still be in flight when B crashes.",
         )],
         misconceptions: vec![
             Misconception::new(from_crash, texts([crash + timeout])),

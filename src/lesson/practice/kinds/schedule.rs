@@ -114,12 +114,12 @@ fn build(schedule: &[Access]) -> Problem {
     }
     let verdict = match is_serializable {
         true => format!(
-            "The graph has no cycle, and every edge points forward in the order {}.",
-            accepted.join(" and in the order ")
+            "The graph has no cycle, and every edge points forward in each valid order: {}.",
+            accepted.join("; ")
         ),
         false => {
             format!(
-                "The graph has the cycle {}, so no serial order is equivalent. Any cycle is a valid answer.",
+                "The graph has the cycle {}, so the schedule isn't serializable. Any cycle is a valid answer.",
                 accepted[0]
             )
         }
@@ -139,7 +139,7 @@ fn build(schedule: &[Access]) -> Problem {
         situation: "Draw the precedence graph. Then give an equivalent serial order or, if there is none, the \
                     transactions along a cycle."
             .to_owned(),
-        conventions: "Here, “serializable” means conflict serializable, and every transaction commits. Draw an edge \
+        conventions: "Here, “serializable” means conflict serializable. Every transaction commits. Draw an edge \
                       for every conflict, from the earlier operation's transaction to the later one's. Any valid order \
                       or cycle counts."
             .to_owned(),

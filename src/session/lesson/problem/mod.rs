@@ -145,7 +145,7 @@ impl Learning {
         if matches!(message, ProblemMessage::ShowSolution | ProblemMessage::OpenRun(_)) {
             if !self.offers_solution(open) {
                 return Response::refuse(
-                    "This is homework, so you can see the solution once you've solved it.".to_owned(),
+                    "This is homework, so the solution is hidden until you solve the problem.".to_owned(),
                 );
             }
             if !self.has_solved(open) {

@@ -14,7 +14,7 @@ use crate::sim::{Plan, ScriptEntry};
 use crate::trace::{BranchTree, Recording};
 
 const TITLE: &str = "Playground";
-const NO_ALGORITHM: &str = "A recorded run has no algorithm to keep running, so it has no playground.";
+const NO_ALGORITHM: &str = "A recorded run has no algorithm to simulate, so you can't open it in the playground.";
 
 /// Opens the playground of the algorithm with this id, or of the one that is shown.
 pub(super) fn open(stage: &mut Stage<'_>, id: Option<&str>) {

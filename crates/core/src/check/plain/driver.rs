@@ -237,7 +237,7 @@ impl PlainCheck {
         extent.waits = remarks.waits.get(&property).cloned();
         let stuck = extent.unreached.map(|steps| {
             let steps = with_commas(steps.into());
-            format!("the property didn't become and stay true in a {steps}-step run, which may indicate a livelock")
+            format!("the property never became permanently true in a {steps}-step run, which may indicate a livelock")
         });
         extent.undecided =
             stuck.or_else(|| remarks.undecided.get(&property).cloned()).filter(|_| self.finding.is_none());

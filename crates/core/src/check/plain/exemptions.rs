@@ -86,7 +86,7 @@ impl List<'_> {
         let network_faults = if rules.loses { "duplicated" } else { "lost or duplicated" };
         self.add(!rules.duplicates, format!("{network_faults} messages (reliable links are assumed)"));
         let longest = plan.network.delay.bounds().1;
-        let longest = longest.map_or_else(|| "the network's delays".to_owned(), |micros| Time(micros).to_string());
+        let longest = longest.map_or_else(|| "the normal network delay".to_owned(), |micros| Time(micros).to_string());
         self.add(is_timed, format!("messages that take longer than {longest} (a synchronous system is assumed)"));
         self.add(
             rules.hints.has_minimum_delay && rules.shortest_delay > 0 && (is_timed || rules.reads_clock),
@@ -146,7 +146,7 @@ impl List<'_> {
         let awaited: Vec<String> = awaited.collect();
         self.add(
             !awaited.is_empty(),
-            format!("liveness in runs without the required requests ({})", awaited.join(", ")),
+            format!("liveness in runs that omit a request it depends on ({})", awaited.join(", ")),
         );
         self.add(rules.max_crashes > 0 && rules.recovers(), "liveness while a crashed process stays down");
         self.add(rules.hints.is_open_ended, "liveness properties that become true and then false again");
@@ -167,7 +167,7 @@ impl List<'_> {
                 Some(_) => self.add(true, "timers that keep firing too early (partial synchrony is assumed)"),
                 None => self.add(
                     !rules.hints.is_open_ended,
-                    "loops in which timers keep firing too early and the liveness properties hold only intermittently",
+                    "loops in which timers keep firing too early while liveness properties flip between true and false",
                 ),
             }
         }

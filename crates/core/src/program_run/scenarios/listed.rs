@@ -83,8 +83,9 @@ impl ListedScenarios {
         let names = ProgramNames::of_card(&*algorithm(&plan), &declarations);
         let source = ScenarioSource { names, plan, algorithm: &algorithm, validate: &|plan| plan.validate(card) };
         let (declared, mut errors) = source.read_all(&declarations);
-        let wanted = "an indented statement or “scenario ID \"TITLE\":”, where ID is unique and has only letters, \
-                      digits, and hyphens (to disable a rule, use a “variant” statement)";
+        let wanted = "an indented statement or a header of the form “scenario ID \"TITLE\":” (each ID must be \
+                      unique and use only letters, digits, and hyphens); to disable a rule, use an indented “variant” \
+                      statement";
         let stray = |(line, text)| ScenarioError { line, problem: malformed(text, wanted) };
         errors.extend(stray_lines.into_iter().map(stray));
         let summary = |scenario: &ProgramScenario| format!("{} {}", scenario.situation, scenario.headline);

@@ -224,11 +224,11 @@ fn read_setting(scenario: &mut ProgramScenario, names: &ProgramNames, statement:
 /// Reads `annotate "…" at 12`.
 fn read_annotation(scenario: &mut ProgramScenario, statement: Statement<'_>) -> Parsed<()> {
     let [text, number] = split_unquoted(statement.keyword().1, " at ")[..] else {
-        return Err(malformed(statement.text, "“annotate”, a string, “at”, and an event number"));
+        return Err(malformed(statement.text, "a line such as: annotate \"B retries.\" at 12"));
     };
     let event = integer(number)?;
     if scenario.annotation_at(event).is_some() {
-        return Err(malformed(number, "an event that has no annotation yet"));
+        return Err(malformed(number, "an event that doesn't already have an annotation"));
     }
     scenario.annotations.push(Annotation { line: statement.line, event, text: sentence(text)?.to_owned() });
     Ok(())
@@ -238,11 +238,11 @@ fn read_annotation(scenario: &mut ProgramScenario, statement: Statement<'_>) -> 
 fn read_landmark(scenario: &mut ProgramScenario, statement: Statement<'_>) -> Parsed<()> {
     let (text, rest) = quoted(statement.keyword().1, MAX_LANDMARK_CHARS)?;
     let ("at", number) = first_word(rest) else {
-        return Err(malformed(statement.text, "“landmark”, a string, “at”, and an event number"));
+        return Err(malformed(statement.text, "a line such as: landmark \"retries\" at 12"));
     };
     let event = integer(number)?;
     let Err(index) = scenario.landmarks.binary_search_by_key(&event, |it| it.event) else {
-        return Err(malformed(number, "an event that has no landmark yet"));
+        return Err(malformed(number, "an event that doesn't already have a landmark"));
     };
     if scenario.landmarks.len() == MAX_LANDMARKS {
         return Err(ScenarioProblem::TooManyLandmarks { limit: MAX_LANDMARKS });

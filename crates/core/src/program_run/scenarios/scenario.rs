@@ -321,7 +321,7 @@ fn told(status: &PropertyStatus) -> String {
     match status {
         PropertyStatus::Holds => "it holds".to_owned(),
         PropertyStatus::Reached => "it is reached".to_owned(),
-        PropertyStatus::Open(_) => "the run is cut off before it is reached".to_owned(),
+        PropertyStatus::Open(_) => "it is still pending when the run ends".to_owned(),
         PropertyStatus::Blocked(why) => format!("it is blocked ({why})"),
         PropertyStatus::Broken { event, violation } => {
             format!("it is violated at event {event} ({})", violation.sentence)

@@ -119,8 +119,8 @@ fn a_scenario_has_a_few_short_landmarks_at_distinct_events_of_its_run() {
     assert!(landmarks.iter().map(|it| (it.event, it.text.as_str())).eq((1..=4).map(|event| (event, "stops at 5"))));
     let error = |body: &str| read("", body).unwrap_err().concat();
     assert!(error(&at(&[1, 2, 3, 4, 5])).contains("at most 4 landmarks"));
-    assert!(error(&at(&[2, 2])).contains("no landmark yet"));
-    assert!(error("landmark \"stops\"").contains("and an event number"));
+    assert!(error(&at(&[2, 2])).contains("already have a landmark"));
+    assert!(error("landmark \"stops\"").contains("a line such as: landmark"));
     let of_length = |count: usize| format!("landmark \"{}\" at 1", "’".repeat(count));
     assert!(read("", &of_length(32)).is_ok());
     assert!(error(&of_length(33)).contains("between 1 and 32"));
@@ -134,8 +134,8 @@ fn an_annotation_belongs_to_one_event_of_the_run() {
     let scenario = read("", "annotate \"It arrives at last; at 5 ms.\" at 2").unwrap();
     assert_eq!([1, 2].map(|event| scenario.annotation_at(event)), [None, Some("It arrives at last; at 5 ms.")]);
     let error = |body| read("", body).unwrap_err().concat();
-    assert!(error("annotate \"Why\"").contains("and an event number"));
-    assert!(error("annotate \"Why\" at 2; annotate \"How\" at 2").contains("no annotation yet"));
+    assert!(error("annotate \"Why\"").contains("a line such as: annotate"));
+    assert!(error("annotate \"Why\" at 2; annotate \"How\" at 2").contains("already have an annotation"));
     for (event, count) in [(0, 1), (3, 0), (4, 1)] {
         let failures = failures("", &format!("1 ms put x=1 at Client 1; annotate \"Why\" at {event}"));
         assert_eq!(failures.len(), count);

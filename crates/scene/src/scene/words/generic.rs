@@ -284,10 +284,21 @@ fn network_fault(recording: &Recording, event: u32) -> Option<Narration> {
     let one_way_reason = "Messages in the other direction still get through.";
     let (headline, reason) = match fault {
         Fault::Isolate { group } => (partition(group), fate(&CutPolicy::Lose)),
+        Fault::Partition { groups, one_way, in_transit } if groups.len() > 2 => {
+            let reason = if *one_way { "Each group can still send to the groups before it." } else { fate(in_transit) };
+            (format!("The network splits into {} groups.", groups.len()), reason)
+        }
         Fault::Partition { groups, one_way: true, in_transit } => {
-            let (group, others) = sides(groups.first()?);
+            let (group, others) = (names(groups.first()?), names(groups.get(1)?));
             let outcome = if *in_transit == CutPolicy::Wait { "are held back" } else { "stop getting through" };
             (format!("Messages from {group} to {others} {outcome}."), one_way_reason)
+        }
+        // A process that is in neither group keeps all of its links.
+        Fault::Partition { groups, in_transit, .. }
+            if groups.concat().len() < usize::from(recording.plan().processes) =>
+        {
+            let (near, far) = (names(groups.first()?), names(groups.get(1)?));
+            (format!("The network separates {near} from {far}, but not from the others."), fate(in_transit))
         }
         Fault::Partition { groups, in_transit, .. } => (partition(groups.first()?), fate(in_transit)),
         Fault::Cut { from, to, both: true } => (
@@ -298,7 +309,8 @@ fn network_fault(recording: &Recording, event: u32) -> Option<Narration> {
         Fault::Cut { from, to, both: false } => {
             (format!("Messages from {from} to {to} stop getting through."), one_way_reason)
         }
-        Fault::Heal { from, to, .. } => (format!("The link between {from} and {to} works again."), ""),
+        Fault::Heal { from, to, both: true } => (format!("The link between {from} and {to} works again."), ""),
+        Fault::Heal { from, to, both: false } => (format!("Messages from {from} to {to} get through again."), ""),
         Fault::HealAll => {
             ("The network heals.".to_owned(), "All links work again, but messages that were lost stay lost.")
         }

@@ -1,6 +1,6 @@
 //! Every event, message and action in words: for screen readers, the event list, tooltips and the inspector.
 
-use orrery_core::internal::{Act, arguments_text, chosen_element, sent_serials};
+use orrery_core::internal::{Act, arguments_text, chosen_element, percent, sent_serials};
 
 use super::generic::{message_name, message_noun};
 use super::{knowledge, recorded};
@@ -305,7 +305,7 @@ fn describe_fault(algorithm: &dyn DynAlgorithm, fault: &Fault) -> String {
         Fault::SlewClock { process, ppm } => format!("{process}'s clock runs {}", clock_rate_text(*ppm)),
         Fault::Omit { process, send: 0, receive: 0 } => format!("{process} stops omitting messages"),
         Fault::Omit { process, send, receive } => {
-            let share = |what: &str, of: &u16| format!("{what} {}.{}% of its messages", of / 10, of % 10);
+            let share = |what: &str, of: &u16| format!("{what} {} of its messages", percent(*of));
             let both = [("send", send), ("receive", receive)].into_iter().filter(|(_, of)| **of > 0);
             let both: Vec<String> = both.map(|(what, of)| share(what, of)).collect();
             format!("{process} fails to {}", both.join(" and to "))
@@ -516,7 +516,7 @@ pub fn changes(replayed: &ReplayedEvent, folded: bool) -> Vec<String> {
             }
             SentMessage { forged: true, .. } => {
                 sentences.push(format!(
-                    "{process}'s message to {} was forged: {}.",
+                    "{process}'s message to {} was replaced with a forgery ({}).",
                     sent.id.to,
                     name_with_verdict(algorithm.as_ref(), sent.kind, sent.sign)
                 ));

@@ -197,7 +197,7 @@ fn diagnose(goal: &ProblemTask, moves: &[Decision]) -> Option<Diagnosis> {
             "still-holds",
             "runs in which the property still holds",
             &format!("The changed rule made a difference at step {step}, but “{label}” still holds."),
-            "Try to make its effect spread to another process.",
+            "Look for moves that make that difference affect another process.",
         ),
     })
 }

@@ -95,8 +95,8 @@ pub fn problem(sketch: Sketch, clock: Clock) -> Problem {
     }
 }
 
-const LAMPORT_TOLD: &str = "Timestamps never decrease along a path of lanes and arrows, but a lower timestamp doesn't \
-                            prove that there is such a path.";
+const LAMPORT_TOLD: &str = "Timestamps never decrease along a causal path, but a lower timestamp doesn't \
+                            prove that one event happened before another.";
 const VECTOR_TOLD: &str = "Each entry in an event's vector records how much of one process's history is known at \
      that event, either directly or through other processes.";
 
@@ -178,7 +178,7 @@ fn steps(sketch: &Sketch, clock: Clock, stamps: &[StampEntries], slip: Option<Sl
         if let Some(message) = &tick.message {
             let merge = match slip {
                 Some(Slip::IgnoresMessage) => "ignoring it leaves the clock at",
-                Some(Slip::Overwrites | Slip::OverwritesAll) => "copying from it gives",
+                Some(Slip::Overwrites | Slip::OverwritesAll) => "copying from that timestamp gives",
                 _ if clock.is_fidge() => "after the sender's entry is incremented, the maximum is",
                 _ => "the maximum is",
             };

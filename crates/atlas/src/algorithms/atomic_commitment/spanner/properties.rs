@@ -40,8 +40,8 @@ pub fn all() -> &'static [Property<Spanner>] {
         &[
             Property::always(
                 "external consistency",
-                "A write gets a higher timestamp than every transaction that ended before it began, and a read never \
-                 gets a lower timestamp than a write that ended before the read began.",
+                "A write gets a higher timestamp than every transaction that ended before the write began. A read \
+                 never gets a lower timestamp than a write that ended before the read began.",
                 external_consistency,
             )
             .with_label("timestamps follow real-time order")

@@ -28,7 +28,7 @@ pub fn all() -> &'static [Property<ThreePhaseCommit>] {
         &[
             Property::always(
                 "agreement",
-                "All processes that decide reach the same decision, including those that crash afterward.",
+                "All processes that decide reach the same decision, even if they crash afterward.",
                 agreement,
             )
             .with_label("all processes reach the same decision")

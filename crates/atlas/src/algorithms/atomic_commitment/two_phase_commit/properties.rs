@@ -66,8 +66,8 @@ pub fn all() -> &'static [Property<TwoPhaseCommit>] {
         &[
             Property::always(
                 "agreement",
-                "AC1: all processes that decide on a transaction reach the same decision, including those \
-                 that crash afterward.",
+                "AC1: all processes that decide on a transaction reach the same decision, even if they \
+                 crash afterward.",
                 agreement,
             )
             .with_label("all processes reach the same decision")

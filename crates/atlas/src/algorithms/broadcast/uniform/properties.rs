@@ -77,7 +77,7 @@ fn delivery_progress(
         {
             let reason = format!("{id} has not delivered {}", broadcast_name(key));
             return if too_many_crashed(view) {
-                LivenessProgress::Blocked(format!("{reason} because a majority has crashed"))
+                LivenessProgress::Blocked(format!("{reason} because at least half of the processes have crashed"))
             } else {
                 LivenessProgress::NotYet(reason)
             };

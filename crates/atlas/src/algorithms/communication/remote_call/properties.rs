@@ -41,7 +41,7 @@ pub fn all() -> &'static [Property<RemoteCall>] {
                 .with_label("no call is executed twice"),
             Property::always(
                 "the answer is to this call",
-                "When a client receives a result, the server has executed that same call.",
+                "A client only gets a result for a call that the server has executed.",
                 the_answer_is_to_this_call,
             )
             .with_label("each result matches its call"),

@@ -78,7 +78,7 @@ fn everybody_decides(view: &Global<'_>) -> LivenessProgress {
     let (live_count, quorum_size) = (view.live().count(), usize::from(view.count()) - view.options().failures);
     if live_count < quorum_size {
         return LivenessProgress::Blocked(format!(
-            "each phase needs {quorum_size} live processes but has only {live_count}"
+            "each phase needs {quorum_size} live processes, but the system has only {live_count}"
         ));
     }
     if view.options().no_coin {

@@ -80,8 +80,10 @@ impl Ghost {
             self.agreement_violation = violation(other, sentence);
         }
         if ![Command::NoOp, self.history_mut(instance).proposed].contains(&proposal.command) {
-            self.validity_violation =
-                violation(process, format!("{} was not proposed as {instance}", proposal.command));
+            let command = proposal.command;
+            let sentence = format!("{command} was not proposed as {instance}");
+            let shown = Unhashed(Some(format!("{command} was committed in {instance} but was never proposed there")));
+            self.validity_violation = Some(ObservedViolation { process, other: process, sentence, shown });
         }
         let unordered = self.committed_conflicts(first_proposal.command).find(|(rival, rival_proposal)| {
             *rival != instance && !first_proposal.deps.contains(rival) && !rival_proposal.deps.contains(&instance)

@@ -168,7 +168,7 @@ pub(super) fn all() -> &'static [Property<Raft>] {
                 "Once an entry is committed, it appears in the log of every leader of a later term.",
                 leader_completeness,
             )
-            .with_label("leaders have all committed entries"),
+            .with_label("leaders have every committed entry"),
             safety_property(
                 "state machine safety",
                 "No two servers apply different entries at the same index.",
@@ -323,7 +323,7 @@ fn leader_exists(view: &GlobalState<'_, Raft>) -> LivenessProgress {
         return LivenessProgress::Reached;
     }
     LivenessProgress::NotYet(match newest_leader(view) {
-        Some((id, _)) => format!("{id} is the latest leader, but it isn’t followed by a majority of the servers"),
+        Some((id, _)) => format!("{id} is the latest leader, but fewer than a majority of the servers follow it"),
         None => "the latest term has no leader, so writes must wait for an election".to_owned(),
     })
 }

@@ -60,7 +60,7 @@ fn non_triviality(view: &Global<'_>) -> Option<Violation> {
     (*view.ghost() && all_arrived).then(|| Violation {
         process: Some(id),
         variable: "decision",
-        sentence: format!("{id} decided not to attack even though an attack was proposed and every message arrived"),
+        sentence: format!("{id} decided not to attack even though an attack was proposed and no message was lost"),
     })
 }
 

@@ -131,7 +131,7 @@ fn everyone_knows(view: &Global<'_>) -> LivenessProgress {
     let percent = 100 * susceptible / live_count;
     if view.live().any(|(_, process)| !process.fixed_partners.is_empty()) {
         return LivenessProgress::NotYet(format!(
-            "{state} ({percent}%) and never will, because the peers never change"
+            "{state} and never will because the peers never change (a residue of {percent}%)"
         ));
     }
     if view
@@ -139,7 +139,9 @@ fn everyone_knows(view: &Global<'_>) -> LivenessProgress {
         .fewest_unnecessary_contacts
         .is_some_and(|contacts| contacts < fewest_unnecessary_contacts(view.options()))
     {
-        return LivenessProgress::NotYet(format!("{state} ({percent}%) because the others lost interest too early"));
+        return LivenessProgress::NotYet(format!(
+            "{state} because the others lost interest too early, leaving a residue of {percent}%"
+        ));
     }
     let activity = if view.options().pushes { "spreading it" } else { "asking for it" };
     LivenessProgress::Blocked(format!("{state}, and no process is {activity} anymore, leaving a residue of {percent}%"))

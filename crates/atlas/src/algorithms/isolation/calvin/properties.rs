@@ -75,7 +75,7 @@ fn serializable(view: &Global<'_>) -> Option<Violation> {
     let (index, (ran, balance)) =
         node.finished.iter().enumerate().find(|&(index, entry)| serial.get(index) != Some(entry))?;
     let sentence = match serial.get(index) {
-        None => format!("{id} ran {ran} after reaching the end of the log"),
+        None => format!("{id} ran {ran} even though the log had no transactions left for it"),
         Some((due, expected)) if due == ran => format!(
             "{id} has a balance of {balance} after running {ran}, but following the \
             log would give {expected}"

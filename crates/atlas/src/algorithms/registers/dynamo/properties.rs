@@ -125,8 +125,8 @@ pub fn all() -> &'static [Property<Dynamo>] {
             .with_label("no successful write is lost"),
             Property::always(
                 "fresh reads",
-                "If R + W > N and quorums aren't sloppy, a read returns every write that completed before the read \
-                 began, or a version that replaces that write.",
+                "If R + W > N and quorums aren't sloppy, a read reflects every write that completed before the read \
+                 began, by returning that version or one that supersedes it.",
                 fresh_reads,
             )
             .with_label("reads see all completed writes"),

@@ -91,7 +91,7 @@ fn violation_of(view: &Global<'_>, guarantee: Guarantee) -> Option<Violation> {
             format!("{server} applied {client}’s write before applying a write that {client} had read")
         }
         Guarantee::MonotonicWrites => {
-            format!("{server} applied {client}’s write before applying {client}’s earlier write")
+            format!("{server} applied {client}’s write before an earlier write from {client}")
         }
     };
     Some(Violation { process: Some(server), variable: "writes", sentence })
