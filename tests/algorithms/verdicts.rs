@@ -110,7 +110,7 @@ fn percolator_judges_what_a_transfer_reads() {
     for amount in [1, 5] {
         let script = format!("0ms transfer amount=7 at D; 115ms crash D; 125ms transfer amount={amount} at E");
         let world = play("percolator", plan("percolator").variant("skip-primary"), &script, 5_000);
-        assert!(violation(&world, "all or nothing").starts_with("E reads 3 and 2"));
+        assert!(violation(&world, "all or nothing").starts_with("E reads balances of 3 and 2"));
     }
 }
 
@@ -140,7 +140,7 @@ fn paxos_counts_votes_by_ballot_and_value() {
 fn dynamo_tells_two_writes_with_the_same_dot_apart() {
     let script = "0ms write value=7 at A; 50ms crash A; 60ms new-disk A; 70ms write value=8 at A; 150ms read at B";
     let world = play("dynamo-quorum", plan("dynamo-quorum").processes(3), script, 5_000);
-    assert!(violation(&world, "fresh reads").starts_with("B’s read didn’t return 7"));
+    assert!(violation(&world, "fresh reads").starts_with("B’s read missed the write of 7"));
     let converge = status(&world, "replicas converge");
     assert!(matches!(&converge, PropertyStatus::Blocked(why) if why.contains("two different writes")), "{converge:?}");
 }

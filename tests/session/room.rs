@@ -199,3 +199,12 @@ fn a_step_after_a_violation_recalls_it() {
     assert!(after.contains("for a lost one (with a rule disabled)"), "{after}");
     assert!(!before.contains("violated"), "{before}");
 }
+
+#[test]
+fn after_two_violations_a_step_recalls_the_later_one() {
+    let mut session = crate::support::sessions::open("maekawa", "lock-for-all");
+    session.update(QuestionMessage::SetDensity(Density::Simple));
+    session.update(PlaybackMessage::Seek(11));
+    let text = texts(&session.calm_figure(&ExportOptions::default()));
+    assert!(text.contains("violated “mutual exclusion.”"), "{text}");
+}

@@ -158,10 +158,12 @@ fn annotation_at(shown: &Shown, event: u32) -> Option<String> {
 /// The steps after a violation are narrated as usual, although the algorithm's guarantees no longer hold.
 fn earlier_violation(shown: &Shown, event: u32) -> Option<String> {
     let recording = shown.recording();
-    let first = recording.head().violations().first();
-    let first = first.filter(|first| first.event < event && !is_violated_at(shown, event))?;
-    let world = recording.world_at(first.event);
-    let property = property_label(&world, first.property, recording.row(first.event)?.at_process());
+    let earlier = recording.head().violations().iter().filter(|violation| violation.event < event);
+    // If one step violates several properties, its verdict names the first.
+    let latest = earlier.min_by_key(|violation| std::cmp::Reverse(violation.event));
+    let latest = latest.filter(|_| !is_violated_at(shown, event))?;
+    let world = recording.world_at(latest.event);
+    let property = property_label(&world, latest.property, recording.row(latest.event)?.at_process());
     Some(format!("An earlier step violated “{property}.”"))
 }
 

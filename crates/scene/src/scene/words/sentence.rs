@@ -305,7 +305,8 @@ fn describe_fault(algorithm: &dyn DynAlgorithm, fault: &Fault) -> String {
         Fault::SlewClock { process, ppm } => format!("{process}'s clock runs {}", clock_rate_text(*ppm)),
         Fault::Omit { process, send: 0, receive: 0 } => format!("{process} stops omitting messages"),
         Fault::Omit { process, send, receive } => {
-            let share = |what: &str, of: &u16| format!("{what} {} of its messages", percent(*of));
+            let amount = |of: u16| if of == 1000 { "any".to_owned() } else { percent(of) };
+            let share = |what: &str, of: &u16| format!("{what} {} of its messages", amount(*of));
             let both = [("send", send), ("receive", receive)].into_iter().filter(|(_, of)| **of > 0);
             let both: Vec<String> = both.map(|(what, of)| share(what, of)).collect();
             format!("{process} fails to {}", both.join(" and to "))

@@ -94,7 +94,7 @@ fn received(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
         .caption("prepared"),
         Message::Wait => Narration::new(
             format!("{me} receives a WAIT message from {from} and replies with an ACK."),
-            format!("{me} accepts {from} as the new coordinator and moves to the wait state to match {from}."),
+            format!("{me} accepts {from} as the new coordinator and confirms that it’s also in the wait state."),
         ),
         Message::Commit | Message::Abort => Narration::new(
             format!("{me} receives {name} from {from} and {verb}s."),

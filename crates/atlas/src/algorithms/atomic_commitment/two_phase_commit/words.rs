@@ -199,8 +199,7 @@ fn decision_received(step: &Step<'_>, from: ProcessId, outcome: Outcome, own: Ph
     }
     if !step.ran_line(label::DECISION) {
         return Narration::routine(format!(
-            "{me} already knows the outcome, so it just answers {from}’s DECISION \
-                                           with an ACK."
+            "{me} receives {from}’s DECISION but already knows the outcome, so it just sends {COORDINATOR} an ACK."
         ));
     }
     let reason = match from {

@@ -156,13 +156,13 @@ fn ignored(step: &Step<'_>, reason: &str) -> Option<String> {
     })
 }
 
-/// The processes that sent this value, as in “A and B, as well as itself”.
+/// The processes that sent this value, to follow “from”, as in “itself and from A and B”.
 fn senders_text(me: ProcessId, by_sender: &Map<ProcessId, Content>, m: Content) -> String {
     let others = by_sender.iter().filter(|(sender, value)| **sender != me && **value == m);
     let others = names(others.map(|(sender, _)| *sender));
     match by_sender.get(&me) == Some(&m) {
         true if others.is_empty() => "itself".to_owned(),
-        true => format!("{others}, as well as itself"),
+        true => format!("itself and from {others}"),
         false => others,
     }
 }

@@ -116,8 +116,8 @@ fn ordered(step: &Step<'_>, name: &str, key: BroadcastId, number: u32) -> Option
         [] => {
             let reason = if number < next {
                 format!(
-                    "{me} has already delivered a message with sequence number {number}, so the new message will \
-                     never be delivered."
+                    "{me} has already delivered a message with sequence number {number}, so it will never \
+                     deliver this one."
                 )
             } else {
                 format!(

@@ -139,7 +139,7 @@ fn recovery(me: ProcessId, after: &RemoteCall) -> Narration {
     let reason = if answered.is_empty() && *total > 0 {
         "Its saved replies were only in memory, so it can no longer recognize a retry of an earlier call."
     } else {
-        "The saved replies are on disk too, so it can still recognize a retry of an earlier call."
+        "Its saved replies are on disk too, so it can still recognize a retry of an earlier call."
     };
     Narration::new(format!("{me} recovers and reads the total, {}, from disk.", coins(*total)), reason)
 }

@@ -151,7 +151,7 @@ fn round_ended(step: &Step<'_>, before: &BenOr, from: ProcessId, message: &Messa
             _ => seen,
         };
         Narration::new(
-            format!("{me} has only {seen} for the value {value}, so it adopts {value} but doesn’t decide yet."),
+            format!("{me} sees the value {value} only in {seen}, so it adopts {value} but doesn’t decide yet."),
             format!(
                 "To decide, a process needs more than f matching proposals. Another process may already have decided \
                  {value}, so {me} must carry that value into the next round."

@@ -74,8 +74,7 @@ pub const CARD: Card = Card {
             label::PROMISE,
             "upon PREPARE with b ≥ promised:  promised := b; send PREPARE-OK(last vote, that vote’s ballot)",
         ),
-        line("", "when a majority has promised:"),
-        line(label::FOUND_COMMITTED, "    if one of them has committed i:  send that COMMIT to all"),
+        line(label::FOUND_COMMITTED, "when a majority has promised:  if one has committed i:  send that COMMIT to all"),
         line(
             label::FOUND_ACCEPTED,
             "    else if some have accepted:  send ACCEPT for the vote with the highest ballot",

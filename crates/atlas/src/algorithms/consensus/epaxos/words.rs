@@ -35,9 +35,9 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                          any dependencies."
                     ),
                     false => format!(
-                        "{me} is the command leader. It knows that this write conflicts with {}, so it lists each \
-                         conflicting command as a dependency.",
-                        dependencies_text(proposal)
+                        "{me} is the command leader. It checks for conflicting commands and proposes this write \
+                         with {}.",
+                        dependencies(proposal)
                     ),
                 },
             );
@@ -160,8 +160,8 @@ fn received(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narra
         ),
         _ if step.ran_line(label::SLOW_PATH) => sends_accept("takes the slow path", match vote?.ballot.round {
             0 => format!(
-                "The replies don’t all match the proposal, so {me} takes the slow path. It merges the replies and \
-                 asks a majority to accept {instance} with {deps}."
+                "The replies don’t all match the proposal, so {me} merges them and asks a majority to \
+                 accept {instance} with {deps}."
             ),
             _ => format!("Recovery always takes the slow path, so a majority has to accept {instance} with {deps}."),
         })
@@ -212,7 +212,7 @@ fn commits(step: &Step<'_>, from: ProcessId, message: &Message) -> Narration {
         ),
         Message::AcceptOk { .. } => (
             format!("{me} receives ACCEPT-OK from {from} and commits instance {instance} on the slow path."),
-            "The dependencies have been accepted by a majority. ".to_owned(),
+            "The proposal has been accepted by a majority. ".to_owned(),
         ),
         _ => (
             format!(

@@ -40,7 +40,7 @@ pub fn narrate(step: &StepView<'_, FloodSet>) -> Option<Narration> {
                     match round {
                         1 => format!("Each process keeps every value that it sees, so {me}’s set is now {known}."),
                         _ => format!(
-                            "{me} missed this information in earlier rounds, but {from} has passed it on. {me}’s \
+                            "{me} didn’t have this information before, but {from} has passed it on. {me}’s \
                              set is now {known}."
                         ),
                     },

@@ -262,7 +262,7 @@ fn proposal(step: &Step<'_>, before: &HotStuff, from: ProcessId, block: &Block) 
                 Some((leader, _)) if leader == from =>
                     format!(" and sends its vote to {from}, which is also that view’s leader"),
                 Some((leader, _)) => format!(" and sends its vote to that view’s leader, {leader}"),
-                None => ", whose leader collects the votes".to_owned(),
+                None => ", where it collects the votes as leader".to_owned(),
             }
         ),
     };

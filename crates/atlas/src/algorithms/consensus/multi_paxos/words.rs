@@ -173,7 +173,7 @@ fn received(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narra
         Message::Accept { place, command, committed, .. } => Narration::new(
             format!(
                 "{me} receives an ACCEPT message from {from} and accepts {} for slot {place}.",
-                entry_phrase(command)
+                entry_phrase(command).replace(&format!("{me}’s"), "its own")
             ),
             match before.stable.log.get(&place).filter(|old| old.command != command) {
                 Some(old) => format!(
@@ -304,7 +304,7 @@ fn ignored(step: &Step<'_>) -> Option<Narration> {
              this reply."
         ),
         reason::BALLOT_ALREADY_SEEN => {
-            format!("The NACK rejects a message that {me} sent in a ballot that it has since abandoned.")
+            format!("The NACK reports a ballot, but {me} has already promised that one or a higher one.")
         }
         reason::COMMAND_HAS_SLOT => {
             "This request is a duplicate, and each command should be executed only once.".to_owned()

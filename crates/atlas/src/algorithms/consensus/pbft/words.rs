@@ -149,16 +149,16 @@ fn view_change(step: &Step<'_>, after: &Replica) -> Option<Narration> {
         _ if step.ran_line(label::ENTER) => Narration::new(
             format!("{me} verifies {from}’s NEW-VIEW message and enters view {view}."),
             format!(
-                "The list of requests is consistent with the attached VIEW-CHANGE messages. {me} sends PREPARE for \
-                 each request on that list."
+                "NEW-VIEW agrees with the attached VIEW-CHANGE messages. If it carries over any requests, {me} sends \
+                 PREPARE for them."
             ),
         ).caption(format!("enters view {view}")),
         StepCause::Message { message: Message::ViewChange(change), .. } if step.ran_line(label::COUNT_CHANGES) => {
             Narration::new(
                 format!("{me} receives {from}’s VIEW-CHANGE message for view {}.", change.view),
                 format!(
-                    "{me} now has {} of these messages. Each replica joins the view change once it has f + 1 of \
-                     them, and the next primary starts the view once it has 2f + 1.",
+                    "Each replica joins the view change once it has f + 1 of these messages, and the next primary \
+                     starts the view once it has 2f + 1. {me} has {} so far.",
                     after.view_changes.get(&change.view)?.len()
                 ),
             )
@@ -217,7 +217,7 @@ fn normal(step: &Step<'_>, before: &Replica, after: &Replica) -> Option<Narratio
             format!("{from}’s MISSING message asks which requests the other replicas have executed in the meantime."),
         ),
         Message::Missing { .. } => Narration::routine(format!(
-            "{from}’s MISSING message asks for newer requests, but {me} hasn’t executed any."
+            "{me} receives {from}’s MISSING message but hasn’t executed any requests that {from} missed."
         )),
         Message::Executed { .. } if after.last_executed() > before.last_executed() => Narration::new(
             // Reports that arrived earlier may confirm a request other than the one in this message.

@@ -277,8 +277,9 @@ fn state_machine_safety(view: &GlobalState<'_, Raft>) -> Option<Violation> {
 
 fn reads_are_current(view: &GlobalState<'_, Raft>) -> Option<Violation> {
     let (id, index, min_index) = view.ghost().reads.stale?;
-    let sentence =
-        format!("{id} served a stale read as of entry {index}, even though entry {min_index} had already been applied");
+    let sentence = format!(
+        "{id} answered a read using its log up to entry {index}, but entry {min_index} had already been applied"
+    );
     Some(violation(id, "lastApplied", sentence))
 }
 

@@ -53,7 +53,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         .key("Last message")
         .caption("last message"),
         (StepCause::Timer { .. }, _, Some(copy)) => Narration::new(
-            format!("{me} hasn’t received a reply, so it retransmits {copy}."),
+            format!("{me} can’t tell whether {copy} arrived, so it retransmits the message."),
             "Each copy makes delivery more likely, but no finite number of copies can guarantee it.",
         ),
         (StepCause::Timer { .. }, ..) => decision(step, other)?,

@@ -217,14 +217,14 @@ fn synchronization(step: &Step<'_>, from: ProcessId, message: &Message) -> Optio
             match before.stable.history.iter().find(|old| !history.contains(old)) {
                 Some(lost) => narration(format!(
                     "{me} discards {} (zxid {}) because it isn’t in the leader’s history.",
-                    command_text(&lost.command),
+                    own_text(me, lost),
                     lost.zxid()
                 ))
                 .key("History replaced")
                 .caption("discards"),
                 None => narration(
-                    "Replying with ACK-LD is safe only if the follower has written both the new currentEpoch and the \
-                     leader’s history to disk."
+                    "The follower must write both the new currentEpoch and the leader’s history to disk before it \
+                     replies with ACK-LD."
                         .to_owned(),
                 ),
             }
@@ -275,6 +275,11 @@ fn established(step: &Step<'_>, from: ProcessId) -> Narration {
     .caption("established")
 }
 
+/// A transaction in a sentence whose subject is `me`, as "its own write of 5" if the command is its own.
+fn own_text(me: ProcessId, transaction: &Transaction) -> String {
+    command_text(&transaction.command).replace(&format!("{me}’s"), "its own")
+}
+
 fn proposes(step: &Step<'_>) -> Option<Narration> {
     let transaction = step.after.stable.history.last()?;
     Some(Narration::new(
@@ -282,7 +287,7 @@ fn proposes(step: &Step<'_>) -> Option<Narration> {
             "{} assigns zxid {} to {} and sends PROPOSE.",
             step.me,
             transaction.zxid(),
-            command_text(&transaction.command)
+            own_text(step.me, transaction)
         ),
         "The zxid consists of the leader’s epoch and a counter. Every process delivers transactions in zxid order.",
     ))
@@ -293,7 +298,7 @@ fn broadcast(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narr
     let name = message_name(message);
     let delivered = after.stable.history.get(before.delivered as usize..after.delivered as usize).unwrap_or_default();
     let what = match delivered {
-        [transaction] => command_text(&transaction.command),
+        [transaction] => own_text(me, transaction),
         several => format!("{} transactions", several.len()),
     };
     Some(match (message, delivered.last()) {

@@ -76,8 +76,9 @@ fn compare(step: &Step<'_>, from: ProcessId, nodes: &[(u32, u64)]) -> Narration 
             .key("Hashes match")
             .caption("hashes match")
     } else if step.ran_line(label::DIFFER) {
+        let sent = if differing.len() == 1 { "its entries in a LEAF message" } else { "a LEAF message for each one" };
         Narration::new(
-            format!("{finding}, so {me} sends its entries in a LEAF message."),
+            format!("{finding}, so {me} sends {sent}."),
             "The comparison has reached the leaves. Only the key ranges whose hashes differ need to be transferred.",
         )
     } else {

@@ -106,7 +106,7 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
             narration
         }
         Message::IHave { key, .. } => Narration::new(
-            format!("{me} learns from {from}’s IHAVE that it is missing message {}.", broadcast_name(*key)),
+            format!("{me} receives {from}’s IHAVE but doesn’t have message {} yet.", broadcast_name(*key)),
             match step.before?.missing.contains_key(key) {
                 true => format!("{me} is already waiting for this message. It records {from} as another neighbor that has it."),
                 false => format!("{me} starts a timer instead of requesting the message right away, because the \

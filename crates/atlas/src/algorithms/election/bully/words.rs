@@ -43,7 +43,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         (StepCause::Message { from, message: Message::Election }, _) => {
             let reason = if after.state == State::Normal {
                 format!(
-                    "The reply makes {from} drop out of the election, but {me} doesn’t start its own election, so \
+                    "{me} has the higher ID, so {from} can’t win. But {me} doesn’t start its own election, so \
                      no coordinator is chosen."
                 )
             } else {

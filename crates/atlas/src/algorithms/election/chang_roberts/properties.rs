@@ -96,7 +96,7 @@ fn everyone_knows_the_leader(view: &Global<'_>) -> LivenessProgress {
     }
     let waiting = view.live().find(|(_, process)| process.participant || process.leader != greatest);
     let waiting_id = waiting.map_or(ProcessId(0), |(id, _)| id);
-    LivenessProgress::NotYet(format!("{waiting_id} doesn’t know who the leader is yet"))
+    LivenessProgress::NotYet(format!("{waiting_id} hasn’t learned the correct election result"))
 }
 
 /// Longest time an election takes, in microseconds: N−1 hops to wake the greatest process, N for its identifier, and N

@@ -57,6 +57,8 @@ fn end_of_round(step: &Step<'_>) -> Option<Narration> {
     let (me, before, after) = (step.me, step.before?, step.after);
     let suspects = names(after.suspected.keys().filter(|peer| !before.suspected.contains_key(*peer)));
     let restored = names(before.suspected.keys().filter(|peer| !after.suspected.contains_key(*peer)));
+    let several = before.suspected.keys().filter(|peer| !after.suspected.contains_key(*peer)).count() > 1;
+    let acks = if several { "their ACKs" } else { "an ACK" };
     let period = Time(after.period);
     let adapts = if after.period > before.period {
         format!("To avoid repeating the mistake, {me} increases its timeout to {period}.")
@@ -83,7 +85,7 @@ fn end_of_round(step: &Step<'_>) -> Option<Narration> {
         .key("Suspicion")
         .caption(format!("suspects {suspects}")),
         (true, false) => Narration::new(
-            format!("{me} trusts {restored} again after receiving an ACK."),
+            format!("{me} trusts {restored} again after receiving {acks}."),
             format!("The suspicion was a false positive, so {me} retracts it. {adapts}"),
         )
         .phase(RESTORE)

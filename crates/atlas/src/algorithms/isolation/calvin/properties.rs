@@ -96,7 +96,7 @@ fn every_transaction_ends(view: &Global<'_>) -> LivenessProgress {
             |other: ProcessId| other.0 < node.placement.partition_count || node.placement.shares_replica_with(other);
         match ProcessId::all(view.count()).find(|&other| is_needed(other) && !view.is_up(other)) {
             Some(down) => progress = LivenessProgress::Blocked(format!("{id} is waiting for {down}, which is down")),
-            None => return LivenessProgress::NotYet(format!("{id} has not finished {unfinished}")),
+            None => return LivenessProgress::NotYet(format!("{id} hasn’t finished transaction {unfinished}")),
         }
     }
     progress

@@ -119,7 +119,7 @@ fn progress(step: &Step<'_>, before: &Calvin) -> Option<Narration> {
         }
         (StepCause::Message { message: Message::Reads { transaction, .. }, .. }, _) => Narration::new(
             format!("{cause} for transaction {transaction} and saves it for later."),
-            format!("{transaction} {}. It can’t run here until it holds the lock on {account}.", purpose(*transaction)),
+            format!("{transaction} {}. {me} can’t run it without the lock on {account}.", purpose(*transaction)),
         )
         .caption(format!("{transaction} waits")),
         (_, Some(holder)) if after.lock_queue.len() > before.lock_queue.len() => Narration::new(

@@ -75,11 +75,8 @@ fn inconsistent_transfer(view: &Global<'_>) -> Option<(ProcessId, u32, u32)> {
 fn all_or_nothing(view: &Global<'_>) -> Option<Violation> {
     let ended = view.ghost().inconsistent_read.or(*view.ghost().inconsistent_refusal);
     let (process, primary, secondary) = ended.or_else(|| inconsistent_transfer(view))?;
-    let sentence = format!(
-        "{process} reads balances of {primary} and {secondary}, which don’t add \
-        up to {}",
-        total_balance()
-    );
+    let sentence =
+        format!("{process} reads balances of {primary} and {secondary}, which don’t add up to {}", total_balance());
     Some(Violation { process: Some(process), variable: "read", sentence })
 }
 

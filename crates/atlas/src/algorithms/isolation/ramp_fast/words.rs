@@ -66,7 +66,7 @@ fn partition(step: &Step<'_>, before: &Partition, after: &Partition) -> Option<N
         )
         .caption(format!("commits {visible}")),
         Message::Commit { timestamp } => Narration::new(
-            format!("{me} receives COMMIT for timestamp {timestamp}, but {visible} stays visible."),
+            format!("{me} receives COMMIT for timestamp {timestamp}, but the visible version doesn’t change."),
             format!("The highest committed timestamp wins, and latestCommit is already {}.", after.latest_commit),
         )
         .compares(me, "latestCommit", None),

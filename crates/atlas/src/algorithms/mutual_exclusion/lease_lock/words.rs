@@ -254,7 +254,7 @@ fn ignored(step: &Step<'_>, reason: &str) -> Option<String> {
         reason::ONLY_CLIENTS => format!("{me} ignores the request because only clients update the file."),
         reason::CLIENT_BUSY => format!("{me} ignores the request because it is already updating the file."),
         reason::LEASE_EXPIRED => {
-            format!("{me} ignores {from}’s RELEASE because the lease with that token has already ended.")
+            format!("{me} ignores {from}’s RELEASE because it has no active lease on record for that token.")
         }
         reason::OLD_GRANT => format!("{me} ignores a GRANT because it has already seen that token or a newer one."),
         reason::NOT_ASKING => format!("{me} ignores {from}’s reply because it is no longer waiting for the lock."),

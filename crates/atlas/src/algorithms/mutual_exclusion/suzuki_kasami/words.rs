@@ -8,7 +8,7 @@ use crate::algorithms::words::names;
 
 type Step<'a> = StepView<'a, SuzukiKasami>;
 
-const KEEPS_COPY: &str = "The sender should give up the token, but that rule is disabled, so it keeps a copy.";
+const KEEPS_COPY: &str = "The old holder should give up the token, but that rule is disabled, so it keeps a copy.";
 
 pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     let me = step.me;

@@ -158,7 +158,9 @@ fn rebalance(step: &Step<'_>, newcomer: ProcessId) -> Narration {
             format!("The only keys that move are those whose successor on the ring is now {newcomer} instead of {me}.")
         }
     };
-    Narration::new(format!("{me} receives JOIN and sends {} to {to} in a TRANSFER message.", keys_text(&keys)), reason)
+    let transfers = step.sent().filter(|(_, message)| matches!(message, Message::Transfer(_))).count();
+    let messages = if transfers == 1 { "a TRANSFER message" } else { "TRANSFER messages" };
+    Narration::new(format!("{me} receives JOIN and sends {} to {to} in {messages}.", keys_text(&keys)), reason)
         .phase(TRANSFERRING)
         .caption(if keys.len() == 1 { "moves a key" } else { "moves keys" })
 }

@@ -39,8 +39,8 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         StepCause::Message { from, message: Message::Read { .. } } => Narration::new(
             format!("{me} answers {from}’s READ with its current value, {value}, and the timestamp {ts}."),
             format!(
-                "{from} is looking for the highest timestamp in a quorum. Readers need it to find the newest value, \
-                 and writers can use it to pick a higher timestamp."
+                "{from} sent READ to learn the highest timestamp in a quorum. Readers need it to find the newest \
+                 value, and writers can use it to pick a higher timestamp."
             ),
         ),
         StepCause::Message { from, message: Message::Write { pair, .. } } => {

@@ -190,10 +190,7 @@ fn no_write_is_lost(view: &Global<'_>) -> Option<Violation> {
 fn fresh_reads(view: &Global<'_>) -> Option<Violation> {
     let (client, dot) = view.ghost().stale_read?;
     let value = value_text(view.ghost().written.get(&dot).copied().unwrap_or_default());
-    let sentence = format!(
-        "{client}’s read didn’t return {value} or a newer version, even though that write had \
-                            already completed"
-    );
+    let sentence = format!("{client}’s read missed the write of {value}, which had already completed");
     Some(Violation { process: Some(client), variable: "context", sentence })
 }
 

@@ -225,6 +225,10 @@ fn receive(step: &Step<'_>, from: ProcessId, message: &Message) -> Option<Narrat
                 held => format!("{me} replies to {from}’s READ with a VERSIONS message that contains the value {held}."),
             },
             match step.after.stable.versions().next() {
+                Some(_) if step.after.stable.versions().nth(1).is_some() => format!(
+                    "{me} sends every version that it has on disk. It can’t tell whether another replica has a \
+                     newer one."
+                ),
                 Some(version @ Version { dot, .. }) => format!(
                     "{me} has {} on disk as version {dot} (write number {} at coordinator {}). It can’t tell whether \
                      another replica has a newer version.",
@@ -429,8 +433,8 @@ fn repair(step: &Step<'_>, operation: &Operation) -> Option<Narration> {
             None => format!("{me} sees that its own copy is stale and repairs it."),
         },
         format!(
-            "After it answers the client, the coordinator compares all the replies. It then brings {} up to date, \
-             which is called read repair.",
+            "After it answers the client, the coordinator compares all the replies. Updating the stale data on {} \
+             is called read repair.",
             names(stale)
         ),
     );

@@ -135,7 +135,7 @@ fn request(step: &Step<'_>, command: &Command, before: &Server, after: &Server) 
         .phase(REPLYING)
     } else if step.ran_line(label::REPLY) {
         Narration::new(
-            format!("{me} replies to {client} without waiting for its UPDATE to reach {backups}."),
+            format!("{me} replies to {client} first and only then sends UPDATE to {backups}."),
             "With asynchronous replication, the client doesn’t wait for the backups, but a failover can lose an acknowledged write.",
         )
         .phase(REPLYING)
@@ -241,7 +241,7 @@ fn view_service(step: &Step<'_>, from: ProcessId, before: &ViewService, after: &
         .caption("no new view"),
         None if step.ran_line(label::ACKNOWLEDGED) => Narration::new(
             format!("{me} {cause}, which confirms view {number}."),
-            "The view service now knows that every server in this view has the full state.",
+            "The view service now knows that every server in this view has the primary’s log.",
         )
         .phase(TRANSFERRING),
         _ => Narration::routine(format!("{me} {cause} and leaves the view unchanged.")),

@@ -107,8 +107,8 @@ fn later_marker(step: &Step<'_>, from: ProcessId, snapshot: u32) -> Option<Narra
             Narration::new(
                 format!("{me} receives {from}’s MARKER and stops recording that channel."),
                 format!(
-                    "{me} has already recorded its state, so this marker only ends the recording of the channel from {from}. It \
-                     still needs a marker from {}.",
+                    "{me} has already recorded its state, so this marker only ends the recording of the channel from {from}. \
+                     {me} still needs a marker from {}.",
                     names(&part.open)
                 ),
             )

@@ -78,7 +78,7 @@ fn no_false_alarm(view: &Global<'_>) -> Option<Violation> {
 fn no_probe_repeated(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched()?;
     let (initiator, number) = process.repeated_probe.0?;
-    let sentence = format!("{id} has forwarded {initiator}’s probe {number} twice");
+    let sentence = format!("{id} has forwarded {initiator}’s probe ({initiator}#{number}) twice");
     Some(Violation { process: Some(id), variable: "seen", sentence })
 }
 

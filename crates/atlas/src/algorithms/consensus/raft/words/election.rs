@@ -71,6 +71,10 @@ pub(super) fn narrate(step: &Step<'_>) -> Option<Narration> {
             Narration::routine(format!("{from}’s {name} arrives after {me} has already won the election.")),
             format!("{me} records the vote, but it didn’t need it to become the leader of term {term}."),
         ),
+        Message::PreVoted { .. } if step.ran_line(label::COUNT) => Narration::new(
+            format!("{me} receives {from}’s {name} and now has {} pre-votes.", votes(step)),
+            format!("{me} can’t start a real election until it has a quorum of pre-votes."),
+        ),
         _ if step.ran_line(label::COUNT) => Narration::new(
             format!("{me} receives {from}’s {name} and now has {} votes.", votes(step)),
             match after.members.groups().count() {
@@ -141,6 +145,9 @@ fn timeout(step: &Step<'_>) -> Option<Narration> {
         () if step.ran_line(label::LOYAL) => Narration::routine(format!(
             "{me} times out but doesn’t start an election because a lease may still be active."
         )),
+        () if step.ran_line(label::LEASE_OVER) && !before.withholds_vote() => {
+            Narration::routine(format!("The lease that {me} granted has expired."))
+        }
         () if step.ran_line(label::LEASE_OVER) => {
             Narration::routine(format!("The lease that {me} granted has expired, so {me} is free to vote."))
         }
@@ -152,7 +159,7 @@ fn timeout(step: &Step<'_>) -> Option<Narration> {
         .key(format!("{me} steps down"))
         .caption("steps down"),
         () if step.ran_line(label::CHECK_QUORUM) => Narration::routine(format!(
-            "{me} has heard from a majority since its last check, so it remains the leader."
+            "{me} remains the leader because a majority has replied at least once since its last check."
         )),
         () => return None,
     })

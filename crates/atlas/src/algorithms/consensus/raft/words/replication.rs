@@ -265,7 +265,7 @@ fn matched(step: &Step<'_>, from: ProcessId) -> Narration {
     let entry_term = after.log.term_at(index);
     if entry_term < after.current_term && 2 * count > total {
         return Narration::new(
-            format!("{me} learns from {from}’s reply that a majority has stored {command}, but it can’t commit yet."),
+            format!("{me} counts a majority for {command} after {from}’s reply, but it can’t commit yet."),
             format!(
                 "{me} can’t tell whether an earlier leader committed this entry from term {entry_term}. Leaders \
                  count replicas only for entries from their own term, and older entries are committed indirectly."
