@@ -131,7 +131,7 @@ test("a fault with numbers goes into the fault script, and a crashed process get
   await page.getByRole("dialog", { name: "More faults" }).getByRole("textbox", { name: /^Messages lost/ }).fill("30");
   await press(page, "Tab", "Escape", "f");
   const script = page.getByRole("region", { name: "Scheduled faults" });
-  await script.getByRole("searchbox").fill("30.0");
+  await script.getByRole("searchbox").fill("30%");
   await page.getByRole("button", { name: "Add to the script" }).click();
   assert.match((await script.locator("li p").allInnerTexts()).join("\n"), /A fails to send 30% of its messages/);
   assert.deepEqual(await faults(), []);
