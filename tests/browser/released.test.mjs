@@ -1,4 +1,4 @@
-// What earlier releases left in the browser's storage, in backups, and in links to comparisons still opens whole.
+// What earlier releases left in the browser's storage, in backups, and in links to comparisons, lectures, and the like still opens whole.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -53,6 +53,88 @@ async function showsWorkOfVersion4(page) {
   assert.match(await page.locator(".lecture textarea").first().inputValue(), /^Say: Let them discuss/);
   await press(page, "Escape");
 }
+
+/** Checks the work that both the storage and the backup of version 0.1.4 hold. */
+async function showsWorkOfVersion5(page) {
+  await goTo(page, "Create");
+  const rows = (await page.locator(".work .work-open").allInnerTexts()).map((row) => row.replace(/\s+/g, " ").trim());
+  const expected = [/^Café order/, /^Homework three/, /^Reliable broadcast 2 of 4 stages passed$/, /^Week 6: Spread the news \(homework 949f0e34\) started$/];
+  assert.equal(rows.length, expected.length, String(rows));
+  rows.sort().forEach((row, index) => assert.match(row, expected[index]));
+  assert.equal(await page.locator(".work-warning").count(), 0);
+  await click(page, /^Reliable broadcast/);
+  assert.match(await page.locator("#program").inputValue(), /^# Nobody relays/);
+  assert.equal(await page.locator(".learner-name input").inputValue(), "Student 17");
+  await goTo(page, "Create");
+  await click(page, /^Café order/);
+  assert.match(await page.locator(".draw-text textarea").inputValue(), /Zoë: z1 z2\nBar: b1 b2\nz1 -> b1: order\nb2 -> z2: receipt/);
+
+  await goTo(page, "Teach");
+  await page.getByRole("button", { name: /notes.*: Week 7: Raft/ }).first().click();
+  await showsLectureOfVersion5(page);
+  await press(page, "Escape");
+
+  await goTo(page, "Practice");
+  const progress = [/Lamport timestamps.*Two more to go/, /Vector timestamps.*Watch for: adding 1 on receive/];
+  for (const row of progress) await page.getByRole("listitem").filter({ hasText: row }).waitFor();
+  await page.getByRole("region", { name: "Your next lesson" }).filter({ hasText: /Clocks and happened-before.*2 of \d+ answered, 2 correct/ }).waitFor();
+  await page.evaluate(() => (location.hash = "#practice=vector/1/0"));
+  assert.equal(await page.locator("[name=b2]").inputValue(), "210");
+}
+
+async function showsLectureOfVersion5(page) {
+  const note = await page.locator(".lecture textarea").first().inputValue();
+  assert.equal(note, "Say: Count the votes together. Ask next: What if two time out at once?");
+  assert.equal(await page.locator(".lecture ol > li").count(), 1);
+  assert.equal(await page.locator(".lecture ol > li input").first().inputValue(), "Who wins the election");
+}
+
+test("the work and the progress of version 0.1.4 are all there", async () => {
+  const stored = JSON.parse(released("version-5-storage.json"));
+  const { page, context, faults } = await openWith(stored);
+  await showsWorkOfVersion5(page);
+  assert.deepEqual(await page.evaluate(() => ({ ...localStorage })), stored, "looking at the work doesn't change what is stored");
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a backup of version 0.1.4 opens whole", async () => {
+  const { page, context, faults } = await open(site, { view: null, path: "/?again" });
+  await goTo(page, "Create");
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), click(page, "Import a backup")]);
+  await chooser.setFiles({ name: "backup.json", mimeType: "application/json", buffer: Buffer.from(released("version-5-backup.json")) });
+  await page.getByText("Imported 1 program, 1 drawing, 1 lecture, 2 assignments, and your progress").first().waitFor();
+  await press(page, "Escape");
+  await showsWorkOfVersion5(page);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("the links of version 0.1.4 to a playground, an assignment, and a lecture open whole", async () => {
+  const checks = {
+    async playground(page) {
+      assert.equal(await orrery(page, "event"), 122);
+      const chips = (await page.locator(".fault-chip").allInnerTexts()).join(" ");
+      for (const name of ["Partition", "A–B slow", "Automatic requests"]) assert.ok(chips.includes(name), chips);
+      await page.getByRole("heading", { level: 1, name: /E .*commit.*x=2/ }).waitFor();
+    },
+    async assignment(page) {
+      await page.getByRole("heading", { level: 1, name: "Week 6: Spread the news" }).waitFor();
+      await page.getByText("homework 949f0e34").first().waitFor();
+      assert.equal(await page.getByRole("list", { name: "Stages" }).getByRole("listitem").count(), 4);
+    },
+    async lecture(page) {
+      await page.getByText("Week 7: Raft").first().waitFor();
+      await showsLectureOfVersion5(page);
+    },
+  };
+  for (const [kind, check] of Object.entries(checks)) {
+    const { page, context, faults } = await open(site, { view: null, path: `/${released(`version-5-${kind}-link.txt`).trim()}` });
+    await check(page);
+    assert.deepEqual(await faults(), [], kind);
+    await context.close();
+  }
+});
 
 test("the work and the progress of version 0.1.3 are all there", async () => {
   const stored = JSON.parse(released("version-4-storage.json"));

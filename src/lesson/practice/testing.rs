@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use super::{Conventions, Figure, Problem, ProblemKind, ProblemRef};
+use super::{Conventions, Figure, PRACTICE_LINK_PREFIX, Problem, ProblemKind, ProblemRef};
 use crate::catalog;
 use crate::lesson::Work;
 use crate::model::digest_of;
@@ -98,4 +98,28 @@ pub fn facts(problem: &Problem) -> String {
         facts += &serde_json::to_string(&rules).unwrap();
     }
     facts
+}
+
+#[test]
+fn every_released_problem_asks_its_question_and_accepts_its_answer() {
+    let released = include_str!("../../../tests/data/released/version-5-problems.tsv");
+    for line in released.lines().skip(1) {
+        let columns: Vec<&str> = line.split('\t').collect();
+        let [_, link, question, key] = columns[..] else { panic!("{line}") };
+        let problem = ProblemRef::parse(link.trim_start_matches(PRACTICE_LINK_PREFIX)).expect("a problem").generate();
+        assert_eq!(problem.ask, question, "{link}");
+        let work = match &problem.task {
+            Some(goal) => {
+                // The key is a move in words, which begins with its time and its step.
+                let (moment, _) = key.split_once(',').expect("a move");
+                assert!(problem.steps[0].text.starts_with(moment), "{link}: {}", problem.steps[0].text);
+                Work::Acts(goal.solution.clone())
+            }
+            None => {
+                let answer = |part: &str| part.split_once(": ").expect("a label").1.to_owned();
+                Work::Filled(key.split("; ").map(answer).collect())
+            }
+        };
+        assert!(problem.is_solved_by(&work), "{link}: {key} isn't accepted");
+    }
 }

@@ -10,5 +10,8 @@ mod release_0_1_2;
 #[rustfmt::skip]
 #[allow(clippy::all)]
 mod release_0_1_3;
+#[rustfmt::skip]
+#[allow(clippy::all)]
+mod release_0_1_4;
 
 fn main() {}
