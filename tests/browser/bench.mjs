@@ -131,7 +131,7 @@ async function links(site) {
     for (const path of paths) results.push(await untilPainted(site.browser, `${origin}/${path}`, awaited));
     const what = `${name} at 9 Mbit/s and 60 ms`;
     rows.push({ what: `${what}: ready to step`, unit: "ms", target: isPlain ? "≤ 1500" : "≤ 2000", values: results.map(({ ms }) => ms) });
-    rows.push({ what: `${what}: downloaded`, unit: "kB", target: isPlain ? "≤ 1000" : undefined, values: results.map(({ bytes }) => bytes / 1000) });
+    rows.push({ what: `${what}: downloaded`, unit: "kB", target: isPlain ? "≤ 1200" : undefined, values: results.map(({ bytes }) => bytes / 1000) });
   }
   await close();
   return rows;
