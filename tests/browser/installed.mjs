@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { homedir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { OPENING, launch, open, orrery, ready } from "./harness.mjs";
@@ -38,6 +38,11 @@ test("the installed command serves the page, and the first question can be answe
   await page.getByRole("button", { name: answers.at(-1).text }).click();
   await page.getByText(consequence.split(".")[0]).first().waitFor();
   assert.deepEqual(await faults(), []);
+});
+
+test("the archive has the license notices of the command and of its page", { skip: process.env.ORRERY_WAY !== "archive" }, () => {
+  const notices = readFileSync(join(dirname(program), "licenses.txt"), "utf8");
+  for (const name of ["tiny-skia", "clap", "yew", "xz-decompress"]) assert.match(notices, new RegExp(`^${name} \\d`, "m"));
 });
 
 // Only the archive is meant for a computer without a compiler.

@@ -3,11 +3,13 @@
 import { createHash } from "node:crypto";
 import { readFileSync, readdirSync, statSync } from "node:fs";
 import { join, sep } from "node:path";
+import { fileURLToPath } from "node:url";
 
 export const PAGE = "index.html";
 export const SINGLE_FILE = "orrery.html";
 export const SERVICE_WORKER = "service-worker.js";
 export const IIS_SETTINGS = "web.config";
+export const LICENSES = "licenses.txt";
 export const VERSION_FILE = "version.txt";
 
 /** @typedef {Map<string, Buffer>} Files The contents of files, by their paths in the folder. */
@@ -45,3 +47,12 @@ export const checksum = (/** @type {Buffer | string} */ content) => `sha256-${cr
 
 /** A script from the project's folder `static`. */
 export const staticScript = (/** @type {string} */ name) => readFileSync(new URL(`../../static/${name}`, import.meta.url), "utf8");
+
+/** The path of a file of an npm package that goes into the page. Only the notices of `dependencies` are published with it. */
+export function packageFile(/** @type {string} */ name) {
+  const { dependencies } = JSON.parse(readFileSync(new URL("../../package.json", import.meta.url), "utf8"));
+  if (!Object.keys(dependencies).some((known) => `${name}/`.startsWith(`${known}/`))) {
+    throw new Error(`"${name}" goes into the page, so list its package under "dependencies" in package.json.`);
+  }
+  return fileURLToPath(import.meta.resolve(name));
+}

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress, constants, gzipSync } from "node:zlib";
 import { transformSync } from "esbuild";
-import { PAGE, SINGLE_FILE, checksum, isOnlyForLinks, meta, read, readFolder, staticScript } from "./folder.js";
+import { LICENSES, PAGE, SINGLE_FILE, checksum, isOnlyForLinks, meta, packageFile, read, readFolder, staticScript } from "./folder.js";
 import { withoutXz } from "./xz.js";
 
 /** @typedef {import("./folder.js").Files} Files */
@@ -50,7 +50,10 @@ function innerArchive(/** @type {Files} */ files, /** @type {{ ofGuides: boolean
   return promisify(brotliCompress)(archive(chosen), { params });
 }
 
-const fromPackage = (/** @type {string} */ name) => readFileSync(new URL(import.meta.resolve(name)));
+const fromPackage = (/** @type {string} */ name) => readFileSync(packageFile(name));
+
+/** A comment that anyone can read in a text editor. Nothing in the text can end it. */
+const comment = (/** @type {Buffer} */ text) => `<!--\n${String(text).replace(/(?<=--!?)>|(?<=<)!(?=--)/g, " $&")}\n-->`;
 
 /**
  * Five characters from "(" to "|" stand for four bytes, which is 6% shorter than base64. "~" takes the place of "<", so the text can't
@@ -119,7 +122,7 @@ export async function writeSingleFile(/** @type {string} */ folder, /** @type {{
     OPENS,
     '<script type="application/octet-stream" id="orrery-files">',
   ].join("\n");
-  const after = `</script>\n<script>${script}</script>\n</body>\n</html>\n`;
+  const after = `</script>\n<script>${script}</script>\n${comment(take(LICENSES))}\n</body>\n</html>\n`;
   // With these two, the page can save a copy of itself.
   files.set("single-file/before", Buffer.from(before)).set("single-file/after", Buffer.from(after));
   const [app, guides] = await Promise.all([false, true].map((ofGuides) => innerArchive(files, { ofGuides, isQuick })));

@@ -2,16 +2,15 @@
 
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { buildSync, transformSync } from "esbuild";
 import xz from "xz-decompress";
-import { PAGE, readFolder, staticScript } from "./folder.js";
+import { PAGE, packageFile, readFolder, staticScript } from "./folder.js";
 
 /** `static/xz.js` as one block, together with the list `COMPRESSED`, the function `loadXzLibrary`, and the library's license. */
 export function xzScript(/** @type {import("./folder.js").Files} */ files) {
   // The first word of a file's name tells whether it is compressed.
   const words = new Set([...files.keys()].flatMap((name) => name.match(/(\w+)-[^/]+\.wasm\.xz$/)?.[1] ?? []));
-  const entryPoints = [fileURLToPath(import.meta.resolve("xz-decompress"))];
+  const entryPoints = [packageFile("xz-decompress")];
   const [library] = buildSync({ entryPoints, bundle: true, globalName: "library", write: false }).outputFiles;
   const loader = `const loadXzLibrary = () => {\n${library.text}\nreturn library;\n};`;
   return transformSync(`{\nconst COMPRESSED = ${JSON.stringify([...words])};\n${loader}\n${staticScript("xz.js")}\n}`, { minify: true }).code;

@@ -1,7 +1,9 @@
 //! `cargo xtask build`: the page as it is published, in `dist/`.
 
 use crate::options::Options;
-use crate::{TaskResult, process, root, size, tools, xz};
+use crate::package::at;
+use crate::{TaskResult, notices, process, root, size, tools, xz};
+use std::fs;
 use std::process::Command;
 
 pub fn run(arguments: Vec<String>) -> TaskResult {
@@ -40,9 +42,11 @@ pub fn page() -> TaskResult {
     size::check()
 }
 
-/// Minifies the page, and writes the service worker and the single file. Both of these take whatever is in `dist/`, so a
-/// step that adds files has to run before this one.
+/// Adds the license notices, minifies the page, and writes the service worker and the single file. Both of these take
+/// whatever is in `dist/`, so a step that adds files has to run before this one.
 fn finish(options: &[&str]) -> TaskResult {
+    let licenses = root().join("dist").join(notices::FILE);
+    fs::write(&licenses, notices::of_page()?).map_err(at(&licenses))?;
     let mut node = Command::new("node");
     node.args(["xtask/site/finish.js", "dist"]).args(options).current_dir(root());
     process::run(&mut node, "finishing the page")

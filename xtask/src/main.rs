@@ -12,6 +12,7 @@ mod guides;
 mod lints;
 mod new_algorithm;
 mod nginx;
+mod notices;
 mod options;
 mod overload;
 mod package;

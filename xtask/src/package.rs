@@ -11,7 +11,7 @@ use orrery_site::{NamedFile, SINGLE_FILE};
 
 use crate::options::Options;
 use crate::process::{self, cargo_command};
-use crate::{Failure, TaskResult, build, crates, root, target_folder};
+use crate::{Failure, TaskResult, build, crates, notices, root, target_folder};
 
 /// The files that accompany the executable and each crate.
 pub const LICENSES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
@@ -71,6 +71,8 @@ pub fn archive(page: &[NamedFile], is_debug: bool) -> TaskResult<PathBuf> {
     for file in LICENSES.into_iter().chain(["README.md"]) {
         copy(&root().join(file), &contents.join(file))?;
     }
+    let licenses = contents.join(notices::FILE);
+    fs::write(&licenses, all_notices(page)?).map_err(at(&licenses))?;
     copy(&build_command(page, is_debug)?, &contents.join(&program))?;
 
     let archive = archive_file()?;
@@ -85,6 +87,14 @@ pub fn archive(page: &[NamedFile], is_debug: bool) -> TaskResult<PathBuf> {
         )?;
     }
     Ok(archive)
+}
+
+/// The license notices for the executable, which contains the page.
+fn all_notices(page: &[NamedFile]) -> TaskResult<Vec<u8>> {
+    let of_page = page.iter().find(|(name, _)| name == notices::FILE);
+    let (_, of_page) =
+        of_page.ok_or_else(|| format!("the page has no {}; build it with `cargo xtask build`.", notices::FILE))?;
+    Ok([of_page, "\n".as_bytes(), notices::of_command()?.as_bytes()].concat())
 }
 
 /// Writes the page for a web server as a zip file, and the page that is a single file.
