@@ -7,6 +7,9 @@ pub(in crate::session) mod colours;
 pub(in crate::session) mod difference;
 pub(in crate::session) mod examples;
 pub(in crate::session) mod follow;
+// Only the page has an editor.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(crate) mod indent;
 pub(in crate::session) mod kept;
 pub(crate) mod lines;
 pub(in crate::session) mod saving;

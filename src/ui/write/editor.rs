@@ -1,6 +1,8 @@
 //! Editor of a program: a transparent text area over layers of the same size, which show highlighted lines, values,
 //! syntax colours and wavy underlines.
 
+use std::ops::Range;
+
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
@@ -8,6 +10,7 @@ use web_sys::{Element, HtmlTextAreaElement, KeyboardEvent};
 use yew::prelude::*;
 
 use crate::embedded::embedded_text;
+use crate::session::write::indent::{INDENT, Shift, shift_lines};
 use crate::session::write::view::EditorView;
 use crate::session::{HighlightKind, LineMapping, LineTone, LineView, ProgramErrorView};
 use crate::ui::browser::{browser, sheets};
@@ -23,8 +26,6 @@ pub const EDITOR_ID: &str = "program";
 const SUBMIT_DELAY_MS: u32 = 400;
 /// The same delay while the page is closing, ms. It only runs out if the user stays after all.
 const CLOSING_DELAY_MS: u32 = 10_000;
-/// Spaces of one level.
-const INDENT: &str = "    ";
 
 /// What the user has done in the editor.
 pub enum EditAction {
@@ -164,7 +165,7 @@ impl Component for Editor {
         html! {
             <>
                 <div class="script-room" ref={self.viewport.clone()}>
-                    <div class="script-page">
+                    <div class="script-page" translate="no">
                         <ol>{ for lines }</ol>
                         <textarea id={EDITOR_ID} ref={self.text_area.clone()} aria-label={label} spellcheck="false" autocomplete="off" readonly={ctx.props().is_read_only}
                             autocapitalize="off" wrap="off" value={self.text.clone()} oninput={link.callback(|_: InputEvent| Message::Typed)}
@@ -265,16 +266,8 @@ impl Editor {
                 let extra_indent = if line_prefix.trim_end().ends_with(':') { INDENT } else { "" };
                 replace_selection(&area, &format!("\n{indent}{extra_indent}"));
             }
-            "Tab" if event.shift_key() => {
-                let spaces = line_prefix.chars().take_while(|letter| *letter == ' ').count().min(INDENT.len()) as u32;
-                let spaces = if line_prefix.starts_with('\t') { 1 } else { spaces };
-                let line_start = from - line_prefix.encode_utf16().count() as u32;
-                if spaces > 0 && area.set_selection_range(line_start, line_start + spaces).is_ok() {
-                    replace_selection(&area, "");
-                    let after_dedent = |offset: u32| offset.saturating_sub(spaces).max(line_start);
-                    let _ = area.set_selection_range(after_dedent(from), after_dedent(to));
-                }
-            }
+            "Tab" if event.shift_key() => shift_selection(&area, from..to, Shift::Unindent),
+            "Tab" if from != to => shift_selection(&area, from..to, Shift::Indent),
             "Tab" => replace_selection(&area, INDENT),
             _ => return,
         }
@@ -304,6 +297,17 @@ fn utf16_prefix(text: &str, units: u32) -> &str {
         is_end
     });
     &text[..end.map_or(text.len(), |(end, _)| end)]
+}
+
+/// Indents or unindents the selected lines, and keeps them selected.
+fn shift_selection(area: &HtmlTextAreaElement, selection: Range<u32>, shift: Shift) {
+    let Some(change) = shift_lines(&area.value(), selection, shift) else { return };
+    let direction = area.selection_direction().ok().flatten().unwrap_or_default();
+    if area.set_selection_range(change.range.start, change.range.end).is_ok() {
+        replace_selection(area, &change.text);
+        // If this fails, the caret stays at the end of the last line.
+        let _ = area.set_selection_range_with_direction(change.selection.start, change.selection.end, &direction);
+    }
 }
 
 /// Replaces the selection with `text`, so that the browser can undo it.
