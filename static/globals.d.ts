@@ -53,6 +53,7 @@ declare var orreryFigures: {
   show(figure: Element, index: number): void;
   currentStep(figure: Element): number;
 };
+declare var orreryVerbatim: { mark(page: HTMLElement): void };
 declare var orreryRoute: { setUp(route: Element): void; mark(section: string, isDone: boolean): void };
 declare var orreryGuidePage: { start(): void };
 declare var orreryGuides: {

@@ -63,7 +63,7 @@ globalThis.orreryFigures = (() => {
     else if (action === "start") goTo(figure, 0);
     else if (action) goTo(figure, current + (action === "next" ? 1 : -1));
     else if (step) goTo(figure, stepsOf(figure).indexOf(step));
-    else if (marker) goTo(figure, Number(marker.textContent) - 1);
+    else if (marker) goTo(figure, [...(marker.closest(".picture")?.querySelectorAll(".marker") ?? [])].indexOf(marker));
   }
 
   function pressKey(/** @type {Element} */ figure, /** @type {KeyboardEvent} */ event) {

@@ -43,6 +43,7 @@ globalThis.orreryGuides = (() => {
     const shadow = element.shadowRoot ?? element.attachShadow({ mode: "open" });
     shadow.adoptedStyleSheets = [styles];
     shadow.replaceChildren(page);
+    orreryVerbatim.mark(page);
     orreryFigures.setUp(page);
   }
 

@@ -107,6 +107,7 @@ globalThis.orreryGuidePage = (() => {
   function start() {
     const page = document.querySelector(".guide");
     if (!(page instanceof HTMLElement)) return;
+    orreryVerbatim.mark(page);
     orreryFigures.setUp(page);
     page.querySelectorAll(".route").forEach(orreryRoute.setUp);
     setUpHeader(page);

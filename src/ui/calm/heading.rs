@@ -1,6 +1,6 @@
 //! The heading of the Simple view: the title line, the headline, and the second line.
 
-use std::ops::Range;
+use std::ops::{Range, RangeInclusive};
 use std::rc::Rc;
 
 use orrery_scene::internal::split_names;
@@ -17,6 +17,9 @@ pub const HEADING_ID: &str = "heading";
 
 /// Only this many processes have their names marked in a text.
 const MAX_MARKED_NAMES: u16 = 128;
+
+/// The names that processes have unless a run gives them others. “I” is more often a word.
+const USUAL_NAMES: RangeInclusive<char> = 'A'..='H';
 
 /// The glossary's terms in a text: where each one is, in bytes, and its definition.
 pub type Terms = Vec<(Range<usize>, &'static str)>;
@@ -62,6 +65,15 @@ pub fn with_bold(names: &[String], text: &str) -> Html {
     marked(names, text, &Terms::new())
 }
 
+/// A text that looks the same as ever, but in which a page translator leaves the usual names of processes alone.
+pub fn with_plain_names(text: &str) -> Html {
+    let names: Vec<String> = USUAL_NAMES.map(String::from).collect();
+    let piece = |(piece, is_name): (&str, bool)| {
+        html! { if is_name { <span translate="no">{ piece.to_owned() }</span> } else { { piece.to_owned() } } }
+    };
+    split_names(text, &names).into_iter().map(piece).collect()
+}
+
 pub fn process_names(shown: &Shown) -> Rc<[String]> {
     let processes = ProcessId::all(shown.recording().plan().processes.min(MAX_MARKED_NAMES));
     processes.map(|process| process.to_string()).collect()
@@ -73,7 +85,7 @@ fn marked(names: &[String], text: &str, terms: &Terms) -> Html {
     for (piece, is_name) in split_names(text, names) {
         let end = start + piece.len();
         if is_name {
-            parts.push(html! { <b>{ piece.to_owned() }</b> });
+            parts.push(html! { <b translate="no">{ piece.to_owned() }</b> });
         } else {
             let mut written = start;
             for (term, meaning) in terms.iter().filter(|(term, _)| start <= term.start && term.end <= end) {

@@ -15,7 +15,7 @@ mod vote;
 pub use answers::cut_handle_id;
 pub use fit::{TIMELINE_ID, fit_text};
 pub use foot::playback_button;
-pub use heading::{Terms, heading, heading_under, process_names, with_bold, with_names};
+pub use heading::{Terms, heading, heading_under, process_names, with_bold, with_names, with_plain_names};
 pub use loading::loading_page;
 pub use marks::{POPOVER_ID, VARIABLES_ID};
 pub use sheet::{CalmPicture, NARROW_WINDOW_QUERY};

@@ -12,7 +12,7 @@ use crate::session::watch::chips::axis_name;
 use crate::session::{
     CausalityMessage, CausalityView, CutView, Input, LensMessage, Panel, PanelMessage, Shown, ViewMessage,
 };
-use crate::ui::calm::with_names;
+use crate::ui::calm::{with_names, with_plain_names};
 use crate::ui::widgets::buttons::{on_click_send, segments, text_button};
 use crate::ui::widgets::disclosure::Disclosure;
 use crate::ui::widgets::process_list::{self, ProcessList};
@@ -63,7 +63,7 @@ fn two_events(shown: &Shown, view: &CausalityView, dispatch: &Callback<Input>) -
         <section aria-label="Two events">
             <div class="sub"><h3>{ "Two events" }</h3><span class="label">{ "click any two" }</span></div>
             <ul class="picked">{ picked_event(shown, "e", first) }if let Some(event) = second { { picked_event(shown, "f", event) } }</ul>
-            <p class="verdict-box">{ view.pair.as_ref().map_or(&view.sentence, |pair| &pair.sentence).clone() }{ " " }{ hint }</p>
+            <p class="verdict-box">{ with_plain_names(view.pair.as_ref().map_or(&view.sentence, |pair| &pair.sentence)) }{ " " }{ hint }</p>
             if let Some(pair) = view.pair.as_ref().filter(|pair| !pair.path.is_empty()) {
                 <Disclosure class="tool-fold" summary={html! { "A shortest causal path" }}>{ event_list("The path", &pair.path, dispatch) }</Disclosure>
             }
@@ -94,7 +94,7 @@ fn cut(cut: Option<&CutView>, dispatch: &Callback<Input>) -> Html {
             <label class="switch">{ "Cut" }<input type="checkbox" role="switch" checked={cut.is_some()} onclick={on_click_send(dispatch, toggle)} /></label>
             if let Some(cut) = cut {
                 <p class="hint">{ "Drag the cut's handles to move it." }</p>
-                <p class={classes!("verdict-box", (!cut.consistent).then_some("is-violated"))}>{ cut.sentence.clone() }</p>
+                <p class={classes!("verdict-box", (!cut.consistent).then_some("is-violated"))}>{ with_plain_names(&cut.sentence) }</p>
                 <div class="verbs">
                     if !cut.consistent {
                         { button("Include the send".to_owned(), CausalityMessage::Widen) }
@@ -131,8 +131,8 @@ fn one_process(shown: &Shown, dispatch: &Callback<Input>) -> Html {
             { picker }
             if let Some(sentence) = lens_sentence(shown) {
                 <section aria-label="What the process knows">
-                    <p>{ sentence }</p>
-                    <ul class="plain">for (_, sentence) in last_heard(shown) { <li>{ sentence }</li> }</ul>
+                    <p>{ with_plain_names(&sentence) }</p>
+                    <ul class="plain">for (_, sentence) in last_heard(shown) { <li>{ with_plain_names(&sentence) }</li> }</ul>
                 </section>
             }
         </details>

@@ -14,7 +14,7 @@ use crate::session::{
     CausalityMessage, CheckMessage, ExplanationView, HistoryMessage, Input, Panel, PanelMessage, PlaybackMessage,
     PropertyView, RunMessage, Session, SessionMessage, Shown, StatusTone, SweepMessage, TooLateMessage,
 };
-use crate::ui::calm::with_names;
+use crate::ui::calm::{with_names, with_plain_names};
 use crate::ui::widgets::buttons::{on_click_send, text_button};
 use crate::ui::widgets::disclosure::Disclosure;
 use crate::ui::widgets::icon::{coloured_icon, icon};
@@ -122,7 +122,7 @@ fn explained(shown: &Shown, index: u8, view: &ExplanationView, dispatch: &Callba
 fn causes(shown: &Shown, property: &str, dispatch: &Callback<Input>) -> Html {
     html! {
         for violation in shown.violation_causes().iter().filter(|violation| violation.property == property) {
-            <p>{ violation.sentence.clone() }</p>
+            <p>{ with_plain_names(&violation.sentence) }</p>
             { event_list("How it happened", &violation.events, dispatch) }
         }
     }

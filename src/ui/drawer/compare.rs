@@ -6,6 +6,7 @@ use crate::session::analysis::compare::comparison;
 use crate::session::{BranchView, CompareMessage, CompareView, Input, Shown};
 use crate::trace::MAX_COMPARED_EVENTS;
 use crate::ui::browser::browser;
+use crate::ui::calm::with_plain_names;
 use crate::ui::widgets::buttons::{on_click_send, segments};
 
 pub fn comparison_section(shown: &Shown, forks: &[BranchView], dispatch: &Callback<Input>) -> Html {
@@ -46,12 +47,12 @@ fn findings(view: &CompareView, dispatch: &Callback<Input>) -> Html {
             if view.cut { <p class="hint">{ format!("Only the first {MAX_COMPARED_EVENTS} events after the runs diverge are compared.") }</p> }
             { differences_table(view) }
             <h3>{ "Which processes can tell the two runs apart?" }</h3>
-            <ul class="plain twins">for row in view.knowledge().iter() { <li>{ row.sentence.clone() }</li> }</ul>
+            <ul class="plain twins">for row in view.knowledge().iter() { <li>{ with_plain_names(&row.sentence) }</li> }</ul>
             <button type="button" class="tool-row" aria-expanded={view.explained.is_some().to_string()} onclick={on_click_send(dispatch, CompareMessage::Explain)}>
                 { "Why the runs reach different decisions" }
             </button>
             if let Some(sentences) = &view.explained {
-                <ol class="plain">for sentence in sentences.iter() { <li>{ sentence.clone() }</li> }</ol>
+                <ol class="plain">for sentence in sentences.iter() { <li>{ with_plain_names(sentence) }</li> }</ol>
             }
         </>
     }
@@ -68,7 +69,7 @@ fn differences_table(view: &CompareView) -> Html {
             <thead><tr><th scope="col">{ "variable" }</th><th scope="col">{ "this fork" }</th><th scope="col">{ "the other" }</th></tr></thead>
             <tbody>
                 for row in view.differences.iter() {
-                    <tr><th scope="row"><b>{ row.process.to_string() }</b>{ " " }{ row.variable.clone() }</th><td>{ row.values[0].clone() }</td><td>{ row.values[1].clone() }</td></tr>
+                    <tr translate="no"><th scope="row"><b>{ row.process.to_string() }</b>{ " " }{ row.variable.clone() }</th><td>{ row.values[0].clone() }</td><td>{ row.values[1].clone() }</td></tr>
                 }
             </tbody>
             if view.more > 0 { <tfoot><tr><td colspan="3">{ format!("…and {} more", view.more) }</td></tr></tfoot> }

@@ -21,6 +21,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::events::causality::EventLink;
 use crate::session::view::lens::is_hidden_by_lens;
 use crate::session::{Input, LensMessage, Panel, PlaybackMessage, QuestionMessage, Session, Shown, Tool};
+use crate::ui::calm::with_plain_names;
 use crate::ui::panels::record;
 use crate::ui::widgets::buttons::{button, on_click_send};
 use crate::ui::widgets::cached::cached;
@@ -118,7 +119,7 @@ fn event_list(name: &'static str, events: &[EventLink], dispatch: &Callback<Inpu
             <ol class="events" aria-label={name}>
                 for (event, sentence) in events.iter() {
                     <li><button type="button" onclick={on_click_send(dispatch, PlaybackMessage::Seek(*event))}>
-                        <span class="number">{ *event }</span><span>{ sentence.clone() }</span>
+                        <span class="number">{ *event }</span><span>{ with_plain_names(sentence) }</span>
                     </button></li>
                 }
             </ol>

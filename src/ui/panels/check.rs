@@ -17,7 +17,7 @@ use crate::session::{
     CheckJob, CheckMessage, CheckProgress, Input, MAY_WAIT, PropertyReply, Session, SessionMessage, Shown, budget_words,
 };
 use crate::ui::browser::browser;
-use crate::ui::calm::NARROW_WINDOW_QUERY;
+use crate::ui::calm::{NARROW_WINDOW_QUERY, with_plain_names};
 use crate::ui::widgets::buttons::{on_click_send, text_button};
 use crate::ui::widgets::field_label::FieldLabel;
 use crate::ui::widgets::fields::on_change;
@@ -304,7 +304,7 @@ fn property_result(
                     }
                 </p>
                 <ol class="search-steps">
-                    for sentence in check.told.get(property_index).into_iter().flatten() { <li>{ sentence.clone() }</li> }
+                    for sentence in check.told.get(property_index).into_iter().flatten() { <li>{ with_plain_names(sentence) }</li> }
                 </ol>
             }
         </section>

@@ -8,13 +8,15 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::lesson::problem::ProblemView;
 use crate::session::{Input, LessonMessage, ProblemMessage};
 use crate::ui::browser::browser;
+use crate::ui::calm::with_plain_names;
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::sized_icon;
 
 /// A blank with its label and its mark.
 pub fn field(view: &ProblemView<'_>, index: usize, dispatch: &Callback<Input>) -> Html {
     let field = &view.state.problem.fields[index];
-    let label = html! { <span class="exam-label">{ field.label.clone() }{ mark(view, index) }</span> };
+    let label =
+        html! { <span class="exam-label"><span>{ with_plain_names(&field.label) }</span>{ mark(view, index) }</span> };
     let rows = match &field.entry {
         Entry::Number(_) | Entry::Vector(_) => {
             let unit = if let Entry::Number(unit) = field.entry { unit } else { "" };

@@ -15,7 +15,7 @@ use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::browser::browser;
-use super::calm::HEADING_ID;
+use super::calm::{HEADING_ID, with_plain_names};
 use super::widgets::buttons::{app_link, on_click_send};
 use crate::lesson::practice::{Entry, Figure, Table};
 use crate::paint::colours::Colours;
@@ -83,9 +83,9 @@ fn heading(view: &ProblemView<'_>, beat: &BeatView, dispatch: &Callback<Input>) 
                     if let Some(is_correct) = view.verdict {
                         <span class={classes!("verdict", is_correct.then_some("is-correct"))}>{ if is_correct { "Correct. " } else { "Not quite. " } }</span>
                     }
-                    { view.headline.clone() }
+                    { with_plain_names(&view.headline) }
                 </h1>
-                <p class="second-line">{ view.detail.clone() }</p>
+                <p class="second-line">{ with_plain_names(&view.detail) }</p>
             </div>
         </div>
     }

@@ -7,6 +7,7 @@ use crate::history::counted;
 use crate::lesson::practice::Table;
 use crate::session::lesson::problem::ProblemView;
 use crate::session::{Input, ProblemMessage};
+use crate::ui::calm::with_plain_names;
 use crate::ui::widgets::buttons::on_click_send;
 
 /// The number of colors that `static/practice.css` has for terms.
@@ -16,12 +17,12 @@ pub fn table(table: &Table, focus: &[String]) -> Html {
     html! {
         <table class="exam-table">
             <caption>{ table.caption.clone() }</caption>
-            <thead><tr>for heading in &table.header { <th scope="col">{ heading.clone() }</th> }</tr></thead>
+            <thead><tr>for heading in &table.header { <th scope="col">{ with_plain_names(heading) }</th> }</tr></thead>
             <tbody>
                 for (heading, cells) in table.rows.iter().filter_map(|row| row.split_first()) {
                     <tr class={focus.contains(heading).then_some("is-now")}>
-                        <th scope="row">{ heading.clone() }</th>
-                        for cell in cells { <td>{ cell.clone() }</td> }
+                        <th scope="row">{ with_plain_names(heading) }</th>
+                        for cell in cells { <td>{ with_plain_names(cell) }</td> }
                     </tr>
                 }
             </tbody>
@@ -37,7 +38,7 @@ pub fn logs(view: &ProblemView<'_>, logs: &[Vec<u32>], dispatch: &Callback<Input
         let count = view.state.votes.iter().filter(|vote| vote.0 == candidate).count();
         html! {
             <tr class={view.focus.contains(name).then_some("is-now")}>
-                <th scope="row">{ name.clone() }</th>
+                <th scope="row" translate="no">{ name.clone() }</th>
                 <td><p class="exam-log">
                     for term in log { <span data-term={(term % TERM_COLORS).to_string()}>{ format!("{term} ") }</span> }
                     for _ in log.len()..length { <span></span> }
@@ -45,7 +46,7 @@ pub fn logs(view: &ProblemView<'_>, logs: &[Vec<u32>], dispatch: &Callback<Input
                 <td>{ fields::option(view, 0, name, format!("{name} can win"), dispatch) }</td>
                 <td class="exam-scratch">
                     for (voter, voter_name) in (0..).zip(&servers) {
-                        <button type="button" class="exam-option" aria-label={format!("{voter_name} would vote for {name}")}
+                        <button type="button" class="exam-option" translate="no" aria-label={format!("{voter_name} would vote for {name}")}
                             aria-pressed={view.state.votes.contains(&(candidate, voter)).to_string()}
                             onclick={on_click_send(dispatch, ProblemMessage::Vote(candidate, voter))}>{ voter_name.clone() }</button>
                     }

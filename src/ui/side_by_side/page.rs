@@ -139,7 +139,7 @@ fn run(
     let side = &viewer.comparison.sides[index];
     let (name, names) = (side.name().to_owned(), side.process_names());
     let marked = |text: &str| -> Html {
-        let piece = |(piece, is_name): (&str, bool)| html! { if is_name { <b>{ piece.to_owned() }</b> } else { { piece.to_owned() } } };
+        let piece = |(piece, is_name): (&str, bool)| html! { if is_name { <b translate="no">{ piece.to_owned() }</b> } else { { piece.to_owned() } } };
         split_names(text, &names).into_iter().map(piece).collect()
     };
     let (class, glyph) = match report.status {

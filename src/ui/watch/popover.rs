@@ -17,7 +17,7 @@ use crate::session::{
     Input, MenuChoice, PinMessage, PlaybackMessage, RequestValue, SelectionMessage, Session, SessionMessage,
 };
 use crate::ui::browser::browser;
-use crate::ui::calm::{POPOVER_ID, VARIABLES_ID, with_names};
+use crate::ui::calm::{POPOVER_ID, VARIABLES_ID, with_names, with_plain_names};
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::{icon, sized_icon};
 
@@ -54,7 +54,7 @@ pub fn popover(session: &Session, dispatch: &Callback<Input>) -> Html {
     html! {
         <div id={POPOVER_ID} class={classes!("popover", is_menu.then_some("is-menu"))} role="dialog" tabindex="-1" aria-labelledby="popover-title">
             <div class="popover-head">
-                <h2 id="popover-title">{ view.title.clone() }</h2>
+                <h2 id="popover-title">{ with_plain_names(&view.title) }</h2>
                 <p>{ with_names(session, &view.status) }</p>
                 <button type="button" aria-label="Close" onclick={close}>{ icon(GlyphKind::IconClose) }</button>
             </div>
@@ -106,7 +106,7 @@ fn section(
         let term = explained.filter(|(name, _)| *name == variable).map(|(_, term)| term);
         let cells = html! {
             <tr>
-                <th scope="row">
+                <th scope="row" translate="no">
                     if can_unfold {
                         <button type="button" class="term" aria-expanded={term.is_some().to_string()}
                             onclick={on_click_send(dispatch, SelectionMessage::Term(variable))}>{ entry.name }</button>
@@ -114,7 +114,7 @@ fn section(
                         { entry.name }
                     }
                 </th>
-                <td class="entry-value">
+                <td class="entry-value" translate="no">
                     if let Some(was) = &entry.was {
                         <mark>{ value(entry) }<small>{ format!(" (was {was})") }</small></mark>
                     } else {

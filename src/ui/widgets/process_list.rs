@@ -55,7 +55,7 @@ impl Component for ProcessList {
                 <select {onchange}>
                     <option value="" selected={chosen.is_none()}>{ *none }</option>
                     for process in ProcessId::all(*count) {
-                        <option value={process.0.to_string()} selected={*chosen == Some(process)}>{ process.to_string() }</option>
+                        <option translate="no" value={process.0.to_string()} selected={*chosen == Some(process)}>{ process.to_string() }</option>
                     }
                 </select>
             </label>

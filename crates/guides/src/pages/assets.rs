@@ -22,8 +22,8 @@ const FILES: [(&str, &[&str]); 4] = [
             "guides/catalog.css",
         ],
     ),
-    ("guides.js", &["theme.js", "guides/figure.js", "guides/route.js", "guides/page.js"]),
-    ("in-app.js", &["guides/figure.js", "guides/route.js", "guides/in-app.js"]),
+    ("guides.js", &["theme.js", "guides/verbatim.js", "guides/figure.js", "guides/route.js", "guides/page.js"]),
+    ("in-app.js", &["guides/verbatim.js", "guides/figure.js", "guides/route.js", "guides/in-app.js"]),
     ("icon.svg", &["icon.svg"]),
 ];
 
