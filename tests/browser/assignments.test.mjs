@@ -96,6 +96,65 @@ test("a student finds a bug in its counterexample, replays the fix, and passes",
   await page.getByRole("button", { name: /4 of 4 stages passed/ }).waitFor();
 });
 
+test("an experiment doesn't erase a result, and restoring the best version doesn't erase the experiment", async (t) => {
+  const page = await visit(t, BROADCAST);
+  const experiment = NO_RELAY.replace("indicate deliver(me, x)", "pass");
+  await write(page, NO_RELAY);
+  await check(page);
+  assert.equal(await button(page, "Restore my best version").count(), 0);
+  await write(page, experiment);
+  await button(page, "Check all stages").click();
+  await page.getByText("0 of 4 stages passed.").waitFor();
+  await reload(page);
+  await goTo(page, "Practice");
+  await page.getByText("2 of 4 stages passed by an earlier version").waitFor();
+  await page.goBack();
+  await page.getByText("Your best result is 2 of 4 stages passed.").waitFor();
+  assert.deepEqual(await axe(page), []);
+
+  // This line is typed just before the click, so it hasn't been saved yet.
+  await editor(page).fill(`${experiment}# one more idea`);
+  await button(page, "Restore my best version").press("Enter");
+  assert.match(await notice(page), /saved under Create/);
+  assert.equal(await editor(page).inputValue(), NO_RELAY);
+  assert.ok(await headline(page).evaluate((heading) => heading === document.activeElement));
+  await reload(page);
+  assert.equal(await editor(page).inputValue(), NO_RELAY);
+  await goTo(page, "Create");
+  await page.getByRole("button", { name: /^Reliable broadcast.*started/ }).click();
+  assert.equal(await editor(page).inputValue(), `${experiment}# one more idea`);
+});
+
+test("Tab and Shift+Tab shift the selected lines in every editor, and each can be undone", async (t) => {
+  const page = await visit(t, BROADCAST);
+  const openProgram = async () => {
+    await goTo(page, "Create", "Open the editor");
+    await page.getByRole("button", { name: /^Start with/ }).click();
+  };
+  const openSpecification = async () => {
+    await goTo(page, "Teach");
+    await button(page, "Write your own assignment").click();
+  };
+  for (const openEditor of [painted, openProgram, openSpecification]) {
+    await openEditor(page);
+    await write(page, "# é🙂\n# one\n\n# two\n# three\n");
+    await editor(page).focus();
+    const after = async (...keys) => {
+      await press(page, ...keys);
+      return editor(page).inputValue();
+    };
+    const once = await after("Control+Home", "ArrowDown", "Shift+ArrowDown", "Shift+ArrowDown", "Shift+ArrowDown", "Tab");
+    assert.equal(once, "# é🙂\n    # one\n\n    # two\n# three\n");
+    const twice = await after("Tab");
+    assert.equal(twice, "# é🙂\n        # one\n\n        # two\n# three\n");
+    assert.equal(await after("Shift+Tab"), once);
+    assert.equal(await after("Control+z"), twice);
+    assert.equal(await after("Control+z"), once);
+    assert.equal(await after("Control+a", "Tab"), "    # é🙂\n        # one\n\n        # two\n    # three\n");
+    assert.equal(await after("Shift+Tab", "Shift+Tab", "Shift+Tab"), "# é🙂\n# one\n\n# two\n# three\n");
+  }
+});
+
 test("a cheat is refused at its line, a check can be canceled, and the last keystroke is saved", async (t) => {
   // This worker never answers.
   const prepare = (page) => page.route("**/worker*.js", (route) => route.fulfill({ contentType: "text/javascript", body: "" }));

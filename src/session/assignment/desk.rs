@@ -1,5 +1,6 @@
 //! The open assignment with the user's program, which is saved after every edit.
 
+use std::cmp::Reverse;
 use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
@@ -60,6 +61,10 @@ impl Solution {
         self.program != old.program && (has_passed || is_replacement(&old.program, &self.program, false))
     }
 
+    fn passed(&self) -> u32 {
+        self.score.map_or(0, |(passed, _)| passed)
+    }
+
     pub fn status(&self) -> String {
         self.score.map_or("started".to_owned(), |(passed, count)| format!("{passed} of {count} stages passed"))
     }
@@ -113,12 +118,15 @@ impl Assignments {
                 self.saved.items().get(index).cloned().map(|solution| self.open_solution(solution)).into()
             }
             AssignmentMessage::Adapt => self.adapt(),
+            AssignmentMessage::RestoreBest => self.restore_best(),
             message => {
                 let Some(desk) = &mut self.open else { return Response::default() };
                 let previous = desk.solution.clone();
                 let response = desk.update(message, shown);
                 if desk.solution != previous {
-                    self.saved.save(Some(&previous).filter(|old| !desk.solution.replaces(old)), desk.solution.clone());
+                    let current = desk.solution.clone();
+                    let is_kept = current.replaces(&previous) || self.would_lose_best(&previous, &current);
+                    self.saved.save((!is_kept).then_some(&previous), current);
                 }
                 response
             }
@@ -143,7 +151,7 @@ impl Assignments {
             for (title, source) in own.chain(built_in) {
                 if all.iter().all(|known| known.source != source) {
                     let (address, has_link) = (address_of(&source), assignment_link(&source).is_ok());
-                    let status = self.solution_of(&source).map(Solution::status).unwrap_or_default();
+                    let status = self.solution_of(&source).map(|latest| self.best_status(latest)).unwrap_or_default();
                     all.push(Listed { title: title.to_owned(), source, address, has_link, status });
                 }
             }
@@ -152,8 +160,43 @@ impl Assignments {
     }
 
     fn solution_of(&self, assignment: &AssignmentSource) -> Option<&Solution> {
+        self.versions_of(assignment).next()
+    }
+
+    /// The saved solutions of an assignment, starting with the latest.
+    fn versions_of(&self, assignment: &AssignmentSource) -> impl Iterator<Item = &Solution> + use<'_> {
         let key = assignment.key();
-        self.saved.items().iter().find(|solution| solution.assignment.as_shared().key() == key)
+        self.saved.items().iter().filter(move |solution| solution.assignment.as_shared().key() == key)
+    }
+
+    /// The saved version that has passed the most stages, if it has passed more than this one.
+    pub fn better_than(&self, solution: &Solution) -> Option<&Solution> {
+        let versions = self.versions_of(&solution.assignment.as_shared());
+        versions.filter(|other| other.passed() > solution.passed()).min_by_key(|other| Reverse(other.passed()))
+    }
+
+    /// Whether this edit changes a program that has passed more stages than every other saved version.
+    fn would_lose_best(&self, old: &Solution, new: &Solution) -> bool {
+        if old.passed() == 0 || old.program == new.program {
+            return false;
+        }
+        self.versions_of(&old.assignment.as_shared()).all(|other| other == old || other.passed() < old.passed())
+    }
+
+    fn best_status(&self, latest: &Solution) -> String {
+        match self.better_than(latest) {
+            Some(best) => format!("{} by an earlier version", best.status()),
+            None => latest.status(),
+        }
+    }
+
+    /// Every edit has been saved, so the version that this closes stays among the saved ones.
+    fn restore_best(&mut self) -> Response {
+        let Some(best) = self.open.as_ref().and_then(|desk| self.better_than(&desk.solution)).cloned() else {
+            return Response::refuse("No earlier version of this program has passed more stages.".to_owned());
+        };
+        let notice = "Your best version is back. The version that you were editing is saved under Create.";
+        self.open_and_save(best).and(Response::notify(notice.to_owned()))
     }
 
     fn open_text(&mut self, text: &str) -> Response {
@@ -260,8 +303,10 @@ impl Desk {
                 if let Some(check) = &mut self.check
                     && check.receive(&news.0, &news.1)
                 {
-                    self.solution.score =
-                        (!check.is_interrupted()).then(|| (check.passed() as u32, check.stages.len() as u32));
+                    // A check that the browser ended says nothing new, so an earlier result still counts.
+                    if !check.is_interrupted() {
+                        self.solution.score = Some((check.passed() as u32, check.stages.len() as u32));
+                    }
                     self.show_run();
                 }
             }
@@ -269,6 +314,7 @@ impl Desk {
             AssignmentMessage::Open(_)
             | AssignmentMessage::OpenSaved(_)
             | AssignmentMessage::Adapt
+            | AssignmentMessage::RestoreBest
             | AssignmentMessage::CopyLink(_)
             | AssignmentMessage::GradeFiles(_) => {}
         }

@@ -168,12 +168,13 @@ fn problem_commands() -> [InputCommand; 4] {
     ]
 }
 
-fn assignment_commands() -> [InputCommand; 4] {
+fn assignment_commands() -> [InputCommand; 5] {
     let command = |name, message| InputCommand { name, synonyms: &[], input: Input::Assignment(message) };
     [
         command("Check all stages", AssignmentMessage::Check),
         command("Stop checking the stages", AssignmentMessage::Cancel),
         command("Replay with my changes", AssignmentMessage::Replay),
+        command("Restore my best version", AssignmentMessage::RestoreBest),
         command("Copy the submission link for my solution", AssignmentMessage::CopyLink(LinkFor::Teacher)),
     ]
 }

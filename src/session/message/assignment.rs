@@ -14,6 +14,8 @@ pub enum AssignmentMessage {
     OpenSaved(usize),
     /// Lets a teacher edit a copy of the open assignment.
     Adapt,
+    /// Opens the saved version of the open solution that has passed the most stages.
+    RestoreBest,
     Show(Pane),
     SetProgram(String),
     SetSpecification(String),

@@ -21,6 +21,7 @@ impl Session {
             AssignmentMessage::Check
             | AssignmentMessage::Cancel
             | AssignmentMessage::Replay
+            | AssignmentMessage::RestoreBest
             | AssignmentMessage::CopyLink(_)
                 if self.current_route().page != Page::Assignment =>
             {

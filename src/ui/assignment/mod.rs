@@ -15,7 +15,7 @@ use crate::session::route::{Page, Route};
 use crate::session::{AssignmentMessage, Input, LinkFor, Pane, Session, StoreStatus};
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
-use crate::ui::calm::HEADING_ID;
+use crate::ui::calm::{HEADING_ID, with_plain_names};
 use crate::ui::learn::summary::name_field;
 use crate::ui::widgets::buttons::{on_click_send, on_follow_send};
 use crate::ui::write::{EditAction, Editor, Reference};
@@ -38,7 +38,7 @@ pub fn page(shared: &SharedSession, dispatch: &Callback<Input>) -> Html {
                 { tab("Program", Pane::Program, is_code, dispatch) }
                 if desk.run().is_some() { { tab("Counterexample", Pane::Counterexample, pane == Pane::Counterexample, dispatch) } }
             </div>
-            { task::pane(desk) }
+            { task::pane(desk, session.workspace.assignments.better_than(&desk.solution), dispatch) }
             { code(shared, desk, dispatch) }
             // It comes early so that Tab leads from the editor to the check.
             { footer(session, desk, dispatch) }
@@ -71,9 +71,9 @@ fn heading(desk: &Desk, dispatch: &Callback<Input>) -> Html {
             <div aria-live="polite">
                 <h1 id={HEADING_ID} tabindex="-1">
                     if let Some((lead, is_good)) = verdict.lead { <span class={classes!("verdict", is_good.then_some("is-correct"))}>{ lead }</span>{ " " } }
-                    { verdict.headline }
+                    { with_plain_names(&verdict.headline) }
                 </h1>
-                <p class="second-line">{ verdict.detail }</p>
+                <p class="second-line">{ with_plain_names(&verdict.detail) }</p>
             </div>
         </div>
     }

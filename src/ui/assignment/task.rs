@@ -3,14 +3,29 @@
 use yew::prelude::*;
 
 use crate::assignment::Signature;
-use crate::session::StatusTone;
-use crate::session::assignment::desk::Desk;
+use crate::session::assignment::desk::{Desk, Solution};
 use crate::session::assignment::view::{StageRow, StageStatus};
+use crate::session::{AssignmentMessage, Input, StatusTone};
+use crate::ui::browser::browser;
+use crate::ui::calm::HEADING_ID;
 use crate::ui::drawer::status_icon;
+use crate::ui::widgets::buttons::on_click_send;
 
-pub fn pane(desk: &Desk) -> Html {
+/// `best` is an earlier version of the program that has passed more stages.
+pub fn pane(desk: &Desk, best: Option<&Solution>, dispatch: &Callback<Input>) -> Html {
+    let restore = on_click_send(dispatch, AssignmentMessage::RestoreBest).reform(|event| {
+        // The button is about to go away.
+        browser::focus_in_place(HEADING_ID);
+        event
+    });
     html! {
         <section class="assignment-task" aria-label="Task" tabindex="0">
+            if let Some(best) = best {
+                <div class="best-version">
+                    <p>{ format!("Your best result is {}.", best.status()) }</p>
+                    <button type="button" class="boxed" onclick={restore}>{ "Restore my best version" }</button>
+                </div>
+            }
             if let Some(assignment) = &desk.assignment {
                 // The first check folds the task away, so that the stages are in sight.
                 <details open={desk.check.is_none()}>
