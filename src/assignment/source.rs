@@ -16,7 +16,8 @@ impl AssignmentSource {
     /// The same file gives the same source, however it was saved.
     pub fn of_text(text: &str) -> AssignmentSource {
         let lines = strip_bom(text).trim_end().lines();
-        match BUILT_IN.iter().find(|known| known.source.lines().eq(lines.clone())) {
+        let plain = plain_text(text);
+        match BUILT_IN.iter().find(|known| plain_text(known.source) == plain) {
             Some(known) => AssignmentSource::BuiltIn(known.id.to_owned()),
             None => AssignmentSource::Own(lines.flat_map(|line| [line, "\n"]).collect()),
         }
@@ -25,6 +26,11 @@ impl AssignmentSource {
     /// The source that a student gets from the link to this draft.
     pub fn as_shared(&self) -> AssignmentSource {
         self.text().map_or_else(|| self.clone(), AssignmentSource::of_text)
+    }
+
+    /// The source that is graded and compared. It doesn't have the invisible changes that an editor or an email makes.
+    pub fn plain(&self) -> AssignmentSource {
+        self.text().map_or_else(|| self.clone(), |text| AssignmentSource::of_text(&plain_text(text)))
     }
 
     /// The teacher's file, unless there is no built-in assignment with this id.
@@ -43,11 +49,23 @@ impl AssignmentSource {
         }
     }
 
-    /// The title in the table of grades. Its code changes with the file, so an edited copy can't pass for the original.
-    pub fn label(&self, title: &str) -> String {
+    /// The version code of a teacher's own file. It reveals an accidental change, but it is short enough to be forged,
+    /// so only equal [`AssignmentSource::plain`] sources prove that two files are the same.
+    pub fn code(&self) -> Option<u32> {
         match self {
-            AssignmentSource::BuiltIn(_) => title.to_owned(),
-            AssignmentSource::Own(text) => format!("{title} (homework {:08x})", digest_of(text.as_str()) >> 32),
+            AssignmentSource::BuiltIn(_) => None,
+            AssignmentSource::Own(text) => Some((digest_of(plain_text(text).as_str()) >> 32) as u32),
         }
     }
+
+    /// The title in the table of grades, with the version code.
+    pub fn label(&self, title: &str) -> String {
+        self.code().map_or_else(|| title.to_owned(), |code| format!("{title} (homework {code:08x})"))
+    }
+}
+
+/// A text with ordinary spaces in place of non-breaking ones, and without any at the end of a line.
+fn plain_text(text: &str) -> String {
+    let text = strip_bom(text).replace(['\u{a0}', '\u{202f}'], " ");
+    text.trim_end().lines().flat_map(|line| [line.trim_end(), "\n"]).collect()
 }

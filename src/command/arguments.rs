@@ -106,13 +106,13 @@ pub enum Command {
     Grade(GradeArguments),
     /// Grade the links that students submit for a lesson, and print a table with one row per link.
     Mark {
-        /// A file that contains the submission links, or - for standard input.
-        #[arg(value_name = "file", value_hint = ValueHint::FilePath)]
-        file: String,
+        /// The files, folders, or zip files that contain the submission links, or - for standard input.
+        #[arg(value_name = "file", required = true, value_hint = ValueHint::AnyPath)]
+        files: Vec<String>,
         /// Print one JSON object per link, including the student's answers.
         #[arg(long, overrides_with = "json")]
         json: bool,
-        /// Write to this file in an Excel-compatible format (default: standard output).
+        /// Write the table to this .csv file, or to this .json file with --json (default: standard output).
         #[arg(short = 'o', value_name = "FILE", value_hint = ValueHint::FilePath)]
         out: Option<String>,
     },
@@ -128,7 +128,7 @@ pub enum Command {
 
 impl Command {
     /// Which run it is about, if it is about one.
-    fn plan(&self) -> Option<&PlanArguments> {
+    pub fn plan(&self) -> Option<&PlanArguments> {
         match self {
             Command::Run { run, .. } => Some(&run.plan),
             Command::Render(options) => Some(&options.run.plan),

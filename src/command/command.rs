@@ -56,12 +56,13 @@ fn execute(args: impl Iterator<Item = OsString>, out: &mut impl Write) -> Result
             return Ok(ExitOutcome::Success);
         }
     };
+    super::outputs::check(&command)?;
     match command {
         Command::Version => writeln!(out, "orrery {}", env!("CARGO_PKG_VERSION"))?,
         Command::List { names, json } => list::list(&names, json, out)?,
         Command::Link(options) => link::link(&options, out)?,
         Command::Completion { shell } => completion::completion(shell, out)?,
-        Command::Mark { file, json, out: path } => mark::grade_submissions(&file, json, path.as_deref(), out)?,
+        Command::Mark { files, json, out: path } => mark::grade_submissions(&files, json, path.as_deref(), out)?,
         Command::Render(options) if charts::is_wanted(&options) => charts::render(&options, out)?,
         Command::Render(options) => render::render(&options, out)?,
         Command::Practice(options) => practice::practice(&options, out)?,

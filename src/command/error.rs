@@ -6,6 +6,7 @@ use super::serve::ServeError;
 use crate::check::{NothingPromised, SymmetryError};
 use crate::document::DocumentError;
 use crate::history::HistoryError;
+use crate::lesson::download::TooMuch;
 use crate::lesson::{PackedError, TooManyLinks};
 use crate::model::NotText;
 use crate::sim::PlanError;
@@ -109,7 +110,7 @@ pub enum CommandError {
     NoLinks { path: String },
     #[error("{place}: {error}")]
     Sheet { place: String, error: crate::lesson::sheet::SheetError },
-    #[error("{path}: none of the links in this file can be graded")]
+    #[error("{path}: none of the submission links can be graded")]
     NoReadableLinks { path: String },
     #[error("{path}: {error}")]
     TooManyLinks { path: String, error: TooManyLinks },
@@ -117,10 +118,18 @@ pub enum CommandError {
     UnknownAssignment { name: String, known: String },
     #[error("grade: {0}")]
     AssignmentLink(PackedError),
-    #[error("{path}: no programs found; expected files ending in .orr")]
+    #[error("{path}: no programs found; expected files, folders, or zip files with the students' programs")]
     NoPrograms { path: String },
     #[error("grade: there are more than {limit} programs; split them into smaller batches")]
     TooManyPrograms { limit: usize },
+    #[error(transparent)]
+    TooMuch(#[from] TooMuch),
+    #[error("{option}: {path} is also an input, so it would be overwritten; choose another name")]
+    OverwritesInput { option: &'static str, path: String },
+    #[error("{option}: {path} is the name of a program; put the name of the file to write right after {option}")]
+    OverwritesProgram { option: &'static str, path: String },
+    #[error("-o: {path} isn't a name for the table of grades; choose one that ends in {expected}")]
+    TableExtension { path: String, expected: &'static str },
     #[error("--save and --open only work when you grade a single program without -o")]
     RunOfClass,
     #[error("{path}: no logs found in this folder; expected files ending in .jsonl, .json, .log, .txt, or .fressian")]

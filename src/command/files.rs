@@ -4,6 +4,8 @@ use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
+use crate::lesson::saved_text;
+use crate::model::NotText;
 use crate::recorded::{MAX_RECORD_BYTES, file_text};
 
 use super::error::CommandError;
@@ -49,7 +51,7 @@ pub fn read<'a>(paths: impl Iterator<Item = &'a str>) -> Result<Vec<RecordFile>,
 }
 
 /// Paths of the logs in a folder, sorted by name.
-fn logs_in_folder(path: &str, folder: &Path) -> Result<Vec<String>, CommandError> {
+pub fn logs_in_folder(path: &str, folder: &Path) -> Result<Vec<String>, CommandError> {
     let read_error = |error| CommandError::Read { path: path.to_owned(), error };
     let journal = folder.join(MAELSTROM_JOURNAL);
     let folder = if journal.is_dir() { &journal } else { folder };
@@ -85,6 +87,19 @@ pub fn display_name(path: &str) -> &str {
 
 /// The text of a file or of standard input. More than `limit` bytes are an error.
 pub fn read_text(path: &str, limit: usize) -> Result<String, CommandError> {
+    file_text(read_bytes(path, limit)?).map_err(|error| encoding_error(path, error))
+}
+
+/// Like [`read_text`], for a student's or a teacher's file, which may also be in Windows-1252.
+pub fn read_saved_text(path: &str, limit: usize) -> Result<String, CommandError> {
+    saved_text(&read_bytes(path, limit)?).map_err(|error| encoding_error(path, error))
+}
+
+fn encoding_error(path: &str, error: NotText) -> CommandError {
+    CommandError::Encoding { path: display_name(path).to_owned(), error }
+}
+
+pub fn read_bytes(path: &str, limit: usize) -> Result<Vec<u8>, CommandError> {
     let name = || display_name(path).to_owned();
     let read_error = |error| CommandError::Read { path: name(), error };
     let file: Box<dyn Read> = match path {
@@ -96,5 +111,5 @@ pub fn read_text(path: &str, limit: usize) -> Result<String, CommandError> {
     if bytes.len() > limit {
         return Err(CommandError::FileTooLarge { path: name(), limit });
     }
-    file_text(bytes).map_err(|error| CommandError::Encoding { path: name(), error })
+    Ok(bytes)
 }

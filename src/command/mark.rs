@@ -2,19 +2,20 @@
 
 use std::fs;
 use std::io::Write;
+use std::path::Path;
 
 use serde::Serialize;
 
+use crate::lesson::download::{MAX_TEXT_BYTES, is_zip};
 use crate::lesson::{Grade, Gradebook, GradedBeat, Lessons, ProblemRecord, Row};
 use crate::question::Questions;
 
+use super::download::{OwnFiles, read_download, report_omissions, start_of_file};
 use super::error::CommandError;
-use super::files::{display_name, read_text};
+use super::files::{display_name, read_saved_text};
 use super::grade::grade_programs;
 use super::outcome::print_stderr;
-
-/// Longest text with links, in bytes.
-const MAX_INPUT_BYTES: usize = 32 << 20;
+use super::outputs::check_table;
 
 /// One line of the JSON output. A link that can't be graded has the same fields as the others, so that a script which
 /// reads them keeps working.
@@ -33,6 +34,23 @@ struct JsonRow<'a> {
     problem: Option<&'a str>,
     #[serde(flatten)]
     generated: Option<&'a ProblemRecord>,
+    #[serde(flatten)]
+    origin: Option<JsonOrigin<'a>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    warning: Option<&'a str>,
+}
+
+#[derive(Serialize)]
+struct JsonOrigin<'a> {
+    student: &'a str,
+    file: &'a str,
+    skipped: Vec<JsonSkipped<'a>>,
+}
+
+#[derive(Serialize)]
+struct JsonSkipped<'a> {
+    file: &'a str,
+    reason: String,
 }
 
 #[derive(Serialize)]
@@ -48,23 +66,30 @@ struct JsonBeat<'a> {
 }
 
 pub fn grade_submissions(
-    file: &str,
+    files: &[String],
     json: bool,
     output_file: Option<&str>,
     out: &mut impl Write,
 ) -> Result<(), CommandError> {
-    let path = display_name(file).to_owned();
-    let text = read_text(file, MAX_INPUT_BYTES)?;
-    let mut gradebook =
-        Gradebook::read(&text).map_err(|error| CommandError::TooManyLinks { path: path.clone(), error })?;
+    check_table(output_file, json)?;
+    let path = files.iter().map(|file| display_name(file)).collect::<Vec<_>>().join(", ");
+    let mut gradebook = match files {
+        [file] if !Path::new(file).is_dir() && !is_zip(file, &start_of_file(file)) => {
+            let text = read_saved_text(file, MAX_TEXT_BYTES)?;
+            Gradebook::read(&text).map_err(|error| CommandError::TooManyLinks { path: path.clone(), error })?
+        }
+        _ => read_download(files, None, &OwnFiles { assignment: None, table: output_file })?,
+    };
     if gradebook.rows.is_empty() {
         return Err(CommandError::NoLinks { path });
     }
+    gradebook.compare_assignments(&[]);
     gradebook.grade(&Lessons::shipped(), &Questions::shipped(), |_| false);
     grade_programs(&mut gradebook);
-    for row in &gradebook.rows {
-        if let Some(problem) = row.problem() {
-            print_stderr(&format!("orrery: {path}, line {}: {problem}", row.line));
+    report_omissions(&gradebook);
+    for row in gradebook.rows.iter().filter(|row| row.origin.is_none()) {
+        if let Some(remark) = row.problem().or(row.warning) {
+            print_stderr(&format!("orrery: {path}, line {}: {remark}", row.line));
         }
     }
     if gradebook.rows.iter().all(|row| row.graded().is_none()) {
@@ -107,8 +132,12 @@ fn json_line(row: &Row) -> serde_json::Result<String> {
         tries: first.as_ref().map(|first| first.tries),
     });
     let (right_on_first_try, tries) = graded.and_then(|graded| graded.first_try_totals()).unzip();
+    let origin = row.origin.as_ref().map(|origin| {
+        let skipped = origin.skipped.iter().map(|(file, skip)| JsonSkipped { file, reason: skip.to_string() });
+        JsonOrigin { student: &origin.student, file: &origin.file, skipped: skipped.collect() }
+    });
     let line = serde_json::to_string(&JsonRow {
-        name: graded.map_or("", |graded| &graded.report.name),
+        name: row.name(),
         lesson: graded.map_or("", |graded| &graded.report.lesson),
         right: graded.map_or(0, |graded| graded.report.right),
         beats: beats.collect(),
@@ -117,6 +146,8 @@ fn json_line(row: &Row) -> serde_json::Result<String> {
         line: row.line,
         problem: row.problem(),
         generated: row.problem_record(),
+        origin,
+        warning: row.warning,
     })?;
     Ok(line + "\n")
 }

@@ -2,15 +2,18 @@
 
 use std::fs;
 use std::io::Write;
-use std::path::absolute;
+use std::path::{PathBuf, absolute};
 
 use clap::builder::PossibleValuesParser;
 use clap::{Args, ValueHint};
 
 use super::error::CommandError;
-use super::files::{display_name, read_text};
+use super::files::{display_name, read_saved_text};
+use super::outcome::print_stderr;
+use super::outputs::{Output, is_same_file};
 use super::values::{number_parser, one_of};
 use crate::handout::{Handout, html_file};
+use crate::lesson::class_list::ClassList;
 use crate::lesson::practice::{COUNTING_RULES, Conventions, KINDS, ProblemKind};
 use crate::lesson::sheet::{DEFAULT_TITLE, Sheet};
 use crate::recorded::CountingRule;
@@ -34,15 +37,19 @@ pub struct PracticeArguments {
     /// Set the sheet's heading.
     #[arg(long, value_name = "TEXT", default_value = DEFAULT_TITLE)]
     title: String,
-    /// Make a different version of the sheet for each student ID listed in this file (one ID per line).
+    /// Make a different version of the sheet for each student ID in this file, which has one ID per line or is a CSV
+    /// table with a column such as “Student ID.”
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
     students: Option<String>,
-    /// Write the answer key to this HTML file (default: add it after the sheets, on separate pages).
+    /// Write the answer key to this HTML file (default: add it after the sheets, on separate paper).
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
     solutions: Option<String>,
     /// Write the sheets to this HTML file (default: standard output).
     #[arg(short = 'o', value_name = "FILE", value_hint = ValueHint::FilePath)]
     out: Option<String>,
+    /// Omit the blank pages that make each sheet and the answer key start on new paper in a double-sided printout.
+    #[arg(long)]
+    single_sided: bool,
     /// Choose which events increment the clock: all events (every), all except receives (no-receipts), or only sends
     /// (sendings). With fidge (Fidge's 1988 rule), a receive also increments the sender's entry.
     #[arg(long, value_name = "RULE", value_parser = one_of(COUNTING_RULES), default_value = "every")]
@@ -57,6 +64,13 @@ pub struct PracticeArguments {
     /// List the entries of each vector in reverse order, starting with the last process.
     #[arg(long, help_heading = CONVENTIONS)]
     reversed: bool,
+}
+
+impl PracticeArguments {
+    /// The files that are written, and those that are read.
+    pub fn files(&self) -> (Vec<Output<'_>>, Vec<String>) {
+        (vec![("-o", &self.out), ("--solutions", &self.solutions)], self.students.iter().cloned().collect())
+    }
 }
 
 fn digit_from(lowest: u8) -> impl Fn(&str) -> Result<u8, String> + Clone {
@@ -74,10 +88,19 @@ pub fn practice(options: &PracticeArguments, out: &mut impl Write) -> Result<(),
     let sheet = Sheet::new(&options.title, &kinds, seed, Conventions { counting, initial, increment, is_reversed })
         .map_err(|error| error_in("practice", error))?;
     let versions = match &options.students {
-        Some(path) => sheet.versions_for(&read_text(path, MAX_LIST_BYTES)?).map_err(|error| error_in(path, error))?,
+        Some(path) => {
+            let list =
+                ClassList::read(&read_saved_text(path, MAX_LIST_BYTES)?).map_err(|error| error_in(path, error))?;
+            let versions = sheet.versions_for(&list).map_err(|error| error_in(path, error))?;
+            if let Some(remark) = list.remark() {
+                print_stderr(&format!("orrery: {}: {remark}", display_name(path)));
+            }
+            versions
+        }
         None => vec![sheet.clone()],
     };
-    let Handout { mut sheets, keys } = Handout::of(&versions).map_err(|error| error_in("practice", error))?;
+    let Handout { mut sheets, keys } =
+        Handout::of(&versions, !options.single_sided).map_err(|error| error_in("practice", error))?;
     let write = |path: &String, html| {
         fs::write(path, html).map_err(|error| CommandError::WriteFile { path: path.clone(), error })
     };
@@ -94,7 +117,7 @@ pub fn practice(options: &PracticeArguments, out: &mut impl Write) -> Result<(),
 
 /// Refuses outputs that would overwrite each other, or whose names promise another format.
 fn check_paths(options: &PracticeArguments) -> Result<(), CommandError> {
-    let mut taken = Vec::new();
+    let mut taken: Vec<PathBuf> = Vec::new();
     for (option, path) in [("-o", &options.out), ("--solutions", &options.solutions)] {
         let Some(path) = path else { continue };
         let invalid =
@@ -102,8 +125,8 @@ fn check_paths(options: &PracticeArguments) -> Result<(), CommandError> {
         if ![".html", ".htm"].iter().any(|ending| path.to_lowercase().ends_with(ending)) {
             return Err(invalid("the file name must end in .html; for a PDF, print that file from your browser"));
         }
-        let path = absolute(path).ok();
-        if taken.contains(&path) {
+        let path = absolute(path).unwrap_or_else(|_| path.into());
+        if taken.iter().any(|other| *other == path || is_same_file(other, &path)) {
             return Err(invalid(
                 "this is the same file as -o; omit --solutions to put the sheets and the answer key in one file",
             ));

@@ -1,10 +1,11 @@
-//! The gradebook: one row for each link that a class has submitted, whether or not it can be read.
+//! The gradebook: one row for each link or file that a class has submitted, whether or not it can be read.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use thiserror::Error;
 
 use super::beat::Lesson;
+use super::download::Origin;
 use super::grading::{Grade, Work};
 use super::homework::Homework;
 use super::lessons::{ALL_LESSON_IDS, Lessons};
@@ -13,6 +14,7 @@ use super::mistakes::ProblemRecord;
 use super::packed::inflate_start;
 use super::report::{GradedBeat, SubmissionReport};
 use super::submission::HandIn;
+use crate::assignment::AssignmentSource;
 use crate::model::digest_of;
 use crate::question::Questions;
 
@@ -34,11 +36,17 @@ pub struct Gradebook {
     homework: Lessons,
 }
 
-/// One submitted link.
+/// One submitted link or file.
 pub struct Row {
     /// The line of the text on which the link begins, from 1.
     pub line: usize,
     pub state: RowState,
+    /// Present if the row comes from a folder, a zip file, or one of several files.
+    pub origin: Option<Origin>,
+    /// Something that the teacher should know before trusting the grade.
+    pub warning: Option<&'static str>,
+    /// The programming assignment that the row is graded against.
+    pub(super) assignment: Option<AssignmentSource>,
 }
 
 /// How far a link has been graded.
@@ -86,6 +94,30 @@ impl Graded {
 }
 
 impl Row {
+    /// The name in the table. A row that has no grade goes by the name of its file.
+    pub fn name(&self) -> &str {
+        match (self.graded(), &self.origin) {
+            (Some(graded), _) => &graded.report.name,
+            (None, Some(origin)) => &origin.name,
+            (None, None) => "",
+        }
+    }
+
+    /// What the page says about a row besides its grade: its file, the skipped files, and the warning.
+    #[cfg(any(target_arch = "wasm32", test))]
+    pub fn remarks(&self) -> Vec<String> {
+        let mut remarks = Vec::new();
+        if let Some(origin) = &self.origin {
+            // A plain program's name already says which file it is.
+            if !origin.student.is_empty() || origin.file.trim_end_matches(".orr") != self.name() {
+                remarks.push(format!("From {}", origin.file));
+            }
+            remarks.extend(origin.other_skipped().map(|(path, skip)| format!("Skipped {path}: {skip}.")));
+        }
+        remarks.extend(self.warning.map(|warning| format!("Warning: {warning}.")));
+        remarks
+    }
+
     pub fn graded(&self) -> Option<&Graded> {
         if let RowState::Graded(graded) = &self.state { Some(graded) } else { None }
     }
@@ -103,8 +135,18 @@ impl Gradebook {
     /// Reads all links in a text, such as a list of links or a folder's worth of emails.
     pub fn read(text: &str) -> Result<Gradebook, TooManyLinks> {
         let mut gradebook = Gradebook::default();
+        gradebook.add_links(find_links(text), None)?;
+        Ok(gradebook)
+    }
+
+    /// Adds the links of one text. With an assignment, their programs are graded against it instead of their own.
+    pub(super) fn add_links(
+        &mut self,
+        links: Vec<FoundLink>,
+        assignment: Option<&AssignmentSource>,
+    ) -> Result<(), TooManyLinks> {
         let mut seen = BTreeSet::new();
-        for FoundLink { line, data } in find_links(text) {
+        for FoundLink { line, data } in links {
             let json = inflate_start(&data);
             let hand_in = json.as_deref().map_err(|error| *error).and_then(HandIn::from_json);
             // Two students' links can be cut off to the same stump, so a damaged link only repeats one on its own line.
@@ -113,14 +155,17 @@ impl Gradebook {
                 None => (line, digest_of(&data)),
             };
             if !seen.insert(identity) {
-                gradebook.repeats += 1;
-            } else if gradebook.rows.len() == MAX_LINKS {
+                self.repeats += 1;
+            } else if self.rows.len() >= MAX_LINKS {
                 return Err(TooManyLinks);
             } else {
-                gradebook.add(line, hand_in.map_err(|error| error.to_string()));
+                match (hand_in, assignment) {
+                    (Ok(hand_in), Some(assignment)) => self.add_solution(line, hand_in, assignment),
+                    (hand_in, _) => self.add(line, hand_in.map_err(|error| error.to_string())),
+                }
             }
         }
-        Ok(gradebook)
+        Ok(())
     }
 
     /// A gradebook with one student's own work.
@@ -130,7 +175,12 @@ impl Gradebook {
         gradebook
     }
 
-    pub(super) fn add(&mut self, line: usize, hand_in: Result<HandIn, String>) {
+    pub(super) fn add(&mut self, line: usize, mut hand_in: Result<HandIn, String>) {
+        // Files with the same version code must also be graded the same way.
+        let assignment = hand_in.as_mut().ok().and_then(|hand_in| hand_in.program.as_mut()).map(|program| {
+            program.assignment = program.assignment.plain();
+            program.assignment.clone()
+        });
         let state = match hand_in.and_then(|hand_in| self.admit(hand_in)) {
             Ok(hand_in) => {
                 let refused = hand_in.program.as_ref().and_then(|program| program.refused_row(&hand_in.name));
@@ -138,7 +188,7 @@ impl Gradebook {
             }
             Err(problem) => RowState::Problem(problem),
         };
-        self.rows.push(Row { line, state });
+        self.rows.push(Row { line, state, origin: None, warning: None, assignment });
     }
 
     /// Checks that a submission is for a built-in lesson or for the homework that it carries.

@@ -17,6 +17,7 @@ const EQUALS_SIGNS: [&str; 8] = ["==3D", "=3D", "=", "%3D", "%3d", "%253D", "&#6
 const BASE64_HEADER: &str = "content-transfer-encoding: base64";
 
 /// A link in a text.
+#[derive(Clone, Debug, PartialEq)]
 pub struct FoundLink {
     /// The line on which it begins, from 1.
     pub line: usize,

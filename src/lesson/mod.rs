@@ -10,6 +10,8 @@
 mod beat;
 mod challenge;
 mod check;
+pub(crate) mod class_list;
+pub(crate) mod download;
 mod error;
 mod blanks;
 mod submission;
@@ -20,6 +22,7 @@ mod packed;
 mod programs;
 mod progress;
 mod report;
+mod saved_text;
 mod setup;
 mod cut_totals;
 mod task;
@@ -66,6 +69,8 @@ pub(crate) use part::Part;
 pub(crate) use programs::{ASSIGNMENT_LINK_PREFIX, ProgramWork, assignment_link, read_assignment_link};
 pub use progress::Progress;
 pub use report::{GradedBeat, SubmissionReport, grade_all};
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use saved_text::saved_text;
 pub use setup::{Setup, StartedRun};
 pub(crate) use submission::HandIn;
 pub use submission::{LessonWork, MAX_LEARNER_NAME_CHARS, Submission, clean_learner_name, submission_links};

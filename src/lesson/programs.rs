@@ -3,7 +3,7 @@
 //! A submission carries the student's source and no grade. Grading it takes seconds, so its row waits until the page or
 //! the command hands in the outcomes.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
@@ -19,6 +19,12 @@ pub const ASSIGNMENT_LINK_PREFIX: &str = "#assignment=";
 const OWN: &str = "own.";
 /// The longest link to an assignment, in characters. It leaves room for the program in the link that a student submits.
 const MAX_LINK_CHARS: usize = 10_000;
+
+const OTHER_ASSIGNMENT: &str =
+    "this link was made for a different assignment or version, but its program was graded against yours";
+const SHARED_CODE: &str = "links with this version code contain different assignments, so at least one was altered; \
+                           grade them as a file against your own assignment";
+const ALTERED: &str = "the assignment in this link has your version code, but its text was altered";
 
 /// The fragment that opens an assignment.
 pub fn assignment_link(source: &AssignmentSource) -> Result<String, PackedError> {
@@ -106,14 +112,45 @@ impl ProgramWork {
 }
 
 impl Gradebook {
-    /// Adds a row for a program that came as a file.
-    pub fn add_program(&mut self, name: &str, work: ProgramWork) {
-        self.add(self.rows.len() + 1, Ok(work.hand_in(name)));
+    /// Adds a row for a program that came as a file. Its name is a path, so it isn't cut like one that was typed.
+    pub(super) fn add_program(&mut self, name: &str, work: ProgramWork) {
+        self.add(self.rows.len() + 1, Ok(HandIn { name: name.to_owned(), ..work.hand_in("") }));
     }
 
-    /// Adds a row for a file that can't be read.
-    pub fn add_unreadable(&mut self, name: &str, reason: &str) {
-        self.add(self.rows.len() + 1, Err(format!("{name}: {reason}")));
+    /// Adds a row that grades the program in a link against the teacher's own assignment.
+    pub(super) fn add_solution(&mut self, line: usize, hand_in: HandIn, assignment: &AssignmentSource) {
+        let Some(ProgramWork { assignment: carried, source }) = hand_in.program else {
+            return self.add(line, Err("this link holds answers to a lesson, not a program".to_owned()));
+        };
+        self.add(line, Ok(ProgramWork { assignment: assignment.clone(), source }.hand_in(&hand_in.name)));
+        if let Some(row) = self.rows.last_mut()
+            && carried.plain() != assignment.plain()
+        {
+            row.warning = Some(OTHER_ASSIGNMENT);
+        }
+    }
+
+    /// Compares the text of each row's assignment with the teacher's own one that has the same version code. If the
+    /// teacher has none, it compares the rows with each other.
+    pub fn compare_assignments(&mut self, own: &[AssignmentSource]) {
+        let own: Vec<AssignmentSource> = own.iter().map(AssignmentSource::plain).collect();
+        let own_codes: BTreeSet<u32> = own.iter().filter_map(AssignmentSource::code).collect();
+        let mut texts: BTreeMap<u32, BTreeSet<AssignmentSource>> = BTreeMap::new();
+        for assignment in self.rows.iter().filter_map(|row| row.assignment.as_ref()) {
+            if let Some(code) = assignment.code() {
+                texts.entry(code).or_default().insert(assignment.clone());
+            }
+        }
+        for row in self.rows.iter_mut().filter(|row| row.problem().is_none()) {
+            let Some(assignment) = row.assignment.as_ref().filter(|it| !own.contains(it)) else { continue };
+            let Some(code) = assignment.code() else { continue };
+            if own_codes.contains(&code) {
+                let name = row.waiting().map_or(row.name(), |hand_in| &hand_in.name);
+                row.state = RowState::Problem(format!("{name}: {ALTERED}"));
+            } else if texts[&code].len() > 1 {
+                row.warning = Some(SHARED_CODE);
+            }
+        }
     }
 
     /// Gives every row that waits with this program a problem instead of a grade.

@@ -4,9 +4,10 @@
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
+use super::class_list::ClassList;
 use super::practice::{Conventions, ProblemError, ProblemKind, ProblemRef, SIZE_CLASSES};
 use super::{Beat, Lesson};
-use crate::model::{Digest, is_control_or_bidi, strip_bom};
+use crate::model::{Digest, is_control_or_bidi};
 
 pub const MAX_PROBLEMS: usize = 20;
 pub const MAX_TITLE_CHARS: usize = 80;
@@ -46,6 +47,14 @@ pub enum SheetError {
     ListedId(usize),
     #[error("line {0}: the ID “{1}” is listed twice, so two students would get the same version; remove one")]
     RepeatedId(usize, String),
+    #[error("line {0}: the list has several columns; add a first row that calls one of them “Student ID”")]
+    Columns(usize),
+    #[error("line {0}: the column “{1}” is empty, so this student would get no sheet; add an ID or remove the line")]
+    MissingId(usize, String),
+    #[error("line {0}: this row has more cells than the headings; put quotes around any cell that contains a comma")]
+    ExtraCells(usize),
+    #[error("line {0}: this looks like a heading; remove it, or remove the lines before it")]
+    LateHeading(usize),
     #[error("expected 1 to {MAX_STUDENTS} student IDs, one per line")]
     Students,
 }
@@ -106,14 +115,10 @@ impl Sheet {
         Ok(Sheet { personal: true, student: student_id(student)?, ..self.clone() })
     }
 
-    /// The versions for a list with one ID on each line.
-    pub fn versions_for(&self, students: &str) -> Result<Vec<Sheet>, SheetError> {
+    /// The version of each student in a list.
+    pub fn versions_for(&self, students: &ClassList) -> Result<Vec<Sheet>, SheetError> {
         let mut versions: Vec<Sheet> = Vec::new();
-        let students = strip_bom(students).replace("\r\n", "\n");
-        // A spreadsheet may quote the IDs, and add separators for its empty columns.
-        let ids = students.split(['\n', '\r']).map(|line| line.trim().trim_matches(['"', ',', ';']));
-        let lines = (1..).zip(ids).filter(|(_, text)| !text.trim().is_empty());
-        for (line, text) in lines.take(MAX_STUDENTS + 1) {
+        for &(line, ref text) in students.ids.iter().take(MAX_STUDENTS + 1) {
             let version = self.version_for(text).map_err(|_| SheetError::ListedId(line))?;
             if versions.iter().any(|other| other.student == version.student) {
                 return Err(SheetError::RepeatedId(line, version.student));
@@ -185,7 +190,8 @@ mod tests {
     #[test]
     fn no_version_asks_the_same_problem_twice() {
         let sheet = sheet(&[ProblemKind::find("bully").unwrap(); MAX_PROBLEMS]);
-        for version in sheet.versions_for("e\nf\ng\nh\ni\nj").unwrap().iter().chain([&sheet]) {
+        for version in sheet.versions_for(&ClassList::read("e\nf\ng\nh\ni\nj").unwrap()).unwrap().iter().chain([&sheet])
+        {
             let situations = version.problems().unwrap().into_iter().map(|name| name.generate().situation.clone());
             assert_eq!(situations.collect::<std::collections::BTreeSet<_>>().len(), MAX_PROBLEMS);
         }
@@ -201,7 +207,7 @@ mod tests {
             });
             (problem.fields.len(), table, problem.task.as_ref().map(|goal| goal.task.acts))
         };
-        let versions = sheet(KINDS).versions_for("a\nb\nc\nd\ne").unwrap();
+        let versions = sheet(KINDS).versions_for(&ClassList::read("a\nb\nc\nd\ne").unwrap()).unwrap();
         let sizes = |version: &Sheet| version.problems().unwrap().iter().map(size).collect::<Vec<_>>();
         let first = sizes(&versions[0]);
         versions[1..].iter().for_each(|version| assert_eq!(sizes(version), first));
@@ -209,11 +215,14 @@ mod tests {
 
     #[test]
     fn a_list_of_students_is_read_or_refused_with_its_line() {
-        let read =
-            |text: &str| sheet(&KINDS[..1]).versions_for(text).map(|all| list(all.iter().map(|one| &one.student)));
+        let read = |text: &str| {
+            let versions = sheet(&KINDS[..1]).versions_for(&ClassList::read(text)?);
+            versions.map(|all| list(all.iter().map(|one| &one.student)))
+        };
         assert_eq!(read("\u{feff}Ann\r\n\r\n bo \rcy"), Ok("ann, bo, cy".to_owned()));
         assert_eq!(read("ann\r\n\r\nANN"), Err(SheetError::RepeatedId(3, "ann".to_owned())));
-        assert_eq!(read("ann\nbo\t7"), Err(SheetError::ListedId(2)));
+        assert_eq!(read("ann\nbo\t7"), Err(SheetError::Columns(2)));
+        assert_eq!(read("ann\nbo\u{7}"), Err(SheetError::ListedId(2)));
         assert_eq!(read("\"ann\",\n,\nbo;;"), Ok("ann, bo".to_owned()));
         assert_eq!(read(" \n"), Err(SheetError::Students));
         assert_eq!(read(&list(0..=MAX_STUDENTS).replace(',', "\n")), Err(SheetError::Students));

@@ -22,11 +22,15 @@ impl Gradebook {
         if self.has_generated_problems() {
             header.extend(["student ID", "mistakes"].map(str::to_owned));
         }
+        let problems_width = header.len();
+        if self.rows.iter().any(|row| row.origin.is_some() || row.warning.is_some()) {
+            header.extend(["student", "file", "skipped", "warning"].map(str::to_owned));
+        }
         let mut table = csv_line(&header);
         for row in self.rows.iter().filter(|row| row.waiting().is_none()) {
             let mut cells = match row.graded() {
                 Some(graded) => report_cells(&graded.report),
-                None => ["", "", "0", "0"].map(str::to_owned).into(),
+                None => [row.name(), "", "0", "0"].map(str::to_owned).into(),
             };
             cells.resize(report_width, String::new());
             cells.extend(match row.graded().map(|graded| graded.first_try_totals()) {
@@ -39,7 +43,11 @@ impl Gradebook {
             cells.extend(parts.flat_map(|(beat, first)| first_try_cells(beat.mark, first.as_ref())));
             cells.resize(tries_width, String::new());
             cells.extend(row.problem_record().into_iter().flat_map(|record| record.cells()));
-            cells.resize(header.len(), String::new());
+            cells.resize(problems_width, String::new());
+            let origin = row.origin.clone().unwrap_or_default();
+            let skipped = origin.skipped_text();
+            cells.extend([origin.student, origin.file, skipped, row.warning.unwrap_or_default().to_owned()]);
+            cells.truncate(header.len());
             table += &csv_line(&cells);
         }
         table

@@ -230,5 +230,19 @@ test("a teacher writes an assignment, and grades a link and a folder with an end
   await teacher.getByLabel("Choose a folder").setInputFiles(folderOf(t, files));
   await teacher.getByRole("table").waitFor();
   const rows = await teacher.locator("tbody tr").allInnerTexts();
-  assert.deepEqual(rows.map((row) => [row.match(/s\d\S*/)[0], row.match(/\d of 4/)[0]]), [["s1", "0 of 4"], ["s2/main", "4 of 4"], ["s3", "0 of 4"]]);
+  const summary = (row) => [row.match(/\S+/)[0], row.match(/\d of 4|Not graded/)[0]];
+  assert.deepEqual(rows.map(summary), [["README", "Not graded"], ["s1", "0 of 4"], ["s2/main", "4 of 4"], ["s3", "0 of 4"], ["task", "Not graded"]]);
+});
+
+test("every student in a zip file from Moodle gets a row, and skipped files are named in it", async (t) => {
+  const teacher = await visit(t, "/?page=teach");
+  await teacher.getByLabel("Assignment to grade").selectOption({ label: "Reliable broadcast" });
+  await teacher.getByLabel("Choose programs").setInputFiles(join(import.meta.dirname, "../data/moodle-download.zip"));
+  await teacher.getByRole("table").waitFor();
+  assert.deepEqual(await teacher.getByRole("rowheader").allTextContents(), ["Student 1", "Student 2", "Student 3"]);
+  const [first, second, third] = await teacher.locator("tbody tr").allInnerTexts();
+  assert.match(first, /Skipped Student 1_101_assignsubmission_file\/report\.pdf[^]*2 of 4/);
+  assert.match(second, /hw1\.zip\/src\/broadcast\.orr[^]*2 of 4/);
+  assert.match(third, /Not graded: no program was found[^]*broadcast\.docx/);
+  assert.deepEqual(await axe(teacher), []);
 });

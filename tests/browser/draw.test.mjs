@@ -105,9 +105,9 @@ test("a worksheet marks each answer and says which rule was broken", async () =>
   await write("1 1");
   assert.equal(await page.locator(".draw-score p").textContent(), "3 of 3 are correct.");
   assert.deepEqual(await axe(page), []);
-  // Worksheet and solution are two sheets.
+  // The worksheet and its solution have a blank page between them.
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
-  assert.equal(await page.locator(".paper section").count(), 2);
+  assert.equal(await page.locator(".paper section").count(), 3);
   await page.evaluate(() => dispatchEvent(new Event("afterprint")));
   assert.deepEqual(await faults(), []);
 });

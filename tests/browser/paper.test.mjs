@@ -1,9 +1,10 @@
 // What a printer gets: a real browser prints to PDF, and the test looks into that.
 
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { after, before, test } from "node:test";
 import { inflateSync } from "node:zlib";
-import { open, painted, press, start } from "./harness.mjs";
+import { executable, open, painted, press, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -23,19 +24,40 @@ function words(pdf) {
 }
 
 for (const view of ["simple", "tools"]) {
-  test(`a worksheet is printed with its solution on a second page (${view})`, async () => {
+  test(`a worksheet is printed with its solution on a second sheet of paper (${view})`, async () => {
     const { page, context, faults } = await open(site, { view });
     await press(page, "@");
     await page.getByLabel("Worksheet timestamps").selectOption("all blank");
     await painted(page);
-    const [sheet, solution, ...more] = words(await page.pdf({ preferCSSPageSize: true }));
-    assert.deepEqual(more, []);
+    const [sheet, back, solution, ...more] = words(await page.pdf({ preferCSSPageSize: true }));
+    assert.deepEqual([back, more], [0, []]);
     assert.ok(sheet > 5 && solution > sheet, `${sheet} and ${solution} words`);
     assert.equal(await page.locator(".paper").count(), 0);
     assert.deepEqual(await faults(), []);
     await context.close();
   });
 }
+
+test("on both sides of A4 or Letter, every exam and the answer key begin on new paper", async () => {
+  const program = executable();
+  const types = execFileSync(program, ["help", "practice"], { encoding: "utf8" }).match(/possible values: ([^\]]+)/)[1].split(/,\s+/);
+  assert.ok(types.length >= 16, types.join());
+  const page = await site.browser.newPage();
+  for (const chosen of [types.slice(0, 1), types.slice(0, 8), types.toReversed()]) {
+    await page.setContent(execFileSync(program, ["practice", ...chosen, "--students", "-"], { input: "ann\nbo\ncy", encoding: "utf8", maxBuffer: 1e8 }));
+    const planned = await page.locator("article:has(.handout-page)").evaluateAll((exams) => exams.map((exam) => exam.childElementCount));
+    assert.deepEqual(planned.map((count) => count % 2), [0, 0, 0]);
+    // With one page in place of the keys, the length of the printout shows whether any page has overflowed.
+    await page.locator("article:not(:has(.handout-page))").evaluateAll(([first, ...others]) => {
+      first.textContent = "Answer key";
+      others.forEach((key) => key.remove());
+    });
+    for (const format of ["A4", "Letter"]) {
+      assert.equal(words(await page.pdf({ format })).length, planned[0] + planned[1] + planned[2] + 1, `${chosen} on ${format}`);
+    }
+  }
+  await page.close();
+});
 
 test("a run is printed on one page", async () => {
   const { page, context, faults } = await open(site);

@@ -26,7 +26,7 @@ async function copied(page, name) {
   return link;
 }
 
-test("a sheet is found by search, and prints the command's problems with the keys after them", async () => {
+test("a sheet is found by search, and prints the command's problems and their keys separately", async () => {
   const { page, context, faults } = await open(site, { path: "/?page=practice", view: null });
   await press(page, "/");
   await page.getByRole("combobox", { name: "Search" }).fill("problem sheet");
@@ -41,16 +41,28 @@ test("a sheet is found by search, and prints the command's problems with the key
   await page.getByLabel("Title").fill("<i>Quiz");
   await page.getByText("Timestamp conventions").click();
   await page.getByLabel(/^Increment(?! clocks)/).selectOption({ label: "2" });
-  await page.getByRole("switch").press("Space");
+  await page.getByRole("switch", { name: "A different version" }).press("Space");
   await page.getByLabel("Student IDs").fill("ann\nAnn");
   await page.getByText("line 2: the ID “ann” is listed twice").waitFor();
-  await page.getByLabel("Student IDs").fill("ann\nbo");
+  await page.getByLabel("Student IDs").fill("Name\tStudent ID\nAnn Lee\tann\nBo Wu\tbo");
+  await page.getByText("The IDs come from the column “Student ID,”").waitFor();
   assert.deepEqual(await axe(page), []);
 
   await page.evaluate(() => void (window.print = () => dispatchEvent(new Event("beforeprint"))));
-  await button(page, "Print").click();
-  await page.emulateMedia({ media: "print" });
-  assert.deepEqual(await page.getByRole("heading", { level: 2 }).allTextContents(), ["<i>Quiz", "<i>Quiz", "Answer key: <i>Quiz", "Answer key: <i>Quiz"]);
+  /** @param {string} name */
+  const printed = async (name) => {
+    await page.evaluate(() => dispatchEvent(new Event("afterprint")));
+    await button(page, name).click();
+    await page.emulateMedia({ media: "print" });
+    const headings = await page.getByRole("heading", { level: 2 }).allTextContents();
+    await page.emulateMedia({ media: "screen" });
+    return [headings, await page.locator(".handouts .handout-blank").count()];
+  };
+  const [, blanks] = await printed("Print");
+  assert.equal(((await page.locator(".handouts .handout-page").count()) + blanks) % 4, 0);
+  await page.getByRole("switch", { name: "Double-sided printing" }).uncheck();
+  assert.deepEqual(await printed("Print"), [["<i>Quiz", "<i>Quiz"], 0]);
+  assert.deepEqual(await printed("Print the answer key"), [["Answer key: <i>Quiz", "Answer key: <i>Quiz"], 0]);
   const options = "practice vector raft-election --seed 7 --increment 2 --students -".split(" ");
   const html = execFileSync(executable(), options, { input: "ann\nbo", encoding: "utf8" });
   assert.deepEqual(await page.locator(".handouts strong").allTextContents(), html.match(/(?<=<strong>)[^<]+/g));
@@ -64,7 +76,7 @@ test("a student's ID selects a version, and the grades show that ID and the diag
   const { page, context, faults } = await open(site, { path: "/?page=practice", view: null, width: 390, height: 844, prepare });
   await goTo(page, "Teach", "Make a problem sheet");
   await page.getByLabel("Detecting a crash").selectOption("1");
-  await page.getByRole("switch").check();
+  await page.getByRole("switch", { name: "A different version" }).check();
   await page.getByLabel("Student IDs").fill("ann7");
   const answer = parseInt(await page.getByRole("region", { name: "Preview" }).locator("strong").innerText());
   assert.equal(await overflow(page), 0);

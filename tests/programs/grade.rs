@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use super::assert_says;
 use crate::support::shell::{self, file, orrery, refused};
 
-const ECHO: &str = "assignment echo \"Echo\"
+pub const ECHO: &str = "assignment echo \"Echo\"
 request ask(x in 1..2) when times(ask) == 0
 indication tell(x)
 observer: owed = {}
@@ -19,8 +19,8 @@ eventually \"echo\" \"Every value is repeated.\": not owed
 stage first \"One\": 1 ms ask x=1 at A
 stage order \"All\": search 5000 states
 ";
-const RIGHT: &str = "on request ask(x): indicate tell(x)";
-const HALF_RIGHT: &str = "on request ask(x): indicate tell(1)";
+pub const RIGHT: &str = "on request ask(x): indicate tell(x)";
+pub const HALF_RIGHT: &str = "on request ask(x): indicate tell(1)";
 
 fn submission(path: &str) -> String {
     format!("{}/tests/data/submissions/{path}", env!("CARGO_MANIFEST_DIR"))
@@ -96,8 +96,7 @@ fn every_program_in_a_folder_gets_a_row_whatever_the_others_do() {
     file("class/ed.orr", &"#".repeat(300_000));
     let rows = shell::json(&["grade", &teacher, &folder, "--json"], 1);
     let scores: Value = rows.iter().map(|row| json!([row["name"], row["right"]])).collect();
-    let nested = format!("di{}mine", std::path::MAIN_SEPARATOR);
-    assert_eq!(scores, json!([["ada", 0], ["bo", 0], ["cy", 2], [nested, 1], ["", 0]]));
+    assert_eq!(scores, json!([["ada", 0], ["bo", 0], ["cy", 2], ["di/mine", 1], ["ed", 0]]));
     assert_says(rows[1]["beats"][0]["answer"].as_str().unwrap(), "Rejected because of an error on line 1.");
     assert_says(rows[4]["problem"].as_str().unwrap(), "ed.orr: the file exceeds");
     let table = file("class.csv", "");

@@ -12,6 +12,7 @@ mod command;
 mod consistency_topics;
 mod corrections;
 mod documents;
+mod downloads;
 mod examples;
 mod grade;
 mod incidents;

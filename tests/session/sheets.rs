@@ -41,6 +41,31 @@ fn each_student_gets_a_sheet_without_answers_and_a_labeled_key() {
 }
 
 #[test]
+fn a_class_list_with_columns_gives_the_sheets_of_its_ids() {
+    let print = |name: &str, list: &[u8]| {
+        let path = shell::file(name, "");
+        fs::write(&path, list).unwrap();
+        shell::orrery(&["practice", "vector", "--students", &path])
+    };
+    let table = print("roster.csv", b"Name;Student ID\r\nLee, Zo\xeb;ann7\r\nWu, Bo;bo12\r\n");
+    assert_eq!(pages(str::from_utf8(&table.stdout).unwrap()).len(), 4);
+    assert!(table.stdout == print("roster.txt", b"ann7\nbo12").stdout);
+    assert!(String::from_utf8_lossy(&table.stderr).contains("The IDs come from the column “Student ID,”"));
+}
+
+#[test]
+fn each_sheet_has_an_even_number_of_pages_unless_it_is_single_sided() {
+    let ids = shell::file("two-sided-ids.txt", "ann\nbo");
+    let counts = |count: usize, options: &[&str]| {
+        let html = shell::answer(&[&["practice", "--students", &ids], &["vector"; 8][..count], options].concat());
+        let count = |sheet: &&str| sheet.matches("handout-page").count() + sheet.matches("handout-blank").count();
+        pages(&html)[..2].iter().map(count).collect::<Vec<_>>()
+    };
+    assert_eq!((counts(1, &[]), counts(1, &["--single-sided"])), (vec![2, 2], vec![1, 1]));
+    assert!((2..=8).flat_map(|count| counts(count, &[])).all(|pages| pages % 2 == 0));
+}
+
+#[test]
 fn the_options_choose_the_seed_the_title_and_the_conventions() {
     let print = |options: &str| shell::answer(&format!("practice vector {options}").split(' ').collect::<Vec<_>>());
     let html = print("--title Q&A --counting no-receipts --initial 1 --increment 2 --reversed");

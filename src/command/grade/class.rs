@@ -1,24 +1,23 @@
 //! Grades the programs of a class on all cores. Each program gets one thread, so its grade is the same as alone.
 
 use std::io::Write;
-use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc;
-use std::{fs, thread};
+use std::thread;
 
-use super::{GradeArguments, MAX_FILE_BYTES};
+use super::GradeArguments;
 use crate::assignment::AssignmentSource;
+use crate::command::download::{OwnFiles, read_download, report_omissions};
 use crate::command::error::CommandError;
-use crate::command::files::read_text;
 use crate::command::mark::write_grades;
-use crate::command::outcome::{ExitOutcome, print_stderr};
+use crate::command::outcome::ExitOutcome;
+use crate::command::outputs::check_table;
 use crate::command::progress::Progress;
 use crate::command::threads::thread_count;
-use crate::lesson::{Gradebook, ProgramWork, Row};
+use crate::lesson::download::Origin;
+use crate::lesson::{Gradebook, Row};
 
 const MAX_PROGRAMS: usize = 10_000;
-/// A course's website often exports a folder for each student.
-const MAX_FOLDER_DEPTH: u8 = 3;
 /// The stack of a main thread, for which the interpreter's limits were chosen.
 const STACK_BYTES: usize = 8 << 20;
 
@@ -27,67 +26,23 @@ pub fn grade_class(
     assignment: &AssignmentSource,
     out: &mut impl Write,
 ) -> Result<ExitOutcome, CommandError> {
-    let files = find_programs(&options.submissions)?;
-    let (mut gradebook, mut programs) = (Gradebook::default(), Vec::new());
-    for file in &files {
-        match read_text(&file.to_string_lossy(), MAX_FILE_BYTES) {
-            _ if is_same_file(file, Path::new(&options.assignment)) => {}
-            text => programs.push((file.as_path(), text)),
-        }
-    }
-    let Some((first, _)) = programs.first() else {
+    check_table(options.out.as_deref(), options.json)?;
+    let own = OwnFiles { assignment: options.assignment_file(), table: options.out.as_deref() };
+    let mut gradebook = read_download(&options.submissions, Some(assignment.clone()), &own)?;
+    if gradebook.rows.is_empty() {
         return Err(CommandError::NoPrograms { path: options.submissions.join(", ") });
-    };
-    let common = first.ancestors().skip(1).find(|folder| programs.iter().all(|(file, _)| file.starts_with(folder)));
-    for (file, text) in programs {
-        let name = common.and_then(|folder| file.strip_prefix(folder).ok()).unwrap_or(file).with_extension("");
-        match text {
-            Ok(source) => {
-                gradebook.add_program(&name.to_string_lossy(), ProgramWork { assignment: assignment.clone(), source })
-            }
-            Err(error) => {
-                print_stderr(&format!("orrery: {error}"));
-                gradebook.add_unreadable(&name.to_string_lossy(), &error.to_string());
-            }
-        }
     }
+    if gradebook.rows.len() > MAX_PROGRAMS {
+        return Err(CommandError::TooManyPrograms { limit: MAX_PROGRAMS });
+    }
+    report_omissions(&gradebook);
     grade_programs(&mut gradebook);
     write_grades(&gradebook, options.json, options.out.as_deref(), out)?;
+
     let has_passed = |row: &Row| row.graded().is_some_and(|graded| graded.report.right == graded.report.beats.len());
-    Ok(ExitOutcome::of(!gradebook.rows.iter().all(has_passed), false))
-}
-
-fn is_same_file(one: &Path, other: &Path) -> bool {
-    matches!((one.canonicalize(), other.canonicalize()), (Ok(one), Ok(other)) if one == other)
-}
-
-/// These files, and the programs in these folders.
-fn find_programs(paths: &[String]) -> Result<Vec<PathBuf>, CommandError> {
-    let mut files = Vec::new();
-    for path in paths {
-        let read_error = |error| CommandError::Read { path: path.clone(), error };
-        if fs::metadata(path).map_err(read_error)?.is_dir() {
-            add_folder(Path::new(path), MAX_FOLDER_DEPTH, &mut files).map_err(read_error)?;
-        } else {
-            files.push(path.into());
-        }
-    }
-    if files.len() > MAX_PROGRAMS { Err(CommandError::TooManyPrograms { limit: MAX_PROGRAMS }) } else { Ok(files) }
-}
-
-fn add_folder(folder: &Path, depth: u8, files: &mut Vec<PathBuf>) -> std::io::Result<()> {
-    let mut entries = fs::read_dir(folder)?.collect::<Result<Vec<_>, _>>()?;
-    entries.retain(|entry| !entry.file_name().to_string_lossy().starts_with('.'));
-    entries.sort_by_key(fs::DirEntry::file_name);
-    for entry in entries {
-        let path = entry.path();
-        if entry.file_type()?.is_dir() && depth > 0 && files.len() <= MAX_PROGRAMS {
-            add_folder(&path, depth - 1, files)?;
-        } else if path.is_file() && path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("orr")) {
-            files.push(path);
-        }
-    }
-    Ok(())
+    let has_failed = |row: &Row| !has_passed(row) && !row.origin.as_ref().is_some_and(Origin::is_hidden_file);
+    let is_failure = gradebook.rows.iter().any(has_failed) || !gradebook.rows.iter().any(has_passed);
+    Ok(ExitOutcome::of(is_failure, false))
 }
 
 /// Grades the programs that wait in the gradebook, and reports the progress on standard error.

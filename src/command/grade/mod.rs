@@ -10,9 +10,11 @@ use clap::ValueHint;
 
 pub use class::grade_programs;
 
+use super::download::start_of_file;
 use super::error::CommandError;
-use super::files::{STANDARD_INPUT, display_name, read_text};
+use super::files::{STANDARD_INPUT, display_name, read_saved_text};
 use super::outcome::ExitOutcome;
+use super::outputs::Output;
 use super::progress::Progress;
 use super::source::with_quoted_line;
 use super::values::number_parser;
@@ -20,11 +22,8 @@ use super::{counterexample, serve};
 use crate::assignment::{
     Assignment, AssignmentError, AssignmentSource, BUILT_IN, built_in, grade_stages, run_document,
 };
+use crate::lesson::download::{MAX_PROGRAM_BYTES, has_links, is_zip};
 use crate::lesson::read_assignment_link;
-use crate::program::MAX_SOURCE_BYTES;
-
-/// A program in UTF-16 with CRLF can be this long.
-const MAX_FILE_BYTES: usize = 4 * MAX_SOURCE_BYTES;
 
 /// Grade programs against a programming assignment.
 #[derive(Debug, clap::Args)]
@@ -32,7 +31,8 @@ pub struct GradeArguments {
     /// The ID of a built-in assignment, a teacher's file, or the link to an assignment.
     #[arg(value_name = "assignment", value_hint = ValueHint::FilePath)]
     assignment: String,
-    /// The program to grade. With several files or a folder, print a table with one row per program.
+    /// The program to grade. With several files, a folder, a zip file, or a file of submission links, print a table
+    /// with a row for every student.
     #[arg(value_name = "submission.orr", required = true, value_hint = ValueHint::AnyPath)]
     submissions: Vec<String>,
     /// Print one JSON object per program.
@@ -47,9 +47,26 @@ pub struct GradeArguments {
     /// With --open, listen on this port. Use 0 to pick any free port (default: 6779, or the next free port).
     #[arg(long, value_name = "N", requires = "open", value_parser = number_parser::<u16>("a port from 0 to 65535"))]
     port: Option<u16>,
-    /// Write the table to this file in an Excel-compatible format (default: standard output).
+    /// Write the table to this .csv file, or to this .json file with --json (default: standard output).
     #[arg(short = 'o', value_name = "FILE", value_hint = ValueHint::FilePath)]
     out: Option<String>,
+}
+
+impl GradeArguments {
+    /// The files that are written, and those that are read.
+    pub fn files(&self) -> (Vec<Output<'_>>, Vec<String>) {
+        let inputs = self.submissions.iter().cloned().chain(self.assignment_file().map(str::to_owned));
+        (vec![("-o", &self.out), ("--save", &self.save)], inputs.collect())
+    }
+
+    fn assignment_file(&self) -> Option<&str> {
+        built_in(&self.assignment).is_none().then_some(&self.assignment)
+    }
+}
+
+fn is_one_program(path: &str) -> bool {
+    let start = start_of_file(path);
+    !Path::new(path).is_dir() && !is_zip(path, &start) && !has_links(path, &start)
 }
 
 pub fn grade(options: &GradeArguments, out: &mut impl Write) -> Result<ExitOutcome, CommandError> {
@@ -57,7 +74,7 @@ pub fn grade(options: &GradeArguments, out: &mut impl Write) -> Result<ExitOutco
     let assignment =
         Assignment::read(&text).map_err(|errors| refusal(options, &options.assignment, &text, &errors, out))?;
     match &options.submissions[..] {
-        [path] if options.out.is_none() && !Path::new(path).is_dir() => grade_one(options, &assignment, path, out),
+        [path] if options.out.is_none() && is_one_program(path) => grade_one(options, &assignment, path, out),
         _ if options.save.is_some() || options.open => Err(CommandError::RunOfClass),
         _ => class::grade_class(options, &AssignmentSource::of_text(&text), out),
     }
@@ -67,7 +84,7 @@ fn assignment_text(name: &str) -> Result<String, CommandError> {
     let source = match read_assignment_link(name) {
         Some(source) => source.map_err(CommandError::AssignmentLink)?,
         None if built_in(name).is_none() && (name == STANDARD_INPUT || Path::new(name).exists()) => {
-            return read_text(name, MAX_FILE_BYTES);
+            return read_saved_text(name, MAX_PROGRAM_BYTES);
         }
         None => AssignmentSource::BuiltIn(name.to_owned()),
     };
@@ -99,7 +116,7 @@ fn grade_one(
     path: &str,
     out: &mut impl Write,
 ) -> Result<ExitOutcome, CommandError> {
-    let (text, mut progress) = (read_text(path, MAX_FILE_BYTES)?, Progress::begin());
+    let (text, mut progress) = (read_saved_text(path, MAX_PROGRAM_BYTES)?, Progress::begin());
     let outcomes = grade_stages(assignment, &text, &mut |stage, done| {
         progress.report_if_due(|| format!("stage {}, {}%", stage.id, done.percent));
     });

@@ -1,6 +1,7 @@
 //! The problem sheet that a teacher is making, and the one that waits for a student's ID.
 
 use crate::lesson::Homework;
+use crate::lesson::class_list::ClassList;
 use crate::lesson::practice::{Conventions, ProblemKind};
 use crate::lesson::sheet::{MAX_PROBLEMS, MAX_TITLE_CHARS, Sheet, SheetError};
 use crate::session::lesson::learning::Learning;
@@ -17,6 +18,8 @@ pub struct SheetForm {
     pub conventions: Conventions,
     pub is_personal: bool,
     pub students: String,
+    /// Whether the sheets will be printed on both sides of the paper.
+    pub is_double_sided: bool,
 }
 
 impl Default for SheetForm {
@@ -28,6 +31,7 @@ impl Default for SheetForm {
             conventions: Conventions::default(),
             is_personal: false,
             students: String::new(),
+            is_double_sided: true,
         }
     }
 }
@@ -49,7 +53,7 @@ impl SheetForm {
     /// The versions to print.
     pub fn versions(&self) -> Result<Vec<Sheet>, SheetError> {
         let sheet = self.to_sheet()?;
-        if self.is_personal { sheet.versions_for(&self.students) } else { Ok(vec![sheet]) }
+        if self.is_personal { sheet.versions_for(&ClassList::read(&self.students)?) } else { Ok(vec![sheet]) }
     }
 
     fn set_count(&mut self, kind: &'static str, count: usize) {
@@ -70,6 +74,7 @@ impl Learning {
             SheetMessage::Count(kind, count) => form.set_count(kind, count),
             SheetMessage::Conventions(conventions) => form.conventions = conventions,
             SheetMessage::TogglePersonal => form.is_personal = !form.is_personal,
+            SheetMessage::ToggleDoubleSided => form.is_double_sided = !form.is_double_sided,
             SheetMessage::Students(students) => form.students = students,
             SheetMessage::Start(id) => return self.start_version(&id, shown),
         }

@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::assignment::{StageOutcome, StageProgress};
 use crate::lesson::ProgramWork;
+use crate::lesson::download::Submitted;
 use crate::session::message::Input;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -28,8 +29,8 @@ pub enum AssignmentMessage {
     Replay,
     CopyLink(LinkFor),
     News(Box<(StageTask, StageNews)>),
-    /// Grades a class. Each file has a name, and a program or the reason why it can't be read.
-    GradeFiles(Vec<(String, Result<ProgramWork, String>)>),
+    /// Grades the submissions in a download.
+    GradeFiles(Vec<Submitted>),
 }
 
 impl From<AssignmentMessage> for Input {

@@ -11,7 +11,8 @@ pub enum SheetMessage {
     Count(&'static str, usize),
     Conventions(Conventions),
     TogglePersonal,
-    /// Sets the IDs for which versions are printed, one on each line.
+    ToggleDoubleSided,
+    /// Sets the list of students for whom versions are printed.
     Students(String),
     /// Opens this student's version of the homework that is waiting for an ID.
     Start(String),

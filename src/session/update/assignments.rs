@@ -1,6 +1,7 @@
 //! Connects programming assignments to the run, which shows their counterexamples, and to the table of grades.
 
 use crate::assignment::{Assignment, run_document};
+use crate::lesson::download::Submitted;
 use crate::lesson::{Gradebook, ProgramWork, assignment_link};
 use crate::model::Map;
 use crate::session::assignment::check::Check;
@@ -64,27 +65,25 @@ impl Session {
         Some(())
     }
 
-    fn grade_files(&mut self, files: Vec<(String, Result<ProgramWork, String>)>) {
-        let mut gradebook = Gradebook::default();
-        for (name, work) in files {
-            match work {
-                Ok(work) => gradebook.add_program(&name, work),
-                Err(reason) => gradebook.add_unreadable(&name, &reason),
-            }
+    fn grade_files(&mut self, submissions: Vec<Submitted>) {
+        match Gradebook::of_download(submissions) {
+            Ok(gradebook) => self.workspace.learning.submissions = gradebook,
+            Err(error) => return self.stage().refuse(format!("Couldn't open the submissions: {error}.")),
         }
-        self.workspace.learning.submissions = gradebook;
         self.respond(Response::go_to(Page::Grades));
     }
 
     /// Starts to check the programs in the table of grades, and forgets those that are no longer in it.
     pub(super) fn check_class(&mut self) {
+        let own: Vec<_> = self.workspace.assignments.listed().iter().map(|listed| listed.source.clone()).collect();
+        self.workspace.learning.submissions.compare_assignments(&own);
         let mut earlier = std::mem::take(&mut self.workspace.assignments.class);
         let mut stage_counts = Map::new();
         let check = |work: ProgramWork| match earlier.iter().position(|check| check.work == work) {
             Some(index) => Some(earlier.remove(index)),
             None => {
                 let count = || Some(Assignment::read(work.assignment.text()?).ok()?.stages.len());
-                let stage_count = (*stage_counts.get_or_insert_with(work.assignment.key(), count))?;
+                let stage_count = (*stage_counts.get_or_insert_with(work.assignment.clone(), count))?;
                 Some(Check::new(work, stage_count))
             }
         };

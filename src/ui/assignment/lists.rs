@@ -7,8 +7,7 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use crate::assignment::{AssignmentSource, BUILT_IN};
-use crate::history::counted;
-use crate::lesson::ProgramWork;
+use crate::lesson::download::{Download, Skip, Source, Submitted, TooMuch};
 use crate::session::assignment::desk::{Listed, address_of};
 use crate::session::{AssignmentMessage, Input, PanelMessage, Session};
 use crate::ui::app::App;
@@ -18,9 +17,7 @@ use crate::ui::widgets::buttons::app_link;
 
 /// The assignment that a teacher's own one starts from.
 const EXAMPLE: &str = "reliable-broadcast";
-const MAX_FILES: usize = 2_000;
-/// No program is this long, so a larger file isn't even read.
-const MAX_FILE_BYTES: f64 = 1e6;
+const MAX_SUBMISSIONS: usize = 2_000;
 
 fn open_link(Listed { title, address, .. }: &Listed, dispatch: &Callback<Input>) -> Html {
     app_link(dispatch, address.clone(), AssignmentMessage::Open(address.clone()), title.clone())
@@ -75,7 +72,7 @@ fn GradeFiles(props: &Props) -> Html {
     html! {
         <div class="tile grade-files">
             <h3>{ "Grade programs" }</h3>
-            <p>{ "Paste submission links above, or choose the assignment and then your students' .orr files." }</p>
+            <p>{ "Paste submission links above, or choose the assignment and then your students' files, a folder, or a zip file." }</p>
             <div class="lesson-doors">
                 <select ref={list} aria-label="Assignment to grade">
                     for (index, Listed { title, .. }) in props.assignments.iter().enumerate() { <option selected={index == 0}>{ title.clone() }</option> }
@@ -87,39 +84,35 @@ fn GradeFiles(props: &Props) -> Html {
     }
 }
 
-/// A file's path inside the chosen folder. Course platforms often give each student a folder of their own.
-fn path_of(file: &File) -> String {
+/// A file's path inside the chosen folder, or its name if the teacher chose the file itself.
+fn path_of(file: &File) -> (String, Source) {
     let path = js_sys::Reflect::get(file, &"webkitRelativePath".into()).ok().and_then(|path| path.as_string());
-    path.and_then(|path| Some(path.split_once('/')?.1.to_owned())).unwrap_or_else(|| file.name())
+    match path.as_ref().and_then(|path| path.split_once('/')) {
+        Some((_, path)) => (path.to_owned(), Source::Found),
+        None => (file.name(), Source::Chosen),
+    }
+}
+
+async fn read_download(assignment: AssignmentSource, files: Vec<File>) -> Result<Vec<Submitted>, TooMuch> {
+    let mut download = Download::new(Some(assignment));
+    for file in files {
+        let (path, source) = path_of(&file);
+        let bytes = match Download::admit(&path, source, file.size() as u64) {
+            Ok(()) => browser::read_file_bytes(&file).await.map_err(Skip::Unreadable),
+            Err(skip) => Err(skip),
+        };
+        download.add_file(&path, source, bytes)?;
+    }
+    Ok(download.finish())
 }
 
 async fn grade_class(assignment: AssignmentSource, files: Vec<File>, dispatch: Callback<Input>) {
-    let say = |text| dispatch.emit(PanelMessage::Say(text).into());
-    let mut files: Vec<(String, File)> = files.into_iter().map(|file| (path_of(&file), file)).collect();
-    files.retain(|(path, _)| !path.split('/').any(|name| name.starts_with('.')));
-    let skipped: Vec<_> = files.extract_if(.., |(path, _)| !path.to_lowercase().ends_with(".orr")).collect();
-    if !(1..=MAX_FILES).contains(&files.len()) {
-        let count = files.len();
-        return say(format!("Orrery found {count} .orr files. Choose between 1 and {MAX_FILES} files."));
-    }
-    files.sort_by(|one, other| one.0.cmp(&other.0));
-    let mut programs = Vec::new();
-    for (path, file) in files {
-        let text = match file.size() > MAX_FILE_BYTES {
-            true => Err("the file is too large to be a program".to_owned()),
-            false => browser::read_file_text(&file).await.map_err(|error| error.to_string()),
-        };
-        if text.as_ref().is_ok_and(|text| AssignmentSource::of_text(text) == assignment) {
-            continue;
+    let refusal = match read_download(assignment, files).await {
+        Ok(submissions) if (1..=MAX_SUBMISSIONS).contains(&submissions.len()) => {
+            return dispatch.emit(AssignmentMessage::GradeFiles(submissions).into());
         }
-        let work = text.map(|source| ProgramWork { assignment: assignment.clone(), source });
-        programs.push((path.trim_end_matches(".orr").to_owned(), work));
-    }
-    dispatch.emit(AssignmentMessage::GradeFiles(programs).into());
-    if let Some((first, _)) = skipped.first() {
-        say(format!(
-            "Only .orr files are graded, so Orrery skipped {}, starting with {first}.",
-            counted(skipped.len(), "file", "files")
-        ));
-    }
+        Ok(all) => format!("Orrery found {} submissions. Choose between 1 and {MAX_SUBMISSIONS}.", all.len()),
+        Err(error) => format!("Couldn't open the submissions: {error}."),
+    };
+    dispatch.emit(PanelMessage::Say(refusal).into());
 }

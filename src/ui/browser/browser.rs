@@ -447,9 +447,13 @@ pub fn read_file(file: &web_sys::File, on_done: impl FnOnce(Result<String, Strin
 
 /// Text of a file, in whichever encoding it was saved. The error is a clause that ends a sentence.
 pub async fn read_file_text(file: &web_sys::File) -> Result<String, String> {
+    file_text(read_file_bytes(file).await?).map_err(|error| error.to_string())
+}
+
+pub async fn read_file_bytes(file: &web_sys::File) -> Result<Vec<u8>, String> {
     let bytes = wasm_bindgen_futures::JsFuture::from(file.array_buffer()).await;
     let bytes = bytes.map_err(|_| "the browser could not read the file".to_owned())?;
-    file_text(js_sys::Uint8Array::new(&bytes).to_vec()).map_err(|error| error.to_string())
+    Ok(js_sys::Uint8Array::new(&bytes).to_vec())
 }
 
 /// Sends all further events of this pointer to a canvas. If the browser refuses, a drag ends at its edge.

@@ -90,6 +90,11 @@ pub fn fill_print_sheet(panel: &DrawingPanel) -> Option<()> {
     for is_worksheet in worksheet_flags {
         let sheet = printed_sheet(&page, panel, *is_worksheet)?;
         container.append_child(&sheet).ok()?;
+        // Otherwise, a double-sided printout would have the solution on the back of the worksheet.
+        if *is_worksheet {
+            let back = page.create_element("section").ok()?;
+            container.append_child(&back).ok()?;
+        }
     }
     page.body()?.append_child(&container).ok().map(drop)
 }

@@ -20,7 +20,10 @@ pub fn page(gradebook: &Gradebook, dispatch: &Callback<Input>) -> Html {
     let is_grading = done < count;
     let csv = gradebook.csv_file();
     let save = Callback::from(move |_: MouseEvent| _ = browser::download("handed-in.csv", "text/csv", &csv));
-    let only_submission = gradebook.rows.first().and_then(Row::graded).filter(|_| gradebook.rows.len() == 1);
+    let only_submission = match &gradebook.rows[..] {
+        [row] if row.remarks().is_empty() => row.graded(),
+        _ => None,
+    };
     html! {
         <div class="lessons gradebook">
             { heading("Grades", "", html! {
@@ -129,9 +132,11 @@ fn grade_label(grade: Grade, is_stage: bool) -> Html {
 
 fn class_table(gradebook: &Gradebook) -> Html {
     let problem_count = gradebook.rows.iter().filter_map(Row::problem).count();
+    let has_files = gradebook.rows.iter().any(|row| row.origin.is_some());
     let is_programming =
-        gradebook.rows.iter().filter_map(Row::graded).map(|graded| graded.program.is_some()).min() == Some(true);
+        gradebook.rows.iter().filter_map(Row::graded).map(|graded| graded.program.is_some()).min().unwrap_or(has_files);
     let (noun, columns): (_, &[&str]) = match is_programming {
+        true if has_files => ("submission", &["Assignment", "Stages passed"]),
         true => ("program", &["Assignment", "Stages passed"]),
         false => ("link", &["Lesson", "Correct", "Correct on first try", "Tries"]),
     };
@@ -148,12 +153,12 @@ fn class_table(gradebook: &Gradebook) -> Html {
     let extra_columns = if gradebook.has_generated_problems() { PROBLEM_COLUMNS.len() } else { 0 };
     let row = |row: &Row| match &row.state {
         RowState::Graded(graded) => {
-            html! { <StudentRow graded={graded.clone()} has_tries={!is_programming} {extra_columns} /> }
+            html! { <StudentRow graded={graded.clone()} name={shown_name(row)} remarks={row.remarks()} has_tries={!is_programming} {extra_columns} /> }
         }
         RowState::Problem(problem) => html! {
             <tr class="is-unread">
-                <th scope="row">{ icon(GlyphKind::IconClose) }{ format!("Line {}", row.line) }</th>
-                <td colspan={(columns.len() + extra_columns).to_string()}>{ format!("Not graded: {problem}.") }</td>
+                <th scope="row">{ icon(GlyphKind::IconClose) }{ shown_name(row) }</th>
+                <td colspan={(columns.len() + extra_columns).to_string()}>{ format!("Not graded: {problem}.") }{ remark_lines(&row.remarks()) }</td>
             </tr>
         },
         RowState::Waiting(_) => html! {},
@@ -173,21 +178,35 @@ fn class_table(gradebook: &Gradebook) -> Html {
     }
 }
 
+fn shown_name(row: &Row) -> String {
+    let student = row.origin.as_ref().map_or("", |origin| &origin.student);
+    match [student, row.name()].into_iter().find(|name| !name.is_empty()) {
+        Some(name) => name.to_owned(),
+        None if row.problem().is_some() => format!("Line {}", row.line),
+        None => "(no name)".to_owned(),
+    }
+}
+
+fn remark_lines(remarks: &[String]) -> Html {
+    remarks.iter().map(|remark| html! { <small>{ remark.clone() }</small> }).collect()
+}
+
 #[derive(PartialEq, Properties)]
 struct StudentProps {
     graded: Graded,
+    name: String,
+    remarks: Vec<String>,
     has_tries: bool,
     extra_columns: usize,
 }
 
 /// A student's totals. The answers are only drawn on request, because a large class has a great many of them.
 #[function_component]
-fn StudentRow(StudentProps { graded, has_tries, extra_columns }: &StudentProps) -> Html {
+fn StudentRow(StudentProps { graded, name, remarks, has_tries, extra_columns }: &StudentProps) -> Html {
     let is_open = use_state(|| false);
     let toggled = is_open.clone();
     let onclick = Callback::from(move |_: MouseEvent| toggled.set(!*toggled));
     let report = &graded.report;
-    let name = if report.name.is_empty() { "(no name)" } else { &report.name };
     let (right_at_first, tries) = match graded.first_try_totals() {
         Some((right, tries)) => (format!("{right} of {}", report.beats.len()), tries.to_string()),
         None => ("unknown".to_owned(), "unknown".to_owned()),
@@ -195,8 +214,8 @@ fn StudentRow(StudentProps { graded, has_tries, extra_columns }: &StudentProps) 
     html! {
         <>
             <tr>
-                <th scope="row"><button type="button" aria-expanded={is_open.to_string()} {onclick}>{ icon(GlyphKind::IconNext) }{ name }</button></th>
-                <td>{ report.lesson.clone() }</td>
+                <th scope="row"><button type="button" aria-expanded={is_open.to_string()} {onclick}>{ icon(GlyphKind::IconNext) }{ name.clone() }</button></th>
+                <td>{ report.lesson.clone() }{ remark_lines(remarks) }</td>
                 <td>{ format!("{} of {}", report.right, report.beats.len()) }</td>
                 if *has_tries { <td>{ right_at_first }</td><td>{ tries }</td> }
                 for text in problem_cells(graded).into_iter().take(*extra_columns) { <td class="wraps">{ text }</td> }

@@ -1,5 +1,7 @@
 //! The page on which a teacher makes a problem sheet, and the page on which a student enters an ID.
 
+use std::cell::Cell;
+
 use web_sys::{DomParser, HtmlInputElement, Node, SupportedType};
 use yew::html::Scope;
 use yew::prelude::*;
@@ -7,6 +9,7 @@ use yew::prelude::*;
 use super::{heading, on_click_copy};
 use crate::handout::Handout;
 use crate::lesson::Homework;
+use crate::lesson::class_list::ClassList;
 use crate::lesson::practice::{Conventions, KINDS, ProblemKind};
 use crate::lesson::sheet::{DEFAULT_TITLE, MAX_ID_CHARS, MAX_PROBLEMS, MAX_TITLE_CHARS, Sheet};
 use crate::recorded::CountingRule;
@@ -23,6 +26,11 @@ use crate::ui::widgets::text_field::{TextField, TextKind};
 pub const TITLE: &str = "Make a problem sheet";
 /// The page can't respond while it lays out a printout, so larger ones are left to the command.
 const MAX_PRINTED_PROBLEMS: usize = 1_000;
+
+thread_local! {
+    /// Whether the next printout is the answer key. The browser's own Print command always gives the sheets.
+    static PRINTS_KEY: Cell<bool> = const { Cell::new(false) };
+}
 
 /// The card under Teach that leads here.
 pub fn tile(dispatch: &Callback<Input>) -> Html {
@@ -53,8 +61,9 @@ pub fn page(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) ->
                     <TextField label="Title" value={form.title.clone()} placeholder={DEFAULT_TITLE} limit={MAX_TITLE_CHARS} on_text={send.reform(SheetMessage::Title)} />
                     <TextField label="Seed (change it to get different problems)" value={form.seed.clone()} kind={TextKind::Number} on_text={send.reform(SheetMessage::Seed)} />
                     { switch("A different version for each student", "", form.is_personal, send.reform(|_| SheetMessage::TogglePersonal)) }
-                    <label hidden={!form.is_personal}><span class="label">{ "Student IDs for printing, one per line" }</span>
+                    <label hidden={!form.is_personal}><span class="label">{ "Student IDs for printing, one per line or as a table with headings" }</span>
                         <textarea class="field mono" rows="3" spellcheck="false" value={form.students.clone()} oninput={on_students} /></label>
+                    { switch("Double-sided printing", "Adds blank pages so that each student's sheet starts on new paper.", form.is_double_sided, send.reform(|_| SheetMessage::ToggleDoubleSided)) }
                     { conventions(form.conventions, &send.reform(SheetMessage::Conventions)) }
                     <h2>{ format!("Problems: {} (maximum {MAX_PROBLEMS})", form.kinds.len()) }</h2>
                     <ul class="rows">{ for KINDS.iter().map(kind_row) }</ul>
@@ -129,13 +138,13 @@ fn output(form: &SheetForm, link: &Scope<App>, dispatch: &Callback<Input>) -> Ht
         Err(error) => format!("Couldn't create the sheet: {error}."),
         Ok(homework) => {
             let printing = match versions.as_ref().map(Vec::len) {
-                Ok(1) => "The answer key prints on separate pages.".to_owned(),
-                Ok(count) => {
-                    format!("This is the first of {count} versions. The answer keys print after all the sheets.")
-                }
+                Ok(1) => "The answer key prints separately.".to_owned(),
+                Ok(count) => format!("This is the first of {count} versions. The answer keys print separately."),
                 Err(reason) => reason.clone(),
             };
-            format!("{printing} Your gradebook will list this homework as “{}.”", homework.label())
+            let list = if form.is_personal { ClassList::read(&form.students).ok() } else { None };
+            let remark = list.and_then(|list| list.remark()).map(|remark| remark + " ").unwrap_or_default();
+            format!("{remark}{printing} Your gradebook will list this homework as “{}.”", homework.label())
         }
     };
     let first = versions.iter().flatten().chain(homework.iter().filter_map(Homework::sheet)).next().cloned();
@@ -144,7 +153,8 @@ fn output(form: &SheetForm, link: &Scope<App>, dispatch: &Callback<Input>) -> Ht
     html! {
         <div class="sheet-output">
             <div class="lesson-doors">
-                <button type="button" class="boxed" disabled={versions.is_err()} onclick={|_| print()}>{ "Print" }</button>
+                <button type="button" class="boxed" disabled={versions.is_err()} onclick={|_| print_part(false)}>{ "Print" }</button>
+                <button type="button" class="boxed" disabled={versions.is_err()} onclick={|_| print_part(true)}>{ "Print the answer key" }</button>
                 <button type="button" class="boxed" disabled={fragment.is_none()} onclick={copy}>{ "Copy the homework link" }</button>
                 if let Some(fragment) = fragment {
                     { save_button("Save the homework as a web page", "homework", move || Ok(Opens::address(fragment.clone())), dispatch) }
@@ -156,6 +166,11 @@ fn output(form: &SheetForm, link: &Scope<App>, dispatch: &Callback<Input>) -> Ht
     }
 }
 
+fn print_part(is_key: bool) {
+    PRINTS_KEY.set(is_key);
+    print();
+}
+
 #[derive(PartialEq, Properties)]
 struct PreviewProps {
     sheet: Sheet,
@@ -164,20 +179,21 @@ struct PreviewProps {
 /// As a component, it is laid out again only when the sheet changes.
 #[function_component]
 fn Preview(PreviewProps { sheet }: &PreviewProps) -> Html {
-    let pages = pages(std::slice::from_ref(sheet), "").map(Html::VRef);
+    let handout = Handout::of(std::slice::from_ref(sheet), false).ok();
+    let pages = handout.and_then(|Handout { sheets, keys }| element(&(sheets + &keys), "")).map(Html::VRef);
     html! { <section class="sheet-preview" aria-label="Preview" tabindex="0">{ pages }</section> }
 }
 
-/// An element with all the sheets, followed by their keys.
-fn pages(versions: &[Sheet], class: &'static str) -> Option<Node> {
-    let Handout { sheets, keys } = Handout::of(versions).ok()?;
-    let html = format!("<div class=\"{class}\">{sheets}{keys}</div>");
+fn element(pages: &str, class: &'static str) -> Option<Node> {
+    let html = format!("<div class=\"{class}\">{pages}</div>");
     DomParser::new().ok()?.parse_from_string(&html, SupportedType::TextHtml).ok()?.body()?.first_child()
 }
 
 /// Adds the pages that are visible only in print.
 pub fn fill_print_sheet(form: &SheetForm) -> Option<()> {
-    let pages = pages(&printed_versions(form).ok()?, "handouts")?;
+    let is_key = PRINTS_KEY.take();
+    let Handout { sheets, keys } = Handout::of(&printed_versions(form).ok()?, form.is_double_sided).ok()?;
+    let pages = element(if is_key { &keys } else { &sheets }, "handouts")?;
     browser::document()?.body()?.append_child(&pages).ok().map(drop)
 }
 
