@@ -116,8 +116,11 @@ fn every_released_problem_asks_its_question_and_accepts_its_answer() {
                 Work::Acts(goal.solution.clone())
             }
             None => {
-                let answer = |part: &str| part.split_once(": ").expect("a label").1.to_owned();
-                Work::Filled(key.split("; ").map(answer).collect())
+                // The key lists the blanks in an order of its own.
+                let answers: Vec<(&str, &str)> = key.split("; ").filter_map(|part| part.split_once(": ")).collect();
+                assert_eq!(answers.len(), problem.fields.len(), "{link}");
+                let answer = |label: &str| answers.iter().find(|it| it.0 == label).expect("a label").1.to_owned();
+                Work::Filled(problem.fields.iter().map(|field| answer(&field.label)).collect())
             }
         };
         assert!(problem.is_solved_by(&work), "{link}: {key} isn't accepted");
