@@ -5,6 +5,7 @@ use std::io::Write;
 
 use crate::document::{Document, MAX_EVENTS};
 use crate::model::{Map, ProcessId, Time, Variable};
+use crate::recorded::Recorded;
 use crate::scene::words::{script, sentence};
 use crate::sim::{DeliveryStatus, PropertyKind, PropertyStatus, World};
 use orrery_core::internal::{
@@ -162,10 +163,14 @@ pub fn run(
     let mut walker = RunWalker::new(recording);
     let mut summary = Summary::default();
     let mut collector = Collector::new(walker.world());
+    let mut is_played = vec![false; document.plan.recorded.as_ref().map_or(0, |recorded| recorded.0.events.len())];
     let cutoff = loop {
         walker.report_to(&mut collector);
         let walked = walker.current_event();
         summary.count_event(&walked);
+        if let Some(is_played) = walked.step.effects.event.and_then(|event| is_played.get_mut(event as usize)) {
+            *is_played = true;
+        }
         let narration = narrator.as_mut().map(|narrator| narrator.step(walked.event));
         match narration {
             _ if omits_events => {}
@@ -184,6 +189,9 @@ pub fn run(
     };
     if let Some(limit) = cutoff {
         print_stderr(&format!("orrery: the run was cut short at event {} because {limit}", summary.events - 1));
+    }
+    if walker.world().is_over() || (events.is_none() && until.is_none()) {
+        warn_about_unplayed(&document, &is_played);
     }
     if let Some(until) = until.filter(|until| summary.events < max_events && walker.has_event_after(*until)) {
         collector.extend_to(walker.world(), until);
@@ -207,6 +215,22 @@ pub fn run(
     let first_violation = summary.violations.iter().map(|violation| violation.event).min();
     document.view.event = first_violation.unwrap_or(summary.events - 1);
     Ok((ExitOutcome::of(first_violation.is_some(), cutoff.is_some() || !summary.open.undecided.is_empty()), document))
+}
+
+/// Says which events of a record didn't happen, for example because the script drops a message that they wait for.
+fn warn_about_unplayed(document: &Document, is_played: &[bool]) {
+    let Some(Recorded(record)) = &document.plan.recorded else { return };
+    let unplayed: Vec<u32> = (0..).zip(is_played).filter(|(_, played)| !**played).map(|(event, _)| event).collect();
+    if let Some(&first) = unplayed.first() {
+        let line = record.event(first).map(|event| event.line).filter(|line| *line > 0);
+        print_stderr(&format!(
+            "orrery: the replay ended without {} of the {} recorded events, starting with {}{}",
+            unplayed.len(),
+            is_played.len(),
+            record.label(first),
+            line.map_or(String::new(), |line| format!(" on line {line}"))
+        ));
+    }
 }
 
 fn variables(world: &World) -> Map<String, Map<&'static str, String>> {

@@ -1,5 +1,6 @@
 //! Tests of recorded runs: their forms, their order, their timestamps, and what a person changes in a drawing.
 
+mod complete_replays;
 mod edge_cases;
 mod diagrams;
 mod diagram_command;

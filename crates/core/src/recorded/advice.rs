@@ -31,6 +31,21 @@ pub(super) fn check_process_field(lines: &[EventLine<'_>], choices: &FieldChoice
     )))
 }
 
+/// Refuses a file whose only "event" is a list of records, because those would all end up in the text of one event.
+pub(super) fn refuse_whole_document(lines: &[EventLine<'_>], namings: &[Naming<'_>]) -> Result<(), RecordedError> {
+    let [only] = lines else { return Ok(()) };
+    match namings[only.logger].find(Field::Event, &only.fields) {
+        Some((name, Value::Array(items))) if items.iter().any(|item| item.is_object() || item.is_array()) => {
+            let name = sanitise_line(name);
+            Err(RecordedError::Form(format!(
+                "this is a single JSON object with a list in its field “{name}”, but a log needs one object for each \
+                 event; if that list holds the events, save it as a file of its own"
+            )))
+        }
+        _ => Ok(()),
+    }
+}
+
 /// Removes lines such as a header, which say nothing about an event and would otherwise become a process of their own.
 pub(super) fn skip_non_events(
     lines: &mut Vec<EventLine<'_>>,

@@ -11,6 +11,7 @@ use std::collections::{BTreeMap, BinaryHeap};
 
 use thiserror::Error;
 
+use super::routing::route_messages;
 use super::run::{MAX_EVENTS, MAX_PROCESSES, RecordedEvent, RecordedMessage, RecordedProcess, RecordedRun, Remark};
 use crate::model::{MILLISECOND, ProcessId, SECOND, Time};
 
@@ -128,6 +129,7 @@ impl RunBuilder {
         for (event, recorded) in (0..).zip(&self.run.events) {
             lanes[recorded.process.index()].push(event);
         }
+        route_messages(&mut self.run);
         let timed = self.is_timed();
         let order = self.sort_causally(&lanes, timed, strict);
         if self.run.events.iter().any(|event| event.place > MAX_COLUMNS) {
@@ -326,7 +328,6 @@ impl RunBuilder {
         }
         self.run.notes.iter_mut().flat_map(|note| &mut note.events).for_each(renumber);
         self.run.remarks.iter_mut().filter_map(|remark| remark.event.as_mut()).for_each(renumber);
-        self.run.remarks.sort_by_key(|remark| remark.line);
         let mut lanes = vec![Vec::new(); self.run.processes.len()];
         for (event, recorded) in (0..).zip(&events) {
             lanes[recorded.process.index()].push(event);
@@ -343,7 +344,10 @@ impl RunBuilder {
                 None => Time(u64::from(event.place) * MILLISECOND + u64::from(event.process.0)),
             });
         }
-        RecordedRun { events, timed, lanes, virtual_times, ..self.run }
+        let mut run = RecordedRun { events, timed, lanes, virtual_times, ..self.run };
+        run.remarks.extend(run.downtime_remarks());
+        run.remarks.sort_by_key(|remark| remark.line);
+        run
     }
 }
 

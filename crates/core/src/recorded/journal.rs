@@ -83,6 +83,7 @@ pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
     for (.., name) in names.map(sort_key).collect::<BTreeSet<_>>() {
         builder.intern_process(&name);
     }
+    remark_on_other_entries(&all_entries, &mut builder);
     for entry in all_entries {
         let Some((kind, message)) = entry.get("type").zip(entry.get("message")) else { continue };
         let field = |name: &str| message.get(name).map(scalar_text).unwrap_or_default();
@@ -137,6 +138,24 @@ pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
         }
     }
     builder.build()
+}
+
+/// Reports the entries that are skipped because they are neither a `send` nor a `recv`.
+fn remark_on_other_entries(entries: &[Form], builder: &mut RunBuilder) {
+    let is_event = |entry: &Form| {
+        let kind = entry.get("type").filter(|_| entry.get("message").is_some());
+        kind.is_some_and(|kind| kind.is_word("send") || kind.is_word("recv"))
+    };
+    let others = entries.iter().filter(|entry| !is_event(entry) && !is_truncated(entry));
+    let lines: Vec<u32> = others.map(|entry| entry.line).collect();
+    let text = match lines.len() {
+        0 => return,
+        1 => "this entry neither sends nor receives a message, so it was skipped.".to_owned(),
+        count => {
+            format!("{count} entries neither send nor receive a message, so they were skipped. This is the first.")
+        }
+    };
+    builder.add_remark(lines.into_iter().min().unwrap_or(0), None, text);
 }
 
 /// Fields of a message body, except `type`.

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::advice::{check_process_field, likely_clock_field, skip_non_events};
+use super::advice::{check_process_field, likely_clock_field, refuse_whole_document, skip_non_events};
 use super::builder::{RecordedError, RunBuilder};
 use super::clocks::infer_messages;
 use super::fields::{Field, FieldChoices, FieldNames, describe_fields, how_to_name, sampled_prefix};
@@ -78,6 +78,7 @@ pub fn read_json_lines(sources: &[Source<'_>], choices: &FieldChoices) -> Result
     let namings = Naming::for_samples(&samples, choices);
     check_process_field(&lines, choices)?;
     if !choices.is_exact {
+        refuse_whole_document(&lines, &namings)?;
         skip_non_events(&mut lines, &loggers, &namings, &mut builder);
     }
     let names_any_process = name_processes(&mut lines, &loggers, &namings, sources);
@@ -249,9 +250,13 @@ fn add_line(
     let details = (clock.is_some() || state.is_some() || !other_fields.is_empty())
         .then(|| Box::new(EventDetails { clock, state, fields: other_fields }));
     for label in string_items(ends) {
-        let span_index = matcher.open_spans.get_mut(&(process, label)).and_then(Vec::pop);
-        if let Some(span) = span_index.and_then(|span| builder.run.spans.get_mut(span)) {
+        let Some(open_spans) = matcher.open_spans.get_mut(&(process, label)) else { continue };
+        while let Some(span) = open_spans.pop().and_then(|span| builder.run.spans.get_mut(span)) {
             (span.to, span.times.1) = (Some(index_in_lane), time);
+            // Roles can be nested, but one restart ends a crash, however often that was reported.
+            if !span.is_down() {
+                break;
+            }
         }
     }
     for label in string_items(begins) {

@@ -75,6 +75,13 @@ struct Execution {
     unread_lines: (u32, u32),
 }
 
+impl Execution {
+    fn note_unread(&mut self, line: u32) {
+        let (count, first) = self.unread_lines;
+        self.unread_lines = (count + 1, if count == 0 { line } else { first });
+    }
+}
+
 /// Number of lines from which a layout is guessed.
 const SAMPLED_LINES: usize = 1_000;
 
@@ -83,13 +90,8 @@ pub fn is_vector_clock_log(text: &str) -> bool {
     if tlc::is_tlc_trace(text) && !text.lines().take(SAMPLED_LINES).any(is_regex_line) {
         return tlc::states(text.lines(), 0).iter().any(|state| host_and_clock(state).is_some());
     }
-    text.lines().take(SAMPLED_LINES).any(|line| {
-        is_regex_line(line)
-            || find_clock(line).is_some_and(|(clock, entries)| {
-                let head = &line[..clock.start];
-                entries.0.iter().any(|(name, _)| !name.is_empty() && head.contains(&**name))
-            })
-    })
+    let has_clock = |line: &str| find_clock(line).is_some_and(|clock| follows_its_host(line, &clock));
+    text.lines().take(SAMPLED_LINES).any(|line| is_regex_line(line) || has_clock(line))
 }
 
 /// Reads the files of one log. The k-th executions of all files belong together.
@@ -191,19 +193,31 @@ fn parse_executions(text: &str, names: &mut NameInterner) -> Result<Vec<Executio
         event_pattern.map(|pattern| layout_of(pattern)).unwrap_or_else(|| Some(guess_layout(&lines[patterns.len()..])));
     let is_tlc_trace = event_pattern.is_none() && tlc::is_tlc_trace(text);
     let mut executions = Vec::new();
+    let mut stray_lines = Vec::new();
     for (name, from, to) in parts {
         let execution = match (layout, event_pattern) {
             _ if is_tlc_trace => parse_tlc_states(&lines[from..to], from, names),
             (None, Some(pattern)) => parse_with_pattern(&compile_js_regex(pattern)?, &lines[from..to], from, names)?,
-            _ => parse_with_layout(layout.unwrap_or(Layout::TextAfter), &lines[from..to], from, names),
+            _ => {
+                let layout = layout.unwrap_or(Layout::TextAfter);
+                parse_with_layout(layout, event_pattern.is_some(), &lines[from..to], from, names)
+            }
         };
-        if !execution.events.is_empty() {
+        if execution.events.is_empty() {
+            stray_lines.push(execution.unread_lines);
+        } else {
             executions.push(Execution { name, ..execution });
         }
     }
-    if executions.is_empty() {
+    let Some(first) = executions.first_mut() else {
         return Err(RecordedError::Form("found no events with both a process name and a vector clock".to_owned()));
-    }
+    };
+
+    // A part without events isn't shown, so the first execution reports its lines.
+    stray_lines.push(first.unread_lines);
+    stray_lines.retain(|(count, _)| *count > 0);
+    let first_line = stray_lines.iter().map(|(_, line)| *line).min().unwrap_or(0);
+    first.unread_lines = (stray_lines.iter().map(|(count, _)| count).sum(), first_line);
     Ok(executions)
 }
 
@@ -254,17 +268,25 @@ fn parse_with_pattern(
     let text = lines.join("\n");
     let mut execution = Execution::default();
     let (mut line, mut counted_offset) = (first_line as u32 + 1, 0);
+    let mut is_read = vec![false; lines.len()];
     for found in pattern.captures_iter(&text) {
         let group = |name: &str| found.name(name).map_or("", |group| group.as_str());
         let match_offset = found.get(0).map_or(0, |whole| whole.start());
         line += text[counted_offset..match_offset].matches('\n').count() as u32;
         counted_offset = match_offset;
         let Some((_, clock)) = find_clock(group("clock")) else { continue };
+        let line_count = found.get(0).map_or(0, |whole| whole.as_str().lines().count());
+        is_read.iter_mut().skip(line as usize - first_line - 1).take(line_count).for_each(|is_read| *is_read = true);
         let extra_groups = pattern.capture_names().flatten().filter(|name| !["host", "clock", "event"].contains(name));
         let fields = extra_groups.map(|name| (name.to_owned(), sanitise_line(group(name)))).collect();
         let (host, event) = (names.intern(&sanitise_line(group("host"))), sanitise_line(group("event")));
         let clock = names.intern_clock(&clock, execution.events.last());
         execution.events.push(LoggedEvent { line, host, clock, description: event, fields });
+    }
+    for ((number, line), is_read) in (first_line as u32 + 1..).zip(lines).zip(is_read) {
+        if !is_read && !line.trim().is_empty() {
+            execution.note_unread(number);
+        }
     }
     Ok(execution)
 }
@@ -275,8 +297,7 @@ fn parse_tlc_states(lines: &[&str], first_line: usize, names: &mut NameInterner)
         let Some((host, clock)) = host_and_clock(state) else {
             // No step has led to the initial state, so it needs no host.
             if index > 0 {
-                let (count, first) = execution.unread_lines;
-                execution.unread_lines = (count + 1, if count == 0 { state.line } else { first });
+                execution.note_unread(state.line);
             }
             continue;
         };
@@ -307,7 +328,8 @@ fn host_and_clock<'a>(state: &'a TlcState<'_>) -> Option<(&'a str, LoggedClock<'
 /// The layout that fits more of the first lines.
 fn guess_layout(lines: &[&str]) -> Layout {
     let lines = lines.iter().copied().filter(|line| !line.trim().is_empty()).take(SAMPLED_LINES);
-    let lines: Vec<_> = lines.map(|line| (line, find_clock(line).map(|(clock, _)| clock))).collect();
+    let own_clock = |line| find_clock(line).filter(|clock| follows_its_host(line, clock)).map(|(range, _)| range);
+    let lines: Vec<_> = lines.map(|line| (line, own_clock(line))).collect();
     let (mut same_line_count, mut text_before_count, mut text_after_count, mut clock_count) = (0, 0, 0, 0);
     let is_text = |line: Option<&(&str, Option<Range<usize>>)>| line.is_some_and(|(_, clock)| clock.is_none());
     for (index, (line, clock)) in lines.iter().enumerate() {
@@ -325,11 +347,38 @@ fn guess_layout(lines: &[&str]) -> Layout {
     }
 }
 
-fn parse_with_layout(layout: Layout, lines: &[&str], first_line: usize, names: &mut NameInterner) -> Execution {
+/// Removes the "clocks" that are really part of a description, as in `OrderPlaced {"Items":2}`.
+///
+/// If the file states its layout, the line next to a clock is always its description. If the layout was guessed, that
+/// line is only taken as one if it doesn't name a process of its own clock.
+fn keep_real_clocks(layout: Layout, is_stated: bool, lines: &[(u32, &str)], clocks: &mut [Option<FoundClock<'_>>]) {
+    let mut order: Vec<usize> = (0..lines.len()).collect();
+    match layout {
+        Layout::TextAfter => {}
+        Layout::TextBefore => order.reverse(),
+        Layout::SameLine => return,
+    }
+    for pair in order.windows(2) {
+        let (number, line) = lines[pair[1]];
+        let is_adjacent = number.abs_diff(lines[pair[0]].0) == 1;
+        if clocks[pair[0]].is_some() {
+            clocks[pair[1]].take_if(|clock| (is_stated && is_adjacent) || !follows_its_host(line, clock));
+        }
+    }
+}
+
+fn parse_with_layout(
+    layout: Layout,
+    is_stated: bool,
+    lines: &[&str],
+    first_line: usize,
+    names: &mut NameInterner,
+) -> Execution {
     let mut execution = Execution::default();
     // Empty lines are ignored.
     let lines = (first_line as u32 + 1..).zip(lines.iter().copied()).filter(|(_, line)| !line.trim().is_empty());
-    let (lines, clocks): (Vec<_>, Vec<_>) = lines.map(|(number, line)| ((number, line), find_clock(line))).unzip();
+    let (lines, mut clocks): (Vec<_>, Vec<_>) = lines.map(|(number, line)| ((number, line), find_clock(line))).unzip();
+    keep_real_clocks(layout, is_stated, &lines, &mut clocks);
     let is_text: Vec<bool> = clocks.iter().map(Option::is_none).collect();
     let mut used = vec![false; lines.len()];
     for (index, ((number, line), clock)) in lines.iter().zip(clocks).enumerate() {
@@ -387,9 +436,28 @@ fn find_host(head: &str, clock: &LoggedClock<'_>) -> String {
 /// Vector clock in a line.
 type LoggedClock<'a> = JsonObject<'a, u64>;
 
-/// Finds a vector clock such as `{"a": 1, "b": 2}` in a line. Returns its byte range and its entries.
-fn find_clock(line: &str) -> Option<(Range<usize>, LoggedClock<'_>)> {
-    let mut from = 0;
+/// A clock with its byte range in its line.
+type FoundClock<'a> = (Range<usize>, LoggedClock<'a>);
+
+/// Whether the text before a clock names one of its processes, which tells a clock from other JSON.
+fn follows_its_host(line: &str, (range, clock): &FoundClock<'_>) -> bool {
+    clock.0.iter().any(|(name, _)| !name.is_empty() && line[..range.start].contains(&**name))
+}
+
+/// Finds a vector clock such as `{"a": 1, "b": 2}` in a line: the first that follows its host, or else the first.
+fn find_clock(line: &str) -> Option<FoundClock<'_>> {
+    /// Each candidate is compared with all the text before it, so only the first ones are considered.
+    const MAX_CANDIDATES: usize = 8;
+    let mut candidates = std::iter::successors(next_clock(line, 0), |(range, _)| next_clock(line, range.end));
+    let first = candidates.next()?;
+    if follows_its_host(line, &first) {
+        return Some(first);
+    }
+    candidates.take(MAX_CANDIDATES).find(|clock| follows_its_host(line, clock)).or(Some(first))
+}
+
+/// The first JSON object of counters in a line, from this byte on.
+fn next_clock(line: &str, mut from: usize) -> Option<FoundClock<'_>> {
     // Nothing is nested in a clock, so that only the last brace before a closing one can begin it.
     while let Some(end) = line[from..].find('}').map(|offset| from + offset + 1) {
         if let Some(start) = line[from..end].rfind('{').map(|offset| from + offset)

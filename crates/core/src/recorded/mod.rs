@@ -14,6 +14,7 @@ mod builder;
 mod clocks;
 mod embedded_source;
 mod consoles;
+mod downtime;
 mod drawing;
 mod edit;
 pub(crate) mod fields;
@@ -35,6 +36,7 @@ mod printed;
 pub(crate) mod remarks;
 mod remote_calls;
 mod repair;
+mod routing;
 mod run;
 mod scan;
 mod sequence;
@@ -127,7 +129,7 @@ impl RecordedForm {
             };
         }
         match () {
-            () if unreadable::is_itf_trace(text) => RecordedForm::Text,
+            () if unreadable::is_itf_trace(text) || unreadable::is_tlc_dump(text) => RecordedForm::Text,
             () if span_forms::contains_spans(text) => RecordedForm::Spans,
             () if journal::is_journal(text) => RecordedForm::Journal,
             () if text.contains("\\begin{tikzpicture}") => RecordedForm::Tikz,

@@ -185,8 +185,12 @@ impl RecordedRun {
 
     /// Virtual time of a moment on the clocks of the processes; `None` where not all events have times.
     pub fn virtual_time(&self, time: i64) -> Option<Time> {
-        let origin = self.events.iter().filter_map(|event| event.time).min().filter(|_| self.timed)?;
-        Some(Time(time.saturating_sub(origin).max(0).unsigned_abs()))
+        Some(Time(time.saturating_sub(self.clock_origin()?).max(0).unsigned_abs()))
+    }
+
+    /// The moment on the clocks of the processes at which virtual time starts.
+    pub(super) fn clock_origin(&self) -> Option<i64> {
+        self.events.iter().filter_map(|event| event.time).min().filter(|_| self.timed)
     }
 
     pub fn name_of(&self, process: ProcessId) -> &str {
@@ -217,8 +221,7 @@ impl RecordedRun {
                 .filter(|message| self.message(**message).is_some_and(|recorded| recorded.sent.is_some()));
             sent.count().max(1) as u32
         };
-        let downtime_steps =
-            self.spans.iter().filter(|span| span.is_down()).map(|span| 1 + u32::from(span.to.is_some()));
+        let downtime_steps = self.downtimes().into_iter().map(|span| 1 + u32::from(span.to.is_some()));
         self.events.iter().map(steps_of_event).chain(downtime_steps).sum()
     }
 

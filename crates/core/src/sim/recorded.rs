@@ -76,36 +76,12 @@ impl Plan {
 
     /// Plan of a recorded run: its processes crash and recover as the record says.
     pub fn of_recorded(run: Arc<RecordedRun>) -> Plan {
-        let mut script = Vec::new();
-        for span in run.spans.iter().filter(|span| span.is_down()) {
-            let lane = run.lane(span.process);
-            let time_after = |event_count: u32| {
-                event_count
-                    .checked_sub(1)
-                    .and_then(|last| lane.get(last as usize))
-                    .map_or(Time::ZERO, |event| run.event_time(*event))
-            };
-            // The crash and the recovery happen at their recorded times, else right after the previous event and right
-            // before the next.
-            let virtual_time = |time: Option<i64>| time.and_then(|time| run.virtual_time(time));
-            let crash_time = virtual_time(span.times.0).unwrap_or_default().max(time_after(span.from).after(1));
-            let recovery_time = |event_count: u32| {
-                let latest =
-                    lane.get(event_count as usize).map(|event| Time(run.event_time(*event).0.saturating_sub(1)));
-                virtual_time(span.times.1).map(|time| time.min(latest.unwrap_or(time))).or(latest)
-            };
-            let process = span.process;
-            script.push((crash_time, Fault::Crash { process }));
-            if let Some(to) = span.to {
-                script.push((
-                    recovery_time(to).unwrap_or(crash_time.after(1)).max(crash_time.after(1)),
-                    Fault::Recover { process },
-                ));
-            }
-        }
-        script.sort_by_key(|(at, _)| *at);
-        let entry = |(at, fault)| ScriptEntry { when: When::At(at), act: Action::Fault(fault) };
-        let plan = Plan { script: script.into_iter().map(entry).collect(), ..Plan::new(&CARD) };
+        let script = run.status_changes().into_iter().map(|change| {
+            let process = change.process;
+            let fault = if change.is_crash { Fault::Crash { process } } else { Fault::Recover { process } };
+            ScriptEntry { when: When::At(change.at), act: Action::Fault(fault) }
+        });
+        let plan = Plan { script: script.collect(), ..Plan::new(&CARD) };
         let process_count = run.processes.len() as u16;
         Plan { processes: process_count.max(1), recorded: Some(Recorded(run)), ..plan }
     }
@@ -305,7 +281,9 @@ impl Replay {
             let row = self.run().message(message);
             let text_digest = digest_of(&row.map(|message| &message.text));
             let to = row.and_then(|message| message.to);
-            if let Some(to) = to.filter(|to| *to != env.me) {
+            // A message to the sender itself only has to travel if an event waits for it.
+            let is_awaited = row.is_some_and(|message| !message.received.is_empty());
+            if let Some(to) = to.filter(|to| *to != env.me || is_awaited) {
                 let kind = self.message_kinds.get(message as usize).copied().unwrap_or(0);
                 effects.push(Effect::Send {
                     to,
