@@ -499,8 +499,8 @@ pub enum Reduction {
 /// Check a history of client operations against a consistency model, such as linearizability.
 #[derive(Debug, clap::Args)]
 pub struct HistoryArguments {
-    /// A file of recorded operations, or - for standard input.
-    #[arg(value_name = "file", value_hint = ValueHint::FilePath)]
+    /// A file of recorded operations, the folder of a Jepsen or Maelstrom test, or - for standard input.
+    #[arg(value_name = "file", value_hint = ValueHint::AnyPath)]
     pub file: String,
     /// Set the type of object that the operations act on (default: the model named in the file).
     #[arg(long, value_parser = one_of(SequentialSpec::ALL.map(|model| (model.name(), model))))]

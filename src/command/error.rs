@@ -134,6 +134,8 @@ pub enum CommandError {
     RunOfClass,
     #[error("{path}: no logs found in this folder; expected files ending in .jsonl, .json, .log, .txt, or .fressian")]
     NoLogs { path: String },
+    #[error("{path}: no history found in this folder; expected history.edn, history.txt, or jepsen.log")]
+    NoHistory { path: String },
     #[error("{path}: the total size of the files exceeds the limit of {limit} bytes")]
     FilesTooLarge { path: String, limit: usize },
     #[error("{path}: the file exceeds the size limit of {limit} bytes")]

@@ -23,6 +23,8 @@ const MAX_FOLDER_FILES: usize = 1_000;
 const LOG_EXTENSIONS: [&str; 10] = ["jsonl", "ndjson", "json", "log", "txt", "out", "err", "edn", "fressian", "trace"];
 /// Folder of a test in which Maelstrom keeps its journal.
 const MAELSTROM_JOURNAL: &str = "net-journal";
+/// The files in which Jepsen and Maelstrom keep the history of a test, the most complete first.
+const HISTORY_FILES: [&str; 3] = ["history.edn", "history.txt", "jepsen.log"];
 
 /// Reads these files, and the logs in these folders. Together they may have at most `MAX_RECORD_BYTES`.
 pub fn read<'a>(paths: impl Iterator<Item = &'a str>) -> Result<Vec<RecordFile>, CommandError> {
@@ -75,6 +77,17 @@ pub fn logs_in_folder(path: &str, folder: &Path) -> Result<Vec<String>, CommandE
     }
     log_paths.sort();
     Ok(log_paths.into_iter().map(|path| path.to_string_lossy().into_owned()).collect())
+}
+
+/// The path itself, or the history in it if it is the folder of a test.
+pub fn history_file(path: &str) -> Result<String, CommandError> {
+    let folder = Path::new(path);
+    if path == STANDARD_INPUT || !folder.is_dir() {
+        return Ok(path.to_owned());
+    }
+    let file = HISTORY_FILES.iter().map(|name| folder.join(name)).find(|file| file.is_file());
+    file.map(|file| file.to_string_lossy().into_owned())
+        .ok_or_else(|| CommandError::NoHistory { path: path.to_owned() })
 }
 
 /// Name of standard input where a file is wanted.

@@ -12,12 +12,14 @@ use crate::paint::colours::Colours;
 use crate::scene::charts::operations::{HistoryPicture, bars};
 use crate::scene::draw::text::FontTable;
 use crate::scene::draw::theme::{Theme, Tone};
-use orrery_core::internal::{describe_lines, likely_initial_value, nil_read_note, read_with_skipped_lines};
+use orrery_core::internal::{
+    describe_lines, likely_initial_value, nil_read_note, no_success_note, read_with_skipped_lines,
+};
 use serde::Serialize;
 
 use super::arguments::HistoryArguments;
 use super::error::CommandError;
-use super::files::{display_name, read_text};
+use super::files::{display_name, history_file, read_text};
 use super::outcome::ExitOutcome;
 use super::picture::{DEFAULT_PIXEL_RATIO, FinishedPicture};
 
@@ -42,6 +44,9 @@ struct Report<'a> {
     /// The line of each entry that is not part of the history.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     left_out: Vec<u32>,
+    /// Why the verdict `ok` means less than it seems to.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    note: Option<&'static str>,
 }
 
 /// Orders that explain the history: one for all, or one for each process. An operation is its index in the order of the
@@ -72,12 +77,13 @@ struct RefusalReport<'a> {
 }
 
 pub fn history(options: &HistoryArguments, out: &mut impl Write) -> Result<ExitOutcome, CommandError> {
-    let path = display_name(&options.file);
+    let file = history_file(&options.file)?;
+    let path = display_name(&file);
     let with_path = |error| match error {
         HistoryError::UnknownFormat => CommandError::UnknownHistoryFormat { path: path.to_owned(), error },
         error => CommandError::History { path: path.to_owned(), error },
     };
-    let text = read_text(&options.file, crate::history::MAX_TEXT)?;
+    let text = read_text(&file, crate::history::MAX_TEXT)?;
     let (history, skipped_lines) = read_with_skipped_lines(&text, options.format).map_err(with_path)?;
     let is_key_value = options.format == Some(HistoryFormat::Porcupine);
     let model =
@@ -118,6 +124,7 @@ pub fn history(options: &HistoryArguments, out: &mut impl Write) -> Result<ExitO
         broken: (is_refused && consistency_name == "session").then(|| names(&broken_sets)),
         undecided: names(&undecided_sets),
         left_out: skipped_lines,
+        note: no_success_note(&history).filter(|_| matches!(report.verdict, HistoryVerdict::Allowed(_))),
     };
     if let Some(path) = &options.svg {
         draw(&history, &report.verdict, options.theme, &format!("{path}: {consistency_name} {verdict}"), path, out)?;
@@ -244,6 +251,9 @@ fn write_report(report: &Report<'_>, history: &History, path: &str, out: &mut im
     }
     for set in &report.undecided {
         writeln!(out, "undecided    {}", set.join(" together with "))?;
+    }
+    if let Some(note) = report.note {
+        return Ok(writeln!(out, "note         {note}")?);
     }
     match &report.witness {
         Some(Witness::One(order)) => write_order(history, "an order that explains every result", order, out)?,

@@ -69,3 +69,26 @@ fn a_violation_at_the_first_operation_suggests_an_initial_value() {
     let (_, verdict) = session.workspace.histories.judged().expect("a history").verdict();
     assert!(verdict.ends_with("If the object starts with 0, enter that under “Initial value.”"), "{verdict}");
 }
+
+#[test]
+fn a_history_without_a_success_says_so() {
+    let failed = "0 :invoke :write 1\n0 :info :write 1\n1 :invoke :read nil\n1 :fail :read nil\n";
+    let path = file("all-failed.log", failed);
+    let printed = String::from_utf8(orrery(&["history", &path, "--model", "register"]).stdout).expect("text");
+    assert!(printed.contains("note         No operation succeeded") && !printed.contains("an order"), "{printed}");
+    let note = |path: &str| json(&["history", path, "--model", "register", "--json"], 0).remove(0)["note"].clone();
+    assert!(note(&path).is_string());
+    assert!(note(&file("one-succeeded.log", &failed.replace(":fail", ":ok"))).is_null());
+}
+
+#[test]
+fn the_history_is_found_in_the_folder_of_a_test() {
+    let folder = format!("{}/history-folder", env!("CARGO_TARGET_TMPDIR"));
+    _ = std::fs::remove_dir_all(&folder);
+    std::fs::create_dir(&folder).expect("a folder");
+    let words = ["history", &folder, "--model", "register", "--json"];
+    let error = String::from_utf8(orrery(&words).stderr).expect("text");
+    assert!(error.contains("no history found in this folder; expected history.edn"), "{error}");
+    file("history-folder/history.txt", VIOLATED);
+    assert_eq!(json(&words, 1)[0]["operations"], 2);
+}

@@ -17,7 +17,7 @@ pub use crate::grading::run::{InterfaceEvent, InterfaceKind, StageRun};
 pub use crate::grading::stage::Stage;
 pub use crate::grading::stage_check::StageCheck;
 pub use crate::grading::words::listed;
-pub use crate::history::notes::{describe_lines, likely_initial_value, nil_read_note};
+pub use crate::history::notes::{describe_lines, likely_initial_value, nil_read_note, no_success_note};
 pub use crate::history::read::read_with_skipped_lines;
 pub use crate::measures::{
     Amount, Buckets, Collector, FaultInterval, Level, MeasureSummary, MeasuredRun, Measurements, Outage, PlanChange,

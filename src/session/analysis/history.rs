@@ -1,7 +1,9 @@
 //! Panel for a history of client operations, from this run or from a file: which consistency model allows it, and
 //! linearization points that a person can move by hand.
 
-use orrery_core::internal::{describe_lines, likely_initial_value, nil_read_note, read_with_skipped_lines};
+use orrery_core::internal::{
+    describe_lines, likely_initial_value, nil_read_note, no_success_note, read_with_skipped_lines,
+};
 
 use crate::history::{
     ConsistencyModel, Datum, History, HistoryError, HistoryLimits, HistoryReport, HistoryVerdict, Inconsistency,
@@ -265,7 +267,9 @@ impl JudgedHistory {
         let (name, steps) = (self.consistency().0, self.report.steps);
         match &self.report.verdict {
             HistoryVerdict::Allowed(_) => {
-                (JudgementStatus::Fits, format!("{name}: there is a valid order that explains every result."))
+                let note = no_success_note(&self.history).filter(|_| !self.is_run());
+                let note = note.map_or(String::new(), |note| format!(" {note}"));
+                (JudgementStatus::Fits, format!("{name}: there is a valid order that explains every result.{note}"))
             }
             HistoryVerdict::Refused(refusal) => {
                 let shortest = if refusal.shortest { ", but every shorter prefix has one" } else { "" };
