@@ -7,7 +7,7 @@ use orrery_scene::internal::message_name;
 use serde::ser::{Serialize, SerializeMap, Serializer};
 
 use crate::model::Value;
-use crate::sim::{DynAlgorithm, Effect, Step};
+use crate::sim::{DynAlgorithm, DynValue, Effect, Step};
 
 /// A line of text cuts a value that is longer than this. JSON has all of it.
 const MAX_VALUE_CHARS: usize = 48;
@@ -42,13 +42,17 @@ pub struct SentMessage {
 
 impl SentMessage {
     /// The messages that a handler sent in this step, as it wrote them.
-    pub fn all(algorithm: &dyn DynAlgorithm, step: &Step) -> Vec<SentMessage> {
+    pub fn all(
+        algorithm: &dyn DynAlgorithm,
+        step: &Step,
+        fields: &dyn Fn(&dyn DynValue) -> Fields,
+    ) -> Vec<SentMessage> {
         let sent = step.effects.list.iter().take(step.done).filter_map(|entry| match &entry.effect {
             Effect::Send { to, message, kind, .. } => Some(SentMessage {
                 message: algorithm.kinds().get(usize::from(*kind))?.name.to_owned(),
                 shown_name: message_name(algorithm, *kind).to_owned(),
                 to: to.to_string(),
-                fields: Fields(algorithm.fields(&**message)),
+                fields: fields(&**message),
             }),
             _ => None,
         });
@@ -80,7 +84,12 @@ fn after_name(text: &str, name: &str, fields: &Fields) -> String {
     let (before, after) = text.split_at(start + name.len());
     let verdict_end = [" from ", " to "].iter().filter_map(|word| after.find(word)).min();
     let verdict = verdict_end.filter(|_| after.starts_with(": ")).map_or("", |end| &after[..end]);
-    let is_in_fields = fields.0.iter().any(|(_, value)| verdict.get(2..) == Some(&value.to_string()));
+    let spellings = match verdict.get(2..).unwrap_or_default() {
+        "yes" => ["yes", "True"],
+        "no" => ["no", "False"],
+        other => [other; 2],
+    };
+    let is_in_fields = fields.0.iter().any(|(_, value)| spellings.contains(&value.to_string().as_str()));
     format!("{before}{fields}{}", if is_in_fields { &after[verdict.len()..] } else { after })
 }
 

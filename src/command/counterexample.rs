@@ -172,7 +172,7 @@ fn folded_events(recording: &Recording, incident: &Incident, start_event: u32) -
     if is_long && folded.len() > 1 { folded } else { Vec::new() }
 }
 
-/// What an event means for the clients and for a liveness property.
+/// What an event means for the clients, for the disk of a process that crashes, and for a liveness property.
 fn remarks(recording: &Recording, incident: &Incident, event: u32) -> impl Iterator<Item = String> {
     // The violation follows the last step, and it says what that step returns.
     let returns = incident.returning_at(event).filter(|_| event < incident.end).map(|call| {
@@ -185,7 +185,11 @@ fn remarks(recording: &Recording, incident: &Incident, event: u32) -> impl Itera
     let turns = match incident.failure {
         Failure::TurnsFalse(turn) if turn == event => Some("turns false here and stays false"),
         Failure::KeepsTurningFalse(turn) if turn == event => Some("turns false here every time the loop repeats"),
+        _ if incident.wrong_step == Some(event) => Some("could still have come true until this step"),
         _ => None,
     };
-    returns.into_iter().chain(turns.map(|turns| format!("“{}” {turns}.", incident.name)))
+    returns
+        .into_iter()
+        .chain(incident.disk_sentence(event))
+        .chain(turns.map(|turns| format!("“{}” {turns}.", incident.name)))
 }

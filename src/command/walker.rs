@@ -7,6 +7,7 @@ use orrery_scene::internal::message_name;
 
 use crate::causality::{EventTimestamps, TimestampScan};
 use crate::model::{ProcessId, Time};
+use crate::program::TaggedValues;
 use crate::scene::words::sentence;
 use crate::sim::{Cause, DynValue, Effect, EventKind, EventRow, NO_MESSAGE, PendingEvent, Step, World};
 use crate::trace::Recording;
@@ -159,7 +160,16 @@ impl WalkedEvent<'_> {
     /// The messages that the event's process sent.
     pub fn sent(&self) -> Vec<SentMessage> {
         let algorithm = &**self.recording.algorithm();
-        SentMessage::all(algorithm, self.step)
+        SentMessage::all(algorithm, self.step, &|message| Fields(algorithm.fields(message)))
+    }
+
+    /// The fields of a message for a sentence. Those of the user's own program are written as they were typed.
+    fn fields_in_words(&self, message: &dyn DynValue) -> Fields {
+        let algorithm = self.recording.algorithm();
+        let plan = self.recording.plan();
+        // A link layer has fields of its own, which the shown ones leave out.
+        let is_typed = plan.program.is_some() && message.as_any().is::<TaggedValues>();
+        Fields(if is_typed { algorithm.shown_fields(message) } else { algorithm.fields(message) })
     }
 
     /// The sentence about the event. A recording doesn't keep the keys of timers, so the walker adds them.
@@ -188,10 +198,11 @@ impl WalkedEvent<'_> {
             return self.sentence();
         }
         let message = self.recording.row(self.event).and_then(|row| self.recording.message(row.message));
-        let (name, fields) =
-            (message.map(|message| message_name(&**self.recording.algorithm(), message.kind)), self.fields());
-        let received = name.zip(fields.as_ref());
-        with_contents(&self.sentence(), received, &self.sent())
+        let algorithm = &**self.recording.algorithm();
+        let name = message.map(|message| message_name(algorithm, message.kind));
+        let fields = self.payload.map(|payload| self.fields_in_words(payload));
+        let sent = SentMessage::all(algorithm, self.step, &|message| self.fields_in_words(message));
+        with_contents(&self.sentence(), name.zip(fields.as_ref()), &sent)
     }
 
     /// Adds why the event was ignored, and what the process reported.

@@ -1,6 +1,8 @@
 //! Tells one step of a graded run in the terms of the student's program: its trigger, and all that the handler did.
 
-use orrery_core::internal::{Act, Directive, listed, timer_index, with_process_names};
+use orrery_core::internal::{
+    Act, Directive, listed, timer_index, typed_stable_variables, typed_variables, with_process_names,
+};
 
 use crate::assignment::StageRun;
 use crate::model::{ProcessId, Set, Variable};
@@ -177,7 +179,7 @@ impl GradedStep<'_> {
         let Some(record) = world.host(step.row.process).and_then(|host| host.stable.as_deref()) else {
             return "nothing on its disk".to_owned();
         };
-        let saved = world.algorithm().stable_variables(Some(record));
+        let saved = typed_stable_variables(world, record);
         let text = |it: &Variable| short_value(it).map_or(it.name.to_owned(), |value| format!("{} = {value}", it.name));
         format!("{} on its disk", listed(&saved.iter().map(text).collect::<Vec<_>>()))
     }
@@ -194,7 +196,7 @@ fn starts_loop(recording: &Recording, event: u32) -> bool {
 /// A process that is down has none.
 fn variables(world: &World, process: ProcessId) -> Vec<Variable> {
     let state = world.host(process).and_then(|host| host.state.as_deref());
-    state.map(|state| world.algorithm().variables(state)).unwrap_or_default()
+    state.map(|state| typed_variables(world, state)).unwrap_or_default()
 }
 
 fn changed<'a>(old: &'a [Variable], new: &'a [Variable]) -> impl Iterator<Item = &'a Variable> {

@@ -405,9 +405,10 @@ impl Shown {
         self.caches.evidence.get_or_compute(key, || {
             let mut evidence = self.recording().evidence(event, property);
             if let Some(incident) = self.incident() {
-                // The last step of a loop only says that the loop repeats.
-                let loop_end = incident.loop_start.map(|_| incident.end);
-                evidence.retain(|event| !incident.idle.contains(event) && Some(*event) != loop_end);
+                // The last step of a liveness violation only ends the run, or says that its loop repeats.
+                let is_blameless = incident.focus(incident.end) != Some(incident.end);
+                let blameless_end = is_blameless.then_some(incident.end);
+                evidence.retain(|event| !incident.idle.contains(event) && Some(*event) != blameless_end);
             }
             evidence
         })

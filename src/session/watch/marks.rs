@@ -75,7 +75,9 @@ pub(in crate::session) fn timeline(shown: &Shown) -> Vec<KeyStep> {
     stops.extend(key_steps(shown.recording(), &outline(shown), (start, end)));
     if let Some(turn) = shown.incident().and_then(|incident| incident.turning_point()).filter(|turn| *turn <= end) {
         stops.retain(|other| other.event != turn && other.event != end);
-        stops.insert(stops.partition_point(|other| other.event < turn), stop(turn, "Turns false"));
+        let is_wrong_step = shown.incident().is_some_and(|incident| incident.wrong_step.is_some());
+        let label = if is_wrong_step { "Goes wrong" } else { "Turns false" };
+        stops.insert(stops.partition_point(|other| other.event < turn), stop(turn, label));
     }
     if stops.last().is_some_and(|last| last.event < end) {
         stops.push(stop(end, "End"));

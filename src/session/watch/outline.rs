@@ -31,6 +31,7 @@ pub(crate) fn column_choice(shown: &Shown) -> ColumnChoice {
     ColumnChoice {
         scenario: shown.run.shipped.as_ref().map(|shipped| shipped.id).or(shown.original_scenario).map(str::to_owned),
         pinned: shown.pins.columns.clone(),
+        needed: shown.incident().map(|incident| incident.variables.clone()).unwrap_or_default(),
         follows_moves: shown.incident().is_none(),
         is_live: shown.is_live() && shown.lens.viewpoint().is_none(),
         ..ColumnChoice::default()

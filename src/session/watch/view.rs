@@ -125,7 +125,11 @@ pub(in crate::session) fn watched_text_at(shown: &Shown, event: u32) -> (String,
         return (conclusion.unwrap_or(step.headline), second_line.trim_end().to_owned());
     }
     if let Some(incident) = incident.filter(|incident| incident.turning_point() == Some(event)) {
-        step.reason = format!("This step makes “{}” false. {}", incident.name, step.reason).trim_end().to_owned();
+        let blame = match incident.wrong_step {
+            Some(_) => format!("Until this step, “{}” could still have come true.", incident.name),
+            None => format!("This step makes “{}” false.", incident.name),
+        };
+        step.reason = format!("{blame} {}", step.reason).trim_end().to_owned();
     }
     if let Some(reminder) = reminder {
         step.reason = format!("{} {reminder}", step.reason).trim_start().to_owned();

@@ -272,7 +272,7 @@ fn relevant_lines(traces: Vec<LineTrace>, read_variables: &[&str]) -> Vec<LineTr
         let name = trace.value.split(" = ").next().unwrap_or_default();
         read_variables.contains(&name) && trace.value.contains(" = ")
     };
-    let is_condition = |trace: &LineTrace| trace.value.starts_with("true") || trace.value.starts_with("false");
+    let is_condition = |trace: &LineTrace| trace.value.starts_with("True") || trace.value.starts_with("False");
     let sets_any = traces.iter().any(sets_variable);
     let is_relevant =
         |trace: &LineTrace| if sets_any { sets_variable(trace) } else { trace.value.starts_with(SENT_TO) };

@@ -13,4 +13,5 @@ pub mod run;
 mod sampled_orders;
 pub mod stage;
 pub mod stage_check;
+mod waiting;
 pub mod words;

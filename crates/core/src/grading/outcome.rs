@@ -110,7 +110,9 @@ impl StageOutcome {
         let error = world.hosts().iter().find_map(|host| ProcessState::of_host(host)?.error.as_ref());
         let dead_end = (info.kind == PropertyKind::Eventually && world.is_over()).then(|| {
             let last = run.start_event + run.events;
-            run.loop_sentence().unwrap_or_else(|| format!("After step {last}, no more events can happen."))
+            let ending =
+                run.loop_sentence().unwrap_or_else(|| format!("After step {last}, no more events can happen."));
+            run.waiting_sentence(world).map_or(ending.clone(), |waiting| format!("{waiting} {ending}"))
         });
         let failure = StageFailure {
             dead_end,

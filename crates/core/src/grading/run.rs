@@ -42,7 +42,7 @@ pub struct InterfaceEvent {
     pub kind: InterfaceKind,
     /// For example, "deliver(A, 1)", "answer 2", or "crash".
     pub text: String,
-    occurrence: Option<Occurrence>,
+    pub(super) occurrence: Option<Occurrence>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -103,7 +103,8 @@ impl StageRun {
         };
         let program = definition_of(&self.plan).ok()?;
         let name = &program.messages.get(usize::from(message.kind))?.name.name;
-        let texts: Vec<String> = message.fields.iter().map(|it| it.to_short_source(&program.symbol_names)).collect();
+        let texts: Vec<String> =
+            message.fields.iter().map(|it| it.to_shown_source(&program.symbol_names, false)).collect();
         Some(if texts.is_empty() { name.clone() } else { format!("{name}({})", texts.join(", ")) })
     }
 
@@ -118,7 +119,7 @@ impl StageRun {
         move |seen| {
             let specification = program.specification.as_ref()?;
             let (occurrence, values) = occurrence_of(specification, &setup, seen)?;
-            let texts = || values.iter().map(|value| value.to_short_source(&program.symbol_names)).collect();
+            let texts = || values.iter().map(|value| value.to_shown_source(&program.symbol_names, false)).collect();
             let texts: Vec<String> = with_process_names(names.clone(), texts);
             let (kind, text) = match occurrence {
                 Occurrence::Request(_) => (InterfaceKind::Request, specification.call_text(occurrence, &texts)),
@@ -132,7 +133,7 @@ impl StageRun {
 
     /// The requests, indications, crashes, and restarts after the start, in order.
     /// Also returns the world at the end.
-    fn observe(&self) -> (Vec<InterfaceEvent>, World) {
+    pub(super) fn observe(&self) -> (Vec<InterfaceEvent>, World) {
         let describe = self.describer();
         let (mut world, mut step, mut events) = (first_world(&self.plan), Step::default(), Vec::new());
         for next in self.steps() {

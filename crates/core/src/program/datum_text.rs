@@ -37,9 +37,21 @@ impl Datum {
         self.to_text(symbol_names, MAX_SHORT_BYTES)
     }
 
+    /// The value for the author of a program: a time has its unit, and a pair such as a ballot is in parentheses.
+    ///
+    /// Errors are part of a run's digest, and questions match the text of indications, so those can't use this form.
+    pub(crate) fn to_shown_source(&self, symbol_names: &[String], is_time: bool) -> String {
+        let time = self.as_time().filter(|_| is_time);
+        time.map_or_else(|| self.write(symbol_names, MAX_SHORT_BYTES, true), |time| time.to_string())
+    }
+
     /// Like [`Datum::to_source`], but a collection stops listing its elements once its text has this many bytes.
     pub(crate) fn to_text(&self, symbol_names: &[String], max_bytes: usize) -> String {
-        let text = |value: &Datum| value.to_text(symbol_names, max_bytes);
+        self.write(symbol_names, max_bytes, false)
+    }
+
+    fn write(&self, symbol_names: &[String], max_bytes: usize, has_stamps: bool) -> String {
+        let text = |value: &Datum| value.write(symbol_names, max_bytes, has_stamps);
         let joined = |parts: &mut dyn Iterator<Item = String>| join_up_to(parts, self.element_count(), max_bytes);
         if let Some((shape, values)) = self.as_record() {
             let mut fields = shape.fields.iter().zip(values).map(|(field, value)| {
@@ -52,6 +64,9 @@ impl Datum {
             Datum::Number(number) => number.to_string(),
             Datum::Process(process) => process.to_string(),
             Datum::Symbol(symbol) => symbol_names.get(usize::from(*symbol)).cloned().unwrap_or_default(),
+            Datum::List(list) if has_stamps && matches!(list.items[..], [Datum::Number(0..), Datum::Process(_)]) => {
+                format!("({})", joined(&mut list.items.iter().map(text)))
+            }
             Datum::List(list) => format!("[{}]", joined(&mut list.items.iter().map(text))),
             Datum::Set(set) => format!("{{{}}}", joined(&mut set.items.iter().map(text))),
             Datum::Map(map) => {
@@ -108,6 +123,14 @@ impl Datum {
                 processes.map_or_else(|| Value::text(self.to_source(symbol_names)), Value::Processes)
             }
             Datum::Symbol(_) | Datum::Map(_) => Value::text(self.to_source(symbol_names)),
+        }
+    }
+
+    /// Like [`Datum::to_annotated_value`], but whatever isn't written as in a program becomes text that is.
+    pub(crate) fn to_typed_value(&self, is_time: bool, symbol_names: &[String]) -> Value {
+        match self {
+            Datum::Number(_) | Datum::Process(_) => self.to_annotated_value(is_time, symbol_names),
+            _ => Value::text(self.write(symbol_names, usize::MAX, true)),
         }
     }
 

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use super::assignment::Specification;
 use super::client_store::ClientStore;
 use super::datum::RecordShape;
+use super::durations::Durations;
 use super::keywords::{CellStyle, MessageStyle, ObjectKind, RoleAppearance};
 use super::mistake::{ProgramError, SourceLocation};
 use super::picture::PictureDeclaration;
@@ -78,8 +79,8 @@ pub struct Definition {
     pub indications: Vec<String>,
     /// The numbers in the program's code, each with whether it has a time unit.
     pub numbers: Vec<(i64, bool)>,
-    /// The message fields that only get times but aren't annotated, each with the name of its message first.
-    pub inferred_times: Vec<(String, String)>,
+    /// Which variables and message fields only get times, whether or not they are annotated.
+    pub durations: Durations,
     pub reads_clock: bool,
     /// Whether a random draw is used for anything but a delay.
     pub random_reaches_state: bool,
@@ -96,7 +97,16 @@ pub struct Definition {
 impl Definition {
     /// Whether this field of a message only gets times, although it has no annotation that says so.
     pub fn is_inferred_time(&self, message: &str, field: &str) -> bool {
-        self.inferred_times.iter().any(|known| known.0 == message && known.1 == field)
+        let Some((kind, message)) = (0..).zip(&self.messages).find(|(_, it)| it.name.name == message) else {
+            return false;
+        };
+        let mut fields = (0..).zip(&message.shape.fields).filter(|(_, it)| it.name == field && !it.is_time);
+        fields.any(|(position, _)| self.durations.is_time_field(kind, position))
+    }
+
+    /// Whether the variable in this slot is annotated as a time, or only gets times.
+    pub fn holds_times(&self, role: Owner, slot: u16) -> bool {
+        self.variable(role, slot).is_some_and(|it| it.is_time) || self.durations.is_time_variable(slot)
     }
 
     /// The variables of a process in this role, in the order of their declaration.

@@ -103,7 +103,7 @@ impl<'p> Interpreter<'p, '_> {
     /// Evaluates the condition of an `if`, a `while`, or an `assert`, and traces its result.
     pub(super) fn eval_traced_condition(&mut self, condition: &'p Expr) -> EvalResult<bool> {
         let is_true = self.eval_bool(condition)?;
-        self.trace_line(condition.location, |_| if is_true { "true" } else { "false" }.to_owned());
+        self.trace_line(condition.location, |_| if is_true { "True" } else { "False" }.to_owned());
         Ok(is_true)
     }
 
@@ -267,7 +267,9 @@ impl<'p> Interpreter<'p, '_> {
     /// Text `name = value` of a variable, for the trace of a line.
     fn target_trace_text(&self, target: &AssignTarget) -> String {
         let value = self.read_variable(target.storage, target.name.location, &target.name.name);
-        value.map_or(String::new(), |value| format!("{} = {}", target.name.name, self.source_text(&value)))
+        let is_time = matches!(target.storage, Storage::Process(slot) if self.program.holds_times(self.role, slot));
+        let text = |value: Datum| value.to_shown_source(&self.program.symbol_names, is_time);
+        value.map_or(String::new(), |value| format!("{} = {}", target.name.name, text(value)))
     }
 
     fn call_trace_text(&self, value: &Expr) -> String {

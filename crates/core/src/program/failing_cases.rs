@@ -1,6 +1,7 @@
 //! Finds the values of the loop variables for which a property of the form `all(…)` or `not any(…)` fails.
 
 use super::datum::Datum;
+use super::failed_comparisons::FailedComparison;
 use super::interpreter::{EvalResult, Interpreter};
 use super::keywords::BuiltinFunction;
 use super::syntax::{Comprehension, Expr, ExprKind, Local, PropertyDeclaration, Storage};
@@ -16,6 +17,8 @@ pub struct FailingCases<'p> {
     pub cases: Vec<Vec<Datum>>,
     /// The number of further cases.
     pub more: u32,
+    /// The comparisons that fail, in the first case if there is one.
+    pub comparisons: Vec<FailedComparison<'p>>,
 }
 
 impl<'p> Interpreter<'p, '_> {
@@ -30,16 +33,22 @@ impl<'p> Interpreter<'p, '_> {
     ) -> EvalResult<FailingCases<'p>> {
         self.with_frame(property.local_count, &[], |this| {
             let mut found = FailingCases::default();
-            let Some((loops, bad)) = this.failing_loops(&property.condition, false)? else { return Ok(found) };
+            let Some((loops, bad)) = this.failing_loops(&property.condition, false)? else {
+                this.find_failed_comparisons(&property.condition, false, &mut found.comparisons)?;
+                return Ok(found);
+            };
             found.variables = loops.loops.iter().flat_map(|clause| &clause.names).collect();
             this.run_comprehension_loops(&loops.loops, &mut |this| this.note_case(&loops.value, bad, &mut found))?;
             before_repeating();
-            for case in &found.cases {
+            for (index, case) in found.cases.iter().enumerate() {
                 for (variable, value) in found.variables.iter().zip(case) {
                     this.bind_loop_variables(std::slice::from_ref(*variable), value.clone())?;
                 }
                 for expr in loops.loops.iter().flat_map(|clause| &clause.conditions).chain([&loops.value]) {
                     this.eval(expr)?;
+                }
+                if index == 0 {
+                    this.find_failed_comparisons(&loops.value, bad, &mut found.comparisons)?;
                 }
             }
             Ok(found)
@@ -91,7 +100,7 @@ impl<'p> Interpreter<'p, '_> {
 impl FailingCases<'_> {
     /// "it fails when p is A and q is B", or `None` if there are no cases.
     pub fn describe(&self, symbol_names: &[String]) -> Option<String> {
-        let text = |value: &Datum| value.to_short_source(symbol_names);
+        let text = |value: &Datum| value.to_shown_source(symbol_names, false);
         let (mut parts, mut conjunction) = (Vec::new(), "and");
         for (variable, value) in self.variables.iter().zip(self.cases.first()?) {
             if variable.name != "_" {

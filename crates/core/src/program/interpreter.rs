@@ -284,7 +284,9 @@ impl<'p, 's> Interpreter<'p, 's> {
     }
 
     pub(super) fn source_text(&self, value: &Datum) -> String {
-        value.to_short_source(&self.program.symbol_names)
+        // A traced event only runs to be shown, so none of its text reaches a digest.
+        let symbols = &self.program.symbol_names;
+        if self.line_traces.is_some() { value.to_shown_source(symbols, false) } else { value.to_short_source(symbols) }
     }
 
     pub(super) fn describe(&self, value: &Datum) -> String {

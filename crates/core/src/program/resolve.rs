@@ -5,7 +5,8 @@ use super::characters::position_of_words;
 use super::check_declarations::declaration_errors;
 use super::declarations::Declarations;
 use super::definition::{Definition, Event, Owner, is_visible};
-use super::keywords::{BuiltinName, Operator};
+use super::durations::Durations;
+use super::keywords::BuiltinName;
 use super::limits::MAX_ERRORS;
 use super::mistake::{ErrorKind, ProgramError, sort_and_dedup};
 use super::scope::{CodeRegion, Findings, RegionNeeds, Scope};
@@ -66,11 +67,6 @@ pub(super) fn resolve_names(program: &mut Definition, hooks: &mut [Hook]) -> Res
     for (message, kind) in program.messages.iter_mut().zip(0..) {
         message.is_reply = sent.to_sender.contains(&kind) && !sent.to_all.contains(&kind);
         if sent.to_anyone.contains(&kind) {
-            for (position, field) in message.shape.fields.iter().enumerate() {
-                if !field.is_time && !sent.other_than_times.contains(&(kind, position)) {
-                    program.inferred_times.push((message.name.name.clone(), field.name.clone()));
-                }
-            }
             // A message that really is called “start” or “recover” isn't a mistaken startup handler.
             program.warnings.retain(|warning| warning.location() != Some(message.name.location));
         } else {
@@ -85,6 +81,7 @@ pub(super) fn resolve_names(program: &mut Definition, hooks: &mut [Hook]) -> Res
     (program.indications, program.measures) = (found.indications, found.measures);
     (program.random_reaches_state, program.takes_time) = (found.random_reaches_state, found.takes_time);
     program.reads_clock = reads_clock;
+    program.durations = Durations::of(program);
     Ok(())
 }
 
@@ -261,20 +258,6 @@ impl Resolver<'_> {
     }
 }
 
-/// Whether an expression is certainly a time: `now`, a variable or a parameter that is declared as one, or a sum with one.
-fn is_time(program: &Definition, expr: &Expr) -> bool {
-    match &expr.kind {
-        ExprKind::BuiltinName(BuiltinName::Now) => true,
-        ExprKind::Parameter(index) => program.parameters.get(usize::from(*index)).is_some_and(|it| it.has_unit),
-        ExprKind::Variable(Storage::Process(slot)) => program.variables.iter().all(|it| it.slot != *slot || it.is_time),
-        ExprKind::Binary(first, rest) => {
-            rest.iter().all(|(operator, _)| matches!(operator, Operator::Plus | Operator::Minus))
-                && (is_time(program, first) || rest.iter().any(|(_, operand)| is_time(program, operand)))
-        }
-        _ => false,
-    }
-}
-
 /// Kinds of the messages that a program sends, by destination. `to_anyone` has all of them, `to_all` the broadcast
 /// ones.
 #[derive(Default)]
@@ -283,8 +266,6 @@ struct SentMessageKinds {
     /// To the process whose message has just arrived.
     to_sender: Vec<u16>,
     to_all: Vec<u16>,
-    /// The fields that some `send` fills with something that isn't known to be a time, as kinds and positions.
-    other_than_times: Vec<(u16, usize)>,
 }
 
 impl SentMessageKinds {
@@ -294,19 +275,17 @@ impl SentMessageKinds {
             let message =
                 if let Event::Message(kind) = handler.event { program.messages.get(usize::from(kind)) } else { None };
             let sender_slot = message.and_then(|message| u16::try_from(message.shape.fields.len()).ok());
-            sent.scan_block(program, &handler.code.body, sender_slot);
+            sent.scan_block(&handler.code.body, sender_slot);
         }
-        program.functions.iter().for_each(|function| sent.scan_block(program, &function.code.body, None));
+        program.functions.iter().for_each(|function| sent.scan_block(&function.code.body, None));
         sent
     }
 
     /// Records the sends in a block. `sender_slot` is the local that holds the sender of the message being handled.
-    fn scan_block(&mut self, program: &Definition, block: &[Statement], sender_slot: Option<u16>) {
+    fn scan_block(&mut self, block: &[Statement], sender_slot: Option<u16>) {
         for statement in block {
             match &statement.kind {
-                StatementKind::Send { kind, fields, to: Expr { kind: to, .. }, .. } => {
-                    let others = fields.iter().enumerate().filter(|(_, field)| !is_time(program, field));
-                    self.other_than_times.extend(others.map(|(position, _)| (*kind, position)));
+                StatementKind::Send { kind, to: Expr { kind: to, .. }, .. } => {
                     self.to_anyone.push(*kind);
                     match to {
                         ExprKind::Variable(Storage::Local(to)) if Some(*to) == sender_slot => {
@@ -317,12 +296,10 @@ impl SentMessageKinds {
                     }
                 }
                 StatementKind::If { arms, otherwise } => {
-                    arms.iter().for_each(|(_, body)| self.scan_block(program, body, sender_slot));
-                    self.scan_block(program, otherwise, sender_slot);
+                    arms.iter().for_each(|(_, body)| self.scan_block(body, sender_slot));
+                    self.scan_block(otherwise, sender_slot);
                 }
-                StatementKind::For { body, .. } | StatementKind::While(_, body) => {
-                    self.scan_block(program, body, sender_slot)
-                }
+                StatementKind::For { body, .. } | StatementKind::While(_, body) => self.scan_block(body, sender_slot),
                 _ => {}
             }
         }

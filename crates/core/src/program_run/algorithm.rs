@@ -28,6 +28,7 @@ use crate::program::setup::Setup;
 use crate::program::{Datum, TaggedValues};
 use crate::sim::client_monitor::ClientMonitor;
 use crate::sim::linearizable::with_linearizability;
+use crate::sim::property_subject::PropertySubject;
 use crate::sim::relevance::Relevance;
 use crate::sim::{
     AlgorithmFacts, ClientResponse, DynAlgorithm, DynGlobalState, DynValue, Effect, Evidence, ExecutedStep,
@@ -66,6 +67,8 @@ pub struct ProgramAlgorithm {
     pub process_names: Rc<[String]>,
     /// The role whose values get the columns of the state table.
     pub column_role: Owner,
+    /// Whether the user wrote the program, and so expects to see its values as they were typed.
+    pub is_own: bool,
     measures: Vec<Measure>,
     /// The arguments of each request.
     arguments: Vec<Vec<Argument>>,
@@ -91,6 +94,7 @@ impl ProgramAlgorithm {
         ProgramAlgorithm {
             process_names: named.map(|process| setup.name_of(&program, process)).collect(),
             column_role: column_role(&program, &setup),
+            is_own: listed.is_none(),
             measures: measures(&program),
             arguments: program.requests.iter().map(|request| request.arguments_in(&program, &setup)).collect(),
             view_spec: view_of(&program, listed.map_or(ViewSpec::new(), |listed| listed.view)),
@@ -310,7 +314,18 @@ impl DynAlgorithm for ProgramAlgorithm {
 
     fn fields(&self, message: &dyn DynValue) -> Vec<(&'static str, Value)> {
         let payload = message.as_any().downcast_ref();
-        payload.map_or_else(Vec::new, |payload| self.names.fields(self.program(), payload))
+        payload.map_or_else(Vec::new, |payload| self.names.fields(self.program(), payload, Datum::to_annotated_value))
+    }
+
+    fn shown_fields(&self, message: &dyn DynValue) -> Vec<(&'static str, Value)> {
+        match message.as_any().downcast_ref().filter(|_| self.is_own) {
+            Some(payload) => self.names.fields(self.program(), payload, Datum::to_typed_value),
+            None => self.fields(message),
+        }
+    }
+
+    fn property_subject(&self, property: u8, global: &DynGlobalState<'_>) -> Option<PropertySubject> {
+        self.subject_of(property, global)
     }
 
     fn timer_key(&self, state: &dyn DynValue, timer: u32) -> Option<String> {

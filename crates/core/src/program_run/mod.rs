@@ -26,6 +26,8 @@ pub(crate) mod settings;
 mod stamps;
 mod table;
 pub(crate) mod tracing;
+pub(crate) mod typed_values;
+mod violation_text;
 mod words;
 
 #[cfg(test)]

@@ -1,13 +1,11 @@
 //! Properties of a program, and its observer, for a moment of a run.
 
-use std::cell::RefCell;
 use std::rc::Rc;
 
 use super::algorithm::{ProgramAlgorithm, add_fuel_used};
 use super::evaluations::{Evaluation, Reads};
 use super::process::{ObserverState, ProcessState, PropertySurroundings, env_at, read_only};
 use super::referee::Observation;
-use crate::model::id::with_process_names;
 use crate::model::{FailureModel, ProcessId, Time};
 use crate::program::definition::Definition;
 use crate::program::interpreter::{Interpreter, Memory};
@@ -23,9 +21,6 @@ const NO_ERROR_INDEX: u8 = 0;
 
 /// The observer's number among the remembered evaluations. Each property of the program goes by its index.
 const OBSERVER: u8 = NO_ERROR_INDEX;
-
-/// The most processes whose values the sentence about a violation lists.
-const MAX_DESCRIBED: usize = 9;
 
 /// What the observer of a program knows before anything happens.
 pub fn initial_observer_state(program: &Definition, setup: &Setup) -> ObserverState {
@@ -227,7 +222,7 @@ impl ProgramAlgorithm {
             });
         }
         let Evaluation { result, crashed_read, values_text, .. } = self.eval_property(property, declaration, global);
-        let describe = || self.describe_values(declaration, global, None, None);
+        let describe = || self.describe_values(declaration, global);
         let down = |process| Skip::Down(self.setup.name_of(self.program(), process));
         let skip = match (result, crashed_read) {
             (Ok(true), _) => return Some(LivenessProgress::Reached),
@@ -259,69 +254,6 @@ impl ProgramAlgorithm {
         let down = (0..).map(ProcessId).zip(global.hosts()).filter(|(_, host)| host.state.is_none());
         down.map(|(process, _)| process)
             .find(|process| self.program().failures_of(self.setup.role_of(*process)) == FailureModel::None)
-    }
-
-    /// The cases in which a false property fails, followed by the values of the processes that these cases read.
-    /// The work isn't counted, because a description must not use up the budget of a run.
-    fn describe_violation(
-        &self,
-        declaration: &PropertyDeclaration,
-        global: &DynGlobalState<'_>,
-        crashed_read: Option<ProcessId>,
-    ) -> String {
-        let (program, setup, log) = (self.program(), &self.setup, RefCell::default());
-        let observer_variables = &mut observer_variables(global).to_vec();
-        let memory = Memory { variables: &mut Vec::new(), agenda: &mut Agenda::default(), observer_variables };
-        let mut surroundings = PropertySurroundings::new(program, setup, global);
-        surroundings.reads = Some(&log);
-        let cases = Interpreter::new(program, setup, &mut surroundings, memory)
-            .failing_cases(declaration, &|| log.borrow_mut().clear());
-        let describe = || cases.ok()?.describe(&program.symbol_names);
-        let Some(cases) = with_process_names(self.process_names.clone(), describe) else {
-            return self.describe_values(declaration, global, crashed_read, None);
-        };
-        match log.take().as_slice() {
-            [] => cases,
-            _ if declaration.variables_read.is_empty() && crashed_read.is_none() => cases,
-            read => format!("{cases}. {}", self.describe_values(declaration, global, crashed_read, Some(read))),
-        }
-    }
-
-    /// What the processes, or `only` these, hold in the variables that a property reads.
-    fn describe_values(
-        &self,
-        declaration: &PropertyDeclaration,
-        global: &DynGlobalState<'_>,
-        crashed_read: Option<ProcessId>,
-        only: Option<&[ProcessId]>,
-    ) -> String {
-        let symbol_names = &self.program().symbol_names;
-        let describe_process = |(process, host): (u16, &Rc<Host>)| {
-            only.is_none_or(|only| only.contains(&ProcessId(process))).then_some(())?;
-            let Some(state) = ProcessState::of_host(host) else {
-                return (crashed_read == Some(ProcessId(process))).then(|| format!("{} is down", ProcessId(process)));
-            };
-            let assignments = declaration.variables_read.iter().filter_map(|variable| {
-                let declared = self.program().variable(self.setup.role_of(ProcessId(process)), *variable)?;
-                let value = state.variables.get(usize::from(*variable))?;
-                let time = value.as_time().filter(|_| declared.is_time).map(|time| time.to_string());
-                let text = time.unwrap_or_else(|| value.to_short_source(symbol_names));
-                Some(format!("{} = {text}", self.names.variable_name(*variable)))
-            });
-            let assignments: Vec<String> = assignments.collect();
-            (!assignments.is_empty()).then(|| format!("{}: {}", ProcessId(process), assignments.join(", ")))
-        };
-        let describe_all = || (0..).zip(global.hosts()).filter_map(describe_process).collect();
-        let mut descriptions: Vec<String> = with_process_names(self.process_names.clone(), describe_all);
-        if let Some(more @ 1..) = descriptions.len().checked_sub(MAX_DESCRIBED) {
-            descriptions.truncate(MAX_DESCRIBED);
-            descriptions.push(format!("and {more} more"));
-        }
-        if descriptions.is_empty() {
-            format!("{} is false", declaration.condition_text)
-        } else {
-            descriptions.join("; ")
-        }
     }
 }
 

@@ -72,7 +72,7 @@ impl ProgramAlgorithm {
             return Some(StateCell::value(filled(program, template, &values)));
         }
         let is_time = match column.value.kind {
-            ExprKind::Variable(Storage::Process(slot)) => program.variable(role, slot).is_some_and(|it| it.is_time),
+            ExprKind::Variable(Storage::Process(slot)) => program.holds_times(role, slot),
             _ => false,
         };
         Some(self.cell_of(&value, column.style.or(is_time.then_some(CellStyle::Time)), &column.prefix))
@@ -88,7 +88,7 @@ impl ProgramAlgorithm {
         let cells = variables.into_iter().filter_map(|variable| {
             let cell = self.cell_of(
                 state.variables.get(usize::from(variable.slot))?,
-                variable.is_time.then_some(CellStyle::Time),
+                program.holds_times(role, variable.slot).then_some(CellStyle::Time),
                 "",
             );
             Some((self.names.variable_name(variable.slot), cell))
@@ -98,10 +98,13 @@ impl ProgramAlgorithm {
 
     fn cell_of(&self, datum: &Datum, style: Option<CellStyle>, prefix: &str) -> StateCell {
         let (program, symbols) = (self.program(), &self.program().symbol_names);
+        let source = |value: &Datum| {
+            if self.is_own { value.to_shown_source(symbols, false) } else { value.to_short_source(symbols) }
+        };
         // A box has room for one value, so a record shows its first field.
         let item = |item: &Datum| {
             let first_field = item.as_record().and_then(|(_, fields)| fields.first());
-            CellItem::new(prefix.to_owned() + &first_field.unwrap_or(item).to_short_source(symbols))
+            CellItem::new(prefix.to_owned() + &source(first_field.unwrap_or(item)))
         };
         let items = || match datum {
             Datum::Map(map) => map.items.values().map(item).collect(),
@@ -111,12 +114,13 @@ impl ProgramAlgorithm {
             (Some(CellStyle::Queue), _) => StateCell::queue(items()),
             (Some(CellStyle::Log), _) => StateCell::log(items(), 0),
             (Some(CellStyle::Slots), _) => StateCell::Slots(items()),
+            (_, Datum::Nothing | Datum::Bool(_)) if self.is_own => StateCell::value(source(datum)),
             (_, Datum::Nothing) if program.is_language_2 => StateCell::value("none"),
             (_, Datum::Set(_) | Datum::Map(_)) if program.is_language_2 => {
-                let text = datum.to_short_source(symbols);
+                let text = source(datum);
                 StateCell::or_none(text.get(1..text.len() - 1).filter(|inside| !inside.is_empty()))
             }
-            (Some(CellStyle::Text), _) => StateCell::value(datum.to_short_source(symbols)),
+            (Some(CellStyle::Text), _) => StateCell::value(source(datum)),
             _ => {
                 let value = datum.to_annotated_value(style == Some(CellStyle::Time), symbols);
                 StateCell::of_variable(&value, style_of(&value, self.setup.process_count))

@@ -159,7 +159,12 @@ impl InternedNames {
     }
 
     /// The fields of a message with their values. A field that holds a record is replaced by the record's fields.
-    pub fn fields(&self, program: &Definition, payload: &TaggedValues) -> Vec<(&'static str, Value)> {
+    pub fn fields(
+        &self,
+        program: &Definition,
+        payload: &TaggedValues,
+        to_value: fn(&Datum, bool, &[String]) -> Value,
+    ) -> Vec<(&'static str, Value)> {
         let Some(message) = program.messages.get(usize::from(payload.kind)) else { return Vec::new() };
         let fields =
             message.shape.fields.iter().zip(&payload.fields).flat_map(|(field, value)| match value.as_record() {
@@ -170,7 +175,7 @@ impl InternedNames {
         fields
             .map(|(field, value)| {
                 let is_time = field.is_time || program.is_inferred_time(&message.name.name, &field.name);
-                (intern_bounded(&field.name), value.to_annotated_value(is_time, symbols))
+                (intern_bounded(&field.name), to_value(value, is_time, symbols))
             })
             .collect()
     }
@@ -228,7 +233,7 @@ impl InternedNames {
                     if is_role {
                         format!("is now {}", after.to_source(&program.symbol_names))
                     } else {
-                        let is_time = program.variable(role, index as u16).is_some_and(|it| it.is_time);
+                        let is_time = program.holds_times(role, index as u16);
                         let time = after.as_time().filter(|_| is_time).map(|time| format!("sets “{name}” to {time}"));
                         time.unwrap_or_else(|| describe_change(program, name, before, after))
                     },
@@ -308,10 +313,10 @@ fn describe_change(program: &Definition, name: &str, before: &Datum, after: &Dat
     if let (Datum::Set(old), Datum::Set(new)) = (before, after) {
         let mut added = new.items.iter().filter(|item| !old.items.contains(*item));
         if let (Some(only), None, true) = (added.next(), added.next(), old.items.is_subset(&new.items)) {
-            return format!("adds {} to “{name}”", only.to_source(&program.symbol_names));
+            return format!("adds {} to “{name}”", only.to_typed_value(false, &program.symbol_names));
         }
     }
-    match after.to_source(&program.symbol_names) {
+    match after.to_typed_value(false, &program.symbol_names).to_string() {
         value if value.chars().count() > MAX_NARRATED_CHARS => format!("changes “{name}”"),
         value => format!("sets “{name}” to {value}"),
     }

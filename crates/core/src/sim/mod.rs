@@ -50,6 +50,7 @@ mod parts;
 mod plan;
 pub(crate) mod play;
 mod property;
+pub(crate) mod property_subject;
 pub mod recorded;
 mod redo;
 pub(crate) mod referee;

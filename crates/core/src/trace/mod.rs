@@ -16,6 +16,7 @@ mod influence;
 mod reorder;
 pub(crate) mod sent;
 pub(crate) mod target;
+pub(crate) mod way_out;
 
 #[doc(hidden)]
 pub use crate::former::trace::*;

@@ -11,7 +11,7 @@ use crate::model::{FailureModel, LinkGuarantee, ProcessId, Synchrony, Time};
 use crate::sim::act::Act;
 use crate::sim::arguments::arguments_text;
 use crate::sim::directive::Directive;
-use crate::sim::draw::{DrawOutcome, watch_choices, watch_draws};
+use crate::sim::draw::{Draw, DrawKind, DrawOutcome, watch_choices, watch_draws};
 use crate::sim::{Action, EventKind, InFlight, Step, World, flags};
 
 const MAX_LISTED_DRAWS: usize = 6;
@@ -53,28 +53,32 @@ struct Explanation<'a> {
     rules: &'a Rules,
     start: &'a World,
     freedoms: Vec<Freedom>,
+    /// The different draws after the start, each as a sentence.
+    draws: Vec<String>,
     crashed: Vec<ProcessId>,
     is_in_loop: bool,
     /// Whether the current step is a move by itself.
     is_alone: bool,
 }
 
-/// The freedoms that a schedule uses, with the first use of each kind.
+/// The freedoms that a schedule uses, with every random draw and the first use of each other kind.
 pub(super) fn freedoms(start: &World, schedule: &Schedule, rules: &Rules) -> Vec<Freedom> {
-    let mut explanation =
-        Explanation { rules, start, freedoms: Vec::new(), crashed: Vec::new(), is_in_loop: false, is_alone: true };
+    let mut explanation = Explanation {
+        rules,
+        start,
+        freedoms: Vec::new(),
+        draws: Vec::new(),
+        crashed: Vec::new(),
+        is_in_loop: false,
+        is_alone: true,
+    };
     explanation.note_initial_draws(start);
     let (mut world, mut step) = (start.clone(), Step::default());
     for (steps, next) in schedule.choices.iter().flat_map(|steps| steps.iter().map(move |next| (steps, next))) {
         let before = world.clone();
-        let draws = watch_draws(|| _ = next.apply(&mut world, &mut step));
-        if let Some((process, draw)) = draws.first() {
-            explanation.add(
-                "draw",
-                format!("The run includes a random draw by {process}{}.", on_line(draw.line)),
-                None,
-            );
-        }
+        let mut draws = Vec::new();
+        let chosen = watch_choices(&mut || draws = watch_draws(|| _ = next.apply(&mut world, &mut step)));
+        explanation.note_draws(&draws, chosen.into_iter().map(|(.., element)| element));
         // Time that passes on the way to a timeout isn't a freedom of its own.
         explanation.is_alone = steps.len() == 1;
         match next {
@@ -204,6 +208,25 @@ impl Explanation<'_> {
             self.add("draw", format!("At the start, {}.", prescribed.join(", ")), None);
         } else if !draws.is_empty() {
             self.add("draw", "The processes make random draws when they start.".to_owned(), None);
+        }
+    }
+
+    /// Adds the draws of one event. `elements` holds the result of each `choose` among them.
+    fn note_draws(&mut self, draws: &[(ProcessId, Draw)], mut elements: impl Iterator<Item = String>) {
+        for (process, draw) in draws {
+            let element = if draw.kind == DrawKind::Choice { elements.next() } else { None };
+            let deed = element.map_or("makes a random draw".to_owned(), |it| format!("happens to choose {it}"));
+            let sentence = format!("{process} {deed}{}.", on_line(draw.line));
+            if self.draws.contains(&sentence) || self.draws.len() > MAX_LISTED_DRAWS {
+                continue;
+            }
+            let is_last = self.draws.len() == MAX_LISTED_DRAWS;
+            let shown = if is_last { "More random draws follow.".to_owned() } else { sentence.clone() };
+            self.draws.push(sentence);
+            match self.freedoms.iter_mut().find(|known| known.kind == "draw") {
+                Some(known) => known.what = format!("{} {shown}", known.what),
+                None => self.add("draw", shown, None),
+            }
         }
     }
 

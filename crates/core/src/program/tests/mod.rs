@@ -202,7 +202,7 @@ on N(theirs):
     assert_eq!(was_handled, Ok(true));
     let texts: Vec<String> =
         traces.iter().map(|trace| format!("{}: {} ×{}", trace.line, trace.value, trace.run_count)).collect();
-    assert_eq!(texts, ["4: x = 4 ×1", "5: 3 ×4", "6: true ×4", "7: n = 5 ×2", "8: to B, C ×1"]);
+    assert_eq!(texts, ["4: x = 4 ×1", "5: 3 ×4", "6: True ×4", "7: n = 5 ×2", "8: to B, C ×1"]);
 }
 
 #[test]

@@ -3,8 +3,11 @@
 
 use std::rc::Rc;
 
-use orrery_core::internal::{Act, Directive, RETRY, is_graded_run, with_process_names};
+use orrery_core::internal::{
+    Act, Directive, RETRY, WayOut, is_graded_run, last_way_out, property_subject, with_process_names,
+};
 
+use super::crash_writes::CrashWrites;
 use super::scene_input::SceneInput;
 use crate::model::{ProcessId, Time};
 use crate::sim::{
@@ -28,7 +31,7 @@ pub enum Failure {
     TurnsFalse(u32),
     /// A liveness property turns false at this event of an endless loop.
     KeepsTurningFalse(u32),
-    /// A liveness property is false in all the events that were examined, but the run has earlier ones.
+    /// A liveness property was true once, but the step at which it turned false is unknown or isn't to blame.
     StaysFalse,
 }
 
@@ -54,11 +57,18 @@ pub struct Incident {
     pub sentence: String,
     pub failure: Failure,
     pub end: u32,
+    /// The last step before which a false liveness property could still have come true.
+    pub wrong_step: Option<u32>,
+    /// The variables that the property reads, if they are known.
+    pub variables: Vec<&'static str>,
     /// The event at which an endless loop starts.
     pub loop_start: Option<u32>,
     pub calls: Vec<ClientCall>,
-    /// The deliveries that leave their process as it was, and only send messages of which the same is true.
+    /// The deliveries that leave their process as it was, only send messages of which the same is true, and don't
+    /// involve a process that the violation is about.
     pub idle: Vec<u32>,
+    /// The handlers that a crash cuts off after they have changed a durable variable.
+    crashes: Vec<(u32, CrashWrites)>,
     /// The events that let time pass or mark a loop, each with its caption.
     directives: Vec<(u32, String)>,
     /// The fields of each message as "name=value", with its serial.
@@ -79,23 +89,34 @@ impl Incident {
             let (property, sentence) =
                 safety.or_else(|| (0..=u8::MAX).zip(world.property_statuses()).find_map(violated_here))?;
             let info = recording.algorithm().properties().get(usize::from(property))?;
+            let liveness = (info.kind != PropertyKind::Always).then_some(property);
+            let subject = property_subject(&world, property).unwrap_or_default();
+            // If something fails to happen, a message that changes nothing may be the very reason. So in that case, a
+            // process is only left out if the property is known to be about others.
+            let matters = |process: ProcessId| match liveness {
+                Some(_) => subject.processes.is_empty() || subject.processes.contains(&process),
+                None => subject.has_cases && subject.processes.contains(&process),
+            };
             let mut incident = Incident {
                 name: info.name.to_owned(),
                 sentence,
                 failure: Failure::Unsafe,
                 end,
+                wrong_step: None,
+                variables: subject.variables.clone(),
+                crashes: Vec::new(),
                 loop_start: None,
                 calls: Vec::new(),
                 idle: Vec::new(),
                 directives: Vec::new(),
                 fields: Vec::new(),
             };
-            incident.examine(recording, (info.kind != PropertyKind::Always).then_some(property));
+            incident.examine(recording, liveness, &matters);
             Some(incident)
         })
     }
 
-    fn examine(&mut self, recording: &Recording, liveness: Option<u8>) {
+    fn examine(&mut self, recording: &Recording, liveness: Option<u8>, matters: &dyn Fn(ProcessId) -> bool) {
         let first = self.end.saturating_sub(MAX_EXAMINED_EVENTS).max(recording.first());
         let (mut quiet, mut was_true) = (Vec::new(), false);
         if liveness.is_some() {
@@ -125,11 +146,15 @@ impl Incident {
             }
             self.note_fields(&replayed.after, if event == first { 0 } else { row.first_sent });
             note_calls(&mut self.calls, recording, event, &replayed);
-            quiet.extend(is_quiet(row, &replayed).then_some(event));
+            self.crashes.extend(CrashWrites::of(&replayed).map(|writes| (event, writes)));
+            quiet.extend((is_quiet(row, &replayed) && !matters(row.process) && !matters(row.peer)).then_some(event));
+        }
+        if let Some(property) = liveness {
+            self.find_wrong_step(recording, property, first);
         }
         // In an assignment, the step that makes a property false is just the request that the program has to serve.
         let is_graded = recording.plan().program.as_ref().is_some_and(|program| is_graded_run(&program.text));
-        if is_graded && matches!(self.failure, Failure::TurnsFalse(_)) {
+        if is_graded && first == 0 && matches!(self.failure, Failure::TurnsFalse(_) | Failure::StaysFalse) {
             self.failure = Failure::NeverTrue;
         }
         for event in quiet.into_iter().rev() {
@@ -138,6 +163,38 @@ impl Incident {
                 self.idle.insert(0, event);
             }
         }
+    }
+
+    /// Moves the blame from the step at which a property turned false to a later one, if it could still have recovered.
+    fn find_wrong_step(&mut self, recording: &Recording, property: u8, first: u32) {
+        let false_since = match self.failure {
+            Failure::TurnsFalse(event) => event,
+            Failure::NeverTrue | Failure::StaysFalse => first,
+            Failure::Unsafe | Failure::KeepsTurningFalse(_) => return,
+        };
+        let way_out = last_way_out(recording, property, false_since, self.loop_start.unwrap_or(self.end));
+        if let WayOut::Before(event) = way_out {
+            self.wrong_step = Some(event);
+        }
+        if way_out != WayOut::Unknown && self.failure != Failure::NeverTrue {
+            self.failure = Failure::StaysFalse;
+        }
+    }
+
+    /// What reaches the disk in this event, as a sentence, if a crash cuts its handler off.
+    pub fn disk_sentence(&self, event: u32) -> Option<String> {
+        self.crashes.iter().find(|(at, _)| *at == event).map(|(_, writes)| writes.sentence())
+    }
+
+    /// The same as words that follow "crashes".
+    pub(crate) fn disk_caption(&self, event: u32) -> Option<String> {
+        let (_, writes) = self.crashes.iter().find(|(at, _)| *at == event)?;
+        Some(if writes.saved.is_empty() {
+            "with nothing saved".to_owned()
+        } else {
+            // Without spaces, a line never breaks between a variable and its value.
+            format!("with {} on disk", writes.saved.join(" and ").replace(" = ", "="))
+        })
     }
 
     /// Notes the fields of the messages in flight, from this serial on.
@@ -153,11 +210,11 @@ impl Incident {
         }
     }
 
-    /// The event at which a liveness property last turned false.
+    /// The event that is to blame for a liveness violation: the wrong step, or else the one that made the property false.
     pub fn turning_point(&self) -> Option<u32> {
         match self.failure {
             Failure::TurnsFalse(event) | Failure::KeepsTurningFalse(event) => Some(event),
-            Failure::Unsafe | Failure::NeverTrue | Failure::StaysFalse => None,
+            Failure::Unsafe | Failure::NeverTrue | Failure::StaysFalse => self.wrong_step,
         }
     }
 
@@ -174,7 +231,7 @@ impl Incident {
     /// The words that stand at an event, if it is one that the incident points out.
     pub(crate) fn caption(&self, event: u32) -> Option<&str> {
         if self.turning_point() == Some(event) {
-            return Some("property turns false");
+            return Some(if self.wrong_step.is_some() { "goes wrong here" } else { "property turns false" });
         }
         let directive = self.directives.iter().find(|(at, _)| *at == event).map(|(_, caption)| caption);
         directive.or(self.returning_at(event).map(|call| &call.outcome)).map(String::as_str)

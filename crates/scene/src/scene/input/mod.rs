@@ -12,5 +12,6 @@ pub mod groups;
 pub mod scene_input;
 pub mod delivery;
 pub(crate) mod conditions;
+pub(crate) mod crash_writes;
 pub(crate) mod incident;
 pub(crate) mod palette;

@@ -41,6 +41,8 @@ pub struct ColumnChoice {
     pub only: Vec<String>,
     /// Variables that the user has added as columns.
     pub pinned: Vec<String>,
+    /// The variables that a violated property reads. They are kept like pinned ones, if the table has values for them.
+    pub needed: Vec<&'static str>,
     /// Whether a column is added when the user's move or its consequences change it, and lulls in the news are filled.
     pub follows_moves: bool,
     /// Whether the run has no end to size the columns from.
@@ -144,7 +146,9 @@ impl Outline {
             // Columns only grow, so that the now line doesn't move back and forth in a long run.
             let samples = match self.samples.roles.is_empty() {
                 true if self.choice.is_live => trial_samples(recording, &self.choice),
-                true => Samples::new(chosen_columns(recording, &self.choice)),
+                true => {
+                    Samples::new(chosen_columns(recording, &self.choice)).with_needed(recording, &self.choice.needed)
+                }
                 false => std::mem::take(&mut self.samples),
             };
             *self = Outline { choice: self.choice.clone(), first, samples, ..Outline::default() };

@@ -2,11 +2,13 @@
 
 use orrery_core::internal::{Act, Directive};
 
+use super::narration::{MAX_REASON_CHARS, request_caption};
 use super::sentence;
 use super::telling::{MAX_SENTENCE_CHARS, has_new_disk};
 use crate::faults::{ByzantineStrategy, Fault};
 use crate::links::CutPolicy;
 use crate::model::{IndicationKind, ProcessId};
+use crate::scene::input::crash_writes::CrashWrites;
 use crate::sim::{Action, DynAlgorithm, EventKind, EventRow, NO_PROCESS, Narration, flags};
 use crate::trace::{Recording, ReplayedEvent};
 
@@ -45,7 +47,7 @@ pub(in crate::scene) fn narrate(
     replayed: &ReplayedEvent,
 ) -> Narration {
     let specific = match row.kind {
-        _ if row.has(flags::CRASHED) => Some(crash_in_handler(recording, row)),
+        _ if row.has(flags::CRASHED) => Some(crash_in_handler(recording, event, row, replayed)),
         EventKind::Cut | EventKind::Heal => network_fault(recording, event),
         EventKind::Byzantine => byzantine_fault(recording, event),
         EventKind::Local => directive_of(recording, event)
@@ -64,6 +66,10 @@ pub(in crate::scene) fn narrate(
 /// A word or two for an event that the algorithm has no caption for.
 pub(super) fn caption(recording: &Recording, event: u32, row: &EventRow) -> String {
     let caption = match row.kind {
+        EventKind::Request if row.has(flags::CRASHED) => {
+            return format!("{}, then crashes", request_caption(recording, event));
+        }
+        EventKind::Fire if row.has(flags::CRASHED) => "times out, then crashes",
         _ if row.has(flags::CRASHED) => "crashes",
         EventKind::Crash => "crashes",
         EventKind::Local if row.mark.is_none() => directive_of(recording, event).map_or("", Directive::caption),
@@ -225,16 +231,23 @@ fn ignored(recording: &Recording, row: &EventRow, replayed: &ReplayedEvent) -> O
     Some(narration)
 }
 
-fn crash_in_handler(recording: &Recording, row: &EventRow) -> Narration {
+fn crash_in_handler(recording: &Recording, event: u32, row: &EventRow, replayed: &ReplayedEvent) -> Narration {
     let (process, sent) = (row.process, sentence::sent_by(recording, row));
     let when = match recording.message(row.message).filter(|_| row.kind == EventKind::Deliver) {
         Some(cause) => {
             format!("while handling {}’s {}", cause.id.from, noun_of_kind(recording, cause.kind))
         }
+        None if row.kind == EventKind::Request => {
+            format!("while handling the request “{}”", request_caption(recording, event))
+        }
         None => "in the middle of a step".to_owned(),
     };
+    let with_disk = |reason: String| {
+        let longer = CrashWrites::of(replayed).map(|writes| format!("{reason} {}", writes.sentence()));
+        longer.filter(|longer| longer.chars().count() <= MAX_REASON_CHARS).unwrap_or(reason)
+    };
     let Some(first) = sent.first() else {
-        let reason = format!("It crashes {when}, before it sends any messages.");
+        let reason = with_disk(format!("It crashes {when}, before it sends any messages."));
         return Narration::new(format!("{process} crashes before it can send anything."), reason);
     };
     let mut receivers: Vec<ProcessId> = sent.iter().map(|message| message.id.to).collect();
@@ -249,10 +262,10 @@ fn crash_in_handler(recording: &Recording, row: &EventRow) -> Narration {
     };
     Narration::new(
         format!("{process} crashes right after sending {what} to {}.", names(&receivers)),
-        format!(
+        with_disk(format!(
             "It crashes {when}. The messages that it already sent can still arrive, but the rest are \
              never sent."
-        ),
+        )),
     )
 }
 

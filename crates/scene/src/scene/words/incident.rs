@@ -19,13 +19,18 @@ pub fn violation_heading(property: &str, what: &str) -> (String, String) {
 /// The headline and the second line at the end of a counterexample.
 pub fn incident_heading(recording: &Recording, incident: &Incident) -> (String, String) {
     let step = |event: u32| format!("Step {event}: {}", sentence::event(recording, event));
+    let last_chance = |event| format!("Until step {event}, it could still have come true. ");
+    let last_chance = incident.wrong_step.map(last_chance).unwrap_or_default();
     let (course, cause) = match incident.failure {
         Failure::Unsafe => {
             let (headline, rest) = violation_heading(&incident.name, &incident.sentence);
             return (headline, if rest.is_empty() { step(incident.end) } else { rest });
         }
-        Failure::NeverTrue => ("never becomes true".to_owned(), String::new()),
-        Failure::StaysFalse => ("stays false".to_owned(), String::new()),
+        Failure::NeverTrue => ("never becomes true".to_owned(), last_chance),
+        Failure::StaysFalse => match incident.wrong_step {
+            Some(event) => (format!("stays false after step {event}"), last_chance),
+            None => ("stays false".to_owned(), String::new()),
+        },
         Failure::TurnsFalse(event) => (format!("turns false at step {event} and stays false"), String::new()),
         Failure::KeepsTurningFalse(event) => ("keeps turning false".to_owned(), step(event) + " "),
     };

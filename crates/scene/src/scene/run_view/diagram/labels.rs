@@ -18,6 +18,7 @@ use crate::scene::run_view::geometry::Geometry;
 use crate::scene::run_view::options::RunOptions;
 use crate::scene::run_view::outline::Outline;
 use crate::scene::run_view::rich_text::{Span, TextBlock};
+use crate::sim::flags;
 use crate::trace::MessageRow;
 
 const MAX_FULL_LABELS: usize = 5;
@@ -268,7 +269,9 @@ impl<'a> Labeler<'a> {
         let is_explained =
             self.options.notes.contains_key(&mark.event) || self.options.figure_steps.contains(&mark.event);
         let is_call = self.input.call_spans().any(|(_, start, end)| start == mark.event || end == Some(mark.event));
-        mark.is_highlighted || mark.is_violation() || self.is_timestamp(mark) || is_explained || is_call
+        let is_cut_off = self.input.incident().is_some()
+            && self.input.recording.row(mark.event).is_some_and(|row| row.has(flags::CRASHED));
+        mark.is_highlighted || mark.is_violation() || is_cut_off || self.is_timestamp(mark) || is_explained || is_call
     }
 
     fn caption(&mut self, mark: &Mark, max_cost: f32) -> Option<Label> {
@@ -289,7 +292,13 @@ impl<'a> Labeler<'a> {
         // The turning point has the symbol of a violation, so its words also say what kind of step it is.
         let is_turn = self.input.incident().is_some_and(|incident| incident.turning_point() == Some(mark.event));
         let kind = step.filter(|step| is_turn && !step.caption.is_empty() && step.key.is_empty());
-        let words = &kind.map_or(words.to_owned(), |step| format!("{}: {words}", step.caption));
+        let disk = self.input.incident().and_then(|incident| incident.disk_caption(mark.event));
+        let words = &match (own.zip(disk), kind) {
+            (Some((own, disk)), _) if own == words => format!("{own} {disk}"),
+            (Some((own, disk)), _) => format!("{own} {disk}: {words}"),
+            (None, Some(step)) => format!("{}: {words}", step.caption),
+            (None, None) => words.to_owned(),
+        };
         let span = match (mark.is_highlighted, self.is_urgent(mark)) {
             (true, _) => Span::new(words, sizes.heading(), Tone::Ink0),
             (false, is_urgent) => Span::new(words, sizes.label(), if is_urgent { Tone::Ink0 } else { Tone::Ink1 }),

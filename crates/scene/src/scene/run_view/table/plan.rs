@@ -98,7 +98,7 @@ impl Planner<'_> {
         let mentioned = self.mentioned.to_lowercase();
         let is_needed = |samples: &ColumnSamples| {
             let heading = samples.column.heading;
-            samples.is_pinned || heading.len() > 2 && mentioned.contains(&heading.to_lowercase())
+            samples.is_pinned || samples.is_needed || heading.len() > 2 && mentioned.contains(&heading.to_lowercase())
         };
         let mut order: Vec<usize> = (0..self.columns.len()).rev().collect();
         // The columns that the user has added or changed shouldn't push out the timers or the most important column.

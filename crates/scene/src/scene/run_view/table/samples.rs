@@ -4,6 +4,7 @@ use crate::model::{ProcessId, Set, interned};
 use crate::scene::run_view::rows::Reading;
 use crate::scene::words::narration::is_program;
 use crate::sim::{CellItem, ColumnStyle, StateCell, StateColumn, World};
+use crate::trace::Recording;
 
 const MAX_COLUMNS: usize = 5;
 /// A program or a log gets this many columns, chosen from at most `MAX_CANDIDATES` variables.
@@ -28,6 +29,8 @@ pub enum Relevance {
 pub struct ColumnSamples {
     pub column: StateColumn,
     pub is_pinned: bool,
+    /// Whether a violated property reads it.
+    pub is_needed: bool,
     /// The longest cells, each with the cell that it replaced if it is a change.
     pub cells: Vec<(StateCell, Option<StateCell>)>,
     /// The longest entries of its lists.
@@ -61,6 +64,7 @@ impl ColumnSamples {
         ColumnSamples {
             column,
             is_pinned,
+            is_needed: false,
             cells: Vec::new(),
             items: Vec::new(),
             max_length: 0,
@@ -100,6 +104,18 @@ impl Samples {
         let added = pinned.iter().filter(|column| !usual.iter().any(|other| other.name == column.name));
         let columns = usual.iter().chain(added).map(|column| ColumnSamples::new(*column, is_pinned(column))).collect();
         Samples { columns, is_searching: usual.is_empty(), ..Samples::default() }
+    }
+
+    /// Adds the variables that a violated property reads, unless they are columns already.
+    pub fn with_needed(mut self, recording: &Recording, names: &[&'static str]) -> Samples {
+        for name in names {
+            if !self.columns.iter().any(|known| known.column.name == *name) {
+                let column = StateColumn::new(name).shown_as(heading_of(recording.head(), name));
+                self.columns.push(ColumnSamples::new(column, false));
+            }
+        }
+        self.columns.iter_mut().for_each(|samples| samples.is_needed = names.contains(&samples.column.name));
+        self
     }
 
     /// Takes note of a process's state after a step.
@@ -184,7 +200,8 @@ impl Samples {
                 }
             }
         }
-        self.columns.iter().filter(|samples| samples.is_pinned || is_among(&shown, *samples)).collect()
+        let is_kept = |samples: &ColumnSamples| samples.is_pinned || samples.is_needed && !samples.cells.is_empty();
+        self.columns.iter().filter(|samples| is_kept(samples) || is_among(&shown, *samples)).collect()
     }
 }
 

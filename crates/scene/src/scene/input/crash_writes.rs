@@ -1,0 +1,54 @@
+//! What a handler that is cut off by a crash has written to disk, and what it hasn't.
+
+use orrery_core::internal::{typed_stable_variables, typed_variables};
+
+use crate::model::Variable;
+use crate::sim::{Effect, flags};
+use crate::trace::ReplayedEvent;
+
+/// A longer value is left out, so that only the variable is named.
+const MAX_VALUE_CHARS: usize = 24;
+
+/// The changes to durable variables in one step, each as "name = value".
+#[derive(Default)]
+pub struct CrashWrites {
+    pub saved: Vec<String>,
+    pub lost: Vec<String>,
+}
+
+impl CrashWrites {
+    /// Returns `None` unless the event ends in a crash and changes a durable variable.
+    pub fn of(ReplayedEvent { before, after, step }: &ReplayedEvent) -> Option<CrashWrites> {
+        let process = step.row.at_process().filter(|_| step.row.has(flags::CRASHED))?;
+        let host = before.host(process)?;
+        // Until its first write, a process has its initial values only in memory.
+        let in_memory = || Some(typed_variables(before, host.state.as_deref()?));
+        let old = host.stable.as_deref().map(|stable| typed_stable_variables(before, stable)).or_else(in_memory);
+        let old = old.unwrap_or_default();
+        let new = after.host(process)?.stable.as_deref().map(|stable| typed_stable_variables(after, stable));
+        let new = new.unwrap_or_else(|| old.clone());
+        let intended = step.effects.list.iter().rev().find_map(|entry| match &entry.effect {
+            Effect::Store(stable) => Some(typed_stable_variables(after, &**stable)),
+            _ => None,
+        });
+        let writes = CrashWrites { saved: changes(&old, &new), lost: changes(&new, &intended.unwrap_or_default()) };
+        (!writes.saved.is_empty() || !writes.lost.is_empty()).then_some(writes)
+    }
+
+    pub fn sentence(&self) -> String {
+        match (self.saved.join(" and ").as_str(), self.lost.join(" and ").as_str()) {
+            ("", lost) => format!("It crashes before it can save {lost} to disk."),
+            (saved, "") => format!("Before the crash, it saves {saved} to disk."),
+            (saved, lost) => format!("Before the crash, it saves {saved} to disk, but not {lost}."),
+        }
+    }
+}
+
+fn changes(old: &[Variable], new: &[Variable]) -> Vec<String> {
+    let is_known = |variable: &&Variable| old.iter().any(|it| it.name == variable.name && it.value == variable.value);
+    let text = |variable: &Variable| match variable.value.to_string() {
+        value if value.chars().count() > MAX_VALUE_CHARS => format!("a new {}", variable.name),
+        value => format!("{} = {value}", variable.name),
+    };
+    new.iter().filter(|variable| !is_known(variable)).map(text).collect()
+}
