@@ -146,11 +146,12 @@ pub fn all() -> &'static [Property<Dynamo>] {
             .with_label("the replicas converge"),
             Property::always(
                 "deleted stays deleted",
-                "A read that begins after a delete has completed never returns the deleted value, provided that \
-                 quorums overlap and tombstones are kept long enough.",
+                "A read that begins after a delete has completed never returns a version that the delete replaced, \
+                 provided that quorums overlap and tombstones are kept long enough. A retried PUT can still bring the \
+                 value back as a new version.",
                 deleted_stays_deleted,
             )
-            .with_label("deleted values stay deleted"),
+            .with_label("deleted versions stay deleted"),
         ]
     }
 }

@@ -321,7 +321,8 @@ impl TableReader<'_> {
         if is_finished || self.input.viewpoint().is_some() || world.pending().len() > MAX_PENDING_SEARCHED {
             return cell;
         }
-        for pending in world.pending() {
+        // The latest event comes first in `pending`, but the tally lists the replies in their order of arrival.
+        for pending in world.pending().iter().rev() {
             let PendingEvent::Message(message) = &pending.what else { continue };
             let from = message.id.from;
             let is_counted =
