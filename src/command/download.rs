@@ -9,7 +9,7 @@ use walkdir::WalkDir;
 use super::error::CommandError;
 use super::files::{STANDARD_INPUT, display_name, read_bytes};
 use super::outcome::print_stderr;
-use super::outputs::{is_replaceable, is_same_file};
+use super::outputs::{is_replaceable, is_same_file, is_standard_output};
 use crate::assignment::AssignmentSource;
 use crate::lesson::Gradebook;
 use crate::lesson::download::{Download, MAX_PROGRAM_BYTES, MAX_TEXT_BYTES, Skip, Source, is_unseen};
@@ -112,7 +112,7 @@ fn add_tree(download: &mut Download, top: &Path, root: &Path, own: &OwnFiles) ->
         match own.table.filter(is_own) {
             Some(_) if is_replaceable(entry.path()) => continue,
             Some(table) => return Err(CommandError::OverwritesInput { option: "-o", path: table.to_owned() }),
-            None if own.assignment.filter(is_own).is_some() => continue,
+            None if own.assignment.filter(is_own).is_some() || is_standard_output(entry.path()) => continue,
             None => {}
         }
         let source = if entry.depth() == 0 { Source::Chosen } else { Source::Found };

@@ -7,15 +7,17 @@ use std::path::Path;
 use same_file::Handle;
 
 use super::arguments::{Command, PlanArguments};
+use super::download::start_of_file;
 use super::error::CommandError;
 use super::files::{STANDARD_INPUT, logs_in_folder};
 use crate::catalog;
+use crate::lesson::download::has_links;
 
 /// The endings that promise a format in which no table is written.
 const OTHER_FORMATS: [&str; 11] = ["xlsx", "xls", "ods", "numbers", "tsv", "pdf", "doc", "docx", "html", "htm", "zip"];
 const JSON_ENDINGS: [&str; 3] = ["json", "jsonl", "ndjson"];
 /// How a table of grades begins, as CSV and as JSON.
-const TABLE_STARTS: [&str; 2] = ["\u{feff}\"name\",\"lesson\",", "{\"name\":"];
+const TABLE_STARTS: [&str; 3] = ["\"name\",\"lesson\",", "\u{feff}\"name\",\"lesson\",", "{\"name\":"];
 
 /// An option that names a file to write, and its value.
 pub type Output<'a> = (&'static str, &'a Option<String>);
@@ -72,9 +74,19 @@ pub fn is_same_file(input: &Path, output: &Path) -> bool {
     input == Some(output)
 }
 
+/// Whether the standard output has been redirected to this file.
+pub fn is_standard_output(path: &Path) -> bool {
+    path.is_file() && Handle::from_path(path).is_ok_and(|file| Handle::stdout().is_ok_and(|output| output == file))
+}
+
 /// Refuses a name for the table of grades that promises another format, or that seems to belong to a submission.
 pub fn check_table(path: Option<&str>, is_json: bool) -> Result<(), CommandError> {
     let Some(path) = path else { return Ok(()) };
+    // In `-o *.csv`, the shell makes the first list of links the output.
+    if Path::new(path).is_file() && !is_replaceable(Path::new(path)) && has_links(path, &start_of_file(path)) {
+        return Err(CommandError::OverwritesInput { option: "-o", path: path.to_owned() });
+    }
+
     let ending = ending_of(path);
     let is_json_name = JSON_ENDINGS.contains(&ending.as_str());
     let is_table_name = is_json_name || ending == "csv";

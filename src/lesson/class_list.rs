@@ -74,6 +74,12 @@ impl ClassList {
             (split().any(|record| !record.id_columns().is_empty()), split().count())
         };
         let mut table = tables.into_iter().max_by_key(fit).unwrap_or_default();
+        // A quote that is never closed makes one cell of all the lines after it.
+        let has_swallowed = |record: &&Record| record.cells.last().is_some_and(|cell| cell.contains('\n'));
+        if let Some(last) = table.last().filter(has_swallowed).filter(|_| text.matches('"').count() % 2 == 1) {
+            return Err(SheetError::OpenQuote(last.line));
+        }
+
         // Excel names the separator in a first line such as `sep=;`.
         if text.starts_with("sep=") && !table.is_empty() {
             table.remove(0);
@@ -192,6 +198,7 @@ mod tests {
     #[test]
     fn a_list_is_refused_if_a_student_could_be_lost() {
         assert_eq!(ids("ann7,Ann\nbo12,Bo"), Err(SheetError::Columns(1)));
+        assert!(matches!(ids("Name,ID,Note\nAnn,ann7,\"late\nBo,bo12,x\nCy,cy3,y"), Err(SheetError::OpenQuote(_))));
         assert_eq!(ids("ID,Name\nann7,Ann\n\n,Bo"), Err(SheetError::MissingId(4, "ID".to_owned())));
         assert_eq!(ids("Name,ID\nLee, Ann,ann7"), Err(SheetError::ExtraCells(2)));
         assert_eq!(ids("ann7\nID\nbo12"), Err(SheetError::LateHeading(2)));

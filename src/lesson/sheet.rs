@@ -53,6 +53,8 @@ pub enum SheetError {
     MissingId(usize, String),
     #[error("line {0}: this row has more cells than the headings; put quotes around any cell that contains a comma")]
     ExtraCells(usize),
+    #[error("line {0}: a quote is never closed; remove it, or add the closing one")]
+    OpenQuote(usize),
     #[error("line {0}: this looks like a heading; remove it, or remove the lines before it")]
     LateHeading(usize),
     #[error("expected 1 to {MAX_STUDENTS} student IDs, one per line")]

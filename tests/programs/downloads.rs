@@ -210,3 +210,25 @@ fn a_table_inside_the_graded_folder_can_be_written_again() {
         assert_eq!(fs::read_to_string(&table).unwrap().lines().count(), 2);
     }
 }
+
+#[test]
+fn odd_names_and_prose_hide_no_student() {
+    let teacher = file("odd-echo.orr", ECHO);
+    let mail = format!("My solution is\non the following link:\n{}{}", link("Ann", ECHO), link("Bo", ECHO));
+    let class = folder(
+        "odd",
+        &[
+            ("cs425_2026_0915_hw3/. Sukarno_1_assignsubmission_file/echo.orr", RIGHT.as_bytes()),
+            ("cs425_2026_0915_hw3/Cy_2_assignsubmission_file/report.pdf", b"%PDF"),
+            ("mail.txt", mail.as_bytes()),
+        ],
+    );
+    let rows = shell::json(&["grade", &teacher, &class, "--json"], 1);
+    assert_eq!(columns(&rows, &["right"]), json!([[2], [0], [1], [1]]), "{rows:?}");
+    assert_eq!(columns(&rows[..2], &["student"]), json!([[". Sukarno"], ["Cy"]]));
+
+    // The shell turns `-o *.csv` into this.
+    let [first, second] = ["Ann", "Bo"].map(|name| file(&format!("{name}-links.csv"), &link(name, ECHO)));
+    assert_eq!(orrery(&["mark", "-o", &first, &second]).status.code(), Some(2));
+    assert_eq!(fs::read_to_string(first).unwrap(), link("Ann", ECHO));
+}

@@ -170,6 +170,7 @@ impl Download {
                 let text = saved_text(&bytes).ok().filter(|text| !text.contains('\0'));
                 let names = text.as_ref().map(|text| platforms::listed_names(path, text)).unwrap_or_default();
                 if !names.is_empty() {
+                    self.charge(0, names.len() as u64)?;
                     self.names.extend(names);
                     return Ok(());
                 }
@@ -182,7 +183,8 @@ impl Download {
     fn content_of(&self, path: &str, source: Source, text: String) -> Content {
         let ending = ending_of(path);
         let may_be_program = source == Source::Chosen || PROGRAM_ENDINGS.contains(&ending.as_str());
-        let is_program = ending == "orr" || may_be_program && looks_like_program(&text);
+        // A line of prose can look like a handler, so a text with links is never taken for a program.
+        let is_program = ending == "orr" || may_be_program && looks_like_program(&text) && find_links(&text).is_empty();
         if self.assignment.is_some() && is_program {
             return if is_assignment(&text) {
                 Content::Skipped(Skip::Assignment)
@@ -229,7 +231,8 @@ fn is_system_file(name: &str) -> bool {
 
 /// Whether a file or a folder with this name is skipped together with everything in it.
 pub fn is_unseen(name: &str) -> bool {
-    name.starts_with('.') || is_system_file(name)
+    // A period is a common placeholder for the first name of a student who has only one name.
+    (name.starts_with('.') && platforms::owner_of(name).is_none()) || is_system_file(name)
 }
 
 /// Whether a file is to be unpacked. Office documents are zip files too, but they have endings of their own.
@@ -242,7 +245,7 @@ pub fn is_zip(path: &str, bytes: &[u8]) -> bool {
 /// Whether a file that begins with these bytes holds submission links instead of a program.
 #[cfg(not(target_arch = "wasm32"))]
 pub fn has_links(path: &str, start: &[u8]) -> bool {
-    let is_list = |text: String| !looks_like_program(&text) && !find_links(&text).is_empty();
+    let is_list = |text: String| !find_links(&text).is_empty();
     ending_of(path) != "orr" && saved_text(start).is_ok_and(is_list)
 }
 

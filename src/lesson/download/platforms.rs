@@ -19,16 +19,20 @@ pub struct Owner<'a> {
     pub name: &'a str,
 }
 
-/// The outermost part of a path that names a student.
+/// The outermost part of a path that names a student. A teacher's own folder or zip file can have a name like Canvas's,
+/// so that pattern is the last resort, and only for files.
 pub fn owner_of(path: &str) -> Option<Owner<'_>> {
-    let mut start = 0;
-    for part in path.split('/') {
-        if let Some(Owner { key, name }) = moodle(part).or_else(|| gradescope(part)).or_else(|| canvas(part)) {
-            return Some(Owner { key: &path[..start + key.len()], name });
+    let outermost = |read: fn(&str) -> Option<Owner<'_>>| {
+        let mut start = 0;
+        for part in path.split('/') {
+            if let Some(Owner { key, name }) = read(part) {
+                return Some(Owner { key: &path[..start + key.len()], name });
+            }
+            start += part.len() + 1;
         }
-        start += part.len() + 1;
-    }
-    None
+        None
+    };
+    outermost(|part| moodle(part).or_else(|| gradescope(part))).or_else(|| outermost(canvas))
 }
 
 fn is_number(text: &str) -> bool {
@@ -53,7 +57,7 @@ fn canvas(part: &str) -> Option<Owner<'_>> {
     let (name, rest) = part.split_once('_')?;
     let (id, rest) = rest.strip_prefix("LATE_").unwrap_or(rest).split_once('_')?;
     let is_upload = rest.split_once('_').is_some_and(|(upload, _)| is_id(upload));
-    let is_canvas = is_id(id) && (is_upload || ["text.html", "link.html"].contains(&rest));
+    let is_canvas = part.contains('.') && is_id(id) && (is_upload || ["text.html", "link.html"].contains(&rest));
     is_canvas.then_some(Owner { key: &part[..part.len() - rest.len()], name })
 }
 
