@@ -177,7 +177,7 @@ impl Assignments {
 
     /// Whether this edit changes a program that has passed more stages than every other saved version.
     fn would_lose_best(&self, old: &Solution, new: &Solution) -> bool {
-        if old.passed() == 0 || old.program == new.program {
+        if old.is_author || old.passed() == 0 || old.program == new.program {
             return false;
         }
         self.versions_of(&old.assignment.as_shared()).all(|other| other == old || other.passed() < old.passed())
