@@ -45,5 +45,9 @@ fn open_request<'a>(events: &'a [InterfaceEvent], process: ProcessId, end: &Worl
     let role = end.algorithm().declared_role(process);
     let can_indicate = specification.declared_as(false).any(|indication| is_visible(indication.owner, role));
     let must_answer = specification.definition.client_object.is_some();
-    (must_answer || can_indicate && last.occurrence == first.occurrence).then_some(last)
+
+    // A process may have indicated the outcome before it was asked.
+    let asked = own().filter(|event| event.occurrence == first.occurrence).count();
+    let told = own().filter(|event| event.kind != InterfaceKind::Request).count();
+    (must_answer || can_indicate && last.occurrence == first.occurrence && asked > told).then_some(last)
 }

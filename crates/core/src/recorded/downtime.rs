@@ -70,10 +70,13 @@ impl RecordedRun {
         changes
     }
 
-    /// A remark for each crash after which its process has more events. The span's first event reports the crash.
+    /// A remark for each crash after which its process has more events. The span's first event reports the crash,
+    /// unless it receives a message.
     pub(super) fn downtime_remarks(&self) -> Vec<Remark> {
         let remark = |span: &Span| {
-            let [_, late @ ..] = self.events_within(span) else { return None };
+            let events = self.events_within(span);
+            let reports_crash = self.event(*events.first()?)?.receives.is_empty();
+            let late = &events[usize::from(reports_crash)..];
             let first = *late.first()?;
             let name = self.name_of(span.process);
             let count = counted(late.len(), "event", "events");
