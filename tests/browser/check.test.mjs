@@ -25,7 +25,7 @@ on start: timer retry in 1 s
 on timer retry:
     tries += 1
     timer retry in 1 s
-eventually "it gives up": A.tries < 0
+eventually "it gives up": A.tries > 1000000
 `;
 
 test("the page and the command list the same properties for every entry", async () => {

@@ -169,7 +169,7 @@ test("a run that gets stuck without a proof is opened, and called neither a bug 
     "on timer retry:",
     "    tries += 1",
     "    timer retry in 1 s",
-    'eventually "it gives up": A.tries < 0',
+    'eventually "it gives up": A.tries > 1000000',
   ];
   await page.locator("#program").fill(program.join("\n"));
   await page.locator("#program").blur();

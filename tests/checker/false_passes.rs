@@ -1,9 +1,8 @@
 //! Faulty programs that a plain check must not pass, their fixes, and what a verdict has to admit.
 
-use std::fs;
-
 use serde_json::Value;
 
+use super::outcome::text_of;
 use super::plain::{fails, passes, printed, program};
 use crate::support::shell::{file, json, orrery};
 
@@ -11,11 +10,7 @@ const FIX: (&str, &str) = ("FIXED = False", "FIXED = True");
 
 /// A copy of a program with these replacements.
 fn variant(name: &str, changes: &[(&str, &str)]) -> String {
-    let mut text = fs::read_to_string(program(name)).expect("the program");
-    for (old, new) in changes {
-        assert!(text.contains(old), "{name} has no “{old}”");
-        text = text.replace(old, new);
-    }
+    let text = text_of(name, changes);
     file(&format!("{name}-{:x}.orr", orrery::model::digest_of(&text)), &text)
 }
 
@@ -44,7 +39,7 @@ fn a_counter_that_decides_something_is_not_ignored() {
     passes(&variant("stuck-with-a-counter", &gives_in), "8000");
     let verdict = undecided(&variant(
         "stuck-with-a-counter",
-        &[("on DUPLICATE: pass", "on DUPLICATE: connected = connected or attempts < 0")],
+        &[("on DUPLICATE: pass", "on DUPLICATE: connected = connected or attempts > 1000000")],
     ));
     assert_eq!(verdict["properties"][1]["verdict"], "undecided");
     let lines = verdict["explored"]["fully"].as_array().expect("lines");
@@ -119,7 +114,7 @@ fn a_property_that_depends_on_a_crashed_process_is_named() {
     let text = "language 2\nassumes crash-stop\nrole Server:\n    state: total = 0\n    on request add: total += 1\n\
                 role Client:\n    state: idle = True\nalways \"positive\": Server.total >= 0\n";
     let subject = file("reads-a-crashed-server.orr", text);
-    assert!(not_explored(&passes(&subject, "2000")).contains("“positive” while Server is down"));
+    assert!(not_explored(&undecided(&subject)).contains("“positive” while Server is down"));
 }
 
 #[test]

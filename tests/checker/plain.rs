@@ -166,7 +166,10 @@ fn draws_and_time_are_steps_that_can_be_read() {
 
 #[test]
 fn a_livelock_without_a_proof_is_undecided() {
-    let words = ["check", &program("livelock"), "--max-states", "8000"];
+    assert!(fails(&program("livelock"), &[])["properties"][1]["round"].is_number());
+    // No proof covers this one, because the counter is on its way to a number that would end the loop.
+    let patient = edited("livelock", "when n == attempt", "when n == attempt or n > 1000000");
+    let words = ["check", &patient, "--max-states", "8000"];
     let said = printed(&words);
     for part in ["it ends: undecided: ", "in a 5,000-step run", "A receives and ignores OK(n=1)", "This isn't a pass"] {
         assert!(said.contains(part), "{part}: {said}");
@@ -194,7 +197,7 @@ fn the_verdict_has_three_parts_and_offers_to_keep_going() {
         assert!(said.contains(part), "{part}: {said}");
     }
     assert!(
-        answer(&["check", "raft", "--seconds", "0"]).ends_with("stopped after 0 s; to keep going, use --seconds 60\n")
+        printed(&["check", "raft", "--seconds", "0"]).ends_with("stopped after 0 s; to keep going, use --seconds 60\n")
     );
     // When larger bounds add nothing, the check ends by itself.
     let verdict = passes(&data("find-the-bug/withdrawal-fee.fixed"), "1000000");

@@ -60,9 +60,9 @@ fn a_program_that_was_saved_in_version_1_stays_in_it() {
 #[test]
 fn minutes_are_a_unit_and_other_habits_get_advice() {
     let program = |line: &str| format!("language 2\non start:\n    pair = [1, 2]\n    {line}\non PAIR(a, b): pass\n");
-    output_of("run", &program("assert 10 min == 600 s == 10min"), &[], 0);
+    output_of("run", &program("assert 10 min == 600 s == 10min and 1 d == 24h == 1440 min"), &[], 0);
     for (line, advice) in [
-        ("busy for 2 hours", "the units of time are us, ms, s, and min"),
+        ("busy for 2 hours", "the units of time are us, ms, s, min, h, and d"),
         ("first = next(x for x in pair)", "[0] for the first match"),
         ("send PAIR(*pair) to others", "list the values, as in “pair[0], pair[1]”"),
     ] {

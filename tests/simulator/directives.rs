@@ -39,7 +39,17 @@ fn the_saved_form_of_a_directive_never_changes() {
     assert_eq!(link(B, C, false, 3, 20), saved(B, 248, 0x0002_0314));
     assert_eq!(link(B, C, true, 3, 20), saved(B, 247, 0x0002_0314));
     assert_eq!(automatic(2, 400), saved(A, 246, 0x0200_0190));
-    for action in [link(B, C, false, 3, 20), link(C, A, true, 1, 0), automatic(2, 400)] {
+    assert_eq!(Directive::Wait { micros: 7_200_001_000 }.action(), saved(A, 245, 1 << 29 | 7_200_001));
+    assert_eq!(Directive::LoopContinues.action(), saved(A, 240, 0));
+    for (offer, argument, clause) in [
+        (244, 1 << 29 | 7_200_000, "B is about to draw the random number 7200000000"),
+        (243, 2 << 29 | 0x1FFF_0000, "B draws the random number -65536000000 when it starts"),
+        (242, 19_000, "B is about to draw 19 ms for a delay"),
+        (241, 7 << 29 | 2, "B chooses option 3 when it starts"),
+    ] {
+        assert_eq!(Act::of(&saved(B, offer, argument)).directive().unwrap().to_string(), clause);
+    }
+    for action in [link(B, C, false, 3, 20), link(C, A, true, 1, 0), automatic(2, 400), saved(B, 242, 19_000)] {
         assert_eq!(Act::of(&action).directive().map(Directive::action), Some(action));
     }
 }
@@ -124,7 +134,7 @@ fn waiting_up_to_the_next_event_changes_no_event_and_replays_exactly() {
         while plain.len() < 300
             && let Some(next) = waiting.head().next_event_time()
         {
-            let micros = next.since(waiting.head().now()) as u32 / (1 + plain.len() % 2);
+            let micros = next.since(waiting.head().now()) / u64::from(1 + plain.len() % 2);
             waiting = waiting.fork(waiting.last(), &Directive::Wait { micros }.action()).unwrap();
             assert!(plain.record() && waiting.record());
             assert_eq!(plain.head().now(), next, "{id}");

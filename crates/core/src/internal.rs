@@ -56,7 +56,7 @@ pub use crate::sim::act::Act;
 pub use crate::sim::arguments::{arguments_of, arguments_text};
 pub use crate::sim::assumptions::{percent, unmet_by_actions};
 pub use crate::sim::budget::{Limit, exceeds_property_work};
-pub use crate::sim::directive::Directive;
+pub use crate::sim::directive::{Directive, wait_text};
 pub use crate::sim::indication_pattern::{IndicationPattern, has_words};
 pub use crate::sim::linearizable::{RETRY, operands, with_linearizability};
 pub use crate::sim::link_change::LinkChange;

@@ -111,3 +111,33 @@ fn an_ordinary_program_can_have_a_line_that_looks_like_the_separator() {
     assert_eq!(orrery_core::internal::parse_definition(text).err(), None);
     assert!(!is_graded_run(text));
 }
+
+#[test]
+fn a_small_budget_still_tries_a_crash_or_says_that_it_cant() {
+    let with_budget = |states: &str| shipped("reliable-broadcast").replace("100000", states);
+    for states in ["1000", "5000"] {
+        let no_relay = data("reliable-broadcast/no-relay.orr");
+        assert_eq!(failure(&with_budget(states), &no_relay, "crashes").property.unwrap(), "agreement");
+    }
+    let summary = |states| grade(&with_budget(states), &reference("reliable-broadcast"), "crashes").summary;
+    assert_says(&summary("1000"), "the stage's budget is too small to cover");
+    assert!(!summary("20000").contains("too small"));
+}
+
+#[test]
+fn a_random_timeout_is_searched_in_a_synchronous_assignment() {
+    let assignment = own("not told", "assumes synchronous, no failures\n    search 5000 states");
+    let program = "on request ask:\n    send PING to others\n    timer give_up in random(19 ms, 10 s)\n\
+                   on PING from q: send PONG to q\non PONG: cancel give_up\non timer give_up: indicate tell(1)";
+    assert_eq!(failure(&assignment, program, "only").property.unwrap(), "it");
+    assert!(grade(&assignment, &changed(program, "19 ms", "21 ms"), "only").is_passed());
+}
+
+/// The digest of a run can't tell these two values apart.
+#[test]
+fn the_observer_doesnt_confuse_a_record_with_a_list() {
+    let assignment = own("told != [[[1], False]]", "assumes no failures\n    search 5000 states") + "record Q(a)";
+    let assignment = changed(&assignment, "== 0", "== 0 and me == A");
+    let program = "record Q(a)\non request ask: indicate tell([[1], False] if random(1, 100) == 100 else [Q(1), None])";
+    assert!(!grade(&assignment, program, "only").is_passed());
+}

@@ -2,6 +2,7 @@
 
 mod blind_spots;
 mod changes;
+mod mistakes;
 mod refusals;
 mod runs;
 mod stages;

@@ -56,7 +56,7 @@ fn a_submission_cannot_excuse_itself_by_waiting_for_a_majority() {
 #[test]
 fn a_search_fails_a_run_that_never_settles() {
     let program = "state: n = 0\non request ask: timer t in 1 ms\n\
-                   on timer t when n >= 0:\n    n += 1\n    timer t in 1 ms";
+                   on timer t:\n    n += 1\n    timer t in 1 ms\n    if n == 1000000: indicate tell(n)";
     let assignment = own("len(told) == asked", "assumes no failures\n    search 1000 states");
     assert_eq!(grade(&assignment, program, "only").summary, "“it” stays unsatisfied in a run that never settles");
 }

@@ -155,12 +155,14 @@ pub(crate) fn describe_undecided(why: &str) -> String {
 
 /// The conclusion of a plain check that found nothing.
 pub(crate) fn describe_no_violation(seconds: f64, states: u64, is_undecided: bool) -> String {
-    let caveat = if is_undecided {
-        "This isn't a pass, because the checker couldn't decide whether every property holds."
+    let effort = format!("{seconds:.1} s ({} states)", with_commas(states));
+    if is_undecided {
+        format!(
+            "Undecided after {effort}. This isn't a pass, because the checker couldn't decide whether every property holds."
+        )
     } else {
-        "This is not a proof."
-    };
-    format!("No violation found in {seconds:.1} s ({} states). {caveat}", with_commas(states))
+        format!("No violation found in {effort}. This is not a proof.")
+    }
 }
 
 /// The lists that follow that conclusion, with their headings.

@@ -42,7 +42,7 @@ impl GradedStep<'_> {
             (_, Some(Act::Directive(Directive::LoopStarts))) => {
                 format!("A loop starts here. {}", self.run.loop_sentence()?)
             }
-            (_, Some(Act::Directive(Directive::LoopRepeats))) => self.loop_end()?,
+            (_, Some(Act::Directive(Directive::LoopRepeats | Directive::LoopContinues))) => self.loop_end()?,
             (EventKind::Request, Some(Act::Request { offer, argument, .. })) => {
                 self.handling(format!("{me} is asked to {}.", self.run.request_text(offer, argument)?))
             }

@@ -106,7 +106,7 @@ fn act_together(stage: &mut Stage<'_>, actions: &[Action]) -> Result<(), Refused
         stage.refuse(TOO_MANY_FORKS.into());
         return Err(Refused);
     }
-    let wait = u32::try_from(stage.waited()).ok().filter(|micros| *micros > 0);
+    let wait = Some(stage.waited()).filter(|micros| *micros > 0);
     let wait = wait.map(|micros| Directive::Wait { micros }.action());
     let mut steps = wait.iter().chain(actions);
     let (Some(first), Some(last)) = (steps.next(), actions.last()) else { return Ok(()) };

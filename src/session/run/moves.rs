@@ -120,7 +120,7 @@ impl Replay {
         {
             self.redirection.get_or_insert((from, *to));
         }
-        let micros = u32::try_from(at.since(world.now())).unwrap_or(u32::MAX);
+        let micros = at.since(world.now());
         let wait = (micros > 0).then(|| Directive::Wait { micros }.action());
         let last = self.recording.last();
         let decisions = (last..).zip(wait.into_iter().chain([action]));

@@ -26,7 +26,7 @@ pub struct ColouredNames {
 }
 
 /// Keywords that begin a section or a statement. Elsewhere in a line they are not highlighted.
-const KEYWORDS: [&str; 51] = [
+const KEYWORDS: [&str; 52] = [
     "language",
     "role",
     "record",
@@ -39,6 +39,7 @@ const KEYWORDS: [&str; 51] = [
     "picture",
     "draw",
     "busy",
+    "fsync",
     "say",
     "counter",
     "latency",

@@ -3,10 +3,13 @@
 
 use std::collections::{HashSet, VecDeque};
 
+use orrery::check::ReplayStep;
 use orrery::faults::{EffectFilter, Fault};
 use orrery::model::ProcessId;
-use orrery::sim::{Action, Cause, DynValue, InFlight, PendingEvent, Step, World};
+use orrery::sim::{Action, DynValue, InFlight, PendingEvent, Step, World};
+use orrery_core::internal::Directive;
 
+use super::generator::Generated;
 use crate::support::Dice;
 
 /// What "any number of" stands for. The enumerator has a limit of states, so it needn't be larger.
@@ -14,13 +17,15 @@ const MANY: u8 = 6;
 /// The number of seeds that are tried for each step, in order to get the different outcomes of its draws.
 const SEEDS: u64 = 5;
 /// The greatest number of processes in a generated program.
-const MAX_PROCESSES: usize = 3;
+const MAX_PROCESSES: usize = 5;
 
 /// How often each kind of step may still happen.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Allowance {
     requests: u8,
     timeouts: u8,
+    early_messages: u8,
+    waits: u8,
     losses: u8,
     duplicates: u8,
     crashes: u8,
@@ -44,15 +49,16 @@ pub struct Claim {
     allowance: Allowance,
     arguments: Vec<u32>,
     has_every_draw: bool,
+    is_on_schedule: bool,
     pub is_fifo: bool,
 }
 
 impl Claim {
     /// Reads a phrase as a user would. It panics at anything that it doesn't understand.
-    pub fn read(phrase: &str, max_argument: u32) -> Claim {
+    pub fn read(phrase: &str, program: &Generated) -> Claim {
         // A phrase without timeouts or draws is about a program that has none.
         let allowance = Allowance { timeouts: MANY, ..Allowance::default() };
-        let mut claim = Claim { allowance, has_every_draw: true, ..Claim::default() };
+        let mut claim = Claim { allowance, has_every_draw: program.draws, ..Claim::default() };
         for part in phrase.split(", ") {
             let part = part.strip_prefix("up to ").unwrap_or(part);
             let (part, values) = part.split_once(" (").unwrap_or((part, ""));
@@ -65,9 +71,12 @@ impl Claim {
             let left = &mut claim.allowance;
             match (count, what, part) {
                 (Some(count), "request" | "requests", _) => {
-                    (left.requests, claim.arguments) = (count, read_values(values, max_argument));
+                    (left.requests, claim.arguments) = (count, read_values(values, program.max_argument));
                 }
                 (Some(count), "timeout" | "timeouts", _) => left.timeouts = count,
+                (Some(count), "early message" | "early messages", _) => left.early_messages = count,
+                (Some(count), "extra delay between events" | "extra delays between events", _) => left.waits = count,
+                (.., "timers on schedule") => claim.is_on_schedule = true,
                 (Some(count), "lost message" | "lost messages", _) => left.losses = count,
                 (Some(count), "duplicate" | "duplicates", _) => left.duplicates = count,
                 (Some(count), "crash" | "crashes", _) => left.crashes = count,
@@ -83,7 +92,34 @@ impl Claim {
                 _ => panic!("unknown part “{part}” in “{phrase}”"),
             }
         }
+        assert_eq!(claim.is_on_schedule, program.is_synchronous, "{phrase}");
         claim
+    }
+
+    /// The deliveries and timeouts that can come next, each with its process and with what is left after it.
+    fn pending_events(&self, world: &World, left: Allowance) -> Vec<(ProcessId, ReplayStep, Allowance)> {
+        let mut events = Vec::new();
+        for (index, pending) in world.pending().iter().rev().enumerate() {
+            let mut rest = left;
+            let (process, action, is_allowed) = match &pending.what {
+                PendingEvent::Message(message) => {
+                    // On schedule, a delivery out of turn is early, and even that takes some time.
+                    let is_allowed =
+                        !self.is_on_schedule || (message.sent_at < world.now() && spend(&mut rest.early_messages));
+                    (message.id.to, Action::Deliver { message: message.id }, is_allowed)
+                }
+                &PendingEvent::Timer { process, timer } => {
+                    (process, Action::Fire { process, timer }, !self.is_on_schedule && spend(&mut rest.timeouts))
+                }
+            };
+            if is_allowed {
+                events.push((process, ReplayStep::Act(action), rest));
+            }
+            if self.is_on_schedule && index == 0 {
+                events.push((process, ReplayStep::Clock, left));
+            }
+        }
+        events
     }
 
     /// Limits the claim to runs that make a request at each of these processes.
@@ -96,11 +132,17 @@ impl Claim {
 
     /// Every state that one step leads to.
     fn successors(&self, world: &World, left: Allowance) -> Vec<(World, Allowance)> {
-        let (mut events, mut successors) = (Vec::new(), Vec::new());
+        let mut events = self.pending_events(world, left);
+        let mut successors = Vec::new();
         let mut add = |world: Option<World>, left: Allowance| successors.extend(world.map(|world| (world, left)));
-        let fault = |fault: Fault| after(world, &[Action::Fault(fault)]);
+        let fault = |fault: Fault| after(world, &[ReplayStep::Act(Action::Fault(fault))]);
+        // Every search that has extra delays tries one of 1 ms, unless something would become overdue.
+        let has_time = world.pending().back().is_none_or(|next| next.due.since(world.now()) >= 1_000);
+        if let Some(waits) = left.waits.checked_sub(1).filter(|_| has_time) {
+            let wait = ReplayStep::Act(Directive::Wait { micros: 1_000 }.action());
+            add(after(world, &[wait]), Allowance { waits, ..left });
+        }
         for message in messages(world).iter().map(|message| message.id) {
-            events.push((message.to, Action::Deliver { message }, left));
             if let Some(losses) = left.losses.checked_sub(1) {
                 add(fault(Fault::Drop { message }), Allowance { losses, ..left });
             }
@@ -108,35 +150,30 @@ impl Claim {
                 add(fault(Fault::Duplicate { message }), Allowance { duplicates, ..left });
             }
         }
-        for (process, host) in (0..).map(ProcessId).zip(world.hosts()) {
-            if let Some(timeouts) = left.timeouts.checked_sub(1) {
-                for armed in &host.timers {
-                    events.push((
-                        process,
-                        Action::Fire { process, timer: armed.timer },
-                        Allowance { timeouts, ..left },
-                    ));
-                }
-            }
+        for process in ProcessId::all(world.plan().processes) {
             if let Some(rest) = left.after_request(process) {
-                let request = |&argument| Action::Request { process, offer: 0, argument };
+                let request = |&argument| ReplayStep::Act(Action::Request { process, offer: 0, argument });
                 events.extend(self.arguments.iter().map(|it| (process, request(it), rest)));
             }
             if let Some(crashes) = left.crashes.checked_sub(1) {
                 add(fault(Fault::Crash { process }), Allowance { crashes, ..left });
             }
             if let Some(restarts) = left.restarts.checked_sub(1) {
-                events.push((process, Action::Fault(Fault::Recover { process }), Allowance { restarts, ..left }));
+                events.push((
+                    process,
+                    ReplayStep::Act(Action::Fault(Fault::Recover { process })),
+                    Allowance { restarts, ..left },
+                ));
             }
         }
-        let draws = self.has_every_draw && world.algorithm().random_reaches_state();
+        let draws = self.has_every_draw;
         for world in if draws { (0..SEEDS).map(|seed| world.with_seed(seed)).collect() } else { vec![world.clone()] } {
             for (process, event, left) in &events {
                 add(after(&world, std::slice::from_ref(event)), *left);
                 let Some(crashes) = left.crashes.checked_sub(1) else { continue };
                 for count in 1.. {
                     let crash = Fault::CrashAfterEffects { process: *process, count, of: EffectFilter::All };
-                    let crashed = after(&world, &[Action::Fault(crash), event.clone()])
+                    let crashed = after(&world, &[ReplayStep::Act(Action::Fault(crash)), event.clone()])
                         .filter(|next| next.hosts()[process.index()].state.is_none());
                     if crashed.is_none() {
                         break;
@@ -185,8 +222,20 @@ impl Claim {
             true => messages.sort_by_key(|message| (message.id.from, message.id.to, message.serial)),
             false => messages.sort_by_key(|message| content(message)),
         }
-        (hosts.collect::<Vec<_>>(), messages.into_iter().map(content).collect::<Vec<_>>())
+        let schedule = world.pending().iter().filter(|_| self.is_on_schedule).map(|pending| {
+            let event = match &pending.what {
+                PendingEvent::Message(message) => (content(message), message.sent_at < world.now()),
+                &PendingEvent::Timer { process, .. } => ((process, process, 0), false),
+            };
+            (pending.due.since(world.now()), event)
+        });
+        (hosts.collect::<Vec<_>>(), messages.into_iter().map(content).collect::<Vec<_>>(), schedule.collect::<Vec<_>>())
     }
+}
+
+/// Takes one from what is left of an allowance. Returns false if nothing is.
+fn spend(left: &mut u8) -> bool {
+    left.checked_sub(1).map(|rest| *left = rest).is_some()
 }
 
 /// Reads "x=1)", "x=1 or 5)", "x 1..5)", or "x: 4 of 5 values)", which includes both ends.
@@ -210,8 +259,8 @@ fn messages(world: &World) -> Vec<&InFlight> {
     messages.collect()
 }
 
-/// The world after these actions, or `None` if one of them is refused.
-fn after(world: &World, actions: &[Action]) -> Option<World> {
+/// The world after these steps, or `None` if one of them is refused.
+fn after(world: &World, steps: &[ReplayStep]) -> Option<World> {
     let (mut world, mut step) = (world.clone(), Step::default());
-    actions.iter().all(|action| world.apply(action, Cause::User, &mut step).is_ok()).then_some(world)
+    steps.iter().all(|next| next.apply(&mut world, &mut step)).then_some(world)
 }

@@ -5,6 +5,9 @@ use crate::support::Dice;
 /// A program without a property, and what it assumes.
 pub struct Generated {
     pub text: String,
+    pub is_synchronous: bool,
+    /// Whether a draw can change what the program does.
+    pub draws: bool,
     pub is_fifo: bool,
     pub is_lossy: bool,
     pub max_crashes: u8,
@@ -49,6 +52,9 @@ fn body(dice: &mut Dice, next: Option<&str>, draws: bool) -> String {
     }
     let first = dice.below(statements.len());
     statements.swap(0, first);
+    if dice.percent(30) {
+        statements.insert(1, "fsync".to_owned());
+    }
     statements.iter().map(|statement| format!("    {statement}\n")).collect()
 }
 
@@ -56,15 +62,23 @@ pub fn generate(seed: u64) -> Generated {
     let dice = &mut Dice::new(seed);
     let links = pick(dice, &["perfect links", "fifo links", "fair-loss links"]);
     let failures = pick(dice, &["no failures", "crash-stop", "crash-recovery"]);
-    let (process_count, max_argument) = (2 + u16::from(dice.percent(25)), [1, 2, 5][dice.below(3)]);
+    let timing = pick(dice, &["asynchronous", "asynchronous", "synchronous"]);
+    let process_count = [2, 2, 2, 2, 3, 3, 4, 5][dice.below(8)];
+    let max_argument = [1, 2, 5][dice.below(3)];
+    // A message takes 10 ms, so these timeouts can expire before it or its reply arrives, or afterward.
+    let timeout = pick(dice, &["50 ms", "15 ms", "5 ms + random(0, 1) * 20 ms"]);
     let (draws, has_reply, has_timer) = (dice.percent(35), dice.percent(50), dice.percent(50));
     let recovers = failures == "crash-recovery";
     let guard = |dice: &mut Dice| if dice.percent(45) { format!(" when {}", condition(dice)) } else { String::new() };
-    let mut text = format!("assumes asynchronous, {failures}, {links}\n\n");
-    text += if recovers { "durable:\n    d = 0\n\nstate:\n    a = 0\n" } else { "state:\n    d = 0\n    a = 0\n" };
+    let mut text = format!("assumes {timing}, {failures}, {links}\n\n");
+    text += if recovers {
+        pick(dice, &["durable:\n    d = 0\n\nstate:\n    a = 0\n", "durable:\n    d = 0\n    a = 0\n"])
+    } else {
+        "state:\n    d = 0\n    a = 0\n"
+    };
     text += &format!("\non request go(x in 1..{max_argument}){}:\n{}", guard(dice), body(dice, Some("PING"), draws));
     if has_timer {
-        text += "    timer tick in 50 ms\n";
+        text += &format!("    timer tick in {timeout}\n");
         let next = dice.percent(40).then_some("PING");
         text += &format!("\non timer tick:\n    x = 2\n{}", body(dice, next, draws));
     }
@@ -84,5 +98,7 @@ pub fn generate(seed: u64) -> Generated {
         _ => u8::MAX,
     };
     let (is_fifo, is_lossy) = (links == "fifo links", links == "fair-loss links");
-    Generated { text, is_fifo, is_lossy, max_crashes, recovers, process_count, max_argument }
+    let is_synchronous = timing == "synchronous";
+    let draws = draws || (is_synchronous && has_timer && timeout.contains("random"));
+    Generated { text, is_synchronous, draws, is_fifo, is_lossy, max_crashes, recovers, process_count, max_argument }
 }

@@ -5,16 +5,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
-use std::sync::Arc;
 
 use orrery::model::ProcessId;
-use orrery::program::ProgramText;
-use orrery::program_run::{algorithm_of, default_plan, program_of};
-use orrery::sim::{Action, Cause, PendingEvent, Plan, Step, World};
-use orrery_core::internal::{PlainCheck, PlainLimits, Subject};
+use orrery::program_run::algorithm_of;
+use orrery::sim::{Action, Cause, PendingEvent, Step, World};
 
 use super::relay::{Extras, relay};
 use super::{PROPERTY, seeds};
+use crate::checker::outcome::{Verdict, outcome_of, plan_of};
 use crate::support::Dice;
 
 /// A message or a timer, by its sender, its receiver, and its content.
@@ -25,11 +23,6 @@ struct State {
     values: Vec<String>,
     /// Each pending event, and the state to which it leads unless an earlier message is in its way.
     events: Vec<(Event, Option<usize>)>,
-}
-
-fn plan_of(text: &str) -> Plan {
-    let carrier = Plan { program: Some(ProgramText::new(text)), ..Plan::new(&orrery::program_run::CARD) };
-    default_plan(&program_of(&carrier).unwrap_or_else(|error| panic!("{error}\n{text}")))
 }
 
 fn pending_events(world: &World) -> Vec<(Event, Action)> {
@@ -89,31 +82,10 @@ fn has_fair_loop(graph: &[State], is_bad: &dyn Fn(&State) -> bool, may_take: &dy
     })
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Verdict {
-    Passes,
-    Undecided,
-    Violated,
-}
-
 fn verdict(text: &str) -> Verdict {
-    let subject = Subject {
-        plan: plan_of(text),
-        build: Arc::new(algorithm_of),
-        properties: vec![0, PROPERTY],
-        scenarios: vec![],
-        is_external: false,
-    };
-    let mut check = PlainCheck::new(subject, PlainLimits { states: 12_000, bytes: 1 << 30, threads: 1 });
-    while !check.run_for(1_000) {}
-    match check.finding() {
-        Some(finding) => {
-            assert_eq!(finding.property, PROPERTY, "the program has a mistake:\n{text}");
-            Verdict::Violated
-        }
-        None if check.extent(PROPERTY).undecided.is_some() => Verdict::Undecided,
-        None => Verdict::Passes,
-    }
+    let outcome = outcome_of(plan_of(text), 12_000);
+    assert!(outcome.check.finding().is_none_or(|it| it.property == PROPERTY), "the program has a mistake:\n{text}");
+    outcome.verdict
 }
 
 /// Checks one safety and one liveness property of a program's twins, and returns the verdicts that they had to get.
@@ -135,7 +107,7 @@ fn test_program(seed: u64) -> Vec<(&'static str, Verdict)> {
         };
         for extras in [Extras::None, Extras::Unused, Extras::Counter, Extras::Clock] {
             let text = relay(seed, extras) + &property;
-            // Nothing proves a loop if a condition reads a growing value.
+            // If a condition reads a growing value, only a loop on schedule can be proved.
             let can_prove = operator == "always" || matches!(extras, Extras::None | Extras::Unused);
             let least = match (must_fail, can_prove) {
                 (false, _) => Verdict::Passes,

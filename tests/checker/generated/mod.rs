@@ -10,21 +10,21 @@ mod enumerator;
 mod generator;
 mod loops;
 mod relay;
+mod rewrites;
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use std::sync::Arc;
 
 use orrery::check::{ReplayStep, apply_initial_faults};
 use orrery::faults::Fault;
 use orrery::model::ProcessId;
-use orrery::program::ProgramText;
-use orrery::program_run::{algorithm_of, default_plan, program_of};
+use orrery::program_run::algorithm_of;
 use orrery::sim::{Action, Plan, PropertyStatus, Step, World};
-use orrery_core::internal::{Finding, PlainCheck, PlainLimits, Subject};
+use orrery_core::internal::Finding;
 
 use self::enumerator::Claim;
 use self::generator::{Generated, generate};
+use super::outcome::outcome_of;
 use crate::support::Dice;
 
 /// The index of a generated program's only property.
@@ -34,9 +34,7 @@ const ENUMERATED_STATES: usize = 1_200;
 
 fn plan_of(program: &Generated, property: &str) -> Plan {
     let text = format!("{}\n{property}\n", program.text);
-    let carrier = Plan { program: Some(ProgramText::new(&*text)), ..Plan::new(&orrery::program_run::CARD) };
-    let plan = default_plan(&program_of(&carrier).unwrap_or_else(|error| panic!("{error}\n{text}")));
-    let mut plan = plan.processes(program.process_count);
+    let mut plan = super::outcome::plan_of(&text).processes(program.process_count);
     plan.script.retain(|entry| matches!(entry.act, Action::Request { process, .. } if process.0 < 2));
     plan
 }
@@ -48,15 +46,7 @@ fn first_world(plan: Plan) -> World {
 /// Runs a plain check. If it finds nothing, visits the states within its claims and returns `None`.
 fn check(program: &Generated, property: &str, visit: &mut dyn FnMut(&str, &World)) -> Option<Finding> {
     let plan = plan_of(program, property);
-    let subject = Subject {
-        plan: plan.clone(),
-        build: Arc::new(algorithm_of),
-        properties: vec![0, PROPERTY],
-        scenarios: vec![],
-        is_external: false,
-    };
-    let mut check = PlainCheck::new(subject, PlainLimits { states: CHECKED_STATES, bytes: 1 << 30, threads: 1 });
-    while !check.run_for(1_000) {}
+    let check = outcome_of(plan.clone(), CHECKED_STATES).check;
     if let Some(finding) = check.finding() {
         return Some(finding.clone());
     }
@@ -67,7 +57,7 @@ fn check(program: &Generated, property: &str, visit: &mut dyn FnMut(&str, &World
         if !properties.contains("“p”") {
             continue;
         }
-        let claim = Claim::read(bounds, program.max_argument).awaiting(&awaited);
+        let claim = Claim::read(bounds, program).awaiting(&awaited);
         let mut plan = Plan { script: Vec::new(), ..plan.clone() };
         plan.network.fifo = claim.is_fifo;
         claim.visit_states(&first_world(plan), ENUMERATED_STATES, &mut Dice::new(1), &mut |it| visit(&phrase, it));
@@ -103,7 +93,9 @@ fn condition_of(world: &World) -> Option<String> {
     let up = ProcessId::all(world.plan().processes).filter(|process| world.hosts()[process.index()].state.is_some());
     let comparisons = up.flat_map(|process| {
         let variables = world.variables(process).into_iter();
-        variables.map(move |variable| format!("{process}.{} == {}", variable.name, variable.value))
+        let values = variables.map(move |variable| format!("{process}.{} == {}", variable.name, variable.value));
+        // A property that reads a crashed process would be undecided, and then the verdict would claim nothing.
+        std::iter::once(format!("{process} in processes")).chain(values)
     });
     Some(comparisons.collect::<Vec<_>>().join(" and ")).filter(|condition| !condition.is_empty())
 }
@@ -126,6 +118,8 @@ fn assert_replays(program: &Generated, finding: &Finding, context: &str) {
     let mut crashes = 0;
     for step in finding.counterexample.schedule.moves() {
         assert!(step.apply(&mut world, &mut Step::default()), "{step:?} is refused: {context}");
+        let is_early_timeout = program.is_synchronous && matches!(step, ReplayStep::Act(Action::Fire { .. }));
+        assert!(!is_early_timeout, "a timer doesn't fire on schedule: {context}");
         let ReplayStep::Act(Action::Fault(fault)) = step else { continue };
         let is_assumed = match fault {
             Fault::Drop { .. } | Fault::Duplicate { .. } => program.is_lossy,

@@ -13,6 +13,9 @@ use crate::model::Set;
 /// Edge label of choices that fairness does not require, such as faults and requests.
 pub(super) const OPTIONAL_CHOICE: u64 = 0;
 
+/// The number of properties that the bit masks of the graph have room for.
+pub(super) const MAX_PROPERTIES_IN_LOOPS: usize = 31;
+
 /// Graph of transitions between states, in the order in which states were expanded.
 #[derive(Default)]
 pub(super) struct TransitionGraph {
@@ -51,7 +54,7 @@ impl TransitionGraph {
     /// States of a fair cycle throughout which this property is unmet; the last is the first again. In the first,
     /// the property `visited` is unmet too.
     pub fn fair_cycle(&self, property: usize, visited: usize) -> Option<Vec<u32>> {
-        if property.max(visited) >= 32 {
+        if property.max(visited) >= MAX_PROPERTIES_IN_LOOPS {
             return None;
         }
         let component_of = self.components(property);

@@ -63,7 +63,7 @@ impl HandlerResult {
 pub struct Memo {
     steps: Cache<Rc<StepResult>, { 1 << 15 }>,
     /// The fingerprint, after a step, of what belongs to no process or message, such as observers. It is `None` if the
-    /// step violates a property.
+    /// step violates a property or skips one.
     surroundings: Cache<Option<u64>, { 1 << 17 }>,
 }
 
@@ -159,8 +159,9 @@ impl WorldSystem {
             handler.variants.borrow_mut().push((before.clone(), change));
         }
         let is_violation = next.world.violations().len() > state.world.violations().len();
+        let is_quiet = !is_violation && !next.world.has_just_skipped();
         let (_, key) = keys_after(state, local, &result);
-        self.memo.surroundings.insert(key, (!is_violation).then_some(next.surroundings_digest));
+        self.memo.surroundings.insert(key, is_quiet.then_some(next.surroundings_digest));
     }
 
     fn last_result(

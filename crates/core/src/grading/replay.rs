@@ -63,7 +63,9 @@ impl StageRun {
             };
             let mut pending = run.world.pending().iter().map(|pending| pending.tie_break);
             match Act::of(action).directive() {
-                Some(Directive::LoopStarts | Directive::LoopRepeats) if !keeps_loop => {}
+                Some(Directive::LoopStarts | Directive::LoopRepeats | Directive::LoopContinues) if !keeps_loop => {}
+                // The proof that such a loop never ends was about the old program.
+                Some(Directive::LoopContinues) => return None,
                 Some(Directive::LoopStarts) => {
                     pending_at_loop = pending.collect();
                     run.apply(&step);

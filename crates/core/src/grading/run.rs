@@ -88,7 +88,8 @@ impl StageRun {
             let (after, _) = self.acts.iter().rfind(|(_, action)| Act::of(action).directive() == Some(directive))?;
             Some(self.start_event + after + 1)
         };
-        let (first, last) = (event_of(Directive::LoopStarts)? + 1, event_of(Directive::LoopRepeats)? - 1);
+        let first = event_of(Directive::LoopStarts)? + 1;
+        let last = event_of(Directive::LoopRepeats).or_else(|| event_of(Directive::LoopContinues))? - 1;
         Some(match last.checked_sub(first)? {
             0 => format!("Step {first} repeats forever."),
             1 => format!("Steps {first} and {last} repeat forever."),

@@ -9,7 +9,7 @@ use super::outcome::{StageOutcome, StageProgress};
 use super::run::{StageRun, first_world};
 use super::sampled_orders::SampledOrders;
 use super::stage::Stage;
-use super::words::counted;
+use super::words::{counted, listed};
 use crate::check::plain::{Finding, PlainCheck, PlainLimits, Subject, with_loop};
 use crate::check::{
     Budget, BudgetItem, CheckRequest, SchedulingMode, SearchGoal, SearchLimits, StagedCheck, UNLIMITED,
@@ -155,8 +155,20 @@ fn advance_search(check: &mut PlainCheck, needs_requests: bool) -> Option<StageO
     match check.first_undecided() {
         Some(why) => Some(StageOutcome::undecided(&why, None)),
         None if is_over && needs_requests && !check.has_made_requests() => Some(StageOutcome::without_requests()),
-        None => is_over.then(|| no_violation(check.totals().0)),
+        None => is_over.then(|| passed_search(check)),
     }
+}
+
+/// The outcome of a search that found nothing. A budget that is too small isn't the student's fault, so it passes, but
+/// with a warning.
+fn passed_search(check: &PlainCheck) -> StageOutcome {
+    let mut outcome = no_violation(check.totals().0);
+    let untried: Vec<String> = check.untried_freedoms().into_iter().map(str::to_owned).collect();
+    if !untried.is_empty() {
+        outcome.summary +=
+            &format!(", but the stage's budget is too small to cover {}, even for one request", listed(&untried));
+    }
+    outcome
 }
 
 fn outcome_of_finding(finding: &Finding) -> StageOutcome {

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use super::assignment::Specification;
 use super::client_store::ClientStore;
 use super::datum::RecordShape;
+use super::delays::DelayDraws;
 use super::durations::Durations;
 use super::keywords::{CellStyle, MessageStyle, ObjectKind, RoleAppearance};
 use super::mistake::{ProgramError, SourceLocation};
@@ -84,6 +85,7 @@ pub struct Definition {
     pub reads_clock: bool,
     /// Whether a random draw is used for anything but a delay.
     pub random_reaches_state: bool,
+    pub delay_draws: DelayDraws,
     /// Whether the program has a `busy for` statement.
     pub takes_time: bool,
     /// Names that are never read, and messages that are never sent.

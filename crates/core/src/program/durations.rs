@@ -215,7 +215,10 @@ fn combine(left: Quantity, operator: Operator, right: Quantity) -> Quantity {
     use Quantity::{Other, Time, Unknown};
     match (left, operator, right) {
         (_, Operator::Union | Operator::Intersection | Operator::Power, _) => Other,
-        (_, Operator::Quotient, Time) | (Time, Operator::Times, Time) => Other,
+        // Dividing a time by a number often changes its unit, as in `now // 1000`.
+        (_, Operator::Quotient, Time | Other) | (_, Operator::Remainder, Other) | (Time, Operator::Times, Time) => {
+            Other
+        }
         (Time, _, _) | (_, Operator::Plus | Operator::Minus | Operator::Times, Time) => Time,
         (Unknown, _, _) | (_, _, Unknown) => Unknown,
         _ => Other,

@@ -11,6 +11,11 @@ use crate::model::Map;
 
 impl<'p> Interpreter<'p, '_> {
     pub fn eval(&mut self, expr: &'p Expr) -> EvalResult<Datum> {
+        if self.operands.is_some() { self.eval_recording(expr) } else { self.eval_directly(expr) }
+    }
+
+    #[inline(always)]
+    pub(super) fn eval_directly(&mut self, expr: &'p Expr) -> EvalResult<Datum> {
         self.spend_fuel(expr.location, 1)?;
         match &expr.kind {
             ExprKind::Constant(datum) => Ok(datum.clone()),
@@ -220,7 +225,7 @@ impl<'p> Interpreter<'p, '_> {
         let [(comparison, right)] = rest.as_slice() else { return None };
         let (left, right) = (self.peek(left)?, self.peek(right)?);
         let fuel_used = self.fuel_used.saturating_add(3 + left.size().min(right.size()) / 8);
-        if fuel_used > self.max_fuel || self.eval_depth >= MAX_EVAL_DEPTH {
+        if fuel_used > self.max_fuel || self.eval_depth >= MAX_EVAL_DEPTH || self.operands.is_some() {
             return None;
         }
         let truth = compare(*comparison, left, right)?;

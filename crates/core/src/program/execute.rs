@@ -2,7 +2,9 @@
 
 use super::collections::{mutate_at, set_entry};
 use super::datum::Datum;
+use super::decisions::Use;
 use super::interpreter::{EvalResult, Interpreter};
+use super::keywords::Operator;
 use super::mistake::{ErrorKind, SourceLocation, fail};
 use super::spares::grow_with_spare;
 use super::syntax::{AssignTarget, Expr, Local, Statement, StatementKind, Storage};
@@ -91,6 +93,9 @@ impl<'p> Interpreter<'p, '_> {
                 for index in &path {
                     old = self.get_item(&old, index, target.name.location)?;
                 }
+                if self.operands.is_some() && !matches!(operator, Operator::Plus | Operator::Minus) {
+                    self.note_use(location, Use::Exact, &[old.clone(), operand.clone()]);
+                }
                 let new = self.apply_operator(*operator, &old, &operand, location)?;
                 self.assign(target, &path, new)?;
                 self.trace_line(location, |this| this.target_trace_text(target));
@@ -166,7 +171,9 @@ impl<'p> Interpreter<'p, '_> {
 
     /// Evaluates the indices of an assignment's target.
     pub fn eval_path(&mut self, target: &'p AssignTarget) -> EvalResult<Vec<Datum>> {
-        self.eval_all(&target.path)
+        let path = self.eval_all(&target.path)?;
+        self.note_use(target.name.location, Use::Exact, &path);
+        Ok(path)
     }
 
     fn assign(&mut self, target: &AssignTarget, path: &[Datum], value: Datum) -> EvalResult<()> {

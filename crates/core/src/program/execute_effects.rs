@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::datum::Datum;
+use super::decisions::Use;
 use super::interpreter::{EvalResult, Interpreter};
 use super::limits::MAX_KEYED_TIMERS;
 use super::mistake::{ErrorKind, SourceLocation, TIMER_LIMIT, fail};
@@ -43,6 +44,10 @@ impl<'p> Interpreter<'p, '_> {
                 self.save_durable()?;
                 Output::Busy { micros }
             }
+            StatementKind::Fsync => {
+                self.trace_line(location, |_| String::new());
+                return self.save_durable();
+            }
             StatementKind::Measure { measure, value, .. } => {
                 let value = match self.eval(value)? {
                     Datum::Number(number) => number,
@@ -61,6 +66,10 @@ impl<'p> Interpreter<'p, '_> {
             }
             StatementKind::Indicate { kind, fields, .. } => {
                 let fields = self.eval_all(fields)?;
+                // An assignment or a client may do anything with what is indicated.
+                if self.program.specification.is_some() || self.program.client_store.is_some() {
+                    self.note_use(location, Use::Exact, &fields);
+                }
                 self.trace_line(location, |this| {
                     fields.iter().map(|field| this.source_text(field)).collect::<Vec<_>>().join(", ")
                 });
@@ -69,6 +78,7 @@ impl<'p> Interpreter<'p, '_> {
             }
             StatementKind::Answer(value) => {
                 let value = self.eval_optional(value.as_ref())?;
+                self.note_use(location, Use::Exact, std::slice::from_ref(&value));
                 self.trace_line(location, |this| this.source_text(&value));
                 self.save_durable()?;
                 Output::Answer(value)
@@ -128,13 +138,18 @@ impl<'p> Interpreter<'p, '_> {
 
     fn eval_duration(&mut self, duration: &'p Expr) -> EvalResult<u64> {
         match self.eval(duration)? {
-            Datum::Number(micros @ 0..) => Ok(micros.unsigned_abs()),
+            Datum::Number(micros @ 0..) => {
+                self.note_use(duration.location, Use::Delay, &[Datum::Number(micros)]);
+                Ok(micros.unsigned_abs())
+            }
             other => self.fail_wrong_type(duration.location, "a time, such as 20 ms,", &other),
         }
     }
 
     fn eval_key(&mut self, timer: &'p TimerReference) -> EvalResult<Datum> {
-        self.eval_optional(timer.key.as_ref())
+        let key = self.eval_optional(timer.key.as_ref())?;
+        self.note_use(timer.name.location, Use::Exact, std::slice::from_ref(&key));
+        Ok(key)
     }
 
     /// Notes the key and the value of a timer that is being set, and returns its id.

@@ -5,13 +5,16 @@
 //!
 //! The analysis builds a graph in which an edge from X to Y means "if X matters, so does Y." It ignores the order of
 //! statements and treats a collection as one value, so it may say that something matters when it doesn't, but never the
-//! reverse. A runtime error only counts for safety, because it is a violation of its own.
+//! reverse. A runtime error only counts for safety, because it is a violation of its own. Every operation is taken to
+//! be able to fail unless it is known not to.
 
+use super::datum::Datum;
 use super::definition::{Definition, Event, EventHandler, Owner};
-use super::keywords::{BuiltinName, Operator};
+use super::keywords::{BuiltinName, MutatingMethod, Operator};
 use super::syntax::{
     AssignTarget, Expr, ExprKind, Handler, Local, Statement, StatementKind, Storage, TemporalOperator,
 };
+use super::walk::operands;
 use crate::model::{Map, Set};
 
 /// A piece of code with its own local variables. The functions come first, so a function's scope is its index.
@@ -24,7 +27,7 @@ pub enum Factor {
     Behavior,
     /// The lengths of timeouts and of processing times.
     Delays,
-    /// The truth of the `always` properties and the assertions, and whether a division or a lookup fails.
+    /// The truth of the `always` properties and the assertions, and whether any line fails.
     Safety,
     /// The truth of the `eventually` properties.
     Liveness,
@@ -145,6 +148,9 @@ impl Builder<'_> {
     }
 
     fn add_statement(&mut self, statement: &StatementKind, guard: Factor) {
+        if !always_succeeds(statement) {
+            self.depends(Factor::Safety, guard);
+        }
         match statement {
             StatementKind::Assign(targets, value) => match &value.kind {
                 ExprKind::List(values) if targets.len() > 1 && targets.len() == values.len() => {
@@ -152,7 +158,12 @@ impl Builder<'_> {
                 }
                 _ => targets.iter().for_each(|target| self.add_assignment(target, value, guard)),
             },
-            StatementKind::CompoundAssign(target, _, value) => self.add_assignment(target, value, guard),
+            StatementKind::CompoundAssign(target, operator, value) => {
+                self.add_assignment(target, value, guard);
+                if !is_additive(*operator) {
+                    self.depends(Factor::Safety, self.stored(target.storage));
+                }
+            }
             StatementKind::Send { kind, fields, to, .. } => {
                 self.add_effect([to], guard);
                 (0..).zip(fields).for_each(|(index, field)| self.add_flow(Factor::Field(*kind, index), [field], guard));
@@ -178,12 +189,14 @@ impl Builder<'_> {
             StatementKind::Assert(assertion) => self.add_flow(Factor::Safety, [&assertion.condition], guard),
             // No process can read what these report, but their expressions may call a function that changes something.
             StatementKind::Measure { value, .. } | StatementKind::Call(value) => _ = self.expression([value], guard),
-            StatementKind::Say { values, .. } | StatementKind::Indicate { fields: values, .. } => {
-                values.iter().for_each(|value| _ = self.expression([value], guard));
+            StatementKind::Indicate { fields, .. } => {
+                fields.iter().for_each(|value| _ = self.expression([value], guard));
             }
             StatementKind::If { arms, otherwise } => {
                 let mut guard = guard;
                 for (condition, body) in arms {
+                    // An earlier condition decides whether this one is evaluated, and so whether it fails.
+                    self.depends(Factor::Safety, guard);
                     guard = self.expression([condition], guard);
                     self.add_block(body, guard);
                 }
@@ -191,11 +204,13 @@ impl Builder<'_> {
             }
             StatementKind::For { names, iterable, body } => {
                 let guard = self.expression([iterable], guard);
+                self.depends(Factor::Safety, guard);
                 names.iter().for_each(|name| self.depends(self.local(name), guard));
                 self.add_block(body, guard);
             }
             StatementKind::While(condition, body) => {
                 let guard = self.expression([condition], guard);
+                self.depends(Factor::Safety, guard);
                 self.add_block(body, guard);
             }
             // A jump decides whether other statements of its scope run.
@@ -204,12 +219,17 @@ impl Builder<'_> {
                 self.add_flow(Factor::Result(self.scope), value, guard);
             }
             StatementKind::Break | StatementKind::Continue => self.depends(Factor::Runs(self.scope), guard),
-            StatementKind::Draw(_) | StatementKind::Pass => {}
+            StatementKind::Fsync => self.add_effect([], guard),
+            // The placeholders of a `say` can't change anything, and an error in one isn't reported.
+            StatementKind::Say { .. } | StatementKind::Draw(_) | StatementKind::Pass => {}
         }
     }
 
     fn add_assignment(&mut self, target: &AssignTarget, value: &Expr, guard: Factor) {
         self.add_flow(self.stored(target.storage), target.path.iter().chain([value]), guard);
+        if !target.path.is_empty() {
+            self.add_flow(Factor::Safety, &target.path, guard);
+        }
     }
 
     /// Adds a statement that the rest of the system notices.
@@ -288,10 +308,40 @@ impl Builder<'_> {
     }
 }
 
-/// Whether an expression fails for some numbers and not for others.
+/// Whether a statement succeeds whenever it runs, so that it doesn't matter for safety whether it does.
+fn always_succeeds(statement: &StatementKind) -> bool {
+    match statement {
+        StatementKind::Measure { value, .. } => matches!(value.kind, ExprKind::Constant(Datum::Number(_))),
+        StatementKind::Say { .. } | StatementKind::Pass => true,
+        _ => false,
+    }
+}
+
+/// Whether the numbers in an expression's operands may decide whether it fails, or what kind of value it has. The few
+/// exceptions only move values around or add them up, and an overflow is out of reach of any search.
 fn can_fail(kind: &ExprKind) -> bool {
-    let divides = |(operator, _): &(Operator, Expr)| matches!(operator, Operator::Quotient | Operator::Remainder);
-    matches!(kind, ExprKind::Index(..)) || matches!(kind, ExprKind::Binary(_, rest) if rest.iter().any(divides))
+    match kind {
+        ExprKind::Constant(_)
+        | ExprKind::Variable(_)
+        | ExprKind::Parameter(_)
+        | ExprKind::BuiltinName(_)
+        | ExprKind::NamedConstant(_)
+        | ExprKind::Rule(_)
+        | ExprKind::Role(_)
+        | ExprKind::MajorityOf(_)
+        | ExprKind::Field { .. }
+        | ExprKind::Record(..)
+        | ExprKind::List(_)
+        | ExprKind::Negate(_)
+        | ExprKind::Call(..) => false,
+        ExprKind::Binary(_, rest) => !rest.iter().all(|(operator, _)| is_additive(*operator)),
+        ExprKind::MutatingMethod(target, MutatingMethod::Append, _) => !target.path.is_empty(),
+        _ => true,
+    }
+}
+
+fn is_additive(operator: Operator) -> bool {
+    matches!(operator, Operator::Plus | Operator::Minus)
 }
 
 /// Every field of every kind of message.
@@ -310,55 +360,6 @@ pub fn kept_values(program: &Definition) -> impl Iterator<Item = Factor> {
     let observed = (0..).zip(&program.observer_variables).map(|(index, _)| Factor::ObserverVariable(index));
     let variables = program.variables.iter().map(|variable| Factor::Variable(variable.slot));
     variables.chain(observed).chain(fields_of(program)).chain(timers)
-}
-
-/// The expressions directly inside an expression.
-fn operands(kind: &ExprKind) -> Vec<&Expr> {
-    match kind {
-        ExprKind::Constant(_)
-        | ExprKind::Name(_)
-        | ExprKind::Variable(_)
-        | ExprKind::Parameter(_)
-        | ExprKind::BuiltinName(_)
-        | ExprKind::Text(_)
-        | ExprKind::FieldName(_)
-        | ExprKind::NamedConstant(_)
-        | ExprKind::Rule(_)
-        | ExprKind::Role(_)
-        | ExprKind::MajorityOf(_)
-        | ExprKind::Timers(_)
-        | ExprKind::Inbox => Vec::new(),
-        ExprKind::TimerSpan(_, parts) | ExprKind::Template(_, parts) => parts.iter().collect(),
-        ExprKind::Field { object: inner, .. }
-        | ExprKind::Keyword(_, inner)
-        | ExprKind::Lambda(_, inner)
-        | ExprKind::Not(inner)
-        | ExprKind::Negate(inner) => vec![inner],
-        ExprKind::Record(_, items)
-        | ExprKind::And(items)
-        | ExprKind::Or(items)
-        | ExprKind::List(items)
-        | ExprKind::Set(items)
-        | ExprKind::BuiltinCall(_, items)
-        | ExprKind::Call(_, _, items) => items.iter().collect(),
-        ExprKind::Draw(draw) => draw.arguments.iter().collect(),
-        ExprKind::Ordered(call) => {
-            let key = call.key.iter().map(|(_, key)| key);
-            call.arguments.iter().chain(key).chain(&call.default).chain(&call.reverse).collect()
-        }
-        ExprKind::Compare(first, rest) => rest.iter().map(|(_, it)| it).chain([&**first]).collect(),
-        ExprKind::Binary(first, rest) => rest.iter().map(|(_, it)| it).chain([&**first]).collect(),
-        ExprKind::Conditional(parts) => parts.iter().collect(),
-        ExprKind::Map(entries) => entries.iter().flat_map(|(key, value)| [key, value]).collect(),
-        ExprKind::Comprehension(it) => {
-            let loops = it.loops.iter().flat_map(|clause| clause.conditions.iter().chain([&clause.iterable]));
-            loops.chain(&it.key).chain([&it.value]).collect()
-        }
-        ExprKind::Index(object, index) => vec![object, index],
-        ExprKind::Slice(object, from, to) => from.iter().chain(to).chain([object]).map(|it| &**it).collect(),
-        ExprKind::ReadMethod(object, _, arguments) => arguments.iter().chain([&**object]).collect(),
-        ExprKind::MutatingMethod(target, _, arguments) => target.path.iter().chain(arguments).collect(),
-    }
 }
 
 #[cfg(test)]
@@ -402,6 +403,31 @@ mod tests {
         for code in ["on start: assert x < 3", "on start:\n    if x > 3: assert False"] {
             let program = parse_definition(&format!("state: x = 0\n{code}\n")).unwrap();
             assert!(Influence::of(&program).behind([Factor::Safety]).contains(&Factor::Variable(0)), "{code}");
+        }
+    }
+
+    #[test]
+    fn whatever_decides_whether_a_line_fails_matters_for_safety() {
+        let matters = |code: &str| {
+            let program = parse_definition(&format!("language 2\nstate: x = 0, log = []\non start:\n    {code}\n"));
+            Influence::of(&program.unwrap()).behind([Factor::Safety]).contains(&Factor::Clock)
+        };
+        for code in [
+            "if now > 1 s: log.pop()",
+            "if now > 1 s: x = None + 1",
+            "if now > 1 s: pass\n    elif None < 1: pass",
+            "while now > 1 s: pass",
+            "x = now > 1 s and min(log)",
+            "log.remove(now)",
+            "log[now] = 1",
+            "log = [0] * now",
+            "x //= 1 s - now",
+            "x = random(now, 1 s)",
+        ] {
+            assert!(matters(code), "{code}");
+        }
+        for code in ["x = now", "log.append((x, now))", "latency waited = now - x", "if now > 1 s: counter late += 1"] {
+            assert!(!matters(code), "{code}");
         }
     }
 

@@ -3,6 +3,7 @@
 use std::cell::Cell;
 
 use super::datum::Datum;
+use super::decisions::{Use, is_recording};
 use super::definition::{Definition, Owner};
 use super::growth::Growing;
 use super::limits::{MAX_EFFECTS, MAX_EVAL_DEPTH, MAX_FUEL, MAX_FUEL_2, MAX_VALUE_SIZE, MAX_VALUE_SIZE_2};
@@ -126,6 +127,8 @@ pub struct Interpreter<'p, 's> {
     pub(super) has_unsaved_changes: bool,
     /// What has been drawn so far, while the section `picture` runs.
     pub(super) picture: Option<Box<StatePicture>>,
+    /// While decisions are recorded, the values of the operands of the innermost expression so far.
+    pub(super) operands: Option<Vec<Datum>>,
 }
 
 impl<'p, 's> Interpreter<'p, 's> {
@@ -164,6 +167,7 @@ impl<'p, 's> Interpreter<'p, 's> {
             frame_base: 0,
             has_unsaved_changes: false,
             picture: None,
+            operands: is_recording().then(Vec::new),
         }
     }
 
@@ -354,7 +358,12 @@ impl<'p, 's> Interpreter<'p, 's> {
     pub(super) fn to_bool(&self, value: &Datum, location: SourceLocation) -> EvalResult<bool> {
         match value {
             Datum::Bool(truth) => Ok(*truth),
-            other if self.program.is_language_2 => Ok(other.is_truthy()),
+            other if self.program.is_language_2 => {
+                if let Datum::Number(number) = *other {
+                    self.note_use(location, Use::Order, &[Datum::Number(number), Datum::Number(0)]);
+                }
+                Ok(other.is_truthy())
+            }
             other => fail(location, ErrorKind::NotBool { found: self.describe(other) }),
         }
     }

@@ -417,6 +417,7 @@ pub const FOREIGN_FUNCTIONS: &[KeywordEntry<&'static str>] = &[
     ("map", "write [f(x) for x in …]"),
     ("frozenset", "write set(x)"),
     ("deque", "use a list"),
+    ("fsync", "write “fsync” on its own line, without parentheses"),
     ("defaultdict", "use a plain map, and read from it with x.get(key, default)"),
 ];
 

@@ -89,8 +89,21 @@ const FOREIGN_PUNCTUATION: [(&str, &str); 40] = [
 ];
 
 /// Units of time that the language doesn't have.
-const FOREIGN_UNITS: [&str; 12] =
-    ["ns", "msec", "milliseconds", "sec", "second", "seconds", "m", "minute", "minutes", "h", "hour", "hours"];
+const FOREIGN_UNITS: [&str; 13] = [
+    "ns",
+    "msec",
+    "milliseconds",
+    "sec",
+    "second",
+    "seconds",
+    "m",
+    "minute",
+    "minutes",
+    "hour",
+    "hours",
+    "day",
+    "days",
+];
 
 /// Keywords that begin a top-level section. In column 1 they end any bracket that is still open.
 pub const SECTION_KEYWORDS: [&str; 15] = [
@@ -359,8 +372,10 @@ impl<'a> LineLexer<'a> {
             "ms" => Some(MILLISECOND),
             "s" => Some(SECOND),
             "min" => Some(60 * SECOND),
+            "h" => Some(3_600 * SECOND),
+            "d" => Some(86_400 * SECOND),
             word if FOREIGN_UNITS.contains(&word) => {
-                let instead = "the units of time are us, ms, s, and min";
+                let instead = "the units of time are us, ms, s, min, h, and d";
                 return fail(ErrorKind::ForeignWord { word: word.to_owned(), instead });
             }
             _ => None,

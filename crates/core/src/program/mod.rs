@@ -70,6 +70,11 @@ mod spares;
 pub(crate) mod scenario_text;
 pub(crate) mod setup;
 pub(crate) mod warning;
+pub(crate) mod decisions;
+pub(crate) mod delays;
+pub(crate) mod joint_writes;
+pub(crate) mod reach;
+mod walk;
 
 #[cfg(test)]
 mod tests;

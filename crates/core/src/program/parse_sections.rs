@@ -249,9 +249,9 @@ impl<'l, 'a> SectionParser<'l, 'a> {
 
     /// Fails with the likeliest reason why a top-level line begins no section.
     fn fail_unknown_section(&self, word: &str, cursor: &Cursor<'_, '_>) -> ParseResult<()> {
-        const STATEMENT_KEYWORDS: [&str; 13] = [
-            "assert", "send", "timer", "cancel", "indicate", "answer", "if", "for", "while", "return", "pass", "elif",
-            "else",
+        const STATEMENT_KEYWORDS: [&str; 14] = [
+            "fsync", "assert", "send", "timer", "cancel", "indicate", "answer", "if", "for", "while", "return", "pass",
+            "elif", "else",
         ];
         let (word, location) =
             (word.to_owned(), cursor.tokens.first().map(|(_, location)| *location).unwrap_or_default());

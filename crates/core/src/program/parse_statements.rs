@@ -217,6 +217,7 @@ fn parse_keyword_statement(word: &str, cursor: &mut Cursor<'_, '_>) -> Option<Pa
             cursor.expect("for")?;
             parse_duration(cursor).map(StatementKind::Busy)
         },
+        "fsync" if cursor.peek_at(1).is_none() => |_| Ok(StatementKind::Fsync),
         "say" if matches!(cursor.peek_at(1), Some(Token::Quoted(_))) => parse_say,
         "counter" if next_is_name => |cursor| parse_measure(cursor, MeasureKeyword::Counter, "+="),
         "latency" if next_is_name => |cursor| parse_measure(cursor, MeasureKeyword::Latency, "="),

@@ -5,6 +5,7 @@ use super::characters::position_of_words;
 use super::check_declarations::declaration_errors;
 use super::declarations::Declarations;
 use super::definition::{Definition, Event, Owner, is_visible};
+use super::delays::DelayDraws;
 use super::durations::Durations;
 use super::keywords::BuiltinName;
 use super::limits::MAX_ERRORS;
@@ -82,6 +83,7 @@ pub(super) fn resolve_names(program: &mut Definition, hooks: &mut [Hook]) -> Res
     (program.random_reaches_state, program.takes_time) = (found.random_reaches_state, found.takes_time);
     program.reads_clock = reads_clock;
     program.durations = Durations::of(program);
+    program.delay_draws = DelayDraws::of(program);
     Ok(())
 }
 

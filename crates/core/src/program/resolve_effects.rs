@@ -38,6 +38,7 @@ impl Scope<'_> {
                 self.found.takes_time = true;
                 self.check_effect_allowed("“busy for”")?;
             }
+            StatementKind::Fsync => self.check_effect_allowed("“fsync”")?,
             StatementKind::Measure { name, keyword, measure, value } => {
                 self.resolve_expr(value);
                 self.check_effect_allowed("recording a measure")?;

@@ -128,7 +128,8 @@ impl<'p> Interpreter<'p, '_> {
         };
         let [name] = clause.names.as_slice() else { return None };
         let is_shallow = self.constant_depth == 0 && self.eval_depth + MAX_EXPRESSIONS < MAX_EVAL_DEPTH;
-        if members.len() < MIN_PROCESSES || !is_shallow || !self.surroundings.allows_scans() {
+        if members.len() < MIN_PROCESSES || !is_shallow || !self.surroundings.allows_scans() || self.operands.is_some()
+        {
             return None;
         }
         let mut scanned =

@@ -117,6 +117,7 @@ pub enum StatementKind {
     SetTimer { timer: TimerReference, delay: Expr, value: Option<Expr> },
     CancelTimer(TimerReference),
     Busy(Expr),
+    Fsync,
     Measure { name: Name, keyword: MeasureKeyword, measure: u16, value: Expr },
     Say { saying: Rc<Saying>, values: Vec<Expr> },
     Indicate { name: Name, kind: u16, fields: Vec<Expr> },
@@ -273,7 +274,7 @@ pub struct DrawCall {
     pub arguments: Vec<Expr>,
     /// Identifies the call by its text, so that editing other lines doesn't change what it draws.
     pub site: u64,
-    /// Whether the result is only used as a timer's delay or a processing time.
+    /// Whether the call stands in the delay of a timer or in a processing time.
     pub is_only_a_delay: bool,
 }
 

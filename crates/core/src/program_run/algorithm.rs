@@ -443,7 +443,7 @@ impl DynAlgorithm for ProgramAlgorithm {
     }
 
     fn relevance(&self) -> Option<&dyn Relevance> {
-        self.matters().ignores_values.then_some(self)
+        Some(self)
     }
 
     fn declared_measures(&self) -> &[Measure] {

@@ -9,6 +9,7 @@ use std::rc::Rc;
 use super::properties::observer_variables;
 use super::stamps::Stamps;
 use crate::model::{Digest, ProcessId, Set};
+use crate::program::decisions::is_recording;
 use crate::program::definition::Definition;
 use crate::program::{ErrorKind, EvalResult};
 use crate::sim::DynGlobalState;
@@ -78,6 +79,7 @@ impl Evaluations {
         let key = self.key(code, global);
         if let Some(Some((known_key, known))) = self.results.get(self.position(key))
             && *known_key == key
+            && !is_recording()
         {
             return known.clone();
         }

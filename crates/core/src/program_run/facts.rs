@@ -15,6 +15,7 @@ use crate::model::{
     PseudocodeLine, RoleStyle, Set, Synchrony, Variant,
 };
 use crate::program::definition::{Definition, MeasureKeyword};
+use crate::program::delays::DelayDraws;
 use crate::program::influence::Factor;
 use crate::program::keywords::ObjectKind;
 use crate::program::setup::Setup;
@@ -216,7 +217,8 @@ pub fn measures(program: &Definition) -> Vec<Measure> {
 
 pub fn search_hints(program: &Definition, setup: &Setup, matters: &Matters) -> SearchHints {
     let parameters = setup.parameters.iter().zip(&program.parameters).map(|(value, it)| (*value, it.has_unit));
-    let mentioned: Set<(i64, bool)> = program.numbers.iter().copied().chain(parameters).collect();
+    let computed = matters.computed_durations.iter().map(|micros| (*micros, true));
+    let mentioned: Set<(i64, bool)> = program.numbers.iter().copied().chain(parameters).chain(computed).collect();
     let with_unit = |has_unit: bool| mentioned.iter().filter(move |it| it.1 == has_unit).map(|(number, _)| *number);
     let group = |factor: &Factor| match factor {
         Factor::Majority(Some(role)) => Some(setup.members(*role).collect()),
@@ -243,6 +245,10 @@ pub fn search_hints(program: &Definition, setup: &Setup, matters: &Matters) -> S
         // Only the assignment says when a submission may wait forever.
         majorities: matters.to_progress.iter().filter_map(group).filter(|_| program.specification.is_none()).collect(),
         clock_matters: Some(matters.includes_clock),
+        draws_delays: program.delay_draws != DelayDraws::None,
+        delay_draws_matter: program.delay_draws == DelayDraws::Influential,
+        always_ends: matters.always_ends,
+        joint_writes: matters.joint_writes,
         ..SearchHints::default()
     }
 }

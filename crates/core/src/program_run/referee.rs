@@ -14,7 +14,7 @@ use super::process::ProcessState;
 use super::properties::initial_observer_state;
 use super::words::ProgramIndication;
 use crate::model::id::with_process_names;
-use crate::model::{ProcessId, Set, digest_of};
+use crate::model::{ProcessId, Set, digest_of, fingerprint_of};
 use crate::program::assignment::{CRASHED, Occurrence, Specification};
 use crate::program::datum::RecordShape;
 use crate::program::interpreter::{DrawRange, Interpreter, Memory, Surroundings};
@@ -56,7 +56,9 @@ struct Memories {
 pub struct Observation {
     rulebook: Rc<Rulebook>,
     memories: Memories,
+    /// Tells states apart. The digest can confuse a record with a list, but saved runs depend on it.
     fingerprint: u64,
+    digest: u64,
     /// The result of [`Observation::truths`], with the steps that it took.
     verdict: OnceCell<(Result<Vec<bool>, String>, u32)>,
 }
@@ -212,8 +214,10 @@ impl Rulebook {
 impl Observation {
     fn new(rulebook: &Rc<Rulebook>, memories: Memories) -> Observation {
         // The text of an error can name processes, and their names aren't part of a run.
-        let fingerprint = digest_of(&(&memories.variables, &memories.counts, &memories.down, memories.error.is_some()));
-        Observation { rulebook: rulebook.clone(), memories, fingerprint, verdict: OnceCell::new() }
+        let state = (&memories.variables, &memories.counts, &memories.down, memories.error.is_some());
+        let fingerprint = fingerprint_of(&state);
+        let digest = digest_of(&state);
+        Observation { rulebook: rulebook.clone(), memories, fingerprint, digest, verdict: OnceCell::new() }
     }
 
     pub fn of(ghost: &dyn DynValue) -> Option<&Observation> {
@@ -251,6 +255,10 @@ impl Observation {
 impl Referee for Observation {
     fn fingerprint(&self) -> u64 {
         self.fingerprint
+    }
+
+    fn digest(&self) -> u64 {
+        self.digest
     }
 
     fn permissions(&self, process: ProcessId) -> u64 {

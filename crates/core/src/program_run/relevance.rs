@@ -3,12 +3,16 @@
 use super::algorithm::ProgramAlgorithm;
 use super::process::{ObserverState, ProcessState, StoredRecord};
 use crate::model::{Digest, Set, Synchrony, fingerprint_of};
-use crate::program::definition::{Definition, Owner};
+use crate::program::decisions::Round;
+use crate::program::definition::{Definition, Event, Owner};
+use crate::program::delays::computed_durations;
 use crate::program::influence::{Factor, Influence, kept_values};
-use crate::program::output::{Input, Output};
+use crate::program::joint_writes::joint_writes;
+use crate::program::output::{Input, Output, timer_index};
+use crate::program::reach::{always_ends, is_frozen};
 use crate::program::{Datum, TaggedValues};
-use crate::sim::DynValue;
 use crate::sim::relevance::Relevance;
+use crate::sim::{DynValue, Pending, PendingEvent, World};
 
 /// What matters in one program.
 pub struct Matters {
@@ -18,10 +22,15 @@ pub struct Matters {
     pub ignores_values: bool,
     /// Whether the clock can influence anything but narration, measures, and unused variables.
     pub includes_clock: bool,
+    pub always_ends: bool,
+    /// The lines of two writes that reach the disk together.
+    pub joint_writes: Option<[u16; 2]>,
+    /// The durations that the program computes from its constants and parameters.
+    pub computed_durations: Vec<i64>,
 }
 
 impl Matters {
-    pub fn in_program(program: &Definition) -> Matters {
+    pub fn in_program(program: &Definition, parameters: &[i64]) -> Matters {
         let influence = Influence::of(program);
         // In an asynchronous system a timer can fire at any moment, so its delay decides nothing.
         let is_timed = program.assumptions.timing.is_some_and(|timing| timing != Synchrony::Asynchronous);
@@ -30,56 +39,75 @@ impl Matters {
         let to_anything = influence.behind([Factor::Behavior, Factor::Liveness, Factor::Safety, Factor::Delays]);
         let draws = program.random_reaches_state.then_some(Factor::Draws);
         let ignores_values = kept_values(program).chain(draws).any(|factor| !to_progress.contains(&factor));
-        Matters { to_progress, ignores_values, includes_clock: to_anything.contains(&Factor::Clock) }
+        Matters {
+            to_progress,
+            ignores_values,
+            includes_clock: to_anything.contains(&Factor::Clock),
+            always_ends: always_ends(program),
+            joint_writes: joint_writes(program),
+            computed_durations: computed_durations(program, parameters),
+        }
     }
 }
 
 impl ProgramAlgorithm {
     pub fn matters(&self) -> &Matters {
-        self.matters.get_or_init(|| Matters::in_program(self.program()))
+        self.matters.get_or_init(|| Matters::in_program(self.program(), &self.setup.parameters))
     }
+}
 
+/// Hashes the values that matter.
+struct Hasher<'a> {
+    algorithm: &'a ProgramAlgorithm,
+    /// If there is this list, the numbers that may grow go there instead of into the digest.
+    numbers: Option<&'a mut Vec<i64>>,
+}
+
+impl Hasher<'_> {
     /// The digest of the values that matter, where `factors` says what each value is.
-    fn digest_of_relevant(&self, factors: impl Iterator<Item = Factor>, values: &[Datum]) -> u64 {
-        let (relevant, mut digest) = (&self.matters().to_progress, Digest::new());
+    fn values(&mut self, factors: impl Iterator<Item = Factor>, values: &[Datum]) -> u64 {
+        let relevant = &self.algorithm.matters().to_progress;
+        let mut digest = Digest::new();
         for (_, value) in factors.zip(values).filter(|(factor, _)| relevant.contains(factor)) {
-            digest.mix(fingerprint_of(value));
+            match &mut self.numbers {
+                Some(numbers) => value.split_numbers(&mut digest, numbers),
+                None => digest.mix(fingerprint_of(value)),
+            }
         }
         digest.value()
     }
 
-    fn message_digest(&self, message: &TaggedValues) -> u64 {
+    fn message(&mut self, message: &TaggedValues) -> u64 {
         let fields = (0..).map(|index| Factor::Field(message.kind, index));
-        fingerprint_of(&(message.kind, self.digest_of_relevant(fields, &message.fields)))
+        fingerprint_of(&(message.kind, self.values(fields, &message.fields)))
     }
 
-    fn record_digest(&self, role: Owner, values: &[Datum]) -> u64 {
-        let durable = self.program().variables_of(role).filter(|variable| variable.declaration.is_durable);
-        self.digest_of_relevant(durable.map(|variable| Factor::Variable(variable.slot)), values)
+    fn record(&mut self, role: Owner, values: &[Datum]) -> u64 {
+        let durable = self.algorithm.program().variables_of(role).filter(|variable| variable.declaration.is_durable);
+        self.values(durable.map(|variable| Factor::Variable(variable.slot)), values)
     }
 
-    fn state_digest(&self, state: &ProcessState) -> u64 {
+    fn state(&mut self, state: &ProcessState) -> u64 {
+        let program = self.algorithm.program();
         let mut digest = Digest::new();
         digest.mix(fingerprint_of(&(&state.error, state.is_busy)));
-        digest.mix(self.digest_of_relevant((0..).map(Factor::Variable), &state.variables));
+        digest.mix(self.values((0..).map(Factor::Variable), &state.variables));
         for (timer, (_, value)) in state.agenda.timers.iter() {
             digest.mix(fingerprint_of(timer));
-            digest.mix(
-                self.digest_of_relevant(std::iter::once(Factor::TimerValue(timer.0)), std::slice::from_ref(value)),
-            );
+            digest.mix(self.values(std::iter::once(Factor::TimerValue(timer.0)), std::slice::from_ref(value)));
         }
         for input in state.agenda.waiting() {
             digest.mix(match input {
-                Input::Message { from, message } => fingerprint_of(&(from, self.message_digest(message))),
+                Input::Message { from, message } => fingerprint_of(&(from, self.message(message))),
                 other => fingerprint_of(other),
             });
         }
         for output in &state.held {
             digest.mix(match output {
-                Output::Send { to, message, .. } => fingerprint_of(&(to, self.message_digest(message))),
-                Output::Store(values) => self.record_digest(self.setup.role_of(state.me), values),
-                Output::Indicate(_) if self.program().specification.is_some() => fingerprint_of(output),
-                Output::Indicate(_) if self.program().client_store.is_some() => fingerprint_of(output),
+                Output::Send { to, message, .. } => fingerprint_of(&(to, self.message(message))),
+                Output::Store(values) => self.record(self.algorithm.setup.role_of(state.me), values),
+                Output::Indicate(_) if program.specification.is_some() => fingerprint_of(output),
+                Output::Indicate(_) if program.client_store.is_some() => fingerprint_of(output),
                 Output::Indicate(_) | Output::Report(_) => continue,
                 other => fingerprint_of(other),
             });
@@ -89,16 +117,21 @@ impl ProgramAlgorithm {
 }
 
 impl Relevance for ProgramAlgorithm {
-    fn digest(&self, value: &dyn DynValue) -> u64 {
+    fn ignores_values(&self) -> bool {
+        self.matters().ignores_values
+    }
+
+    fn digest(&self, value: &dyn DynValue, numbers: Option<&mut Vec<i64>>) -> u64 {
         let any = value.as_any();
+        let mut hasher = Hasher { algorithm: self, numbers };
         if let Some(state) = any.downcast_ref() {
-            self.state_digest(state)
+            hasher.state(state)
         } else if let Some(message) = any.downcast_ref() {
-            self.message_digest(message)
+            hasher.message(message)
         } else if let Some(StoredRecord { role, values }) = any.downcast_ref() {
-            self.record_digest(*role, values)
+            hasher.record(*role, values)
         } else if let Some(ObserverState { variables, error }) = any.downcast_ref() {
-            fingerprint_of(&(error, self.digest_of_relevant((0..).map(Factor::ObserverVariable), variables)))
+            fingerprint_of(&(error, hasher.values((0..).map(Factor::ObserverVariable), variables)))
         } else {
             // This is the state or a message of a link layer, all of which matters.
             value.fingerprint(None)
@@ -107,5 +140,32 @@ impl Relevance for ProgramAlgorithm {
 
     fn includes_draws(&self) -> bool {
         self.matters().to_progress.contains(&Factor::Draws)
+    }
+
+    fn is_frozen(&self, world: &World, property: u8) -> bool {
+        // A link layer has events of its own, which the program's text says nothing about.
+        let mut states = world.hosts().iter().filter_map(|host| host.state.as_deref());
+        if !states.all(|state| state.as_any().is::<ProcessState>()) {
+            return false;
+        }
+        let event = |pending: &Pending| match &pending.what {
+            PendingEvent::Message(message) => Event::Message(message.kind),
+            PendingEvent::Timer { timer, .. } => Event::Timer(timer_index(*timer)),
+        };
+        let declaration = property.checked_sub(1).and_then(|index| self.program().properties.get(usize::from(index)));
+        declaration.is_some_and(|it| is_frozen(self.program(), it, world.pending().iter().map(event)))
+    }
+
+    fn keeps_deciding_alike(&self, includes_delays: bool, play_round: &mut dyn FnMut()) -> bool {
+        Round::record(play_round).repeats_after(&Round::record(play_round), includes_delays)
+    }
+
+    fn directions(&self, before: &dyn DynValue, after: &dyn DynValue) -> u64 {
+        let variables = |state| ProcessState::downcast(state).map_or(&[][..], |state| &state.variables);
+        let mut digest = Digest::new();
+        for (old, new) in variables(before).iter().zip(variables(after)) {
+            digest.mix(new.cmp(old) as u64);
+        }
+        digest.value()
     }
 }

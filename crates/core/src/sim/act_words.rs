@@ -47,9 +47,18 @@ pub enum ParseActionError {
     ExtraWords { given: String, example: String },
 }
 
-/// Parses a time such as `5s`, `1.5s`, `300ms`, `250us` or `2min`.
+/// Parses a time such as `5s`, `1.5s`, `300ms`, `250us`, `2min`, `2h` or `7d`.
 pub fn read_time(text: &str) -> Option<Time> {
-    let units = [("ms", MILLISECOND), ("us", 1), ("µs", 1), ("min", 60 * SECOND), ("m", 60 * SECOND), ("s", SECOND)];
+    let units = [
+        ("ms", MILLISECOND),
+        ("us", 1),
+        ("µs", 1),
+        ("min", 60 * SECOND),
+        ("m", 60 * SECOND),
+        ("s", SECOND),
+        ("h", 3_600 * SECOND),
+        ("d", 86_400 * SECOND),
+    ];
     let (number, unit) =
         units.into_iter().find_map(|(unit, micros)| Some((text.strip_suffix(unit)?.trim_end(), micros)))?;
     let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));

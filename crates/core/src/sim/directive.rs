@@ -12,9 +12,10 @@ use super::action::{Action, Refusal};
 use super::automatic::Generator;
 use super::draw::{self, DrawOutcome};
 use super::link_change::LinkChange;
+use super::scaled;
 use super::step::{Cause, EventKind, NO_PROCESS, Step};
 use super::world::World;
-use crate::model::{MILLISECOND, ProcessId, Time, digest_of};
+use crate::model::{MILLISECOND, ProcessId, SECOND, Time, digest_of};
 
 const WAIT: u8 = 255;
 const NUMBER: u8 = 254;
@@ -26,6 +27,13 @@ const LOOP_REPEATS: u8 = 249;
 const LINK: u8 = 248;
 const LINK_BOTH_WAYS: u8 = 247;
 const AUTOMATIC_REQUESTS: u8 = 246;
+/// The arguments of the next five are encoded as `scaled.rs` says.
+const LONG_WAIT: u8 = 245;
+const LARGE_NUMBER: u8 = 244;
+const INITIAL_LARGE_NUMBER: u8 = 243;
+const DELAY: u8 = 242;
+const INITIAL_DELAY: u8 = 241;
+const LOOP_CONTINUES: u8 = 240;
 
 /// The interval of automatic requests is stored in these bits of the argument, and their kind in the others.
 const INTERVAL_BITS: u32 = 0x00FF_FFFF;
@@ -33,11 +41,16 @@ const INTERVAL_BITS: u32 = 0x00FF_FFFF;
 /// The greatest number of prescribed draws that can wait to be made.
 const MAX_PRESCRIBED: usize = 4_096;
 
+/// The longest wait, which is 100 years.
+const MAX_WAIT: u64 = 36_500 * DAY;
+const DAY: u64 = 24 * HOUR;
+const HOUR: u64 = 3_600 * SECOND;
+
 /// A step that is neither an event of the algorithm nor one of the released faults.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Directive {
-    /// Lets time pass while nothing else happens.
-    Wait { micros: u32 },
+    /// Lets time pass while nothing else happens. A wait of more than 71 minutes is saved as [`saved_wait`] says.
+    Wait { micros: u64 },
     /// Prescribes a draw in the next handler of the process.
     Draw(ProcessId, DrawOutcome),
     /// Prescribes a draw that the process makes when it starts. It belongs at the beginning of a plan's script, and it
@@ -47,6 +60,9 @@ pub enum Directive {
     LoopStarts,
     /// Ends the run, because it would repeat the steps since the mark forever. It is refused in any other state.
     LoopRepeats,
+    /// Ends the run in the same way, although counters have grown since the mark or later random draws may differ. The
+    /// checker has proved that neither can end the loop. It is refused if the states differ in anything else.
+    LoopContinues,
     /// Makes a link slower or lossy from now on, in place of any earlier change.
     Link { from: ProcessId, to: ProcessId, both: bool, change: LinkChange },
     /// Makes requests of this kind at regular intervals from now on. An interval of 0 turns them off.
@@ -59,6 +75,8 @@ pub(super) struct Directions {
     draws: Vec<(ProcessId, DrawOutcome)>,
     /// The fingerprint of the state at the start of a loop.
     loop_start: Option<u64>,
+    /// The fingerprint of that state without its numbers.
+    loop_shape: Option<u64>,
     /// The directed links that differ from the plan, in order.
     pub links: Vec<(ProcessId, ProcessId, LinkChange)>,
     pub generator: Option<Generator>,
@@ -68,9 +86,24 @@ impl Directive {
     /// The directive that is saved as this request, if its number is reserved.
     pub(super) fn decode(process: ProcessId, offer: u8, argument: u32) -> Option<Directive> {
         let [high, second, delay_factor, loss_percent] = argument.to_be_bytes();
-        let (number, element) = (DrawOutcome::Number(argument.cast_signed()), DrawOutcome::Element(argument));
+        let number = DrawOutcome::Number(argument.cast_signed().into());
+        let element = DrawOutcome::Element(argument);
+        let large_number = || scaled::unpack(argument).map(DrawOutcome::Number);
+        let delay = || {
+            let element = scaled::unpack_position(argument).map(DrawOutcome::DelayElement);
+            element.or_else(|| scaled::unpack(argument).map(DrawOutcome::DelayNumber))
+        };
         Some(match offer {
-            WAIT => Directive::Wait { micros: argument },
+            WAIT => Directive::Wait { micros: argument.into() },
+            LONG_WAIT => {
+                let micros = u64::try_from(scaled::unpack(argument)?).ok();
+                Directive::Wait { micros: micros.filter(|micros| *micros <= MAX_WAIT)? }
+            }
+            LARGE_NUMBER => Directive::Draw(process, large_number()?),
+            INITIAL_LARGE_NUMBER => Directive::InitialDraw(process, large_number()?),
+            DELAY => Directive::Draw(process, delay()?),
+            INITIAL_DELAY => Directive::InitialDraw(process, delay()?),
+            LOOP_CONTINUES => Directive::LoopContinues,
             NUMBER => Directive::Draw(process, number),
             ELEMENT => Directive::Draw(process, element),
             INITIAL_NUMBER => Directive::InitialDraw(process, number),
@@ -91,13 +124,20 @@ impl Directive {
     /// The action that stands for this directive.
     pub fn action(self) -> Action {
         let (process, offer, argument) = match self {
-            Directive::Wait { micros } => (ProcessId(0), WAIT, micros),
-            Directive::Draw(process, DrawOutcome::Number(number)) => (process, NUMBER, number.cast_unsigned()),
-            Directive::Draw(process, DrawOutcome::Element(position)) => (process, ELEMENT, position),
-            Directive::InitialDraw(process, DrawOutcome::Number(number)) => {
-                (process, INITIAL_NUMBER, number.cast_unsigned())
+            Directive::Wait { micros } => match u32::try_from(micros) {
+                Ok(micros) => (ProcessId(0), WAIT, micros),
+                Err(_) => (ProcessId(0), LONG_WAIT, scaled::pack(saved_wait(micros).cast_signed()).unwrap_or_default()),
+            },
+            Directive::Draw(process, outcome) => {
+                let (offer, argument) = encode_outcome(outcome, [NUMBER, LARGE_NUMBER, ELEMENT, DELAY]);
+                (process, offer, argument)
             }
-            Directive::InitialDraw(process, DrawOutcome::Element(position)) => (process, INITIAL_ELEMENT, position),
+            Directive::InitialDraw(process, outcome) => {
+                let offers = [INITIAL_NUMBER, INITIAL_LARGE_NUMBER, INITIAL_ELEMENT, INITIAL_DELAY];
+                let (offer, argument) = encode_outcome(outcome, offers);
+                (process, offer, argument)
+            }
+            Directive::LoopContinues => (ProcessId(0), LOOP_CONTINUES, 0),
             Directive::LoopStarts => (ProcessId(0), LOOP_STARTS, 0),
             Directive::LoopRepeats => (ProcessId(0), LOOP_REPEATS, 0),
             Directive::Link { from, to, both, change } => {
@@ -117,7 +157,7 @@ impl Directive {
             Directive::Wait { .. } => "time passes",
             Directive::Draw(..) | Directive::InitialDraw(..) => "random draw",
             Directive::LoopStarts => "loop starts",
-            Directive::LoopRepeats => "repeats forever",
+            Directive::LoopRepeats | Directive::LoopContinues => "repeats forever",
             Directive::Link { change: LinkChange::NONE, .. } => "link back to normal",
             Directive::Link { change: LinkChange { loss_percent: 0, .. }, .. } => "slow link",
             Directive::Link { .. } => "lossy link",
@@ -135,6 +175,9 @@ impl Directive {
             }
             Directive::LoopStarts => "The next steps lead back to the state that the system is in now.",
             Directive::LoopRepeats => "Nothing new can happen in this loop, so the run is cut off here.",
+            Directive::LoopContinues => {
+                "The model checker has proved that neither larger counters nor other random draws can end this loop."
+            }
             Directive::Link { .. } => "Messages that are already in flight aren’t affected.",
             Directive::AutomaticRequests { interval_ms: 0, .. } => "Requests that are already under way continue.",
             Directive::AutomaticRequests { .. } => "Each request goes to a process that can accept it at that moment.",
@@ -142,25 +185,84 @@ impl Directive {
     }
 }
 
+/// The request number and the argument that save an outcome.
+fn encode_outcome(outcome: DrawOutcome, [small, large, element, delay]: [u8; 4]) -> (u8, u32) {
+    let packed = |number: i64| scaled::pack(scaled::neighbors(number)[0]).unwrap_or_default();
+    match outcome {
+        DrawOutcome::Number(number) => match i32::try_from(number) {
+            Ok(number) => (small, number.cast_unsigned()),
+            Err(_) => (large, packed(number)),
+        },
+        DrawOutcome::Element(position) => (element, position),
+        DrawOutcome::DelayNumber(number) => (delay, packed(number)),
+        DrawOutcome::DelayElement(position) => (delay, scaled::pack_position(position)),
+    }
+}
+
+/// The length that a wait has once it is saved. A wait of hours is rounded up to milliseconds, and one of days to
+/// seconds.
+pub(crate) fn saved_wait(micros: u64) -> u64 {
+    if u32::try_from(micros).is_ok() {
+        return micros;
+    }
+    scaled::neighbors(micros.min(MAX_WAIT).cast_signed())[1].cast_unsigned()
+}
+
+/// The one or two waits that take exactly this long together, or none if no time is to pass.
+pub(crate) fn exact_waits(micros: u64) -> impl Iterator<Item = Directive> {
+    let micros = micros.min(MAX_WAIT);
+    let round =
+        if saved_wait(micros) == micros { micros } else { scaled::neighbors(micros.cast_signed())[0].cast_unsigned() };
+    [round, micros - round].into_iter().filter(|micros| *micros > 0).map(|micros| Directive::Wait { micros })
+}
+
+/// The length of a wait, such as "500 ms" or "2 h 1 ms". It is exact, because the last millisecond is often the point.
+pub fn wait_text(micros: u64) -> String {
+    if micros < HOUR {
+        return match micros % MILLISECOND {
+            0 if micros < 10 * SECOND || micros.is_multiple_of(10 * MILLISECOND) => Time(micros).to_string(),
+            0 => format!("{}.{:03} s", micros / SECOND, micros % SECOND / MILLISECOND),
+            rest if rest.is_multiple_of(100) && micros < 10 * SECOND => Time(micros).to_string(),
+            rest => format!("{}.{rest:03} ms", micros / MILLISECOND),
+        };
+    }
+    let mut rest = micros;
+    let mut parts = Vec::new();
+    for (unit, name) in [(DAY, "d"), (HOUR, "h"), (60 * SECOND, "min"), (SECOND, "s"), (MILLISECOND, "ms"), (1, "µs")]
+    {
+        if rest >= unit {
+            parts.push(format!("{} {name}", rest / unit));
+            rest %= unit;
+        }
+    }
+    parts.join(" ")
+}
+
 /// The directive as a clause, such as "time advances by 500 ms".
 impl fmt::Display for Directive {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match *self {
-            Directive::Wait { micros } if micros % 100 != 0 => {
-                write!(f, "time advances by {}.{:03} ms", micros / 1_000, micros % 1_000)
-            }
-            Directive::Wait { micros } => write!(f, "time advances by {}", Time(u64::from(micros))),
+            Directive::Wait { micros } => write!(f, "time advances by {}", wait_text(micros)),
             Directive::Draw(process, DrawOutcome::Number(number)) => {
                 write!(f, "{process} is about to draw the random number {number}")
             }
-            Directive::Draw(process, DrawOutcome::Element(position)) => {
+            Directive::Draw(process, DrawOutcome::DelayNumber(number)) => {
+                write!(f, "{process} is about to draw {} for a delay", delay_text(number))
+            }
+            Directive::Draw(process, DrawOutcome::Element(position) | DrawOutcome::DelayElement(position)) => {
                 write!(f, "{process} is about to choose option {}", u64::from(position) + 1)
             }
             Directive::InitialDraw(process, DrawOutcome::Number(number)) => {
                 write!(f, "{process} draws the random number {number} when it starts")
             }
-            Directive::InitialDraw(process, DrawOutcome::Element(position)) => {
+            Directive::InitialDraw(process, DrawOutcome::DelayNumber(number)) => {
+                write!(f, "{process} draws {} for a delay when it starts", delay_text(number))
+            }
+            Directive::InitialDraw(process, DrawOutcome::Element(position) | DrawOutcome::DelayElement(position)) => {
                 write!(f, "{process} chooses option {} when it starts", u64::from(position) + 1)
+            }
+            Directive::LoopContinues => {
+                f.write_str("only counters and random draws can differ from here on, so the loop never ends")
             }
             Directive::LoopStarts => f.write_str("an endless loop starts here"),
             Directive::LoopRepeats => {
@@ -176,8 +278,16 @@ impl fmt::Display for Directive {
     }
 }
 
+/// A number that was drawn for a delay. A small one is most likely a factor, as in `random(1, 3) * 50 ms`.
+pub(crate) fn delay_text(number: i64) -> String {
+    match u64::try_from(number) {
+        Ok(micros @ MILLISECOND..) => wait_text(micros),
+        _ => format!("the random number {number}"),
+    }
+}
+
 impl World {
-    /// The directive that an action stands for. An algorithm with more than 246 kinds of request keeps the reserved
+    /// The directive that an action stands for. An algorithm with more than 240 kinds of request keeps the reserved
     /// numbers that it uses.
     pub(super) fn directive_in(&self, action: &Action) -> Option<Directive> {
         let is_offered = |offer: u8| usize::from(offer) < self.algorithm.offers().len();
@@ -229,6 +339,9 @@ impl World {
             Directive::LoopRepeats => (directions.and_then(|directions| directions.loop_start)
                 != Some(self.untimed_fingerprint()))
             .then_some(Refusal::Algorithm("the system isn't back where the loop started")),
+            Directive::LoopContinues => (directions.and_then(|directions| directions.loop_shape)
+                != Some(self.shape_fingerprint(&mut Vec::new())))
+            .then_some(Refusal::Algorithm("the system isn't back where the loop started")),
             Directive::Link { from, to, change, .. } => self.link_change_refusal(from, to, change),
             Directive::AutomaticRequests { offer, interval_ms } => self.generator_refusal(offer, interval_ms),
         }
@@ -238,13 +351,16 @@ impl World {
     pub(super) fn apply_directive(&mut self, directive: Directive, cause: Cause, step: &mut Step) {
         let mut event_process = NO_PROCESS;
         match directive {
-            Directive::Wait { micros } => self.now = self.now.after(u64::from(micros)),
+            Directive::Wait { micros } => self.now = self.now.after(micros),
             Directive::Draw(process, outcome) | Directive::InitialDraw(process, outcome) => {
                 self.directions_mut().draws.push((process, outcome));
                 self.host_mut(process).lamport += 1;
                 event_process = process;
             }
-            Directive::LoopStarts => self.directions_mut().loop_start = Some(self.untimed_fingerprint()),
+            Directive::LoopStarts => {
+                self.directions_mut().loop_start = Some(self.untimed_fingerprint());
+                self.directions_mut().loop_shape = Some(self.shape_fingerprint(&mut Vec::new()));
+            }
             Directive::Link { from, to, both, change } => {
                 self.change_link(from, to, change);
                 if both {
@@ -252,7 +368,7 @@ impl World {
                 }
             }
             Directive::AutomaticRequests { offer, interval_ms } => self.set_generator(offer, interval_ms),
-            Directive::LoopRepeats => {
+            Directive::LoopRepeats | Directive::LoopContinues => {
                 self.directions_mut().generator = None;
                 self.pending.clear();
                 self.hosts.iter_mut().for_each(|host| Rc::make_mut(host).timers.clear());

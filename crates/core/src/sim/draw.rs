@@ -5,6 +5,7 @@
 
 use std::cell::{Cell, RefCell};
 
+use super::scaled;
 use crate::model::ProcessId;
 
 /// A random draw that a handler makes: one of the options `0..count`.
@@ -17,7 +18,7 @@ pub struct Draw {
     pub seeded: u64,
     /// The line of the program that makes the draw, or 0 for a compiled algorithm.
     pub line: u16,
-    /// Whether the result is only used as the delay of a timer or as a processing time.
+    /// Whether the draw stands in the delay of a timer or in a processing time.
     pub is_only_a_delay: bool,
 }
 
@@ -36,9 +37,19 @@ pub enum DrawKind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum DrawOutcome {
     /// The draw gives this number.
-    Number(i32),
+    Number(i64),
     /// The draw picks the element at this position.
     Element(u32),
+    /// The same two for a draw in a delay. Such a draw leaves the other outcomes alone, because the counterexamples of
+    /// earlier releases prescribe nothing for it.
+    DelayNumber(i64),
+    DelayElement(u32),
+}
+
+impl DrawOutcome {
+    fn is_for_delay(self) -> bool {
+        matches!(self, DrawOutcome::DelayNumber(_) | DrawOutcome::DelayElement(_))
+    }
 }
 
 /// A compiled algorithm that draws from more options than this wants a nonce or a delay, so it keeps the seeded one.
@@ -49,7 +60,7 @@ thread_local! {
     static PROCESS: Cell<ProcessId> = const { Cell::new(ProcessId(0)) };
     /// The outcomes that are prescribed for the running handler, with the next one last.
     static PRESCRIBED: RefCell<Vec<DrawOutcome>> = const { RefCell::new(Vec::new()) };
-    /// The draws that were made while [`watch_draws`] is active.
+    /// The draws that were made while [`watch_all_draws`] is active.
     static WATCHED: RefCell<Option<Vec<(ProcessId, Draw)>>> = const { RefCell::new(None) };
     /// The elements that were chosen while [`watch_choices`] is active.
     static CHOSEN: RefCell<Option<Vec<Chosen>>> = const { RefCell::new(None) };
@@ -61,11 +72,20 @@ type Chosen = (ProcessId, DrawOutcome, String);
 impl Draw {
     /// The option that the handler gets.
     pub fn outcome(self) -> u64 {
-        if self.is_only_a_delay || self.count == 1 || (self.line == 0 && self.count > MAX_COMPILED_OPTIONS) {
+        if self.count == 1 {
             return self.seeded;
         }
         WATCHED.with_borrow_mut(|watched| watched.iter_mut().for_each(|draws| draws.push((PROCESS.get(), self))));
-        PRESCRIBED.with_borrow_mut(Vec::pop).and_then(|outcome| self.option_of(outcome)).unwrap_or(self.seeded)
+        if !self.can_be_prescribed() {
+            return self.seeded;
+        }
+        let is_own = |next: &mut DrawOutcome| next.is_for_delay() == self.is_only_a_delay;
+        let prescribed = PRESCRIBED.with_borrow_mut(|outcomes| outcomes.pop_if(is_own));
+        prescribed.and_then(|outcome| self.option_of(outcome)).unwrap_or(self.seeded)
+    }
+
+    pub(crate) fn can_be_prescribed(self) -> bool {
+        self.line != 0 || self.count <= MAX_COMPILED_OPTIONS
     }
 
     /// The number that option 0 stands for.
@@ -76,20 +96,31 @@ impl Draw {
         }
     }
 
-    /// The outcome that prescribes this option, or `None` if the option is too large to be saved.
-    pub(crate) fn outcome_for(self, option: u64) -> Option<DrawOutcome> {
-        match self.kind {
-            DrawKind::Choice => u32::try_from(option).ok().map(DrawOutcome::Element),
-            _ => i32::try_from(self.lowest().checked_add_unsigned(option)?).ok().map(DrawOutcome::Number),
-        }
+    /// The outcomes that come closest to this option. That is the option itself, unless it is a large number with too
+    /// many digits to be saved.
+    pub(crate) fn outcomes_near(self, option: u64) -> impl Iterator<Item = DrawOutcome> {
+        let number = self.lowest().saturating_add_unsigned(option);
+        let is_exact = i32::try_from(number).is_ok() && !self.is_only_a_delay;
+        let [below, above] = if is_exact { [number; 2] } else { scaled::neighbors(number) };
+        let outcome = move |number: i64| match (self.kind, self.is_only_a_delay) {
+            (DrawKind::Choice, false) => DrawOutcome::Element(number as u32),
+            (DrawKind::Choice, true) => DrawOutcome::DelayElement(number as u32),
+            (_, false) => DrawOutcome::Number(number),
+            (_, true) => DrawOutcome::DelayNumber(number),
+        };
+        let numbers = std::iter::once(below).chain((above != below).then_some(above));
+        numbers.map(outcome).filter(move |outcome| self.option_of(*outcome).is_some())
     }
 
     /// The option that an outcome stands for. It is `None` if the program was edited so that the outcome doesn't fit.
     fn option_of(self, outcome: DrawOutcome) -> Option<u64> {
-        let option = match (outcome, self.kind) {
-            (DrawOutcome::Element(position), DrawKind::Choice) => u64::from(position),
-            (DrawOutcome::Element(_), _) | (_, DrawKind::Choice) => return None,
-            (DrawOutcome::Number(number), _) => u64::try_from(i64::from(number).checked_sub(self.lowest())?).ok()?,
+        let is_choice = self.kind == DrawKind::Choice;
+        let option = match outcome {
+            DrawOutcome::Element(position) | DrawOutcome::DelayElement(position) if is_choice => u64::from(position),
+            DrawOutcome::Number(number) | DrawOutcome::DelayNumber(number) if !is_choice => {
+                u64::try_from(number.checked_sub(self.lowest())?).ok()?
+            }
+            _ => return None,
         };
         (option < self.count).then_some(option)
     }
@@ -105,8 +136,15 @@ pub(super) fn prescribe(outcomes: &[DrawOutcome]) {
     PRESCRIBED.set(outcomes.iter().rev().copied().collect());
 }
 
-/// Calls `run`, and returns the draws that it made whose outcomes can be prescribed.
+/// Calls `run`, and returns the draws that it made outside of delays, as far as their outcomes can be prescribed.
 pub(crate) fn watch_draws(run: impl FnOnce()) -> Vec<(ProcessId, Draw)> {
+    let mut draws = watch_all_draws(run);
+    draws.retain(|(_, draw)| draw.can_be_prescribed() && !draw.is_only_a_delay);
+    draws
+}
+
+/// Calls `run`, and returns every draw that it made from more than one option.
+pub(crate) fn watch_all_draws(run: impl FnOnce()) -> Vec<(ProcessId, Draw)> {
     WATCHED.set(Some(Vec::new()));
     run();
     WATCHED.take().unwrap_or_default()

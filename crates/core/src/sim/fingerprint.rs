@@ -1,11 +1,13 @@
 //! Fingerprints of worlds: equal for equal states, whatever path led to them. In contrast, [`World::digest`] is equal
 //! only for equal runs.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use super::client_monitor::ClientMonitor;
 use super::dyn_value::DynValue;
 use super::parts::{Host, InFlight, PendingEvent};
+use super::referee::ghost_fingerprint;
 use super::world::World;
 use crate::links::Network;
 use crate::model::{Digest, ProcessId, digest_of, renamed_process};
@@ -65,7 +67,7 @@ impl World {
     /// Fingerprint of all but processes, messages and timers: what observers remember, which links are cut or changed,
     /// which properties are violated.
     pub fn surroundings_fingerprint(&self) -> u64 {
-        self.hash_surroundings((*self.ghost).fingerprint(None), self.client_monitor.as_deref())
+        self.hash_surroundings(ghost_fingerprint(&*self.ghost), self.client_monitor.as_deref())
     }
 
     /// [`World::surroundings_fingerprint`], given the one of an earlier world. It is only computed again if something
@@ -116,7 +118,10 @@ impl World {
     }
 
     fn relevant_digest(&self, value: &dyn DynValue) -> u64 {
-        self.algorithm.relevance().map_or_else(|| value.fingerprint(None), |relevance| relevance.digest(value))
+        match self.algorithm.relevance().filter(|relevance| relevance.ignores_values()) {
+            Some(relevance) => relevance.digest(value, None),
+            None => value.fingerprint(None),
+        }
     }
 
     /// Fingerprint of a message without the fields that can't influence progress.
@@ -127,19 +132,44 @@ impl World {
     /// Fingerprint of the whole state, apart from the time, from when things are due, and from the values that can't
     /// influence progress. A run that comes back to it is in a loop.
     pub(crate) fn untimed_fingerprint(&self) -> u64 {
-        let place =
-            |message: &InFlight| self.plan.network.fifo.then_some((message.id.from, message.id.to, message.serial));
-        let mut messages: Vec<_> =
-            self.in_flight().map(|message| (place(message), self.relevant_fingerprint(message))).collect();
-        messages.sort_unstable();
+        self.hash_untimed(&|value| self.relevant_digest(value), self.plan.network.fifo, self.draws_influence_progress())
+    }
+
+    /// Whether a random draw can influence whether a liveness property comes true.
+    pub(crate) fn draws_influence_progress(&self) -> bool {
+        self.algorithm.random_reaches_state()
+            && self.algorithm.relevance().is_none_or(|relevance| relevance.includes_draws())
+    }
+
+    /// [`World::untimed_fingerprint`] without the number of draws so far. Equal states may draw differently from here on.
+    pub(crate) fn fingerprint_before_draws(&self) -> u64 {
+        self.hash_untimed(&|value| self.relevant_digest(value), self.plan.network.fifo, false)
+    }
+
+    /// [`World::fingerprint_before_draws`] without the numbers that may grow, which are appended to `numbers`. Worlds
+    /// with equal shapes list their numbers in the same order.
+    pub(crate) fn shape_fingerprint(&self, numbers: &mut Vec<i64>) -> u64 {
+        let Some(relevance) = self.algorithm.relevance() else { return self.untimed_fingerprint() };
+        let numbers = RefCell::new(numbers);
+        self.hash_untimed(&|value| relevance.digest(value, Some(&mut numbers.borrow_mut())), true, false)
+    }
+
+    /// `is_ordered` says whether the order of the messages on a link counts.
+    fn hash_untimed(&self, hash: &dyn Fn(&dyn DynValue) -> u64, is_ordered: bool, counts_draws: bool) -> u64 {
         let mut digest = Digest::new();
-        let counts_draws = self.algorithm.random_reaches_state()
-            && self.algorithm.relevance().is_none_or(|relevance| relevance.includes_draws());
         for process in ProcessId::all(self.plan.processes) {
-            digest.mix(self.hash_process(process, |value| self.relevant_digest(value), counts_draws));
+            digest.mix(self.hash_process(process, hash, counts_draws));
         }
-        digest.mix(self.hash_surroundings(self.relevant_digest(&*self.ghost), self.client_monitor.as_deref()));
-        messages.into_iter().for_each(|(_, fingerprint)| digest.mix(fingerprint));
+        let ghost = if self.referee().is_some() { ghost_fingerprint(&*self.ghost) } else { hash(&*self.ghost) };
+        digest.mix(self.hash_surroundings(ghost, self.client_monitor.as_deref()));
+
+        let mut messages: Vec<&InFlight> = self.in_flight().collect();
+        messages.sort_unstable_by_key(|message| (message.id.from, message.id.to, message.serial));
+        let mut fingerprints: Vec<u64> = messages.iter().map(|it| it.fingerprint_with(hash(&*it.payload))).collect();
+        if !is_ordered {
+            fingerprints.sort_unstable();
+        }
+        fingerprints.into_iter().for_each(|fingerprint| digest.mix(fingerprint));
         digest.value()
     }
 

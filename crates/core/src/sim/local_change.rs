@@ -4,10 +4,11 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use super::DynGlobalState;
+use super::budget::take_notes;
 use super::client_monitor::{ClientEvent, ClientMonitor, ClientVerdict};
 use super::dyn_value::{DynValue, make_mut};
 use super::parts::Host;
-use super::referee::observe_request;
+use super::referee::{ghost_fingerprint, observe_request};
 use super::step::Step;
 use super::world::World;
 use crate::model::ProcessId;
@@ -38,13 +39,13 @@ impl World {
     }
 
     /// The value that [`World::surroundings_fingerprint`], now `current`, would have after a change. Returns `None` if
-    /// the change would violate a property.
+    /// the change would violate a property or skip one.
     pub(crate) fn surroundings_fingerprint_after(&self, current: u64, change: &LocalChange) -> Option<u64> {
         let Observed { ghost, monitor, .. } = self.observe_change(change, false)?;
         if Rc::ptr_eq(&ghost, &self.ghost) && monitor.is_none() {
             return Some(current);
         }
-        Some(self.hash_surroundings((*ghost).fingerprint(None), monitor.as_deref().or(self.client_monitor.as_deref())))
+        Some(self.hash_surroundings(ghost_fingerprint(&*ghost), monitor.as_deref().or(self.client_monitor.as_deref())))
     }
 
     /// A world that has the processes and observers after a change, but no pending events, so it can't go on. Returns
@@ -70,14 +71,22 @@ impl World {
             self.algorithm.observe(make_mut(&mut ghost), process, host.state.as_deref()?, &**indication);
         }
         let global = DynGlobalState::new(&hosts, &*ghost, self.true_time(), Some(process));
+        let is_program = self.algorithm.fuel_used() > 0;
+        if is_program {
+            take_notes();
+        }
         let new_ghost = match is_safe {
             true => self.algorithm.watch(&global),
             false => self.algorithm.watch_and_check(&global, self.events(), &mut violations),
         };
         let event = ClientEvent { process, request, indications, is_down: false, is_byzantine: false };
         let monitor = self.client_monitor.as_ref().and_then(|monitor| monitor.after(&*self.algorithm, &event));
-        let is_violated = |monitor: &Rc<dyn ClientMonitor>| matches!(monitor.verdict(), ClientVerdict::Violated(_));
-        let holds = violations.len() == self.violations.len() && !monitor.as_ref().is_some_and(is_violated);
+
+        // A search has to see a state in which a property is skipped, just like one in which it is violated.
+        let is_skipped = is_program && !take_notes().skipped.is_empty();
+        let is_objected = |monitor: &Rc<dyn ClientMonitor>| !matches!(monitor.verdict(), ClientVerdict::Holds);
+        let holds =
+            violations.len() == self.violations.len() && !is_skipped && !monitor.as_ref().is_some_and(is_objected);
         holds.then(|| Observed { hosts, ghost: new_ghost.unwrap_or(ghost), monitor })
     }
 }

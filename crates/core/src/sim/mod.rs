@@ -55,6 +55,7 @@ pub mod recorded;
 mod redo;
 pub(crate) mod referee;
 pub(crate) mod relevance;
+mod scaled;
 mod script;
 pub(crate) mod search_hints;
 pub(crate) mod setting_label;

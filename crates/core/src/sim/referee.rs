@@ -17,6 +17,8 @@ pub(crate) const FAR_FUTURE: Time = Time(365 * 24 * 3_600 * 1_000_000);
 /// An immutable state of an assignment's observer.
 pub trait Referee: Any {
     fn fingerprint(&self) -> u64;
+    /// The number that stands for this state in the digest of a run.
+    fn digest(&self) -> u64;
     /// A number that is equal for two states that allow the same requests at this process.
     fn permissions(&self, process: ProcessId) -> u64;
     /// Why this request can't be made now.
@@ -39,7 +41,7 @@ impl Eq for Refereed {}
 
 impl Hash for Refereed {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        self.0.fingerprint().hash(state);
+        self.0.digest().hash(state);
     }
 }
 
@@ -63,6 +65,14 @@ pub fn observe_request(
             innermost = inner;
         }
         innermost.observe(make_mut(ghost), process, &(), &Requested { offer, argument });
+    }
+}
+
+/// The number by which a search recognizes the state of an observer.
+pub(super) fn ghost_fingerprint(ghost: &dyn DynValue) -> u64 {
+    match ghost.as_any().downcast_ref() {
+        Some(Refereed(referee)) => referee.fingerprint(),
+        None => ghost.fingerprint(None),
     }
 }
 

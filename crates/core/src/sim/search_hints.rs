@@ -31,6 +31,14 @@ pub struct SearchHints {
     /// Whether the time can influence a run or a property, if that is known. A program may read its clock only for
     /// latencies, or only in a property.
     pub(crate) clock_matters: Option<bool>,
+    /// Whether a program draws a random delay.
+    pub(crate) draws_delays: bool,
+    /// Whether such a draw may do more than set a delay, so that it has to be searched even where time doesn't matter.
+    pub(crate) delay_draws_matter: bool,
+    /// Whether no run of a program can go on forever without new requests.
+    pub(crate) always_ends: bool,
+    /// The lines of two writes to durable variables that reach the disk together, if a program has any.
+    pub(crate) joint_writes: Option<[u16; 2]>,
     /// The roles of a program. Its card only has the worst of their failures.
     pub(crate) roles: Vec<RoleFailures>,
     pub(crate) stated: Stated,

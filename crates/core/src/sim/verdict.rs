@@ -6,6 +6,7 @@ use serde::Serialize;
 use thiserror::Error;
 
 use super::budget::{Limit, take_notes};
+use super::client_monitor::{ClientMonitor, ClientVerdict};
 use super::property::{PropertyKind, PropertyStatus};
 use super::world::World;
 
@@ -153,6 +154,14 @@ impl World {
             PropertyKind::Eventually => _ = self.progress(property),
         }
         take_notes().skipped.into_iter().find(|(skipped, _)| *skipped == property).map(|(_, reason)| reason)
+    }
+
+    /// Whether some safety property wasn't judged after the last event.
+    pub(crate) fn has_just_skipped(&self) -> bool {
+        let is_last = |skipped: &SkippedEvents| skipped.last + 1 == self.events();
+        let has_given_up = |monitor: &Rc<dyn ClientMonitor>| matches!(monitor.verdict(), ClientVerdict::Unknown(_));
+        self.skips.as_ref().is_some_and(|skips| skips.iter().any(is_last))
+            || self.client_monitor.as_ref().is_some_and(has_given_up)
     }
 
     /// Remembers that these safety properties weren't judged after the last event.

@@ -138,7 +138,7 @@ impl Search {
         for action in &moves {
             let draws = watch_draws(|| successors.extend(self.after(world, None, action.as_ref())));
             let Some((process, draw)) = draws.first() else { continue };
-            for outcome in (0..draw.count.min(MAX_OUTCOMES)).filter_map(|option| draw.outcome_for(option)) {
+            for outcome in (0..draw.count.min(MAX_OUTCOMES)).flat_map(|option| draw.outcomes_near(option)) {
                 successors.extend(self.after(world, Some(Directive::Draw(*process, outcome)), action.as_ref()));
             }
         }

@@ -47,7 +47,8 @@ impl Explored {
 /// How far the searches for one property got.
 #[derive(Clone, Debug, Default)]
 pub struct Extent {
-    /// Whether every freedom that the assumptions allow was fully explored on its own, within small bounds.
+    /// Whether every freedom that the assumptions allow was fully explored on its own, within small bounds and without
+    /// a shortcut.
     pub holds: bool,
     pub is_by_clock: bool,
     /// The budget of the largest search without faults that was completed, or else of the last one that was tried.
@@ -64,7 +65,7 @@ pub struct Extent {
 }
 
 impl Extent {
-    pub(super) fn new(rules: &Rules, explored: &[Explored]) -> Extent {
+    pub(super) fn new(rules: &Rules, goal: Goal, explored: &[Explored]) -> Extent {
         let is_settled = |stage: &Stage| {
             let bounds = stage.bounds(if *stage == Stage::AnyOrder { 2 } else { 1 }, rules);
             let bounds = bounds.filter(|bounds| !rules.goals_within(bounds).is_empty());
@@ -73,7 +74,7 @@ impl Extent {
         let own = explored.iter().filter(|search| search.pace == rules.pace && search.stage == Stage::AnyOrder);
         let best = own.max_by_key(|search| (search.is_complete, search.states));
         Extent {
-            holds: Stage::ALL.iter().filter(|stage| stage.is_required()).all(is_settled),
+            holds: Stage::ALL.iter().filter(|stage| stage.is_required(goal.is_safety)).all(is_settled),
             is_by_clock: rules.pace == SchedulingMode::Clock,
             budget: best.map_or_else(Budget::default, |search| search.covered.budget(rules)),
             is_complete: best.is_some_and(|search| search.is_complete),

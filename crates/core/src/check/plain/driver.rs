@@ -1,13 +1,15 @@
 //! Runs the stages of a plain check in rounds, in slices of work that the caller chooses.
 
+mod verdict;
+
 use std::sync::Arc;
 
 use super::agenda::{Agenda, Track};
-use super::coverage::{Coverage, Explored, Extent, with_commas};
+use super::coverage::Explored;
 use super::exemptions::note_initial_skips;
 use super::fewer_crashes::with_fewer_crashes;
 use super::job::{Job, JobResult, Setup, Work, walks_with};
-use super::notes::{Notes, Remarks, STEPS_PER_STATE};
+use super::notes::{Notes, STEPS_PER_STATE};
 use super::one_search::{SearchOutcome, StageSearch};
 use super::ordinary::{self, OrdinaryViolation};
 use super::random_share::RandomShare;
@@ -16,18 +18,21 @@ use super::settle::MAX_STEPS;
 use super::stages::{MAX_LEVEL, Stage};
 use super::subject::Subject;
 use super::system::{MAX_MESSAGES, SearchSpec};
-use super::trace::{Finding, messages};
+use super::trace::{Finding, Trace, messages};
 use super::transport::{ReportInbox, start_thread};
-use super::walk::walk;
+use super::unending::growing_variables;
+use super::walk::{Scouts, walk};
 use super::workers::Workers;
 use crate::check::memo::Memo;
-use crate::check::{SearchProgress, StagedCheck};
+use crate::check::{SchedulingMode, SearchProgress, StagedCheck};
 use crate::sim::World;
 
 /// The number of states that each search of the first round may have.
 const FIRST_ROUND_STATES: u64 = 1_000;
 /// Each round allows this many times the states of the previous one.
 const GROWTH: u64 = 4;
+/// The scouts of a round get as much work as this many searches.
+const SCOUT_SHARE: u64 = 2;
 /// A generous estimate of the memory that a search needs for each state.
 const BYTES_PER_STATE: u64 = 600;
 
@@ -56,6 +61,10 @@ enum Activity {
         until: u64,
         ends_round: bool,
     },
+    /// Sending out scouts until the total work has reached this amount.
+    Scouting {
+        until: u64,
+    },
     Over,
 }
 
@@ -77,11 +86,16 @@ pub struct PlainCheck {
     notes: Notes,
     random_runs: u64,
     random_share: RandomShare,
+    scouts: Scouts,
     /// The states, transitions, greatest depth, and greatest memory of the finished searches.
     totals: (u64, u64, u32, usize),
     finding: Option<Finding>,
     /// The first run that was given up before it reached a liveness property.
     endless_run: Option<Finding>,
+    /// The variables that keep growing in that run.
+    growing: Vec<&'static str>,
+    /// Whether the caller stopped the check before its first round was over.
+    is_starved: bool,
     memo: Memo,
     workers: Workers,
     /// The job whose result the last slice of work needed and didn't have.
@@ -125,6 +139,9 @@ impl PlainCheck {
             totals: (0, 0, 0, 0),
             finding: None,
             endless_run: None,
+            growing: Vec::new(),
+            is_starved: false,
+            scouts: Scouts::default(),
         }
     }
 
@@ -158,6 +175,7 @@ impl PlainCheck {
                 Activity::Choosing => self.choose(),
                 Activity::Searching(search) => self.search(search),
                 Activity::Walking { until, ends_round } => self.walk(until, ends_round),
+                Activity::Scouting { until } => self.scout(until),
                 Activity::Over => Activity::Over,
             };
             if algorithm.fuel_used().wrapping_sub(fuel_before) > FUEL_PER_SLICE {
@@ -173,12 +191,18 @@ impl PlainCheck {
 
     /// Ends the check, and keeps what it has found and explored so far.
     pub fn stop(&mut self) {
+        let is_cut_off = !matches!(self.activity, Activity::Over) && self.work() < self.limits.states;
+        self.is_starved |= is_cut_off && self.round == 0;
         match std::mem::replace(&mut self.activity, Activity::Over) {
             Activity::Searching(search) => {
                 let outcome = search.finish(&mut self.memo);
                 self.finish_search(self.tracks[self.track], &outcome);
             }
-            Activity::Choosing | Activity::Walking { .. } if self.work() < self.limits.states => self.finish_workers(),
+            Activity::Choosing | Activity::Walking { .. } | Activity::Scouting { .. }
+                if self.work() < self.limits.states =>
+            {
+                self.finish_workers()
+            }
             Activity::Shortening(mut shortening) => self.finish_ordinary(shortening.0, Some(&mut shortening.1)),
             _ => {}
         }
@@ -222,42 +246,6 @@ impl PlainCheck {
         self.finding.is_none() && (self.round == 0 || self.tracks.is_empty() || self.tracks.iter().any(has_work))
     }
 
-    /// What was and wasn't explored.
-    pub fn coverage(&self) -> Coverage {
-        let remarks: Remarks = self.notes.remarks().clone();
-        Coverage::new(&self.starts[0], &self.rules, &self.explored, &remarks, self.random_runs)
-    }
-
-    /// How far the searches for this property got.
-    pub fn extent(&self, property: u8) -> Extent {
-        let rules = self.rules.iter().find(|rules| rules.goals.iter().any(|goal| goal.property == property));
-        let remarks = self.notes.remarks();
-        let mut extent = rules.map_or_else(Extent::default, |rules| Extent::new(rules, &self.explored));
-        extent.unreached = remarks.unreached.get(&property).copied();
-        extent.waits = remarks.waits.get(&property).cloned();
-        let stuck = extent.unreached.map(|steps| {
-            let steps = with_commas(steps.into());
-            format!("the property never became permanently true in a {steps}-step run, which may indicate a livelock")
-        });
-        extent.undecided =
-            stuck.or_else(|| remarks.undecided.get(&property).cloned()).filter(|_| self.finding.is_none());
-        extent.holds &= extent.undecided.is_none() && self.finding.is_none();
-        extent
-    }
-
-    /// Why the check can no longer say that every property holds, although it may not find a violation.
-    pub(crate) fn first_undecided(&self) -> Option<String> {
-        let is_crowded =
-            self.tracks.is_empty() && !matches!(self.activity, Activity::Ordinary(_) | Activity::Shortening(_));
-        let crowded = is_crowded.then(|| format!("more than {MAX_MESSAGES} messages are sent at the start"));
-        self.notes.remarks().undecided.values().next().cloned().or(crowded)
-    }
-
-    /// Whether a finished search or a random run has made a request.
-    pub(crate) fn has_made_requests(&self) -> bool {
-        self.notes.has_requests.get()
-    }
-
     /// The part of the limit of states that has been used.
     pub(crate) fn work(&self) -> u64 {
         let search_steps = if let Activity::Searching(search) = &self.activity { search.spec.notes.steps() } else { 0 };
@@ -267,6 +255,9 @@ impl PlainCheck {
     fn round_states(&self) -> u64 {
         // A state of a large system takes much longer, so its rounds start smaller.
         let first = FIRST_ROUND_STATES / (1 + u64::from(self.subject.plan.processes) / 16);
+        // A stage of an assignment may have a small budget, and every kind of fault must get its turn within it.
+        let share = self.limits.states / (self.tracks.len() as u64 + 1);
+        let first = if self.starts[0].referee().is_some() { first.min(share.max(1)) } else { first };
         first.saturating_mul(GROWTH.saturating_pow(self.round))
     }
 
@@ -294,10 +285,7 @@ impl PlainCheck {
         let (title, plan) = match number.checked_sub(1).map(|index| subject.scenarios.get(index)) {
             None => (None, &subject.plan),
             Some(Some((title, plan))) if self.round == 0 => (Some(title.as_str()), plan),
-            Some(_) => {
-                self.turn_start = self.work();
-                return Activity::Choosing;
-            }
+            Some(_) => return self.begin_searches(),
         };
         if self.can_share_searches() {
             self.share_out_jobs(None);
@@ -333,7 +321,10 @@ impl PlainCheck {
         match finding {
             Some(endless) if !endless.is_violation => {
                 self.notes.remarks().unreached.insert(endless.property, MAX_STEPS);
-                self.endless_run.get_or_insert(endless);
+                if self.endless_run.is_none() {
+                    self.growing = growing_variables(endless.counterexample.schedule.replay_possible(&endless.start).0);
+                    self.endless_run = Some(endless);
+                }
             }
             Some(finding) => {
                 let rules = self.rules_of(finding.property).clone();
@@ -341,6 +332,18 @@ impl PlainCheck {
             }
             None => self.finding = None,
         }
+    }
+
+    /// Records the violation in a run. If a violation of safety doesn't replay, the check must not pass as if it had
+    /// never seen it. A run that only looked stuck, on the other hand, may well recover when it is followed for longer.
+    fn record_trace(&mut self, trace: Trace, rules: &Rules) {
+        let goal = trace.goal;
+        let finding = trace.into_finding(&self.subject, rules);
+        if finding.is_none() && goal.is_safety {
+            let reason = "the search reached a violation, but its steps don't lead there when they are replayed";
+            self.notes.remarks().keep_reason(goal.property, reason.to_owned());
+        }
+        self.record(finding);
     }
 
     fn agenda(&self) -> Agenda<'_> {
@@ -465,7 +468,7 @@ impl PlainCheck {
         self.add_totals(totals_of(outcome.progress));
         self.notes.add(&outcome.notes);
         if let Some(trace) = outcome.trace(&self.subject, &rules) {
-            self.record(trace.into_finding(&self.subject, &rules));
+            self.record_trace(trace, &rules);
         }
         self.explored.push(outcome.explored(&rules, track.stage, self.round));
     }
@@ -491,7 +494,7 @@ impl PlainCheck {
             (self.round, self.track) = (self.round + 1, 0);
             return match self.longer_run() {
                 Some(_) => Activity::Ordinary(0),
-                None if self.can_go_on() => Activity::Choosing,
+                None if self.can_go_on() => self.begin_searches(),
                 None => Activity::Over,
             };
         }
@@ -504,17 +507,46 @@ impl PlainCheck {
             Some(JobResult::Walks(runs)) => runs.get(index),
             _ => None,
         };
-        let rules = &self.rules[(self.random_runs % self.rules.len() as u64) as usize];
+        let rules = self.rules[(self.random_runs % self.rules.len() as u64) as usize].clone();
         self.random_runs += 1;
         self.notes.add_steps(STEPS_PER_STATE as u32);
         if let Some(notes) = played {
             self.notes.add(notes);
             return Activity::Walking { until, ends_round };
         }
-        let trace = walk(self.random_runs, &self.starts, rules, &self.notes);
-        let finding = trace.and_then(|trace| trace.into_finding(&self.subject, rules));
-        self.record(finding);
+        if let Some(trace) = walk(self.random_runs, &self.starts, &rules, &self.notes) {
+            self.record_trace(trace, &rules);
+        }
         if self.finding.is_some() { Activity::Over } else { Activity::Walking { until, ends_round } }
+    }
+
+    /// The rules for scouts, if there is work for them. They need a program's lines to tell its steps apart.
+    fn scout_rules(&self) -> Option<Arc<Rules>> {
+        let is_program = self.starts[0].algorithm().relevance().is_some();
+        let rules = self.rules.iter().find(|rules| rules.pace == SchedulingMode::Free);
+        rules.filter(|_| is_program && !self.tracks.is_empty()).cloned()
+    }
+
+    /// Starts the searches of a round after the first, with the scouts ahead of them.
+    fn begin_searches(&mut self) -> Activity {
+        self.turn_start = self.work();
+        if self.round == 0 || self.scout_rules().is_none() {
+            return Activity::Choosing;
+        }
+        Activity::Scouting { until: self.work() + SCOUT_SHARE * self.round_states() }
+    }
+
+    fn scout(&mut self, until: u64) -> Activity {
+        let Some(rules) = self.scout_rules().filter(|_| self.work() < until) else {
+            self.turn_start = self.work();
+            return Activity::Choosing;
+        };
+        self.notes.add_steps(STEPS_PER_STATE as u32);
+        let start = &self.starts[usize::from(rules.reorders)];
+        if let Some(trace) = self.scouts.play(start, &rules, &self.notes) {
+            self.record_trace(trace, &rules);
+        }
+        if self.finding.is_some() { Activity::Over } else { Activity::Scouting { until } }
     }
 }
 

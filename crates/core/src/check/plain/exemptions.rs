@@ -1,12 +1,12 @@
 //! Everything that a plain check leaves out: what the assumptions rule out, the runs in which it expects no progress, the
-//! properties that it couldn't judge, and the stages that it didn't get to.
+//! stages that it didn't get to, and its shortcuts (`shortcuts.rs`).
 
 use std::sync::Arc;
 
 use super::coverage::{Explored, counted, quoted_name};
 use super::notes::Remarks;
 use super::rules::{Goal, Rules};
-use super::settle::FEW_STEPS;
+use super::shortcuts::shortcuts;
 use super::stages::Stage;
 use crate::check::SchedulingMode;
 use crate::faults::Fault;
@@ -29,16 +29,12 @@ pub(super) fn not_explored(
         list.add_liveness(rules, explored);
         list.add_stages(rules, explored);
     }
-    for (property, when) in &remarks.skipped {
-        list.add(true, format!("{} {when}", quoted_name(world, *property)));
+    for shortcut in all_rules.iter().flat_map(|rules| shortcuts(world, rules, explored, remarks)) {
+        list.add(true, shortcut.phrase);
     }
     for property in remarks.excused.iter().chain(remarks.waits.keys()) {
         let is_new = remarks.skipped.iter().all(|(skipped, _)| skipped != property);
         list.add(is_new, format!("{} in runs where it isn't guaranteed", quoted_name(world, *property)));
-    }
-    for property in &remarks.slow {
-        let name = quoted_name(world, *property);
-        list.add(true, format!("{name} in runs that need more than {FEW_STEPS} steps after the last fault or request"));
     }
     list.phrases
 }
@@ -46,7 +42,7 @@ pub(super) fn not_explored(
 /// Notes the properties that aren't judged at the start, or after a crash at the start.
 pub(super) fn note_initial_skips(start: &World, rules: &Rules, remarks: &mut Remarks) {
     for goal in &rules.goals {
-        remarks.note_skips(start, std::iter::once(goal.property));
+        remarks.note_skips(start, rules, std::iter::once(goal.property));
         if let Some(LivenessProgress::Blocked(why)) = start.progress(goal.property).filter(|_| goal.is_safety) {
             remarks.skipped.insert((goal.property, format!("with these settings ({why})")));
         }
@@ -54,7 +50,8 @@ pub(super) fn note_initial_skips(start: &World, rules: &Rules, remarks: &mut Rem
     for &process in rules.actors.iter().filter(|process| rules.max_crashes > 0 && rules.can_crash(**process)) {
         let mut world = start.clone();
         if world.apply(&Action::Fault(Fault::Crash { process }), Cause::User, &mut Step::default()).is_ok() {
-            remarks.note_skips(&world, rules.goals.iter().map(|goal| goal.property));
+            let tolerant = rules.goals.iter().filter(|goal| goal.failures > FailureModel::None);
+            remarks.note_skips(&world, rules, tolerant.map(|goal| goal.property));
         }
     }
 }
@@ -78,10 +75,6 @@ impl List<'_> {
         let parameters = if algorithm.card().parameters.is_empty() { "" } else { ", other parameter values" };
         let clocks = if rules.reads_clock || is_timed { ", clock drift" } else { "" };
         self.add(true, format!("more processes, larger bounds{parameters}{clocks}"));
-        self.add(
-            rules.actors.len() < self.world.hosts().len(),
-            format!("requests and crashes at more than {} of the processes, except in random runs", rules.actors.len()),
-        );
         self.add(plan.network.fifo && !rules.reorders, "messages that overtake each other (FIFO links are assumed)");
         let network_faults = if rules.loses { "duplicated" } else { "lost or duplicated" };
         self.add(!rules.duplicates, format!("{network_faults} messages (reliable links are assumed)"));
@@ -158,10 +151,6 @@ impl List<'_> {
         if rules.pace == SchedulingMode::Clock {
             return;
         }
-        self.add(
-            rules.reads_clock,
-            "endless loops in which events don't happen on schedule (the algorithm reads the clock)",
-        );
         if !rules.reads_clock && explored.iter().any(|search| search.wants_timers) {
             match liveness.iter().find(|goal| goal.timing != Synchrony::Asynchronous) {
                 Some(_) => self.add(true, "timers that keep firing too early (partial synchrony is assumed)"),

@@ -7,10 +7,10 @@ use super::rules::Rules;
 use super::trace::messages;
 use crate::check::{ReplayStep, Schedule, SchedulingMode};
 use crate::faults::Fault;
-use crate::model::{FailureModel, LinkGuarantee, ProcessId, Synchrony, Time};
+use crate::model::{FailureModel, LinkGuarantee, ProcessId, Synchrony};
 use crate::sim::act::Act;
 use crate::sim::arguments::arguments_text;
-use crate::sim::directive::Directive;
+use crate::sim::directive::{Directive, delay_text, wait_text};
 use crate::sim::draw::{Draw, DrawKind, DrawOutcome, watch_choices, watch_draws};
 use crate::sim::{Action, EventKind, InFlight, Step, World, flags};
 
@@ -196,6 +196,9 @@ impl Explanation<'_> {
         let mut chosen = watch_choices(&mut { restart });
         let prescribed = start.plan().script.iter().filter_map(|entry| match Act::of(&entry.act).directive()? {
             Directive::InitialDraw(process, DrawOutcome::Number(number)) => Some(format!("{process} draws {number}")),
+            Directive::InitialDraw(process, DrawOutcome::DelayNumber(number)) => {
+                Some(format!("{process} draws {} for a delay", delay_text(number)))
+            }
             Directive::InitialDraw(process, outcome) => {
                 let index = chosen.iter().position(|it| (it.0, it.1) == (process, outcome))?;
                 Some(format!("{process} chooses {}", chosen.remove(index).2))
@@ -258,15 +261,17 @@ impl Explanation<'_> {
         match (action, Act::of(action).directive()) {
             (_, Some(Directive::LoopStarts)) => self.is_in_loop = true,
             (_, Some(Directive::Wait { micros })) if self.is_alone => match delayed_messages(world) {
-                Some(delayed) => self.add(
-                    "time",
-                    format!("Time advances by {} while {delayed}.", Time(u64::from(micros))),
-                    synchronous,
-                ),
-                None => {
-                    self.add("time", format!("Time advances by {} between two events.", Time(u64::from(micros))), None)
+                Some(delayed) => {
+                    self.add("time", format!("Time advances by {} while {delayed}.", wait_text(micros)), synchronous)
                 }
+                None => self.add("time", format!("Time advances by {} between two events.", wait_text(micros)), None),
             },
+            (_, Some(Directive::Draw(process, DrawOutcome::DelayNumber(number)))) => {
+                self.add("draw", format!("{process} draws {} for a delay.", delay_text(number)), None)
+            }
+            (_, Some(Directive::Draw(process, DrawOutcome::DelayElement(_)))) => {
+                self.add("draw", format!("The run includes a random choice of a delay by {process}."), None)
+            }
             (_, Some(_)) => {}
             (Action::Deliver { message }, _) => {
                 let Some(message) = world.message(*message) else { return };

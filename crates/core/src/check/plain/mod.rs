@@ -6,9 +6,9 @@
 //! reads a clock, so the same amount of work always gives the same result.
 //!
 //! `rules.rs` turns the assumptions into what a run may do, `system.rs` is the transition system of one search, and
-//! `settle.rs` decides whether a liveness property can still come true. A violation is shortened and replayed
+//! `settle.rs` and `unending.rs` decide whether a liveness property can still come true. A violation is shortened and replayed
 //! (`trace.rs`) and explained (`freedoms.rs`). If there is none, `coverage.rs` says what was explored, and
-//! `exemptions.rs` says what wasn't.
+//! `exemptions.rs` and `shortcuts.rs` say what wasn't.
 //! With several threads or web workers (`transport.rs`), `workers.rs` shares out the jobs (`job.rs`) that `agenda.rs`
 //! expects before their turn.
 
@@ -26,11 +26,13 @@ mod ordinary;
 mod random_share;
 mod rules;
 mod settle;
+mod shortcuts;
 mod stages;
 mod subject;
 mod system;
 mod trace;
 mod transport;
+mod unending;
 mod values;
 mod walk;
 mod workers;

@@ -5,6 +5,9 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use serde::{Deserialize, Serialize};
 
+use super::rules::Rules;
+use super::shortcuts::Cap;
+use crate::check::world_system::is_safety_property;
 use crate::model::{Map, Set};
 use crate::sim::World;
 use crate::sim::verdict::{RunVerdict, Skip, Undecided};
@@ -59,6 +62,7 @@ pub(super) struct Remarks {
     pub undecided: Map<u8, String>,
     /// Each property that wasn't judged in some state, with a clause that says when.
     pub skipped: Set<(u8, String)>,
+    pub caps: Set<Cap>,
     /// The most requests that a random run was allowed to make.
     pub most_requests: u32,
 }
@@ -149,13 +153,19 @@ impl Remarks {
         }
     }
 
-    /// Notes which of these properties aren't judged in this world. A crash only excuses a property while it lasts, but
-    /// a state that takes too much work to judge may hide a violation.
-    pub fn note_skips(&mut self, world: &World, properties: impl Iterator<Item = u8>) {
+    /// Notes which of these properties aren't judged in this world. A crash only excuses a property until the restart. A
+    /// crash for good may hide a violation, and so may a state that takes too much work to judge.
+    pub fn note_skips(&mut self, world: &World, rules: &Rules, properties: impl Iterator<Item = u8>) {
         for property in properties {
             match world.skip_of(property) {
                 Some(skip @ Skip::TooCostly { .. }) => self.note_undecided(property, Undecided::Skipped(skip)),
-                Some(skip @ Skip::Down(_)) => _ = self.skipped.insert((property, format!("while {skip}"))),
+                Some(Skip::Down(process)) => {
+                    let is_owed = is_safety_property(world, property) || rules.owes_progress(world);
+                    if is_owed && rules.has_crashed_for_good(world) {
+                        self.keep_reason(property, lost_for_good(&process));
+                    }
+                    self.skipped.insert((property, format!("while {}", Skip::Down(process))));
+                }
                 Some(skip) => _ = self.skipped.insert((property, format!("when {skip}"))),
                 None => {}
             }
@@ -166,6 +176,7 @@ impl Remarks {
         self.slow.extend(other.slow.iter().copied());
         self.excused.extend(other.excused.iter().copied());
         self.skipped.extend(other.skipped.iter().cloned());
+        self.caps.extend(other.caps.iter().copied());
         self.note_requests(other.most_requests);
         for (property, reason) in &other.undecided {
             self.keep_reason(*property, reason.clone());
@@ -178,4 +189,12 @@ impl Remarks {
             self.waits.get_or_insert_with(*property, || reason.clone());
         }
     }
+}
+
+/// Why a property that reads the variables of a process has no verdict, and how to write one that has.
+fn lost_for_good(process: &str) -> String {
+    format!(
+        "it can't be checked once {process} has crashed, because it reads that process's variables; to look at the \
+         copies that survive, use a form such as “x in A.data or x in B.data” or “any(x in p.data for p in processes)”"
+    )
 }

@@ -97,7 +97,7 @@ pub(super) fn play(
     // The report claims nothing about a longer repetition, so it may end at a limit.
     if long_steps.is_none() {
         notes.remarks().note_limits(&world, subject.properties.iter().copied());
-        notes.remarks().note_skips(&world, subject.properties.iter().copied());
+        notes.remarks().note_skips(&world, rules, subject.properties.iter().copied());
     }
     if world.events() <= start.events() + max_steps {
         return None;

@@ -6,12 +6,15 @@ use super::subject::Subject;
 use crate::check::{ReplayStep, SchedulingMode};
 use crate::model::{FailureModel, LinkGuarantee, MILLISECOND, ProcessId, SECOND, Synchrony};
 use crate::sim::act::Act;
-use crate::sim::directive::Directive;
+use crate::sim::directive::{exact_waits, saved_wait};
+use crate::sim::draw::Draw;
 use crate::sim::{Action, InFlight, PropertyKind, ScriptEntry, SearchHints, World};
 
 /// In a system with more processes than this, only a few processes of each role get requests and crash.
 const MAX_ACTORS: u16 = 9;
 const ACTORS_PER_ROLE: usize = 3;
+/// A long jump in time is this many times the longest duration that the algorithm mentions.
+const LONG_JUMP: u64 = 10;
 
 /// A property that is checked.
 #[derive(Clone, Copy)]
@@ -19,8 +22,8 @@ pub(super) struct Goal {
     pub property: u8,
     pub is_safety: bool,
     pub timing: Synchrony,
-    /// Whether the property is only judged once the awaited requests have been made.
-    pub awaits_requests: bool,
+    /// The awaited requests that have to be made before the property is judged, as bits.
+    pub awaited: u8,
     /// The worst failures under which the property is guaranteed.
     pub failures: FailureModel,
 }
@@ -42,7 +45,11 @@ pub(super) struct Rules {
     /// Whether a search for loops treats states as equal if they only differ in values that can't influence progress.
     pub ignores_values: bool,
     /// The lengths of the jumps in time, in microseconds.
-    pub jumps: Vec<u32>,
+    pub jumps: Vec<u64>,
+    /// Whether the outcomes of random delays are searched, and not left to the seed.
+    pub searches_delays: bool,
+    /// Whether the outcome of any draw is searched.
+    pub searches_draws: bool,
     /// The shortest time that a message takes, in microseconds.
     pub shortest_delay: u64,
     /// The processes that get requests and crash.
@@ -69,13 +76,14 @@ impl Rules {
         for index in 0..self.goals.len() {
             let Goal { property, is_safety, .. } = self.goals[index];
             if !is_safety && !self.forges {
-                let mut needed = needed_requests(start, script, property, &self);
-                self.goals[index].awaits_requests = !needed.is_empty();
-                needed.retain(|request| !self.awaited.contains(request));
-                self.awaited.append(&mut needed);
+                let needed = needed_requests(start, script, property, &self);
+                let new: Vec<_> = needed.iter().filter(|request| !self.awaited.contains(request)).copied().collect();
+                self.awaited.extend(new);
+                self.awaited.truncate(MAX_AWAITED);
+                let own = self.awaited.iter().enumerate().filter(|(_, request)| needed.contains(request));
+                self.goals[index].awaited = own.map(|(position, _)| 1u8 << position).sum();
             }
         }
-        self.awaited.truncate(MAX_AWAITED);
         self
     }
 
@@ -90,7 +98,7 @@ impl Rules {
                 property,
                 is_safety: info.kind == PropertyKind::Always,
                 timing,
-                awaits_requests: false,
+                awaited: 0,
                 failures: info.failures,
             };
             ((timing == Synchrony::Synchronous) == (pace == SchedulingMode::Clock)).then_some(goal)
@@ -112,6 +120,8 @@ impl Rules {
             Act::Request { offer, argument, .. } => Some((offer, argument)),
             _ => None,
         };
+        let is_timed = pace == SchedulingMode::Clock || reads_clock;
+        let searches_delays = hints.delay_draws_matter || (hints.draws_delays && is_timed);
         Rules {
             pace,
             goals: subject.properties.iter().filter_map(goal).collect(),
@@ -123,8 +133,10 @@ impl Rules {
             max_crashes,
             majorities: if hints.max_crashes.is_none() { hints.majorities.clone() } else { Vec::new() },
             reads_clock,
-            ignores_values: algorithm.relevance().is_some(),
-            jumps: if pace == SchedulingMode::Free && !reads_clock { Vec::new() } else { jumps(world, &hints) },
+            ignores_values: algorithm.relevance().is_some_and(|relevance| relevance.ignores_values()),
+            jumps: if is_timed { jumps(world, &hints) } else { Vec::new() },
+            searches_delays,
+            searches_draws: searches_delays || algorithm.random_reaches_state(),
             shortest_delay: if hints.has_minimum_delay {
                 plan.network.delay.bounds().0
             } else {
@@ -183,8 +195,8 @@ impl Rules {
     }
 
     /// Whether this much time can pass now. In a synchronous system, nothing may become overdue.
-    pub fn allows_wait(&self, world: &World, micros: u32) -> bool {
-        let until = world.now().after(u64::from(micros));
+    pub fn allows_wait(&self, world: &World, micros: u64) -> bool {
+        let until = world.now().after(micros);
         self.pace == SchedulingMode::Free || world.pending().back().is_none_or(|next| until <= next.due)
     }
 
@@ -198,44 +210,62 @@ impl Rules {
         self.pace == SchedulingMode::Free || message.sent_at.after(self.shortest_delay) <= world.now()
     }
 
-    /// The time that must pass before this delivery or timeout. A process that reads its clock must not see a timer fire
+    /// The waits that must come before this delivery or timeout. A process that reads its clock must not see a timer fire
     /// early, or a message arrive faster than is possible.
-    pub fn wait_before(&self, world: &World, event: &ReplayStep) -> Option<ReplayStep> {
+    pub fn wait_before(&self, world: &World, event: &ReplayStep) -> impl Iterator<Item = ReplayStep> + use<> {
         let earliest = match event {
-            _ if !self.reads_clock || self.pace == SchedulingMode::Clock => return None,
+            _ if !self.reads_clock || self.pace == SchedulingMode::Clock => None,
             ReplayStep::Act(Action::Fire { process, timer }) => {
-                world.host(*process)?.timers.iter().find(|armed| armed.timer == *timer)?.due
+                let armed =
+                    world.host(*process).and_then(|host| host.timers.iter().find(|armed| armed.timer == *timer));
+                armed.map(|armed| armed.due)
             }
-            ReplayStep::Act(Action::Deliver { message }) => world.message(*message)?.sent_at.after(self.shortest_delay),
-            _ => return None,
+            ReplayStep::Act(Action::Deliver { message }) => {
+                world.message(*message).map(|message| message.sent_at.after(self.shortest_delay))
+            }
+            _ => None,
         };
-        let micros = u32::try_from(earliest.0.saturating_sub(world.now().0)).unwrap_or(u32::MAX);
-        (micros > 0).then(|| ReplayStep::Act(Directive::Wait { micros }.action()))
+        let micros = earliest.map_or(0, |earliest| earliest.0.saturating_sub(world.now().0));
+        exact_waits(micros).map(|wait| ReplayStep::Act(wait.action()))
+    }
+
+    /// Whether a search chooses the outcome of this draw.
+    pub fn searches(&self, draw: &Draw) -> bool {
+        draw.can_be_prescribed() && (self.searches_delays || !draw.is_only_a_delay)
+    }
+
+    /// Whether some process has crashed as the assumptions allow, and no process that is down can restart.
+    pub fn has_crashed_for_good(&self, world: &World) -> bool {
+        let down = (0..).map(ProcessId).zip(world.hosts()).filter(|(_, host)| host.state.is_none());
+        let mut down = down.map(|(process, _)| process).peekable();
+        down.peek().is_some() && down.all(|process| self.can_crash(process) && !self.can_restart(process))
     }
 }
 
 /// Jumps to the end of each duration that the algorithm mentions, just past it, and far past all of them.
-fn jumps(world: &World, hints: &SearchHints) -> Vec<u32> {
+fn jumps(world: &World, hints: &SearchHints) -> Vec<u64> {
     let timers = world.hosts().iter().flat_map(|host| &host.timers).map(|armed| armed.due.since(armed.set));
     let durations: Vec<u64> =
         if hints.durations.is_empty() { timers.take(2).collect() } else { hints.durations.clone() };
-    let long = durations.iter().max().map_or(SECOND, |longest| longest.saturating_mul(10));
+
+    // A program may multiply a duration by any of its numbers, or write a duration as a plain number.
+    let long = durations.iter().max().map_or(SECOND, |longest| longest.saturating_mul(LONG_JUMP));
+    let greatest = hints.numbers.last().and_then(|number| u64::try_from(*number).ok());
+    let longer = greatest.filter(|number| *number >= LONG_JUMP).map(|number| long.saturating_mul(number));
+
     let ends = durations
         .into_iter()
         .filter(|micros| *micros > 0)
         .flat_map(|micros| [micros, micros.saturating_add(MILLISECOND)]);
-    let mut jumps: Vec<u32> = ends.chain([MILLISECOND, long]).filter_map(|micros| u32::try_from(micros).ok()).collect();
+    let mut jumps: Vec<u64> = ends.chain([MILLISECOND, long]).chain(longer).map(saved_wait).collect();
     jumps.sort_unstable();
     jumps.dedup();
     jumps
 }
 
 fn actors(world: &World) -> Vec<ProcessId> {
-    let (count, names) = (world.plan().processes, world.algorithm().process_names());
-    let role = |process: ProcessId| {
-        let name = names.as_ref().and_then(|names| names.get(process.index()));
-        name.map_or("", |name| name.trim_end_matches(|letter: char| letter.is_ascii_digit()))
-    };
+    let count = world.plan().processes;
+    let role = |process: ProcessId| world.algorithm().declared_role(process);
     let is_actor = |&process: &ProcessId| {
         let earlier_in_role = ProcessId::all(process.0).filter(|earlier| role(*earlier) == role(process)).count();
         count <= MAX_ACTORS || earlier_in_role < ACTORS_PER_ROLE || process.0 == count - 1

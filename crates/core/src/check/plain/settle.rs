@@ -2,12 +2,14 @@
 //!
 //! From here on, the clock chooses every event, and there are no more faults or requests. That schedule is fair and it
 //! respects every timer, so all timing assumptions allow it. The property is violated only if the run then stops while
-//! it is false, or returns to an earlier state in which it is false. A run that just goes on and on proves nothing.
+//! it is false, or returns to an earlier state in which it is false. A run that just goes on and on proves nothing,
+//! unless `unending.rs` shows that it has to.
 //!
 //! "Eventually" means "true by the end of the run," so a moment isn't enough, unless the algorithm is open-ended.
 
 use super::notes::Notes;
 use super::rules::Rules;
+use super::unending::Prover;
 use crate::check::ReplayStep;
 use crate::model::{Map, Time};
 use crate::sim::directive::Directive;
@@ -22,9 +24,9 @@ pub(super) const FEW_STEPS: u32 = 250;
 const DENSE_STEPS: u32 = 40;
 const SPARSE_STEPS: u32 = 13;
 /// The number of steps within which a run must have come back to an earlier state.
-const MAX_STEPS_TO_LOOP: u32 = 1_500;
+pub(super) const MAX_STEPS_TO_LOOP: u32 = 1_500;
 /// A run with more pending events than this is growing, so it isn't examined for a loop.
-const MAX_PENDING_IN_LOOP: usize = 1_000;
+pub(super) const MAX_PENDING_IN_LOOP: usize = 1_000;
 
 /// How long an undisturbed run is followed.
 #[derive(Clone, Copy)]
@@ -52,8 +54,9 @@ pub(super) enum Ending {
     Fine,
     /// Nothing more can happen after this many steps.
     Stops(u32),
-    /// After `stem` steps, the next `period` steps repeat forever.
-    Loops { stem: u32, period: u32 },
+    /// After `stem` steps, the next `period` steps repeat forever. If they don't repeat exactly, their counters grow or
+    /// their draws differ.
+    Loops { stem: u32, period: u32, is_exact: bool },
     /// The property didn't come true for good within the limit.
     Unreached,
 }
@@ -95,7 +98,10 @@ pub(super) fn settle(start: &World, property: u8, patience: Patience, rules: &Ru
     if ending != Ending::Unreached {
         return ending;
     }
-    let Some((found, mut looping)) = run.find_loop(start, steps) else { return Ending::Unreached };
+    let prover = Prover { property, rules, notes, max_steps: steps };
+    let Some((found, mut looping)) = run.find_loop(start, steps).or_else(|| prover.find_loop(start)) else {
+        return Ending::Unreached;
+    };
     if let Ending::Loops { period, .. } = found
         && rules.hints.is_open_ended
         && run.play(&mut looping.clone(), period, Patience { steps: period, calm: 0 }) == Ending::Fine
@@ -103,6 +109,7 @@ pub(super) fn settle(start: &World, property: u8, patience: Patience, rules: &Ru
         return Ending::Fine;
     }
     if rules.reads_clock
+        && matches!(found, Ending::Loops { is_exact: true, .. })
         && let Some(ending) = run.ending_much_later(world, patience)
     {
         return ending;
@@ -143,7 +150,7 @@ impl Undisturbed<'_> {
                 }
                 Some(LivenessProgress::Blocked(_)) => {
                     notes.remarks().excused.insert(property);
-                    notes.remarks().note_skips(world, std::iter::once(property));
+                    notes.remarks().note_skips(world, rules, std::iter::once(property));
                     return Ending::Fine;
                 }
                 _ => return Ending::Fine,
@@ -178,7 +185,7 @@ impl Undisturbed<'_> {
                 let (stem, horizon) = *seen.get_or_insert_with(world.untimed_fingerprint(), || (steps, latest_due));
                 let is_back = stem < steps && world.pending().back()?.due > horizon;
                 if is_back && (self.rules.hints.is_open_ended || is_open(&world, self.property)) {
-                    return Some((Ending::Loops { stem, period: steps - stem }, world));
+                    return Some((Ending::Loops { stem, period: steps - stem, is_exact: true }, world));
                 }
             }
             self.notes.add_step_in(&world);
@@ -190,11 +197,10 @@ impl Undisturbed<'_> {
     /// How the run ends more than an hour later, or `None` if it still loops then. An algorithm that reads its clock may
     /// repeat itself only because it is waiting for a deadline.
     fn ending_much_later(&self, mut world: World, patience: Patience) -> Option<Ending> {
-        let longest = self.rules.hints.durations.last().copied().unwrap_or(0);
-        for _ in 0..=(longest.saturating_mul(16) / u64::from(u32::MAX)).min(1_000) {
-            if world.apply(&Directive::Wait { micros: u32::MAX }.action(), Cause::User, &mut Step::default()).is_err() {
-                return Some(Ending::Unreached);
-            }
+        let longest = self.rules.jumps.last().copied().unwrap_or(0);
+        let wait = Directive::Wait { micros: longest.saturating_mul(2).max(u32::MAX.into()) };
+        if world.apply(&wait.action(), Cause::User, &mut Step::default()).is_err() {
+            return Some(Ending::Unreached);
         }
         match self.play(&mut world.clone(), DENSE_STEPS, patience) {
             Ending::Fine => Some(Ending::Fine),

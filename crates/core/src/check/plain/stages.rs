@@ -97,8 +97,11 @@ impl Stage {
         Stage::Everything,
     ];
 
-    /// Whether the verdict is "holds" only if this stage has completed a search.
-    pub fn is_required(self) -> bool {
+    /// Whether the verdict on a property is "holds" only if this stage has completed a search.
+    pub fn is_required(self, is_safety: bool) -> bool {
+        if self == Stage::Loops {
+            return !is_safety;
+        }
         matches!(
             self,
             Stage::AnyOrder

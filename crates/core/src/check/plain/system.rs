@@ -1,5 +1,8 @@
 //! The transition system of one search of a plain check: a [`WorldSystem`] with random draws and passing time.
 
+mod fingerprint;
+mod liveness;
+
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -8,10 +11,10 @@ use serde::{Deserialize, Serialize};
 
 use super::notes::Notes;
 use super::rules::{Goal, Rules};
-use super::settle::{Patience, is_open, looks_stuck};
+use super::shortcuts::Cap;
 use super::stages::Bounds;
 use super::subject::{Subject, with_initial_draws};
-use super::trace::{draws_of, messages, with_picks};
+use super::trace::{draws_of, with_picks};
 use super::values::{self, Pick, Width};
 use crate::check::memo::Memo;
 use crate::check::parallel::SharedSystem;
@@ -19,16 +22,18 @@ use crate::check::transition_system::Foresight;
 use crate::check::world_system::crowding;
 use crate::check::{
     Budget, BudgetItem, FoundPath, HandlerTrigger, Prediction, PropertyInState, ReplayStep, SchedulingMode,
-    SearchChoice, SearchGoal, SearchQuery, SearchState, StoredState, TransitionSystem, UNLIMITED, WorldSystem,
+    SearchChoice, SearchGoal, SearchQuery, SearchState, StoredState, TransitionSystem, WorldSystem,
 };
 use crate::faults::{EffectFilter, Fault};
-use crate::model::{Digest, ProcessId, Synchrony, Time, digest_of};
+use crate::model::{ProcessId, digest_of};
 use crate::sim::directive::Directive;
-use crate::sim::draw::watch_draws;
-use crate::sim::{Action, PendingEvent, Step, World};
+use crate::sim::draw::watch_all_draws;
+use crate::sim::{Action, Pending, PendingEvent, Step, World};
 
 /// A state with more messages in flight than this has too many successors to be worth expanding.
 pub(super) const MAX_MESSAGES: usize = 200;
+/// A crash is only tried after this many of a handler's first effects.
+pub(super) const MAX_CRASH_POINTS: usize = 63;
 /// The greatest number of combinations of draws in one step.
 const MAX_COMBINATIONS: usize = 1_500;
 const MAX_CACHED_HANDLERS: usize = 50_000;
@@ -50,7 +55,7 @@ pub(super) enum Move {
     /// A choice of the world system. If its handler draws, `draws` is the index of a combination of outcomes.
     Choice { choice: SearchChoice, draws: Option<u16> },
     /// A jump in time, in microseconds.
-    Wait(u32),
+    Wait(u64),
 }
 
 pub(super) enum Stored {
@@ -110,8 +115,8 @@ impl PlainSystem {
             goals: safety.map(|goal| (goal.property, SearchGoal::Violation)).collect(),
             symmetry: None,
         };
-        let has_draws = world.algorithm().random_reaches_state() && bounds.width > Width::Seeded;
-        let mut probe = |picks: &[Pick]| watch_draws(|| drop(with_initial_draws(&world, picks)));
+        let has_draws = rules.searches_draws && bounds.width > Width::Seeded;
+        let mut probe = |picks: &[Pick]| watch_all_draws(|| drop(with_initial_draws(&world, picks)));
         let most = max_combinations(bounds.width);
         let limit = most.min(4 * most / world.hosts().len().max(1));
         let width = if has_draws { bounds.width } else { Width::Seeded };
@@ -283,8 +288,43 @@ impl PlainSystem {
                 continue;
             };
             let crash = |after| Move::Choice { choice: SearchChoice::CrashAmid { process, after, handler }, draws };
-            moves.extend((1..count.min(64) as u16).map(crash));
+            moves.extend((1..count.min(MAX_CRASH_POINTS + 1) as u16).map(crash));
+            if count > MAX_CRASH_POINTS + 1 {
+                self.note_cap(Cap::LateCrash);
+            }
         }
+    }
+
+    /// Notes whether one of these restarts has several effects. The simulator can't crash a process between them.
+    fn note_crashes_in_recovery(&self, state: &SearchState, choices: &[SearchChoice]) {
+        for choice in choices {
+            let SearchChoice::Recover(process) = *choice else { continue };
+            let mut step = Step::default();
+            ReplayStep::Act(Action::Fault(Fault::Recover { process })).apply(&mut state.world.clone(), &mut step);
+            if step.effects.list.iter().filter(|layered| layered.effect.outlasts_crash()).count() > 1 {
+                self.spec.notes.remarks().caps.insert(Cap::CrashInRecovery);
+            }
+        }
+    }
+
+    /// Notes that a cap has left out some runs within the bounds, so that the search can't count as complete.
+    fn note_cap(&self, cap: Cap) {
+        self.spec.notes.has_gaps.set();
+        self.spec.notes.remarks().caps.insert(cap);
+    }
+
+    /// Adds the early arrival of the message that is due next. The clock would deliver it next too, but later.
+    fn add_early_next_message(&self, state: &SearchState, choices: &mut Vec<SearchChoice>) {
+        let world = &state.world;
+        let Some(Pending { due, what: PendingEvent::Message(message), .. }) = world.pending().back() else { return };
+        if *due <= world.now() || !self.spec.rules.allows_delivery(world, message) {
+            return;
+        }
+        if !state.budget.allows(BudgetItem::Early) {
+            return self.spec.notes.wants_timers.set();
+        }
+        let named = state.messages.iter().find(|named| named.id == message.id);
+        choices.extend(named.map(|named| SearchChoice::Run(HandlerTrigger::Deliver(named.name))));
     }
 
     /// Whether the search tries crashes of this process.
@@ -305,40 +345,11 @@ impl PlainSystem {
         }
     }
 
-    /// Whether a liveness property is violated if the run continues undisturbed, or is open in a loop of the search.
-    fn judge_liveness(&self, index: usize, state: &SearchState) -> PropertyInState {
-        let (SearchSpec { rules, bounds, notes, .. }, world) = (&self.spec, &state.world);
-        let (goal, is_copy) = (self.goals[index], index >= self.first_copy);
-        if goal.awaits_requests && state.budget.allows(MISSING_REQUESTS) {
-            return PropertyInState::Holds;
-        }
-        // A state with messages in flight is judged through its successors, and so is one in which the property is true.
-        let is_judged = !is_copy && state.messages.is_empty();
-        let calm =
-            || if !rules.hints.is_open_ended && is_open(world, goal.property) { Patience::SHORT_CALM } else { 0 };
-        if is_judged && looks_stuck(world, goal.property, calm(), rules, notes) {
-            return PropertyInState::Found;
-        }
-        if !bounds.loops {
-            return PropertyInState::Holds;
-        }
-        // A loop must not starve a timer because the bound on timeouts is used up, and it may fire timers early only in
-        // an asynchronous system. Even there, early timeouts that undo the property again and again don't count.
-        let fires_freely = !is_copy && bounds.timers == UNLIMITED && goal.timing == Synchrony::Asynchronous;
-        let is_fair = fires_freely || world.hosts().iter().all(|host| host.timers.is_empty());
-        if is_fair && !world.has_obstacles() && rules.owes_progress(world) && (is_copy || is_open(world, goal.property))
-        {
-            PropertyInState::Open
-        } else {
-            PropertyInState::Holds
-        }
-    }
-
     /// Notes that a state has too many messages to be expanded. That leaves a submission undecided, unless they have
     /// piled up slowly, as the retries of a correct program do in a deep search.
     fn note_skipped(&self, state: &SearchState) {
         let (world, notes) = (&state.world, &self.spec.notes);
-        notes.has_gaps.set();
+        self.note_cap(Cap::CrowdedState);
         let is_sudden = state.messages.len() > 2 * world.hosts().len() * world.events() as usize;
         if let Some(goal) = self.goals.first().filter(|_| is_sudden && world.referee().is_some()) {
             notes.remarks().keep_reason(goal.property, format!("more than {MAX_MESSAGES} messages are in flight"));
@@ -385,40 +396,7 @@ impl TransitionSystem for PlainSystem {
     }
 
     fn fingerprint(&self, state: &Rc<SearchState>) -> u64 {
-        let (rules, world) = (&self.spec.rules, &state.world);
-        if rules.merges_states(&self.spec.bounds) {
-            return digest_of(&(world.untimed_fingerprint(), state.budget));
-        }
-        if rules.pace == SchedulingMode::Free && !rules.reads_clock {
-            return self.inner.fingerprint(state);
-        }
-        let mut digest = Digest::new();
-        digest.mix(if rules.reads_clock { world.now().0 } else { 0 });
-        let remaining = |due: Time| due.0.saturating_sub(world.now().0);
-        if rules.pace == SchedulingMode::Free {
-            let timers = (0u16..).zip(world.hosts()).flat_map(|(process, host)| {
-                host.timers.iter().map(move |armed| digest_of(&(process, armed.timer, remaining(armed.due))))
-            });
-            let arrivals = messages(world).map(|message| {
-                digest_of(&(message.fingerprint(), remaining(message.sent_at.after(rules.shortest_delay))))
-            });
-            digest.mix(timers.chain(arrivals).fold(0, u64::wrapping_add));
-            digest.mix(self.inner.fingerprint(state));
-            return digest.value();
-        }
-        for pending in world.pending() {
-            digest.mix(remaining(pending.due));
-            digest.mix(match &pending.what {
-                PendingEvent::Timer { process, timer } => u64::from(process.0) << 32 | u64::from(*timer),
-                PendingEvent::Message(message) => {
-                    message.fingerprint() ^ u64::from(rules.allows_delivery(world, message))
-                }
-            });
-        }
-        state.process_digests.iter().for_each(|process| digest.mix(*process));
-        digest.mix(state.surroundings_digest);
-        digest.mix(digest_of(&state.budget));
-        digest.value()
+        self.hash_state(state)
     }
 
     fn choices(&mut self, state: &Rc<SearchState>, moves: &mut Vec<Move>) {
@@ -428,6 +406,9 @@ impl TransitionSystem for PlainSystem {
         }
         let mut choices = std::mem::take(&mut self.choice_buffer);
         self.inner.add_handler_choices(state, &mut choices);
+        if self.spec.rules.pace == SchedulingMode::Clock {
+            self.add_early_next_message(state, &mut choices);
+        }
         self.look_past_bounds(state, &mut choices);
         let has_requests = &self.spec.notes.has_requests;
         if !has_requests.get() && choices.iter().any(|it| matches!(it, SearchChoice::Run(HandlerTrigger::Request(_)))) {
@@ -439,6 +420,9 @@ impl TransitionSystem for PlainSystem {
         }
         self.inner.add_fault_choices(state, &mut choices);
         choices.retain(|choice| self.is_allowed_fault(state, *choice));
+        if state.budget.allows(BudgetItem::Crashes) && !self.spec.notes.remarks().caps.contains(&Cap::CrashInRecovery) {
+            self.note_crashes_in_recovery(state, &choices);
+        }
         self.add_moves(state, &mut choices, moves);
         self.choice_buffer = choices;
         let rules = &self.spec.rules;
@@ -504,7 +488,13 @@ impl TransitionSystem for PlainSystem {
         match self.goals[index] {
             goal if !goal.is_safety => self.judge_liveness(index, state),
             goal if state.world.has_violated(goal.property) => PropertyInState::Found,
-            _ => PropertyInState::Holds,
+            goal => {
+                if state.world.has_just_skipped() {
+                    let SearchSpec { rules, notes, .. } = &self.spec;
+                    notes.remarks().note_skips(&state.world, rules, std::iter::once(goal.property));
+                }
+                PropertyInState::Holds
+            }
         }
     }
 

@@ -12,7 +12,7 @@ use crate::model::id::with_process_names;
 use crate::model::{MessageId, ProcessId};
 use crate::sim::act::Act;
 use crate::sim::directive::Directive;
-use crate::sim::draw::{Draw, watch_draws};
+use crate::sim::draw::{Draw, watch_all_draws};
 use crate::sim::{Action, EventKind, InFlight, PendingEvent, Plan, PropertyStatus, ScriptEntry, Step, World, flags};
 
 /// The number of steps that may be replayed to shorten one run.
@@ -73,7 +73,7 @@ pub(super) fn with_picks(steps: &[ReplayStep], picks: &[Pick]) -> Vec<ReplayStep
 /// The draws that these steps make.
 pub(super) fn draws_of(world: &World, steps: &[ReplayStep]) -> Vec<(ProcessId, Draw)> {
     let (mut world, mut step) = (world.clone(), Step::default());
-    watch_draws(|| _ = steps.iter().all(|next| next.apply(&mut world, &mut step)))
+    watch_all_draws(|| _ = steps.iter().all(|next| next.apply(&mut world, &mut step)))
 }
 
 pub(super) fn messages(world: &World) -> impl Iterator<Item = &InFlight> {
@@ -156,8 +156,8 @@ impl Shortener<'_> {
             true if world.has_violated(self.goal.property) => Ending::Stops(0),
             true => Ending::Fine,
             false
-                if self.goal.awaits_requests
-                    && self.rules.missing_in(made.iter().flat_map(|made: &NamedMove| &made.steps)) != 0 =>
+                if self.goal.awaited & self.rules.missing_in(made.iter().flat_map(|made: &NamedMove| &made.steps))
+                    != 0 =>
             {
                 Ending::Fine
             }
@@ -302,21 +302,26 @@ impl Shortener<'_> {
 /// The schedule of these moves, followed by the steps that the clock takes until the run stops or has looped once.
 pub(super) fn with_ending(mut choices: Vec<Vec<ReplayStep>>, ending: Ending) -> Schedule {
     let (stem, period) = match ending {
-        Ending::Loops { stem, period } => (stem, period),
+        Ending::Loops { stem, period, .. } => (stem, period),
         Ending::Stops(steps) => (steps, 0),
         Ending::Unreached => (STEPS_OF_ENDLESS_RUN, 0),
         Ending::Fine => (0, 0),
     };
     let loop_start = (period > 0).then_some(choices.len() + stem as usize);
     choices.extend((0..stem + period).map(|_| vec![ReplayStep::Clock]));
-    with_loop(choices, loop_start)
+    let is_exact = !matches!(ending, Ending::Loops { is_exact: false, .. });
+    with_marks(choices, loop_start, if is_exact { Directive::LoopRepeats } else { Directive::LoopContinues })
 }
 
 /// The schedule of these moves, with the start and the end of its loop marked.
-pub(crate) fn with_loop(mut choices: Vec<Vec<ReplayStep>>, loop_start: Option<usize>) -> Schedule {
+pub(crate) fn with_loop(choices: Vec<Vec<ReplayStep>>, loop_start: Option<usize>) -> Schedule {
+    with_marks(choices, loop_start, Directive::LoopRepeats)
+}
+
+fn with_marks(mut choices: Vec<Vec<ReplayStep>>, loop_start: Option<usize>, end: Directive) -> Schedule {
     if let Some(index) = loop_start {
         choices[index].insert(0, ReplayStep::Act(Directive::LoopStarts.action()));
-        choices.last_mut().into_iter().for_each(|last| last.push(ReplayStep::Act(Directive::LoopRepeats.action())));
+        choices.last_mut().into_iter().for_each(|last| last.push(ReplayStep::Act(end.action())));
     }
     Schedule { choices, round: loop_start }
 }
@@ -365,7 +370,7 @@ impl Trace {
         let original = thorough.violating(unnamed.iter())?;
         thorough.accepts_unreached = !original.1.is_violation();
         let steps_to_end = match original.1 {
-            Ending::Loops { stem, period } => stem + period,
+            Ending::Loops { stem, period, .. } => stem + period,
             Ending::Stops(steps) => steps,
             Ending::Fine | Ending::Unreached => FEW_STEPS / 5,
         };

@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::notes::Notes;
 use super::rules::Rules;
+use super::shortcuts::Cap;
 use crate::model::ProcessId;
 use crate::model::argument::Argument;
 use crate::sim::World;
@@ -137,7 +138,23 @@ pub(super) fn outcomes(draw: Draw, width: Width, rules: &Rules) -> Vec<DrawOutco
     };
     let lowest = draw.lowest();
     let values = values(lowest, lowest.saturating_add_unsigned(last), width, rules);
-    values.into_iter().filter_map(|value| draw.outcome_for(value.abs_diff(lowest))).collect()
+    let mut outcomes: Vec<DrawOutcome> = Vec::with_capacity(values.len());
+    for outcome in values.into_iter().flat_map(|value| draw.outcomes_near(value.abs_diff(lowest))) {
+        // Large numbers that are close together can have the same neighbors.
+        if !outcomes.iter().rev().take(2).any(|earlier| *earlier == outcome) {
+            outcomes.push(outcome);
+        }
+    }
+    outcomes
+}
+
+/// The first draw of a step that is searched, and that these picks don't prescribe yet.
+pub(super) fn next_draw(probe: Probe<'_>, picks: &[Pick], rules: &Rules, notes: &Notes) -> Option<(ProcessId, Draw)> {
+    let draws = probe(picks);
+    if draws.iter().any(|(_, draw)| !draw.can_be_prescribed()) {
+        notes.remarks().caps.insert(Cap::LargeDraw);
+    }
+    draws.into_iter().filter(|(_, draw)| rules.searches(draw)).nth(picks.len())
 }
 
 /// The combinations of outcomes to try for the draws of one step. A step without draws has one empty combination. If
@@ -157,7 +174,7 @@ pub(super) fn combinations(
         while found.len() + open.len() <= limit
             && let Some(picks) = open.pop()
         {
-            let Some(&(process, draw)) = probe(&picks).get(picks.len()) else {
+            let Some((process, draw)) = next_draw(probe, &picks, rules, notes) else {
                 found.push(picks);
                 continue;
             };

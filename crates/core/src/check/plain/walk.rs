@@ -4,7 +4,10 @@
 //! of its messages and links are slow. Runs that are extreme in different ways find more bugs than average runs do.
 
 mod outage;
+mod scouts;
 mod turns;
+
+pub(super) use self::scouts::Scouts;
 
 use super::notes::Notes;
 use super::one_search::MAX_DEPTH;
@@ -20,7 +23,7 @@ use crate::faults::Fault;
 use crate::model::{Map, ProcessId, digest_of, splitmix64};
 use crate::sim::arguments::arguments_of;
 use crate::sim::directive::Directive;
-use crate::sim::draw::{DrawKind, watch_draws};
+use crate::sim::draw::{DrawKind, watch_all_draws};
 use crate::sim::{Action, LivenessProgress, PendingEvent, Plan, Refusal, Step, World};
 
 /// Only this many of the earliest pending events are candidates for the next step.
@@ -88,6 +91,8 @@ struct Walk<'a> {
     /// Whether the run goes in turns (`turns.rs`), as three in four runs of an assignment do.
     takes_turns: bool,
     has_outage: bool,
+    /// Whether a process's messages to itself arrive before anything else happens.
+    hurries_own_messages: bool,
     /// Whether an assignment has allowed no request since the last step, so that trying again would waste a step.
     is_saturated: bool,
     /// The arguments to choose from for each kind of request, once they have been needed.
@@ -125,11 +130,13 @@ fn long_run_size(number: u64, rules: &Rules) -> Option<u32> {
 fn random_picks(probe: Probe<'_>, width: Width, dice: &mut Dice, rules: &Rules) -> Vec<Pick> {
     let mut picks = Vec::new();
     while picks.len() < MAX_PICKS
-        && let Some(&(process, draw)) = probe(&picks).get(picks.len())
+        && let Some((process, draw)) =
+            probe(&picks).into_iter().filter(|(_, draw)| rules.searches(draw)).nth(picks.len())
     {
         let outcomes = values::outcomes(draw, width, rules);
         let any = draw
-            .outcome_for(dice.below(draw.count))
+            .outcomes_near(dice.below(draw.count))
+            .next()
             .filter(|_| width == Width::All && !matches!(draw.kind, DrawKind::Exponential { .. }));
         let Some(outcome) = any.or_else(|| dice.one_of(&outcomes)) else { break };
         picks.push((process, outcome));
@@ -157,8 +164,8 @@ pub(super) fn walk(number: u64, starts: &[World; 2], rules: &Rules, notes: &Note
     if follows_clock && dice.below(2) == 0 {
         start = start_world(start.algorithm().clone(), Plan::clone(start.plan()).seed(1 + dice.below(1_000)));
     }
-    if start.algorithm().random_reaches_state() {
-        let mut probe = |picks: &[Pick]| watch_draws(|| drop(with_initial_draws(&start, picks)));
+    if rules.searches_draws {
+        let mut probe = |picks: &[Pick]| watch_all_draws(|| drop(with_initial_draws(&start, picks)));
         let picks = random_picks(&mut probe, bounds.width, &mut dice, rules);
         notes.add_steps((picks.len() as u32 + 2) * u32::from(start.plan().processes));
         start = with_initial_draws(&start, &picks);
@@ -166,11 +173,7 @@ pub(super) fn walk(number: u64, starts: &[World; 2], rules: &Rules, notes: &Note
     let long_size = long_run_size(number, rules);
     let guessing = start.with_guessing_monitor();
     let mut walk = Walk {
-        rules,
         exact_start: guessing.is_some().then_some(&start),
-        world: guessing.unwrap_or_else(|| start.clone()),
-        moves: Vec::new(),
-        left: bounds,
         requests_left: long_size.unwrap_or(bounds.requests.into()),
         timers_left: long_size.unwrap_or(bounds.timers.into()),
         follows_clock,
@@ -179,13 +182,9 @@ pub(super) fn walk(number: u64, starts: &[World; 2], rules: &Rules, notes: &Note
         fault_weight: if takes_turns { 0 } else { dice.among([2, 8, 32]) },
         slow_messages: dice.among([2, 3, 6, u64::MAX]),
         slow_links: dice.among([2, 4, u64::MAX, u64::MAX]),
-        salt: number,
         takes_turns,
         has_outage,
-        is_saturated: false,
-        arguments: Map::new(),
-        refused: Vec::new(),
-        dice,
+        ..Walk::new(rules, guessing.unwrap_or_else(|| start.clone()), bounds, number, dice)
     };
     let goals = rules.goals_within(&bounds);
     notes.remarks().note_requests(walk.requests_left);
@@ -196,7 +195,50 @@ pub(super) fn walk(number: u64, starts: &[World; 2], rules: &Rules, notes: &Note
     Some(Trace { moves: walk.moves, start, goal: goal?, loop_start: None, budget: (bounds.budget(rules), false) })
 }
 
-impl Walk<'_> {
+impl<'a> Walk<'a> {
+    /// A run in any order, in which no kind of event is more eager than another.
+    fn new(rules: &'a Rules, world: World, bounds: Bounds, salt: u64, dice: Dice) -> Walk<'a> {
+        Walk {
+            rules,
+            dice,
+            world,
+            exact_start: None,
+            moves: Vec::new(),
+            left: bounds,
+            requests_left: bounds.requests.into(),
+            timers_left: bounds.timers.into(),
+            follows_clock: false,
+            timer_weight: MESSAGE_WEIGHT,
+            request_weight: MESSAGE_WEIGHT,
+            fault_weight: MESSAGE_WEIGHT,
+            slow_messages: u64::MAX,
+            slow_links: u64::MAX,
+            salt,
+            takes_turns: false,
+            has_outage: false,
+            hurries_own_messages: false,
+            is_saturated: false,
+            arguments: Map::new(),
+            refused: Vec::new(),
+        }
+    }
+
+    /// Draws one of the candidates, and makes its move if that is possible. Returns false if the run can't go on.
+    fn step(&mut self, candidates: &mut Vec<(Candidate, u64)>, notes: &Notes, step: &mut Step) -> bool {
+        self.list_candidates(candidates);
+        if candidates.is_empty() || self.world.is_exhausted() {
+            return false;
+        }
+        notes.add_step_in(&self.world);
+        let mut point = self.dice.below(candidates.iter().map(|(_, weight)| weight).sum());
+        let chosen =
+            candidates.iter().find(|(_, weight)| point.checked_sub(*weight).map(|rest| point = rest).is_none());
+        if let Some(steps) = chosen.and_then(|(candidate, _)| self.steps_of(*candidate)) {
+            self.make(steps, step);
+        }
+        true
+    }
+
     /// Plays the run to its end, and returns the property that it violates.
     fn play(&mut self, goals: &[Goal], notes: &Notes) -> Option<Goal> {
         let mut length = (self.dice.among([15, 40, 100, 300]) + 10 * self.requests_left).min(MAX_DEPTH);
@@ -210,26 +252,18 @@ impl Walk<'_> {
             length = 0;
         }
         for _ in 0..length {
-            self.list_candidates(&mut candidates);
-            if candidates.is_empty() || violated(&self.world).is_some() || self.world.is_exhausted() {
+            if violated(&self.world).is_some() || !self.step(&mut candidates, notes, &mut step) {
                 break;
-            }
-            notes.add_step_in(&self.world);
-            let mut point = self.dice.below(candidates.iter().map(|(_, weight)| weight).sum());
-            let chosen =
-                candidates.iter().find(|(_, weight)| point.checked_sub(*weight).map(|rest| point = rest).is_none());
-            if let Some(steps) = chosen.and_then(|(candidate, _)| self.steps_of(*candidate)) {
-                self.make(steps, &mut step);
             }
         }
         notes.remarks().note_limits(&self.world, goals.iter().map(|goal| goal.property));
         if self.world.hosts().iter().any(|host| host.state.is_none()) {
-            notes.remarks().note_skips(&self.world, goals.iter().map(|goal| goal.property));
+            notes.remarks().note_skips(&self.world, self.rules, goals.iter().map(|goal| goal.property));
         }
         for goal in goals.iter().filter(|goal| goal.is_safety) {
             if let Some(LivenessProgress::Blocked(_)) = self.world.progress(goal.property) {
                 notes.remarks().excused.insert(goal.property);
-                notes.remarks().note_skips(&self.world, std::iter::once(goal.property));
+                notes.remarks().note_skips(&self.world, self.rules, std::iter::once(goal.property));
             }
         }
         while violated(&self.world).is_none()
@@ -237,20 +271,20 @@ impl Walk<'_> {
         {
             self.make(steps, &mut step);
         }
-        let has_awaited_requests = self.rules.missing_in(self.moves.iter().flatten()) == 0;
+        let missing = self.rules.missing_in(self.moves.iter().flatten());
         let calm = if self.salt.is_multiple_of(PATIENT_RUNS) { FEW_STEPS } else { Patience::SHORT_CALM };
         let is_stuck = |goal: &Goal| {
             !goal.is_safety
-                && (has_awaited_requests || !goal.awaits_requests)
+                && goal.awaited & missing == 0
                 && looks_stuck(&self.world, goal.property, calm, self.rules, notes)
         };
         violated(&self.world).or_else(|| goals.iter().copied().find(is_stuck))
     }
 
     fn make(&mut self, mut steps: Vec<ReplayStep>, step: &mut Step) {
-        let wait = steps.last().and_then(|event| self.rules.wait_before(&self.world, event));
-        steps.splice(..0, wait);
-        if self.world.algorithm().random_reaches_state() {
+        let wait = steps.last().map(|event| self.rules.wait_before(&self.world, event));
+        steps.splice(..0, wait.into_iter().flatten());
+        if self.rules.searches_draws {
             let mut probe = |picks: &[Pick]| draws_of(&self.world, &with_picks(&steps, picks));
             let picks = random_picks(&mut probe, self.left.width, &mut self.dice, self.rules);
             steps = with_picks(&steps, &picks);
@@ -293,6 +327,9 @@ impl Walk<'_> {
                             self.timer_weight / 8
                         }
                         true => 0,
+                        false if self.hurries_own_messages && message.id.from == message.id.to => {
+                            MESSAGE_WEIGHT * MESSAGE_WEIGHT
+                        }
                         false
                             if is_slow(u64::from(message.serial), self.slow_messages)
                                 || is_slow(link, self.slow_links) =>

@@ -4,12 +4,12 @@
 use std::rc::Rc;
 
 use orrery_core::internal::{
-    Act, Directive, RETRY, WayOut, is_graded_run, last_way_out, property_subject, with_process_names,
+    Act, Directive, RETRY, WayOut, is_graded_run, last_way_out, property_subject, wait_text, with_process_names,
 };
 
 use super::crash_writes::CrashWrites;
 use super::scene_input::SceneInput;
-use crate::model::{ProcessId, Time};
+use crate::model::ProcessId;
 use crate::sim::{
     Action, ClientResponse, Effect, EventKind, EventRow, LivenessProgress, PendingEvent, PropertyKind, PropertyStatus,
     World, flags,
@@ -129,9 +129,10 @@ impl Incident {
                 self.loop_start = Some(event);
             }
             self.directives.extend(directive.and_then(|directive| match directive {
-                Directive::Wait { micros } => Some((event, format!("{} later", Time(micros.into())))),
+                Directive::Wait { micros } => Some((event, format!("{} later", wait_text(micros)))),
                 Directive::LoopStarts
                 | Directive::LoopRepeats
+                | Directive::LoopContinues
                 | Directive::Link { .. }
                 | Directive::AutomaticRequests { .. } => Some((event, directive.caption().to_owned())),
                 Directive::Draw(..) | Directive::InitialDraw(..) => None,

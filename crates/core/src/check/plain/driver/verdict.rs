@@ -1,0 +1,80 @@
+//! What a plain check can say about each property, apart from a counterexample.
+
+use super::{Activity, PlainCheck};
+use crate::check::plain::coverage::{Coverage, Explored, Extent, with_commas};
+use crate::check::plain::notes::Remarks;
+use crate::check::plain::shortcuts::shortcuts;
+use crate::check::plain::stages::Stage;
+use crate::check::plain::system::MAX_MESSAGES;
+
+const MAX_NAMED_VARIABLES: usize = 3;
+
+impl PlainCheck {
+    /// What was and wasn't explored.
+    pub fn coverage(&self) -> Coverage {
+        let remarks: Remarks = self.notes.remarks().clone();
+        let random_runs = self.random_runs + self.scouts.run_count();
+        Coverage::new(&self.starts[0], &self.rules, &self.explored, &remarks, random_runs)
+    }
+
+    /// How far the searches for this property got.
+    pub fn extent(&self, property: u8) -> Extent {
+        let remarks = self.notes.remarks();
+        let mut extent = Extent::default();
+        for rules in &self.rules {
+            let Some(&goal) = rules.goals.iter().find(|goal| goal.property == property) else { continue };
+            let shortcuts = shortcuts(&self.starts[0], rules, &self.explored, &remarks);
+            extent = Extent::new(rules, goal, &self.explored);
+            extent.holds &= !shortcuts.iter().any(|shortcut| shortcut.concerns(property, goal.is_safety));
+        }
+        extent.unreached = remarks.unreached.get(&property).copied();
+        extent.waits = remarks.waits.get(&property).cloned();
+
+        // On a busy machine, a check may be stopped before it has had the chance to notice anything.
+        let stuck = extent.unreached.map(|steps| self.describe_stuck_run(property, steps));
+        let starved = self.is_starved.then(|| "the check was stopped before its first pass was over".to_owned());
+        let undecided = stuck.or_else(|| remarks.undecided.get(&property).cloned()).or(starved);
+        extent.undecided = undecided.filter(|_| self.finding.is_none());
+        extent.holds &= extent.undecided.is_none() && self.finding.is_none();
+        extent
+    }
+
+    fn describe_stuck_run(&self, property: u8, steps: u32) -> String {
+        let steps = with_commas(steps.into());
+        let clause =
+            format!("the property never became permanently true in a {steps}-step run, which may indicate a livelock");
+        if self.growing.is_empty() || self.endless_run.as_ref().is_none_or(|run| run.property != property) {
+            return clause;
+        }
+        let names: Vec<String> =
+            self.growing.iter().take(MAX_NAMED_VARIABLES).map(|name| format!("“{name}”")).collect();
+        format!("{clause}; no state repeats because of values that keep growing ({})", names.join(", "))
+    }
+
+    /// Why the check can no longer say that every property holds, although it may not find a violation.
+    pub(crate) fn first_undecided(&self) -> Option<String> {
+        let is_crowded =
+            self.tracks.is_empty() && !matches!(self.activity, Activity::Ordinary(_) | Activity::Shortening(_));
+        let crowded = is_crowded.then(|| format!("more than {MAX_MESSAGES} messages are sent at the start"));
+        self.notes.remarks().undecided.values().next().cloned().or(crowded)
+    }
+
+    /// Whether a finished search or a random run has made a request.
+    pub(crate) fn has_made_requests(&self) -> bool {
+        self.notes.has_requests.get()
+    }
+
+    /// The freedoms for which not even the smallest search, with one request and no timeout, could be completed.
+    pub(crate) fn untried_freedoms(&self) -> Vec<&'static str> {
+        let mut untried = Vec::new();
+        for rules in &self.rules {
+            for stage in [Stage::AnyOrder, Stage::Loss, Stage::Duplication, Stage::Crash] {
+                let Some(bounds) = stage.bounds(0, rules) else { continue };
+                if !self.explored.iter().any(|search: &Explored| search.settles(rules, &bounds)) {
+                    untried.extend(stage.freedom());
+                }
+            }
+        }
+        untried
+    }
+}

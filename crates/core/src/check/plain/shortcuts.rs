@@ -1,0 +1,171 @@
+//! The places where a plain check drops, samples, or caps something that the assumptions allow.
+//!
+//! Each one that applies is listed under "NOT explored" and prevents the verdict `holds`. A shortcut that isn't here has
+//! to be sound, and `docs/checking.md` names the test that compares it with the plain way.
+
+use serde::{Deserialize, Serialize};
+
+use super::coverage::{Explored, quoted_name};
+use super::notes::Remarks;
+use super::rules::Rules;
+use super::settle::FEW_STEPS;
+use super::stages::Stage;
+use super::subject::with_initial_draws;
+use super::system::{MAX_CRASH_POINTS, MAX_MESSAGES};
+use super::trace::messages;
+use super::values::{MAX_LARGE_RANGE, Width};
+use crate::check::SchedulingMode;
+use crate::check::cycles::MAX_PROPERTIES_IN_LOOPS;
+use crate::model::ProcessId;
+use crate::sim::World;
+use crate::sim::directive::wait_text;
+use crate::sim::draw::watch_all_draws;
+
+/// A cap that a search has run into.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(super) enum Cap {
+    CrowdedState,
+    LateCrash,
+    CrashInRecovery,
+    /// An algorithm in Rust has drawn from a large range, which keeps the outcome that the seed gives.
+    LargeDraw,
+}
+
+/// Something that was left out.
+pub(super) struct Shortcut {
+    pub scope: Scope,
+    /// What wasn't explored.
+    pub phrase: String,
+}
+
+/// The properties that a shortcut concerns.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Scope {
+    All,
+    Liveness,
+    One(u8),
+}
+
+impl Shortcut {
+    pub fn concerns(&self, property: u8, is_safety: bool) -> bool {
+        self.scope == Scope::All || self.scope == Scope::One(property) || (self.scope == Scope::Liveness && !is_safety)
+    }
+}
+
+/// The shortcuts that the searches under these rules have taken, given the first world.
+pub(super) fn shortcuts(world: &World, rules: &Rules, explored: &[Explored], remarks: &Remarks) -> Vec<Shortcut> {
+    let searches: Vec<&Explored> = explored.iter().filter(|search| search.pace == rules.pace).collect();
+    let general = [in_values(&searches, remarks), in_time(rules), in_crashes(world, rules), in_caps(remarks)];
+    let general = general.into_iter().flatten().map(|phrase| Shortcut { scope: Scope::All, phrase });
+    let in_loops =
+        in_loops(rules, &searches, remarks).into_iter().map(|phrase| Shortcut { scope: Scope::Liveness, phrase });
+    general.chain(in_loops).chain(in_judging(world, remarks)).collect()
+}
+
+fn in_values(searches: &[&Explored], remarks: &Remarks) -> Vec<String> {
+    let mut phrases = Vec::new();
+    if searches.iter().any(|search| search.asked.width == Width::Every && search.wants_values) {
+        let most = super::coverage::with_commas(MAX_LARGE_RANGE);
+        phrases.push(format!("most request values and random draws where there are more than {most} combinations"));
+    } else if remarks.draws.iter().any(|(_, (tried, count))| tried < count) {
+        phrases.push("the other outcomes of the random draws that were partly explored".to_owned());
+    }
+    if remarks.caps.contains(&Cap::LargeDraw) {
+        phrases.push("other outcomes of random draws from large ranges than the seed's".to_owned());
+    }
+    phrases
+}
+
+fn in_time(rules: &Rules) -> Vec<String> {
+    if rules.pace == SchedulingMode::Clock {
+        let phrase = "most moments at which a request or an early message could arrive, and other orders of timers that \
+                      expire together";
+        return vec![phrase.to_owned()];
+    }
+    let Some(longest) = rules.jumps.last() else { return Vec::new() };
+    let count = rules.jumps.len();
+    vec![format!("extra delays of other lengths than the {count} that were tried (up to {})", wait_text(*longest))]
+}
+
+fn in_crashes(world: &World, rules: &Rules) -> Vec<String> {
+    let mut phrases = Vec::new();
+    if rules.actors.len() < world.hosts().len() {
+        let count = rules.actors.len();
+        phrases.push(format!("requests and crashes at more than {count} of the processes, except in random runs"));
+    }
+    if rules.max_crashes == 0 {
+        return phrases;
+    }
+
+    // Every process has started before the first choice of a search. Another draw might have made it act.
+    let draws = watch_all_draws(|| drop(with_initial_draws(world, &[])));
+    let has_acted = |process: ProcessId| {
+        messages(world).any(|message| message.id.from == process)
+            || draws.iter().any(|(drawer, draw)| *drawer == process && !draw.is_only_a_delay)
+            || world.host(process).is_some_and(|host| host.stable.is_some())
+    };
+    if ProcessId::all(world.plan().processes).any(|process| rules.can_crash(process) && has_acted(process)) {
+        phrases.push("a crash before a process has finished starting".to_owned());
+    }
+
+    if rules.hints.observer_reads_states {
+        phrases.push("a crash at the very end of a handler, before the observer has seen its changes".to_owned());
+    }
+    if let Some([first, second]) = rules.hints.joint_writes {
+        let lines = if first == second { format!("line {first}") } else { format!("lines {first} and {second}") };
+        phrases.push(format!(
+            "a crash between durable writes that were treated as one, as may happen on {lines} (put “fsync” between \
+             them to try it)"
+        ));
+    }
+    phrases
+}
+
+fn in_caps(remarks: &Remarks) -> Vec<String> {
+    let phrase = |cap: &Cap| match cap {
+        Cap::CrowdedState => Some(format!("states with more than {MAX_MESSAGES} messages in flight")),
+        Cap::LateCrash => Some(format!("a crash after the first {MAX_CRASH_POINTS} effects of a handler")),
+        Cap::CrashInRecovery => Some("a crash in the middle of a recovery handler".to_owned()),
+        Cap::LargeDraw => None,
+    };
+    remarks.caps.iter().filter_map(phrase).collect()
+}
+
+fn in_loops(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<String> {
+    let liveness_count = rules.goals.iter().filter(|goal| !goal.is_safety).count();
+    if liveness_count == 0 || rules.hints.always_ends || rules.pace == SchedulingMode::Clock {
+        return Vec::new();
+    }
+    if rules.reads_clock {
+        return vec![
+            "endless loops in which events don't happen on schedule (the algorithm reads the clock)".to_owned(),
+        ];
+    }
+
+    // The search for loops makes every request with its usual values, and leaves the draws to the seed.
+    let mut phrases = Vec::new();
+    let has_other_values = searches.iter().any(|search| search.stage == Stage::Loops && search.wants_values);
+    if has_other_values || !remarks.draws.is_empty() {
+        phrases.push(
+            "endless loops that need other request values or random draws, unless they are on schedule".to_owned(),
+        );
+    }
+    if searches.iter().any(|search| search.wants_timers) {
+        phrases.push("some endless loops in which a timer is always set, unless they are on schedule".to_owned());
+    }
+    if rules.goals.len() + liveness_count > MAX_PROPERTIES_IN_LOOPS {
+        phrases.push("endless loops for the last of this many properties (check them one at a time)".to_owned());
+    }
+    phrases
+}
+
+/// The states in which a property wasn't judged, or not for long enough.
+fn in_judging(world: &World, remarks: &Remarks) -> Vec<Shortcut> {
+    let about = |property: u8, clause: &str| Shortcut {
+        scope: Scope::One(property),
+        phrase: format!("{} {clause}", quoted_name(world, property)),
+    };
+    let slow = format!("in runs that need more than {FEW_STEPS} steps after the last fault or request");
+    let skipped = remarks.skipped.iter().map(|(property, when)| about(*property, when));
+    skipped.chain(remarks.slow.iter().map(|property| about(*property, &slow))).collect()
+}

@@ -1,0 +1,164 @@
+//! What the model checker needs to know about a program's times: which random delays it can leave to the seed, and
+//! which durations the program computes from constants.
+
+use super::datum::Datum;
+use super::definition::Definition;
+use super::keywords::{DrawFunction, Operator};
+use super::syntax::{Expr, ExprKind, StatementKind};
+use super::walk::{Node, walk_expr};
+
+/// The random draws that stand in the delay of a timer or in a processing time.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum DelayDraws {
+    #[default]
+    None,
+    /// Each one only decides how long a delay is.
+    Harmless,
+    /// One of them might also reach a variable, or make its line fail.
+    Influential,
+}
+
+impl DelayDraws {
+    pub fn of(program: &Definition) -> DelayDraws {
+        let mut worst = DelayDraws::None;
+        program.walk(&mut |node| {
+            if let Node::Statement(StatementKind::SetTimer { delay, .. } | StatementKind::Busy(delay)) = node
+                && has_draw(delay)
+            {
+                let is_harmless = is_safe_delay(program, delay);
+                worst = worst.max(if is_harmless { DelayDraws::Harmless } else { DelayDraws::Influential });
+            }
+        });
+        worst
+    }
+}
+
+fn has_draw(expr: &Expr) -> bool {
+    let mut has_draw = false;
+    walk_expr(expr, &mut |node| has_draw |= matches!(node, Node::Expr(Expr { kind: ExprKind::Draw(_), .. })));
+    has_draw
+}
+
+/// Whether this is a number of 0 or more for every outcome of its draws, and nothing else depends on those outcomes.
+fn is_safe_delay(program: &Definition, expr: &Expr) -> bool {
+    let is_safe = |expr: &Expr| is_safe_delay(program, expr);
+    match &expr.kind {
+        ExprKind::Constant(Datum::Number(number)) => *number >= 0,
+        ExprKind::Parameter(index) => program.parameters.get(usize::from(*index)).is_some_and(|it| it.min >= 0),
+        // A constant that names another one isn't followed, so that the work stays in proportion to the text.
+        ExprKind::NamedConstant(index) => program
+            .constants
+            .get(usize::from(*index))
+            .is_some_and(|constant| matches!(constant.value.kind, ExprKind::Constant(Datum::Number(0..)))),
+        ExprKind::Binary(first, rest) => {
+            let grows = |(operator, operand): &(Operator, Expr)| match operator {
+                Operator::Plus | Operator::Times => is_safe(operand),
+                Operator::Quotient => matches!(operand.kind, ExprKind::Constant(Datum::Number(1..))),
+                _ => false,
+            };
+            is_safe(first) && rest.iter().all(grows)
+        }
+        ExprKind::Draw(draw) if !draw.arguments.iter().any(has_draw) => match draw.function {
+            DrawFunction::Random => draw.arguments.first().is_some_and(is_safe),
+            DrawFunction::Exponential => true,
+            DrawFunction::Choose => false,
+        },
+        _ => false,
+    }
+}
+
+/// A number that is known before the run, with whether it is a duration.
+type Known = (i64, bool);
+
+/// The durations that a program computes from constants and parameters, such as `3 * LEASE` or `24 * 60 min`.
+pub fn computed_durations(program: &Definition, parameters: &[i64]) -> Vec<i64> {
+    let mut folder = Folder { program, parameters, constants: Vec::new() };
+    for constant in &program.constants {
+        let value = folder.fold(&constant.value);
+        folder.constants.push(value);
+    }
+
+    let mut durations = Vec::new();
+    program.walk(&mut |node| {
+        if let Node::Expr(expr @ Expr { kind: ExprKind::Binary(..), .. }) = node
+            && let Some((micros, true)) = folder.fold(expr)
+        {
+            durations.push(micros);
+        }
+    });
+    durations
+}
+
+struct Folder<'p> {
+    program: &'p Definition,
+    parameters: &'p [i64],
+    /// The values of the constants so far.
+    constants: Vec<Option<Known>>,
+}
+
+impl Folder<'_> {
+    fn fold(&self, expr: &Expr) -> Option<Known> {
+        match &expr.kind {
+            ExprKind::Constant(Datum::Number(number)) => {
+                Some((*number, self.program.numbers.contains(&(*number, true))))
+            }
+            ExprKind::Parameter(index) => {
+                let index = usize::from(*index);
+                Some((*self.parameters.get(index)?, self.program.parameters.get(index)?.has_unit))
+            }
+            ExprKind::NamedConstant(index) => *self.constants.get(usize::from(*index))?,
+            ExprKind::Binary(first, rest) => {
+                let (mut value, mut is_duration) = self.fold(first)?;
+                for (operator, operand) in rest {
+                    let (other, has_unit) = self.fold(operand)?;
+                    is_duration |= has_unit;
+                    value = match operator {
+                        Operator::Plus => value.checked_add(other),
+                        Operator::Minus => value.checked_sub(other),
+                        Operator::Times => value.checked_mul(other),
+                        Operator::Quotient => value.checked_div(other),
+                        Operator::Power => value.checked_pow(u32::try_from(other).ok()?),
+                        Operator::Remainder | Operator::Union | Operator::Intersection => None,
+                    }?;
+                }
+                Some((value, is_duration))
+            }
+            _ => None,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::program::resolve::parse_definition;
+
+    fn with_delay(delay: &str) -> Definition {
+        let declarations =
+            "language 2\nconst BASE = 50 ms\nstate: wait = 1 s, log = []\ndef keep(n):\n    wait = n\n    return n";
+        parse_definition(&format!("{declarations}\non start: timer t in {delay}\non timer t: pass\n")).unwrap()
+    }
+
+    #[test]
+    fn a_draw_is_only_harmless_if_it_cant_do_more_than_set_a_delay() {
+        assert_eq!(with_delay("wait").delay_draws, DelayDraws::None);
+        for delay in ["random(1 ms, wait)", "BASE + random(0, 3) * 10 ms", "exponential(wait) // 2"] {
+            assert_eq!(with_delay(delay).delay_draws, DelayDraws::Harmless, "{delay}");
+        }
+        for delay in [
+            "keep(random(1 ms, 2 ms))",
+            "BASE - random(0, 51 ms)",
+            "wait + random(0, 1 s)",
+            "random(random(0, 9), 5)",
+            "log.pop(random(0, 1))",
+            "BASE // random(0, 9)",
+        ] {
+            assert_eq!(with_delay(delay).delay_draws, DelayDraws::Influential, "{delay}");
+        }
+    }
+
+    #[test]
+    fn durations_are_computed_from_constants() {
+        assert_eq!(computed_durations(&with_delay("wait + 24 * 60 * BASE + 2 * 3"), &[]), [72_000_000]);
+    }
+}

@@ -1,0 +1,139 @@
+//! Finds out what can still happen in a run that gets no more requests or faults.
+//!
+//! A stuck system is often still busy, for example with heartbeats. If none of the handlers that those can lead to
+//! changes a variable that a property reads, the property keeps its value, whatever they count or draw.
+
+use super::definition::{Definition, Event};
+use super::keywords::BuiltinName;
+use super::syntax::{Expr, ExprKind, PropertyDeclaration, StatementKind, Storage};
+use super::walk::{Node, walk_code, walk_expr};
+use crate::model::Set;
+
+/// What some code may do, including the functions that it calls.
+#[derive(Default)]
+struct Footprint {
+    /// The variables of processes, by their slots.
+    reads: Set<u16>,
+    writes: Set<u16>,
+    /// Whether it reads the clock, the observer, a timer, or the inbox.
+    reads_more: bool,
+    reports: bool,
+    /// The messages that it sends and the timers that it sets.
+    causes: Vec<Event>,
+    calls: Vec<u16>,
+    followed_calls: usize,
+}
+
+impl Footprint {
+    fn add(&mut self, node: Node<'_>) {
+        match node {
+            Node::Statement(StatementKind::Assign(targets, _)) => targets.iter().for_each(|it| self.write(it.storage)),
+            Node::Statement(StatementKind::CompoundAssign(target, ..)) => self.write(target.storage),
+            Node::Statement(StatementKind::Send { kind, .. }) => self.cause(Event::Message(*kind)),
+            Node::Statement(StatementKind::SetTimer { timer, .. }) => self.cause(Event::Timer(timer.index)),
+            Node::Statement(StatementKind::Indicate { .. } | StatementKind::Answer(_)) => self.reports = true,
+            Node::Statement(_) => {}
+            Node::Expr(Expr { kind, .. }) => match kind {
+                ExprKind::MutatingMethod(target, ..) => {
+                    self.write(target.storage);
+                    self.reads_more = true;
+                }
+                ExprKind::Variable(Storage::Process(slot)) | ExprKind::Field { slot: Some(slot), .. } => {
+                    self.reads.insert(*slot);
+                }
+                ExprKind::Variable(Storage::Observer(_))
+                | ExprKind::BuiltinName(BuiltinName::Now)
+                | ExprKind::Draw(_)
+                | ExprKind::Timers(_)
+                | ExprKind::Inbox => self.reads_more = true,
+                ExprKind::Call(_, function, _) if !self.calls.contains(function) => self.calls.push(*function),
+                _ => {}
+            },
+        }
+    }
+
+    fn write(&mut self, storage: Storage) {
+        if let Storage::Process(slot) = storage {
+            self.writes.insert(slot);
+        }
+    }
+
+    fn cause(&mut self, event: Event) {
+        if !self.causes.contains(&event) {
+            self.causes.push(event);
+        }
+    }
+
+    fn follow_calls(&mut self, program: &Definition) {
+        while let Some(&function) = self.calls.get(self.followed_calls) {
+            self.followed_calls += 1;
+            if let Some(function) = program.functions.get(usize::from(function)) {
+                walk_code(&function.code, &mut |node| self.add(node));
+            }
+        }
+    }
+
+    fn of_condition(program: &Definition, condition: &Expr) -> Footprint {
+        let mut footprint = Footprint::default();
+        walk_expr(condition, &mut |node| footprint.add(node));
+        footprint.follow_calls(program);
+        footprint
+    }
+
+    /// Whether the value of this condition may change if the other code runs.
+    fn depends_on(&self, code: &Footprint) -> bool {
+        self.reads_more || self.reads.iter().any(|slot| code.writes.contains(slot))
+    }
+}
+
+/// Whether a property keeps its value while these pending events, and all that they cause, take their course.
+pub fn is_frozen(program: &Definition, property: &PropertyDeclaration, pending: impl Iterator<Item = Event>) -> bool {
+    // A busy process has events of its own waiting.
+    if program.takes_time {
+        return false;
+    }
+    let mut future = Footprint::default();
+    pending.for_each(|event| future.cause(event));
+    future.writes.extend(program.gauges.iter().map(|gauge| gauge.slot));
+
+    // Add handlers until no more can run. Every `when` condition is false now, so it needs a change to become true.
+    let mut waiting: Vec<_> = program.handlers.iter().collect();
+    loop {
+        let can_run = waiting.iter().position(|handler| match (handler.event, &handler.code.condition) {
+            (Event::Condition, Some(condition)) => Footprint::of_condition(program, condition).depends_on(&future),
+            (event, _) => future.causes.contains(&event),
+        });
+        let Some(index) = can_run else { break };
+        walk_code(&waiting.swap_remove(index).code, &mut |node| future.add(node));
+        future.follow_calls(program);
+    }
+
+    // The properties of an assignment only see what a submission reports.
+    if program.specification.is_some() {
+        return !future.reports;
+    }
+    !Footprint::of_condition(program, &property.condition).depends_on(&future)
+}
+
+/// Whether every run ends once it gets no more requests, because no message or timer can lead back to itself.
+pub fn always_ends(program: &Definition) -> bool {
+    // What each message and timer may cause. The `when` blocks can run after any of them.
+    let messages = (0..).zip(&program.messages).map(|(kind, _)| Event::Message(kind));
+    let timers = (0..).zip(&program.timers).map(|(index, _)| Event::Timer(index));
+    let causes_of = |event: Event| {
+        let mut footprint = Footprint::default();
+        for handler in program.handlers.iter().filter(|it| it.event == event || it.event == Event::Condition) {
+            walk_code(&handler.code, &mut |node| footprint.add(node));
+        }
+        footprint.follow_calls(program);
+        (event, footprint.causes)
+    };
+    let mut open: Vec<(Event, Vec<Event>)> = messages.chain(timers).map(causes_of).collect();
+
+    // An event comes to an end if all that it causes does.
+    let is_open = |open: &[(Event, Vec<Event>)], event: &Event| open.iter().any(|(other, _)| other == event);
+    while let Some(index) = open.iter().position(|(_, causes)| !causes.iter().any(|cause| is_open(&open, cause))) {
+        open.swap_remove(index);
+    }
+    open.is_empty()
+}
