@@ -87,7 +87,7 @@ fn a_system_that_never_settles_violates_its_property() {
 fn a_property_that_turns_false_late_doesnt_pass() {
     let text = "language 2\nrun 2 processes\nstate: n = 0\non start when me == A: timer t in 1 ms\non timer t:\n    n += 1\n    \
                 timer t in 1 ms\neventually \"small\": A.n < 4000\n";
-    undecided(&file("turns-false-late.orr", text));
+    assert_eq!(fails(&file("turns-false-late.orr", text), &[])["property"], "small");
 }
 
 #[test]

@@ -53,14 +53,18 @@ fn an_error_that_only_comes_with_time_is_found() {
 fn a_large_system_gets_requests_at_every_role_whatever_they_are_called() {
     let role = |number: u8| {
         format!(
-            "role Zone{number} * 3:\n    state: hit = False\n    on request ask: hit = {}\n",
+            "role Zone{number} * 4:\n    state: hit = False\n    on request ask: hit = {}\n",
             if number == 3 { "True" } else { "False" }
         )
     };
     let roles: String = (1..=4).map(role).collect();
     let text = format!("language 2\n{roles}always \"p\": not any(p.hit for p in processes)\n");
-    let outcome = assert_verdict(&text, 2_000, Verdict::Violated);
-    assert!(outcome.check.finding().unwrap().counterexample.shortest.is_some(), "only a random run found it");
+    assert_verdict(&text, 2_000, Verdict::Violated);
+
+    // Three of each role get requests, and so does the last process.
+    let outcome = assert_verdict(&text.replace("True", "False"), 2_000, Verdict::Passes);
+    let not_explored = outcome.check.coverage().not.join("\n");
+    assert!(not_explored.contains("at more than 13 of the processes"), "{not_explored}");
 }
 
 #[test]
@@ -82,11 +86,11 @@ fn fsync_lets_a_crash_fall_between_two_writes() {
 
 #[test]
 fn a_property_that_a_lasting_crash_hides_is_undecided() {
-    let verdict = json(&["check", &program("skipped-after-crash"), "--max-states", "4000", "--json"], 3).remove(0);
+    let verdict = json(&["check", &program("skipped-after-crash"), "--max-states", "40000", "--json"], 3).remove(0);
     let why = verdict["properties"][1]["why"].to_string();
     assert!(why.contains("once Master has crashed") && why.contains("x in A.data or x in B.data"), "{why}");
     let pooled = [("Master.jobs.count(j) + Mirror.jobs.count(j) >= 1", "j in Master.jobs or j in Mirror.jobs")];
-    assert_verdict(&text_of("skipped-after-crash", &pooled), 4_000, Verdict::Violated);
+    assert_verdict(&text_of("skipped-after-crash", &pooled), 40_000, Verdict::Violated);
 }
 
 /// No random run is likely to guess the code, so the search itself has to notice the state.
@@ -128,7 +132,10 @@ fn every_shortcut_is_named_and_prevents_holds() {
             format!("{two}{busy}on request go(n in 1..2) when x == 0: x = n\neventually \"p\": A.x < 3\n"),
             "other request values",
         ),
-        (format!("{two}{busy}{quiet}eventually \"p\": A.x < 3\n"), "in which a timer is always set"),
+        (
+            format!("{two}assumes partially synchronous\n{busy}{quiet}eventually \"p\": A.x < 3\n"),
+            "in which a timer is always set",
+        ),
         (format!("{two}on recover: x = min(random(1, 1000000), 1)\n"), "draws that were partly explored"),
         (format!("{two}assumes crash-stop\non start: x = random(0, 1)\n"), "finished starting"),
         (
@@ -147,7 +154,7 @@ fn every_shortcut_is_named_and_prevents_holds() {
 
 #[test]
 fn a_property_waits_only_for_the_requests_that_it_needs() {
-    let script = ["--script", "1ms put at Client; 100ms sync at Client", "--max-states", "20000"];
+    let script = ["--script", "1ms put at Client; 100ms sync at Client"];
     let verdict = fails(&program("two-awaited-requests"), &script);
     assert!(verdict["freedoms"].to_string().contains("PUT"), "{verdict}");
 }

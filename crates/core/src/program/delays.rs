@@ -6,6 +6,7 @@ use super::definition::Definition;
 use super::keywords::{DrawFunction, Operator};
 use super::syntax::{Expr, ExprKind, StatementKind};
 use super::walk::{Node, walk_expr};
+use crate::model::SECOND;
 
 /// The random draws that stand in the delay of a timer or in a processing time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -70,7 +71,8 @@ fn is_safe_delay(program: &Definition, expr: &Expr) -> bool {
 /// A number that is known before the run, with whether it is a duration.
 type Known = (i64, bool);
 
-/// The durations that a program computes from constants and parameters, such as `3 * LEASE` or `24 * 60 min`.
+/// The durations that a program computes from constants and parameters, such as `3 * LEASE` or `24 * 60 min`. A
+/// plain number counts too if it is large enough to be a second or more.
 pub fn computed_durations(program: &Definition, parameters: &[i64]) -> Vec<i64> {
     let mut folder = Folder { program, parameters, constants: Vec::new() };
     for constant in &program.constants {
@@ -81,7 +83,8 @@ pub fn computed_durations(program: &Definition, parameters: &[i64]) -> Vec<i64> 
     let mut durations = Vec::new();
     program.walk(&mut |node| {
         if let Node::Expr(expr @ Expr { kind: ExprKind::Binary(..), .. }) = node
-            && let Some((micros, true)) = folder.fold(expr)
+            && let Some((micros, has_unit)) = folder.fold(expr)
+            && (has_unit || micros >= SECOND as i64)
         {
             durations.push(micros);
         }

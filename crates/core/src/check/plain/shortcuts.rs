@@ -14,8 +14,8 @@ use super::subject::with_initial_draws;
 use super::system::{MAX_CRASH_POINTS, MAX_MESSAGES};
 use super::trace::messages;
 use super::values::{MAX_LARGE_RANGE, Width};
-use crate::check::SchedulingMode;
 use crate::check::cycles::MAX_PROPERTIES_IN_LOOPS;
+use crate::check::{SchedulingMode, UNLIMITED};
 use crate::model::ProcessId;
 use crate::sim::World;
 use crate::sim::directive::wait_text;
@@ -150,7 +150,8 @@ fn in_loops(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<Str
             "endless loops that need other request values or random draws, unless they are on schedule".to_owned(),
         );
     }
-    if searches.iter().any(|search| search.wants_timers) {
+    let has_every_timeout = |search: &&Explored| search.stage == Stage::Loops && search.covered.timers == UNLIMITED;
+    if searches.iter().any(|search| search.wants_timers) && !searches.iter().any(has_every_timeout) {
         phrases.push("some endless loops in which a timer is always set, unless they are on schedule".to_owned());
     }
     if rules.goals.len() + liveness_count > MAX_PROPERTIES_IN_LOOPS {

@@ -36,7 +36,7 @@ struct Habits {
 }
 
 /// With few kinds, a rare one gets many runs. With many, the runs get further into retries, where every single step is
-/// ordinary. Neither finds all the mistakes in `tests/data/submissions/mistakes.tsv` alone.
+/// ordinary. Each one finds mistakes in `tests/data/submissions/mistakes.tsv` that the other misses.
 const PARTIES: [Habits; 2] = [
     Habits {
         minds_circumstances: false,
