@@ -423,10 +423,12 @@ mod tests {
             "log = [0] * now",
             "x //= 1 s - now",
             "x = random(now, 1 s)",
+            // Any comparison counts, because its operands might not be comparable.
+            "if now > 1 s: counter late += 1",
         ] {
             assert!(matters(code), "{code}");
         }
-        for code in ["x = now", "log.append((x, now))", "latency waited = now - x", "if now > 1 s: counter late += 1"] {
+        for code in ["x = now", "log.append((x, now))", "latency waited = now - x"] {
             assert!(!matters(code), "{code}");
         }
     }
