@@ -329,7 +329,7 @@ fn a_verdict_names_its_bounds_and_ends_with_the_program_that_it_is_about() {
     assert!(matches!(view(&session).search, BugSearch::NotFound { is_exhaustive: true, .. }));
     let bounds = view(&session).search_bounds;
     assert!(
-        bounds.starts_with("3 processes, up to 3 requests, any number of timeouts, messages in any order"),
+        bounds.starts_with("3 processes, up to 2 requests, any number of timeouts, messages in any order"),
         "{bounds}"
     );
     session.update(WriteMessage::FindBug("duplicates=0".to_owned()));
