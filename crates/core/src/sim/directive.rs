@@ -49,7 +49,7 @@ const HOUR: u64 = 3_600 * SECOND;
 /// A step that is neither an event of the algorithm nor one of the released faults.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Directive {
-    /// Lets time pass while nothing else happens. A wait of more than 71 minutes is saved as [`saved_wait`] says.
+    /// Lets time pass while nothing else happens. A wait of more than 71 minutes is saved as `saved_wait` says.
     Wait { micros: u64 },
     /// Prescribes a draw in the next handler of the process.
     Draw(ProcessId, DrawOutcome),
