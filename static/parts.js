@@ -1,17 +1,6 @@
 // Downloads the parts of the published program and links them to it. `xtask/site/parts.js` adds one export for each split point of
 // `src/ui/parts.rs` and of the catalog, and bundles this file with the program's script.
 
-import { joinStreams } from "./streams.js";
-
-/**
- * Wraps the function that starts the program, so that it takes the published file. A worker passes the compiled program instead.
- * @param {(options: { module_or_path: unknown }) => Promise<unknown>} start
- */
-export function programStarter(start) {
-  return (/** @type {{ module_or_path: ArrayBuffer | Uint8Array | WebAssembly.Module }} */ { module_or_path: program }) =>
-    start({ module_or_path: program instanceof WebAssembly.Module ? program : joinStreams(new Uint8Array(program)) });
-}
-
 /**
  * @param {() => WebAssembly.Exports} mainExports The exports of the running program.
  * @param {string} digest The end of every part's file name.
@@ -28,7 +17,7 @@ export function partLoader(mainExports, digest, packed) {
     const response = await (globalThis.orreryFiles ?? globalThis.orreryXz ?? globalThis).fetch(`parts/${part}-${digest}.wasm`);
     if (!response.ok) throw new Error(`The server has no part “${part}” (${response.status}).`);
     // Streaming would fail on a server that doesn't know the media type of WebAssembly.
-    return joinStreams(new Uint8Array(await response.arrayBuffer()));
+    return response.arrayBuffer();
   }
 
   async function instantiate(/** @type {string} */ part) {

@@ -19,9 +19,6 @@ export const FEATURES = [
   "sign-ext",
 ];
 
-/** The largest links wait for these modules, so they are optimized a second time. That saves about half a percent. */
-const OPTIMIZED_TWICE = ["main", "watch", "parser"];
-
 /** Each thread can need a gigabyte. */
 const MOST_THREADS = 4;
 
@@ -70,18 +67,12 @@ if (parentPort) {
   binaryen.setGenerateStackIR(true);
   binaryen.setOptimizeStackIR(true);
   binaryen.setDebugInfo(false);
-  const rewritten = (/** @type {Uint8Array} */ bytes, /** @type {string[]} */ before, /** @type {string[]} */ after) => {
+  parentPort.on("message", ({ bytes }) => {
     const module = binaryen.readBinary(bytes, features);
-    module.runPasses(before);
     module.optimize();
-    module.runPasses([...after, "strip-producers", "strip-target-features"]);
-    const result = module.emitBinary();
-    module.dispose();
-    return result;
-  };
-  parentPort.on("message", ({ name, bytes }) => {
     // In this order, the instances of a generic function are next to each other, where compression finds what they share.
-    const first = rewritten(bytes, ["flatten", "rereloop"], ["reorder-functions-by-name"]);
-    parentPort?.postMessage(OPTIMIZED_TWICE.includes(name) ? rewritten(first, [], []) : first);
+    module.runPasses(["reorder-functions-by-name", "strip-producers", "strip-target-features"]);
+    parentPort?.postMessage(module.emitBinary());
+    module.dispose();
   });
 }

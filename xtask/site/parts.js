@@ -21,7 +21,6 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { buildSync } from "esbuild";
 import { FEATURES, optimize } from "./optimize.js";
-import { splitIntoStreams } from "./streams.js";
 import { CUSTOM, EXPORTS, IMPORTS, block, list, number, readImports, readSections, writeImports, writeSections } from "./wasm.js";
 
 const [cut, page] = process.argv.slice(2);
@@ -94,14 +93,7 @@ function bundle(/** @type {string} */ glue, /** @type {string} */ digest, /** @t
   const repeated = /^import \* as import\d+ from "\.\/parts\.js";?\n|^ *"\.\/parts\.js": import\d+,\n(?= *"\.\/parts\.js")/gm;
   const once = glue.replace(repeated, "").replace(/("\.\/parts\.js": )import\d+/, "$1splitPoints");
   writeFileSync(join(cut, "program.js"), `import * as splitPoints from "./parts.js";\n${once}`);
-  const entry = [
-    'import start from "./program.js";',
-    `import { programStarter } from ${JSON.stringify(inProject("static/parts.js"))};`,
-    'export * from "./program.js";',
-    "export default programStarter(start);",
-  ];
-  writeFileSync(join(cut, "entry.js"), entry.join("\n"));
-  return buildSync({ entryPoints: [join(cut, "entry.js")], bundle: true, format: "esm", write: false }).outputFiles[0].text;
+  return buildSync({ entryPoints: [join(cut, "program.js")], bundle: true, format: "esm", write: false }).outputFiles[0].text;
 }
 
 const allPieces = [...new Set(Object.values(pieces).flat())].sort().map((piece) => ({ piece, part: partOf(piece) }));
@@ -112,12 +104,8 @@ const ALL_PARTS = ["watch", "shared", "parser", "interpreter", "drawer", "tools"
 const merged = new Map([...ALL_PARTS, ...packed].map((part) => [part, merge(piecesOf(part))]));
 const modules = await optimize(merged.set("main", readPiece("main_bg")), join(cut, "../optimized"));
 const bytesOf = (/** @type {string} */ part) => /** @type {Buffer} */ (modules.get(part));
-const { program: plainProgram, glue } = shortenImports(bytesOf("main"), readFileSync(join(cut, "main.js"), "utf8"));
+const { program, glue } = shortenImports(bytesOf("main"), readFileSync(join(cut, "main.js"), "utf8"));
 modules.delete("main");
-
-// Links wait for these. Joining the streams of a part as large as the tools would make a running page stutter.
-const program = splitIntoStreams(plainProgram);
-for (const part of ["watch", "shared", "parser"]) modules.set(part, splitIntoStreams(bytesOf(part)));
 
 /** @type {import("./wasm.js").Section[]} */
 const copies = packed.map((part) => [CUSTOM, Buffer.concat([block(part), bytesOf(part)])]);
