@@ -2,6 +2,8 @@
 
 #[path = "../tests/support/probe.rs"]
 mod probe;
+#[path = "../tests/support/project.rs"]
+mod project;
 #[path = "../tests/support/recorded.rs"]
 mod recorded;
 

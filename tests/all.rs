@@ -1,5 +1,5 @@
 //! Tests across layers, one folder a layer or subject. They are one program, because each program compiles and links the
-//! whole library again. The algorithms' tests are a package of their own, in `algorithms/`.
+//! whole library again. Tests that don't need the app are packages of their own, in `core/` and `algorithms/`.
 
 mod support;
 

@@ -2,8 +2,8 @@
 
 use serde_json::Value;
 
-use super::outcome::text_of;
 use super::plain::{fails, passes, printed, program};
+use crate::support::outcome::text_of;
 use crate::support::shell::{file, json, orrery};
 
 const FIX: (&str, &str) = ("FIXED = False", "FIXED = True");

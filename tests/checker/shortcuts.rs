@@ -1,7 +1,7 @@
 //! Whatever a plain check samples or caps is either searched well enough to find these bugs, or named in its verdict.
 
-use super::outcome::{Verdict, assert_verdict, new_check, plan_of, text_of};
 use super::plain::{fails, printed, program};
+use crate::support::outcome::{Verdict, assert_verdict, new_check, plan_of, text_of};
 use crate::support::shell::{file, json, orrery};
 
 #[test]

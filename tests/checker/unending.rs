@@ -1,7 +1,7 @@
 //! Loops in which counters grow or peers are chosen at random, and programs that only look like that.
 
-use super::outcome::{Verdict, assert_verdict, text_of};
 use super::plain::{fails, printed};
+use crate::support::outcome::{Verdict, assert_verdict, text_of};
 use crate::support::shell::file;
 
 const FIX: (&str, &str) = ("FIXED = False", "FIXED = True");
@@ -31,7 +31,7 @@ fn a_loop_is_proved_if_no_choice_of_peers_ends_it() {
 fn a_loop_that_a_lucky_draw_would_end_is_no_violation() {
     for odds in ["random(1, 100) == 1 and random(1, 100) == 1", "random(1, 1000000) == 77777"] {
         let text = text_of("forgetful-gossip", &[("if FIXED else", &format!("| processes if {odds} else"))]);
-        let verdict = super::outcome::outcome_of(super::outcome::plan_of(&text), 2_000).check;
+        let verdict = crate::support::outcome::outcome_of(crate::support::outcome::plan_of(&text), 2_000).check;
         assert!(verdict.finding().is_none_or(|finding| finding.counterexample.schedule.round.is_none()), "{odds}");
     }
 }

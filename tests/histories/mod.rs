@@ -1,6 +1,4 @@
 //! Tests of histories of client operations and their consistency.
 
-mod consistency;
-mod fuzz_histories;
 mod histories;
 mod notes;

@@ -4,6 +4,7 @@ use orrery::document::open;
 use orrery::recorded::{RecordedRun, Source, read};
 use orrery::session::{ReadMessage, Session};
 
+use crate::support::drawn_runs::arrows;
 use crate::support::shell::{answer, file, json, orrery, refused};
 
 fn files(sources: &[(&str, &str)]) -> RecordedRun {
@@ -21,15 +22,6 @@ fn lanes(run: &RecordedRun) -> Vec<&str> {
 
 fn remarks(run: &RecordedRun) -> Vec<String> {
     run.remarks.iter().map(ToString::to_string).collect()
-}
-
-/// Each message by its two events, such as `api: ask > db: got`, with `?` for an end that is missing.
-pub fn arrows(run: &RecordedRun) -> Vec<String> {
-    let end = |event: Option<u32>| {
-        let event = event.and_then(|event| run.event(event));
-        event.map_or("?".to_owned(), |event| format!("{}: {}", run.name_of(event.process), event.words))
-    };
-    run.messages.iter().map(|one| format!("{} > {}", end(one.sent), end(one.received.first().copied()))).collect()
 }
 
 const PINO: &str = r#"{"level":30,"time":1700000000000,"pid":1,"hostname":"api","msg":"ask","sends":"m1"}"#;

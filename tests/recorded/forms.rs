@@ -10,7 +10,7 @@ use orrery::scene::draw::path::Rect;
 use orrery::scene::draw::text::{FontTable, TextMeasure};
 use orrery::scene::drawing::{Blanks, DrawingSheet};
 
-use crate::recorded::random::{self, meaning};
+use crate::support::drawn_runs::{self, meaning};
 
 fn one(text: &str) -> RecordedRun {
     let mut runs = read(&[Source { name: "a.log", text }]).unwrap_or_else(|error| panic!("{error}\n{text}"));
@@ -25,7 +25,7 @@ fn lines(run: &RecordedRun) -> String {
 #[test]
 fn what_is_written_is_read_as_the_same_drawing() {
     for seed in 0..200 {
-        let mut run = random::run(seed);
+        let mut run = drawn_runs::run(seed);
         let whole = meaning(&run);
         for language in [Language::Mermaid, Language::PlantUml] {
             let text = write_sequence(&run, language);
@@ -281,10 +281,10 @@ fn one_file_for_each_process_is_one_run() {
 fn no_text_makes_the_reader_panic() {
     let mut dice = crate::support::Dice::new(7);
     let samples = [
-        random::drawing(1),
-        lines(&random::run(2)),
-        write_sequence(&random::run(3), Language::Mermaid),
-        write_sequence(&random::run(4), Language::PlantUml),
+        drawn_runs::drawing(1),
+        lines(&drawn_runs::run(2)),
+        write_sequence(&drawn_runs::run(3), Language::Mermaid),
+        write_sequence(&drawn_runs::run(4), Language::PlantUml),
         "a {\"a\":1}\nx\nb {\"a\":1, \"b\":1}\ny\n=== two ===\na {\"a\":1}\nz\n".to_owned(),
         "{:type :send :message {:id 1 :src \"a\" :dest \"b\"}}".to_owned(),
         "{\"resourceSpans\":[{\"scopeSpans\":[{\"spans\":[{\"spanId\":\"x\"}]}]}]}".to_owned(),

@@ -11,7 +11,7 @@ use orrery::recorded::{ClockRule, CountingRule, LogicalClock, RecordedRun, read_
 use orrery::sim::{Action, EventKind, Plan, flags};
 use orrery::trace::Recording;
 
-use crate::recorded::random;
+use crate::support::drawn_runs;
 
 fn recording(run: &RecordedRun) -> Recording {
     let plan = Plan::of_recorded(Arc::new(run.clone()));
@@ -44,7 +44,7 @@ fn happened(recording: &Recording) -> Vec<(u32, Vec<u64>, u64)> {
 #[test]
 fn every_event_happens_in_its_order_with_the_timestamps_of_the_textbook() {
     for seed in 0..300 {
-        let run = random::run(seed);
+        let run = drawn_runs::run(seed);
         let recording = recording(&run);
         let happened = happened(&recording);
         let order: Vec<u32> = happened.iter().map(|(event, ..)| *event).collect();
@@ -97,7 +97,7 @@ fn a_crash_is_a_span_of_the_record() {
 #[test]
 fn links_and_files_bring_the_same_run() {
     for seed in 0..40 {
-        let run = random::run(seed);
+        let run = drawn_runs::run(seed);
         let digest = recording(&run).head().digest();
         let document = Document::of_recorded("", Arc::new(run));
         for text in [document.to_link().unwrap(), document.to_json().unwrap()] {

@@ -3,10 +3,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::support::{Dice, Run, entries, look_at_everything, plays_all, sample};
+use crate::support::{Dice, Run, entries, every_scenario, look_at_everything, plays_all, sample};
 use orrery::catalog::CatalogEntry;
 use orrery::faults::{ByzantineStrategy, EffectFilter, Fault};
 use orrery::links::{CutPolicy, MAX_DELAY, Network};
+use orrery::links::{LinkAbstraction, LinkStack};
 use orrery::model::{MessageId, ProcessId};
 use orrery::sim::{Action, BuiltinScenario, DeliveryStatus, PendingEvent, Plan, ScriptEntry, World};
 
@@ -251,4 +252,20 @@ fn dropping_one_message_leaves_the_delay_of_every_other() {
         }
     }
     assert!(compared > 1_000, "only {compared} delays were compared");
+}
+
+/// Every shipped scenario on every kind of links: nothing panics, and the same plan gives the same run.
+#[test]
+fn every_scenario_runs_on_every_kind_of_links() {
+    for kind in [LinkAbstraction::Stubborn, LinkAbstraction::Perfect, LinkAbstraction::PerfectFifo] {
+        every_scenario(|entry, scenario| {
+            let plan = scenario.plan.clone().stack(LinkStack::of(kind));
+            let mut run = Run::new(entry, &plan);
+            run.until(250, |_, _| {});
+            look_at_everything(&run.world, &run.step);
+            let mut again = Run::new(entry, &plan);
+            again.until(250, |_, _| {});
+            assert_eq!(run.world.digest(), again.world.digest(), "{} / {}", entry.card.id, scenario.id);
+        });
+    }
 }

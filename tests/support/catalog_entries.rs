@@ -1,19 +1,19 @@
 //! The entries that the tests of the whole catalog go through.
 
-use std::path::Path;
 use std::sync::LazyLock;
 
 use orrery::catalog::{self, CatalogEntry};
 use orrery_atlas::internal::{listed_program, listed_scenario};
 use orrery_gather::Atlas;
 
+use super::project::top;
+
 #[path = "../../crates/guides/src/from_folders.rs"]
 mod from_folders;
 
 static ENTRIES: LazyLock<Vec<CatalogEntry>> = LazyLock::new(|| {
     let Ok(ids) = std::env::var("ALGORITHMS") else { return catalog::ALL.to_vec() };
-    let top = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().find(|folder| folder.join("crates/atlas").is_dir());
-    let atlas = Atlas::read(top.expect("the tests are in the project")).expect("the listings can be read");
+    let atlas = Atlas::read(top()).expect("the listings can be read");
     from_folders::register(atlas).expect("the programs can be registered");
     ids.split_whitespace()
         .map(|id| *catalog::find(id).unwrap_or_else(|| panic!("there is no algorithm {id}")))

@@ -1,9 +1,11 @@
 //! Pictures kept as text: `UPDATE_GOLDEN=1 cargo test` accepts a change that is meant.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
+
+use super::project::top;
 
 pub fn golden(name: &str, found: &str) {
-    file(&PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/golden").join(name), &without_own_names(found));
+    file(&top().join("tests/golden").join(name), &without_own_names(found));
 }
 
 /// A picture without what ends the names of its parts: with each change of the picture that is another one.

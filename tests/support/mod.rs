@@ -1,14 +1,12 @@
 //! What several test files share. The part that the algorithms' tests also use is in `runs.rs`.
 #![allow(dead_code)] // Each test file uses its own part of this.
 
-pub mod courier;
-pub mod flood;
+pub mod drawn_runs;
 pub mod golden;
 pub mod graph;
-pub mod orders;
+pub mod outcome;
 pub mod pixels;
 pub mod probe;
-pub mod probe_lab;
 pub mod random;
 pub mod recorded;
 pub mod released;

@@ -6,13 +6,15 @@ use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
+use super::project::top;
+
 pub fn own() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/histories")
+    top().join("tests/data/histories")
 }
 
 /// A folder of `shared/data`. Where it is not there, a line on standard error says what is left out.
 pub fn shared(name: &str) -> Option<PathBuf> {
-    let above = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().skip(1);
+    let above = top().ancestors().skip(1);
     let found = above.map(|folder| folder.join("shared/data").join(name)).find(|folder| folder.is_dir());
     if found.is_none() {
         // Written past the test runner, which keeps what is printed to itself. If nobody listens, nobody is told.

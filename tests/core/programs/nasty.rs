@@ -190,6 +190,6 @@ fn a_hundred_nasty_programs_end_in_a_sentence() {
     let thread = thread::Builder::new().stack_size(STACK).spawn(sentences).expect("a thread starts");
     let (found, count) = thread.join().expect("none panics, and all fit on the stack");
     assert!(count >= 100 && !found.contains("> it goes on"), "{count} programs\n{found}");
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/programs/nasty.txt");
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("programs/nasty.txt");
     golden::file(&file, &format!("{}\n", found.trim_end()));
 }

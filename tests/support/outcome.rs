@@ -7,6 +7,8 @@ use orrery::program_run::{CARD, algorithm_of, default_plan, program_of};
 use orrery::sim::Plan;
 use orrery_core::internal::{PlainCheck, PlainLimits, Subject};
 
+use super::project::top;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Verdict {
     Passes,
@@ -58,7 +60,8 @@ pub fn assert_verdict(text: &str, states: u64, expected: Verdict) -> Outcome {
 /// The text of a program in `tests/data/plain-check`, with these replacements.
 #[track_caller]
 pub fn text_of(name: &str, changes: &[(&str, &str)]) -> String {
-    let mut text = std::fs::read_to_string(super::plain::program(name)).expect("the program");
+    let file = top().join(format!("tests/data/plain-check/{name}.orr"));
+    let mut text = std::fs::read_to_string(file).expect("the program");
     for (old, new) in changes {
         assert!(text.contains(old), "{name} has no “{old}”");
         text = text.replace(old, new);

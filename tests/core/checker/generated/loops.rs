@@ -12,8 +12,8 @@ use orrery::sim::{Action, Cause, PendingEvent, Step, World};
 
 use super::relay::{Extras, relay};
 use super::{PROPERTY, seeds};
-use crate::checker::outcome::{Verdict, outcome_of, plan_of};
 use crate::support::Dice;
+use crate::support::outcome::{Verdict, outcome_of, plan_of};
 
 /// A message or a timer, by its sender, its receiver, and its content.
 type Event = (ProcessId, ProcessId, Option<u64>);

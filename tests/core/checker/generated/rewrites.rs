@@ -8,8 +8,8 @@ use orrery::sim::Plan;
 use super::generator::generate;
 use super::relay::{Extras, relay};
 use super::seeds;
-use crate::checker::outcome::{Verdict, outcome_of, plan_of};
 use crate::support::Dice;
+use crate::support::outcome::{Verdict, outcome_of, plan_of};
 
 const STATES: u64 = 1_500;
 /// A rewrite may change the order of the search, so a bug at the edge of the budget gets this much more.
@@ -174,7 +174,7 @@ fn each_rewrite_changes_the_text_as_it_says() {
 
 #[test]
 fn harmless_rewrites_keep_the_verdicts_of_the_bugs_and_their_fixes() {
-    let folder = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/find-the-bug")).unwrap();
+    let folder = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../data/find-the-bug")).unwrap();
     let mut count = 0;
     for path in folder.map(|entry| entry.unwrap().path()) {
         let name = path.file_name().unwrap().to_str().unwrap();

@@ -1,4 +1,4 @@
-//! Random drawings, by a seed.
+//! Random drawings, by a seed, and summaries by which tests compare recorded runs.
 
 use orrery::recorded::{RecordedRun, read_text};
 
@@ -61,4 +61,13 @@ pub fn meaning(run: &RecordedRun) -> (Vec<(String, Vec<String>)>, Vec<String>) {
         .collect();
     messages.sort();
     (lanes.collect(), messages)
+}
+
+/// Each message by its two events, such as `api: ask > db: got`, with `?` for an end that is missing.
+pub fn arrows(run: &RecordedRun) -> Vec<String> {
+    let end = |event: Option<u32>| {
+        let event = event.and_then(|event| run.event(event));
+        event.map_or("?".to_owned(), |event| format!("{}: {}", run.name_of(event.process), event.words))
+    };
+    run.messages.iter().map(|one| format!("{} > {}", end(one.sent), end(one.received.first().copied()))).collect()
 }

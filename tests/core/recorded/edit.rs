@@ -3,8 +3,8 @@
 use orrery::model::ProcessId;
 use orrery::recorded::{Edit, RecordedRun, apply_edit, read_text};
 
-use crate::recorded::random;
 use crate::support::Dice;
+use crate::support::drawn_runs;
 
 fn after(text: &str, edits: &[Edit]) -> Result<RecordedRun, String> {
     let mut run = read_text(text).unwrap();
@@ -56,7 +56,7 @@ fn any_change_gives_a_text_that_can_be_read_or_a_reason() {
     let mut done = 0;
     for seed in 0..150 {
         let mut dice = Dice::new(seed);
-        let mut run = random::run(seed);
+        let mut run = drawn_runs::run(seed);
         for _ in 0..12 {
             let process = ProcessId(dice.below(run.processes.len()) as u16);
             let (event, other) = (dice.below(run.events.len()) as u32, dice.below(run.events.len()) as u32);

@@ -71,7 +71,7 @@ fn a_wrong_lamport_time_names_the_rule_that_was_broken() {
 #[test]
 fn every_right_answer_is_right_for_every_clock_and_rule() {
     for seed in 0..40 {
-        let run = crate::recorded::random::run(seed);
+        let run = crate::support::drawn_runs::run(seed);
         for clock in [LogicalClock::Lamport, LogicalClock::Vector, LogicalClock::Matrix, LogicalClock::Hybrid] {
             for counting in CountingRule::ALL {
                 let rule = ClockRule { clock, counting };

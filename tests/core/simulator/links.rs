@@ -580,19 +580,3 @@ fn a_crash_takes_what_the_links_remember() {
     lab.run(100);
     assert_eq!(lab.got(B, A), [2]);
 }
-
-/// Every shipped scenario on every kind of links: nothing panics, and the same plan gives the same run.
-#[test]
-fn every_scenario_runs_on_every_kind_of_links() {
-    for kind in [LinkAbstraction::Stubborn, LinkAbstraction::Perfect, LinkAbstraction::PerfectFifo] {
-        crate::support::every_scenario(|entry, scenario| {
-            let plan = scenario.plan.clone().stack(LinkStack::of(kind));
-            let mut run = crate::support::Run::new(entry, &plan);
-            run.until(250, |_, _| {});
-            crate::support::look_at_everything(&run.world, &run.step);
-            let mut again = crate::support::Run::new(entry, &plan);
-            again.until(250, |_, _| {});
-            assert_eq!(run.world.digest(), again.world.digest(), "{} / {}", entry.card.id, scenario.id);
-        });
-    }
-}

@@ -114,7 +114,7 @@ fn a_text_means_the_same_however_it_was_saved() {
         "title: T\nA: a1\nB: b1 b2\nA: a2\na1->b1 : hello\nb2-->>a2",
     ] {
         let run = read(text);
-        assert_eq!(crate::recorded::random::meaning(&run), crate::recorded::random::meaning(&clean), "{text}");
+        assert_eq!(crate::support::drawn_runs::meaning(&run), crate::support::drawn_runs::meaning(&clean), "{text}");
         assert_eq!(run.title, "T");
     }
 }

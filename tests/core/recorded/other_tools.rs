@@ -2,7 +2,7 @@
 
 use orrery::recorded::{RecordedRun, Source, file_text, read};
 
-use super::field_names::arrows;
+use crate::support::drawn_runs::arrows;
 
 fn try_read(text: &str) -> Result<RecordedRun, String> {
     read(&[Source { name: "", text }]).map(|mut runs| runs.remove(0)).map_err(|error| error.to_string())

@@ -24,8 +24,8 @@ use orrery_core::internal::Finding;
 
 use self::enumerator::Claim;
 use self::generator::{Generated, generate};
-use super::outcome::outcome_of;
 use crate::support::Dice;
+use crate::support::outcome::outcome_of;
 
 /// The index of a generated program's only property.
 const PROPERTY: u8 = 1;
@@ -34,7 +34,7 @@ const ENUMERATED_STATES: usize = 1_200;
 
 fn plan_of(program: &Generated, property: &str) -> Plan {
     let text = format!("{}\n{property}\n", program.text);
-    let mut plan = super::outcome::plan_of(&text).processes(program.process_count);
+    let mut plan = crate::support::outcome::plan_of(&text).processes(program.process_count);
     plan.script.retain(|entry| matches!(entry.act, Action::Request { process, .. } if process.0 < 2));
     plan
 }

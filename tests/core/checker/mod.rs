@@ -1,0 +1,6 @@
+//! Tests of the model checker that need no built-in algorithm.
+
+mod conformance;
+mod explanations;
+mod generated;
+mod search;

@@ -1,0 +1,12 @@
+//! Tests that need only `orrery-core`, so they don't wait for the algorithms, the pictures, or the app to compile.
+
+// The derives and the shared support code name everything by its path in `orrery`.
+extern crate orrery_core as orrery;
+
+mod support;
+
+mod checker;
+mod histories;
+mod programs;
+mod recorded;
+mod simulator;

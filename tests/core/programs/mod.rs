@@ -1,0 +1,4 @@
+//! Tests of the language's parser and interpreter.
+
+mod diagnostics;
+mod nasty;

@@ -1,0 +1,12 @@
+//! Tests of the readers of logs, traces, and diagrams.
+
+mod diagrams;
+mod edge_cases;
+mod edit;
+mod logs;
+mod other_tools;
+mod programs;
+mod published;
+mod stamps;
+mod text;
+mod traces;
