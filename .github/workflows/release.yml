@@ -11,6 +11,8 @@ permissions:
 jobs:
   test:
     uses: ./.github/workflows/test.yml
+    with:
+      published: true
 
   # The page is the same on every system, so it is built only once.
   page:

@@ -1,4 +1,4 @@
-# Runs every test for each pull request and each push to main.
+# Runs the tests for each pull request and each push to main.
 name: Test
 
 on:
@@ -6,6 +6,11 @@ on:
   push:
     branches: [main]
   workflow_call:
+    inputs:
+      published:
+        description: Also test the published page
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -27,4 +32,4 @@ jobs:
           path: ~/.cache/orrery/tools
           key: test-tools-${{ hashFiles('Cargo.lock', 'xtask/src/tools.rs') }}
           restore-keys: test-tools-
-      - run: cargo xtask test
+      - run: cargo xtask test ${{ inputs.published && '--published' || '' }}

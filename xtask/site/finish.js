@@ -1,6 +1,6 @@
 // The last steps of the build. They work on whatever is in the folder, so every step that adds files has to come before them.
 //
-// Usage: node finish.js FOLDER [--quick]
+// Usage: node finish.js FOLDER [--quick | --for-tests]
 
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { extname, join } from "node:path";
@@ -15,6 +15,7 @@ import { switchToXz } from "./xz.js";
 
 const [folder] = process.argv.slice(2);
 const isQuick = process.argv.includes("--quick");
+const isForTests = process.argv.includes("--for-tests");
 
 /** Half of what wasm-bindgen writes is comments and white space, and Trunk's own minifier can't read it. */
 function minify(/** @type {string} */ name) {
@@ -30,4 +31,4 @@ switchToXz(folder);
 arrangeHead(folder);
 prepareForOffline(folder);
 writeIisSettings(folder);
-await writeSingleFile(folder, { isQuick });
+await writeSingleFile(folder, { isQuick: isQuick || isForTests });

@@ -24,6 +24,8 @@ import { FEATURES, optimize } from "./optimize.js";
 import { CUSTOM, EXPORTS, IMPORTS, block, list, number, readImports, readSections, writeImports, writeSections } from "./wasm.js";
 
 const [cut, page] = process.argv.slice(2);
+// `cargo xtask build --for-tests` sets this, and Trunk passes it on.
+const isForTests = process.env.ORRERY_CUT === "for-tests";
 const inProject = (/** @type {string} */ path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 const readPiece = (/** @type {string} */ piece) => readFileSync(join(cut, `${piece}.wasm`));
 
@@ -68,6 +70,11 @@ function merge(/** @type {string[]} */ names) {
   return readPiece("merged");
 }
 
+/** The same modules without the names of their functions, which are larger than the code. The optimizer drops them too. */
+function withoutCustomSections(/** @type {Map<string, Buffer>} */ modules) {
+  return new Map([...modules].map(([part, bytes]) => [part, writeSections(readSections(bytes).filter(([id]) => id !== CUSTOM))]));
+}
+
 /** Gives short names to the program's imports. wasm-bindgen ends each name with a hash, which doesn't compress. */
 function shortenImports(/** @type {Buffer} */ program, /** @type {string} */ glue) {
   const imports = readImports(program);
@@ -102,7 +109,8 @@ const packed = algorithms.map(({ id }) => `algorithm-${id}`);
 
 const ALL_PARTS = ["watch", "shared", "parser", "interpreter", "drawer", "tools", "everything"];
 const merged = new Map([...ALL_PARTS, ...packed].map((part) => [part, merge(piecesOf(part))]));
-const modules = await optimize(merged.set("main", readPiece("main_bg")), join(cut, "../optimized"));
+merged.set("main", readPiece("main_bg"));
+const modules = isForTests ? withoutCustomSections(merged) : await optimize(merged, join(cut, "../optimized"));
 const bytesOf = (/** @type {string} */ part) => /** @type {Buffer} */ (modules.get(part));
 const { program, glue } = shortenImports(bytesOf("main"), readFileSync(join(cut, "main.js"), "utf8"));
 modules.delete("main");

@@ -14,7 +14,7 @@ pub fn run(arguments: Vec<String>) -> TaskResult {
     options.end()?;
     let chromium = tools::chromium()?;
     if only.as_deref() != Some("conformance") {
-        build::page()?;
+        build::page(build::Purpose::Publication)?;
     }
     let mut node = Command::new("node");
     node.arg("tests/browser/bench.mjs").current_dir(root()).env("CHROMIUM", chromium);

@@ -6,12 +6,25 @@ use crate::{TaskResult, notices, process, root, size, tools, xz};
 use std::fs;
 use std::process::Command;
 
+/// What a page that is cut into parts is built for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Purpose {
+    /// The page is as small as we can make it.
+    Publication,
+    /// The page has the same files and parts, but it skips the slow steps that only make them smaller.
+    Tests,
+}
+
 pub fn run(arguments: Vec<String>) -> TaskResult {
     let mut options = Options::new(arguments);
     let is_quick = options.flag("--quick");
     let wants_single_file = options.flag("--single-file");
+    let purpose = if options.flag("--for-tests") { Purpose::Tests } else { Purpose::Publication };
     options.end()?;
-    if is_quick { quick_page(wants_single_file) } else { page() }
+    if is_quick && purpose == Purpose::Tests {
+        return Err("--quick and --for-tests build different pages; choose one of them.".into());
+    }
+    if is_quick { quick_page(wants_single_file) } else { page(purpose) }
 }
 
 /// Builds the page as `cargo xtask serve` does, whole and unoptimized, so that a browser test can follow an edit.
@@ -24,20 +37,28 @@ fn quick_page(wants_single_file: bool) -> TaskResult {
     Ok(())
 }
 
-/// Makes Trunk build the page as it is published: optimized, and cut into parts by `crates/cut`.
-pub fn as_published(trunk: &mut Command) -> &mut Command {
+/// Makes Trunk build a page that `crates/cut` cuts into parts.
+pub fn in_parts(trunk: &mut Command, purpose: Purpose) -> &mut Command {
     trunk.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", "-Clink-args=--emit-relocs");
-    trunk.env("ORRERY_CUT", "1").args(["--release", "--features", "parts"])
+    trunk.args(["--release", "--features", "parts"]);
+    match purpose {
+        Purpose::Publication => trunk.env("ORRERY_CUT", "published"),
+        // Unlike a profile of its own, this shares the macros and the build scripts with the published page.
+        Purpose::Tests => trunk.env("ORRERY_CUT", "for-tests").env("CARGO_PROFILE_PAGE_LTO", "off"),
+    }
 }
 
-/// Builds the page and refuses one that has become too large to open quickly.
-pub fn page() -> TaskResult {
+/// Builds the page, and refuses to publish one that has become too large to open quickly.
+pub fn page(purpose: Purpose) -> TaskResult {
     tools::wasm_opt()?;
     let mut trunk = tools::trunk()?;
     // Relative addresses, so that the folder can be published at any place of any site.
     trunk.args(["build", "--locked", "--public-url", "./"]);
-    process::run(as_published(&mut trunk), "trunk build")?;
-    xz::compress_program(&root().join("dist"))?;
+    process::run(in_parts(&mut trunk, purpose), "trunk build")?;
+    xz::compress_program(&root().join("dist"), purpose)?;
+    if purpose == Purpose::Tests {
+        return finish(&["--for-tests"]);
+    }
     finish(&[])?;
     size::check()
 }

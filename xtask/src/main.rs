@@ -37,11 +37,13 @@ Usage: cargo xtask <command> [options]
 
   serve [--no-open] [--port N] [--release]   build the page, open it, build it again after every change
   build [--quick [--single-file]]            build the page for publication into dist/ and check its size;
+        [--for-tests]                        --for-tests skips the slow steps that only make it smaller;
                                              --quick leaves it unoptimized and whole, for a browser test;
                                              --single-file then adds orrery.html and the service worker
   guides [ID…] [--pictures DIR]              check these guides (default: all), print their measured numbers, and write
                                              them to dist/guides; --pictures also saves each figure as a PNG
-  test [--native]                            run every test there is; --native leaves out the page and the browser
+  test [--native | --published]              run the tests; --native leaves out the page and the browser, and
+                                             --published adds the published page, with its size and loading tests
   package [--only PART,…] [--page DIR]       write the archive, the site, and the crates to target/packages;
           [--debug]                          --page uses a page that is built, --debug an unoptimized command
   test-install [--only WAY,…] [--debug]      install from the archive, the crates, and git, and try each in a browser

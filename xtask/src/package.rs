@@ -24,7 +24,7 @@ pub fn run(arguments: Vec<String>) -> TaskResult {
     options.end()?;
 
     if built_page.is_none() {
-        build::page()?;
+        build::page(build::Purpose::Publication)?;
     }
     let page = read_page(&built_page.map_or_else(|| root().join("dist"), PathBuf::from))?;
     let mut written = Vec::new();

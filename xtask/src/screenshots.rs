@@ -17,7 +17,7 @@ pub fn run(arguments: Vec<String>) -> TaskResult {
         None => PathBuf::from("target/screenshots"),
     };
     let chromium = tools::chromium()?;
-    build::page()?;
+    build::page(build::Purpose::Publication)?;
     let mut node = Command::new("node");
     node.arg("tests/browser/screenshots.mjs").arg(folder).current_dir(root()).env("CHROMIUM", chromium);
     process::run(&mut node, "taking the screenshots")

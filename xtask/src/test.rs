@@ -4,7 +4,9 @@ use crate::background::{Background, Priority, this_program};
 use crate::options::Options;
 use crate::process::{cargo_command, run as run_command, spoken};
 use crate::times::Kind;
-use crate::{Failure, TaskResult, engines, guides, lints, nginx, public_api, root, target_folder, test_install, tools};
+use crate::{
+    Failure, TaskResult, build, engines, guides, lints, nginx, public_api, root, target_folder, test_install, tools,
+};
 use std::env::consts::EXE_SUFFIX;
 use std::process::Command;
 use std::thread;
@@ -19,6 +21,10 @@ const FILES_AT_ONCE: u8 = 3;
 
 /// The files of browser tests that run a second time, against `orrery.html` with the network off.
 const SINGLE_FILE_TESTS: [&str; 4] = ["check", "homework", "landing", "sharing"];
+
+/// The files of browser tests that `--published` runs again. They cover whatever optimizing and compressing could break.
+const PUBLISHED_TESTS: [&str; 9] =
+    ["cores", "digests", "engines", "nginx", "offline", "parts", "single-file", "smoke", "starting"];
 
 /// A copy of what the last run of browser tests printed.
 const BROWSER_REPORT: &str = "target/browser-test-report.txt";
@@ -40,16 +46,23 @@ const NATIVE: &[Stage] = &[
 ];
 
 const INSIDE_LAYERS: &str = "--lib";
-const ACROSS_LAYERS: &str = "--bins --test all --test algorithms";
+const ACROSS_LAYERS: &str = "--bins --test all --test algorithms --test core";
 
 /// The archive comes last because it needs Cargo, which would wait for the lints of the native stages.
 const BROWSER: &[Stage] =
     &[("browser tests", browser), ("the single file", single_file), ("release archive", test_install::debug_archive)];
 
+const PUBLISHED: &[Stage] =
+    &[("published page", || build::page(build::Purpose::Publication)), ("its browser tests", published_browser)];
+
 pub fn run(arguments: Vec<String>) -> TaskResult {
     let mut options = Options::new(arguments);
     let native_only = options.flag("--native");
+    let with_published = options.flag("--published");
     options.end()?;
+    if native_only && with_published {
+        return Err("--native leaves out the page that --published tests; choose one of them.".into());
+    }
 
     let start = Instant::now();
     tools::wasm_target()?;
@@ -63,7 +76,10 @@ pub fn run(arguments: Vec<String>) -> TaskResult {
     let kind = if native_only { Kind::Native } else { Kind::Browser };
     kind.forget();
     let mut times = Vec::new();
-    let passed = if native_only { stages(NATIVE, &mut times) } else { everything(&mut times) };
+    let mut passed = if native_only { stages(NATIVE, &mut times) } else { everything(&mut times) };
+    if with_published && passed.is_ok() {
+        passed = stages(PUBLISHED, &mut times);
+    }
     println!();
     for (name, time) in times {
         println!("{name:<20} {:>12}", spoken(time));
@@ -71,7 +87,13 @@ pub fn run(arguments: Vec<String>) -> TaskResult {
     kind.tell();
     println!();
     passed?;
-    let left_out = if native_only { "; the page and the browser were left out" } else { "" };
+    let left_out = if native_only {
+        "; the page and the browser were left out"
+    } else if with_published {
+        ""
+    } else {
+        "; the published page and its size were left out, which --published adds"
+    };
     println!("All tests passed in {}{left_out}.", spoken(start.elapsed()));
     Ok(())
 }
@@ -81,12 +103,12 @@ type Times = Vec<(&'static str, Duration)>;
 /// Keeps two jobs going at all times, because most stages leave a core idle for much of their time.
 fn everything(times: &mut Times) -> TaskResult {
     stages(&[("scripts", scripts), NATIVE[0]], times)?;
-    let page = Background::start("page and its size", &["build"], Priority::Normal)?;
+    let page = Background::start("building the page", &["build", "--for-tests"], Priority::Normal)?;
     // Installing them is mostly waiting.
     let servers_and_engines = thread::spawn(|| (nginx::nginx(), engines::programs()));
     stages(&[("building the tests", build_tests)], times)?;
     let native = Background::start("native stages", &["test", "--native"], Priority::Low)?;
-    times.push(page.finish().map_err(|Failure(sentence)| failed("page and its size", &sentence))?);
+    times.push(page.finish().map_err(|Failure(sentence)| failed("building the page", &sentence))?);
     // The browser tests ask for them again, and say what is missing.
     let _ = servers_and_engines.join();
     let passed = BROWSER.chunks(1).take_while(|_| !native.has_failed()).try_for_each(|stage| stages(stage, times));
@@ -164,16 +186,29 @@ fn browser() -> TaskResult {
     let mut node = node_tests()?;
     node.arg("--test-reporter=./tests/browser/times.mjs");
     node.arg(format!("--test-reporter-destination={}", Kind::Browser.file().display()));
-    node.args(files);
+    run_browser_tests(with_servers_and_engines(&mut node).args(files), "a browser test")
+}
+
+fn published_browser() -> TaskResult {
+    let mut node = node_tests()?;
+    node.args(PUBLISHED_TESTS.map(browser_file));
+    run_browser_tests(with_servers_and_engines(&mut node), "a browser test of the published page")
+}
+
+fn browser_file(name: &str) -> String {
+    format!("tests/browser/{name}.test.mjs")
+}
+
+/// Tells the tests where nginx, Firefox, and WebKit are.
+fn with_servers_and_engines(node: &mut Command) -> &mut Command {
     if let Some(nginx) = nginx::nginx() {
         node.env("NGINX_PROGRAM", nginx);
     }
-    node.envs(engines::programs());
-    run_browser_tests(&mut node, "a browser test")
+    node.envs(engines::programs())
 }
 
 fn single_file() -> TaskResult {
-    let files = SINGLE_FILE_TESTS.map(|name| format!("tests/browser/{name}.test.mjs"));
+    let files = SINGLE_FILE_TESTS.map(browser_file);
     run_browser_tests(node_tests()?.args(files).env("ORRERY_SINGLE_FILE", "1"), "a browser test of orrery.html")
 }
 

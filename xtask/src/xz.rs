@@ -1,6 +1,7 @@
 //! Compresses the files that visitors wait for with xz. `static/xz.js` decompresses them in the browser.
 
 use crate::TaskResult;
+use crate::build::Purpose;
 use lzma_rust2::{CheckType, XzOptions, XzWriter};
 use std::io::{self, Write};
 use std::path::Path;
@@ -21,13 +22,14 @@ pub fn is_compressed(name: &str) -> bool {
 }
 
 /// Writes `NAME.xz` beside each of the files.
-pub fn compress_program(dist: &Path) -> TaskResult {
+pub fn compress_program(dist: &Path, purpose: Purpose) -> TaskResult {
     let entries = [dist.to_owned(), dist.join("parts")].into_iter().flat_map(fs::read_dir).flatten().flatten();
     let paths = entries.filter(|entry| entry.file_name().to_str().is_some_and(is_compressed)).map(|entry| entry.path());
     let waiting = Mutex::new(paths.collect::<Vec<_>>());
     let work = || -> Result<(), String> {
         while let Some(path) = waiting.lock().ok().and_then(|mut paths| paths.pop()) {
-            compress_file(&path).map_err(|error| format!("{} can't be compressed: {error}.", path.display()))?;
+            compress_file(&path, purpose)
+                .map_err(|error| format!("{} can't be compressed: {error}.", path.display()))?;
         }
         Ok(())
     };
@@ -38,19 +40,27 @@ pub fn compress_program(dist: &Path) -> TaskResult {
     })
 }
 
-fn compress_file(path: &Path) -> io::Result<()> {
+fn compress_file(path: &Path, purpose: Purpose) -> io::Result<()> {
     let bytes = fs::read(path)?;
-    let mut options = XzOptions::with_preset(9);
+    let mut options = match purpose {
+        Purpose::Publication => smallest(),
+        Purpose::Tests => XzOptions::with_preset(1),
+    };
     options.set_check_sum_type(CheckType::Crc32);
     options.lzma_options.dict_size =
         bytes.len().next_power_of_two().clamp(MIN_DICTIONARY_BYTES, MAX_DICTIONARY_BYTES) as u32;
     // WebAssembly's instructions aren't aligned, so the position of a byte says nothing about its value.
     options.lzma_options.pb = 0;
     options.lzma_options.lc = 2;
-    // A longer search for matches makes the files smaller, and costs the browser nothing.
-    options.lzma_options.nice_len = 128;
-    options.lzma_options.depth_limit = 512;
     let mut writer = XzWriter::new(Vec::new(), options)?;
     writer.write_all(&bytes)?;
     fs::write(path.with_extension("wasm.xz"), writer.finish()?)
+}
+
+fn smallest() -> XzOptions {
+    let mut options = XzOptions::with_preset(9);
+    // A longer search for matches makes the files smaller, and costs the browser nothing.
+    options.lzma_options.nice_len = 128;
+    options.lzma_options.depth_limit = 512;
+    options
 }

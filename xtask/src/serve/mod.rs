@@ -68,7 +68,7 @@ fn serve_published(mut trunk: Command, port: u16, open: bool) -> TaskResult {
     tools::wasm_opt()?;
     trunk.args(["serve", "--port", &port.to_string(), "--dist"]).arg(target_folder().join("serve"));
     trunk.args(open.then_some("--open"));
-    build::as_published(&mut trunk);
+    build::in_parts(&mut trunk, build::Purpose::Publication);
     hand_over(trunk)
 }
 
