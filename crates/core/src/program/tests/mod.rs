@@ -1,6 +1,7 @@
 //! Tests of the language as a whole.
 
 mod bounds;
+mod digests;
 mod sentences;
 mod support;
 mod values;
