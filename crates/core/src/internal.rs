@@ -16,7 +16,6 @@ pub use crate::grading::replay::Replay;
 pub use crate::grading::run::{InterfaceEvent, InterfaceKind, StageRun};
 pub use crate::grading::stage::Stage;
 pub use crate::grading::stage_check::StageCheck;
-pub use crate::grading::words::listed;
 pub use crate::history::notes::{describe_lines, likely_initial_value, nil_read_note, no_success_note};
 pub use crate::history::read::read_with_skipped_lines;
 pub use crate::measures::{
@@ -27,6 +26,7 @@ pub use crate::measures::{
 pub use crate::model::argument::Argument;
 pub use crate::model::id::with_process_names;
 pub use crate::model::state_picture::{Arrowhead, Part, PictureData, Place};
+pub use crate::model::words::listed;
 pub use crate::program::assignment::error::{AssignmentError, AssignmentProblem, SourceFile};
 pub use crate::program::assignment::joined::is_graded_run;
 pub use crate::program::assignment::teacher::is_assignment;

@@ -1,5 +1,7 @@
 //! Phrases that the algorithms share when they narrate their steps.
 
+use orrery_core::internal::listed;
+
 use crate::sim::Narration;
 use std::borrow::Borrow;
 
@@ -17,16 +19,7 @@ pub fn names(processes: impl IntoIterator<Item: Borrow<ProcessId>>) -> String {
 /// “A, B, and C”; for more than `MAX_NAMED` processes, the text `many`.
 pub fn names_or(processes: impl IntoIterator<Item: Borrow<ProcessId>>, many: &str) -> String {
     let names: Vec<String> = processes.into_iter().map(|process| process.borrow().to_string()).collect();
-    if names.len() > MAX_NAMED { many.to_owned() } else { join_with_and(&names) }
-}
-
-/// Joins texts as “x and y” or “x, y, and z”.
-pub fn join_with_and(parts: &[String]) -> String {
-    match parts {
-        [first, last] => format!("{first} and {last}"),
-        [first @ .., last] if !first.is_empty() => format!("{}, and {last}", first.join(", ")),
-        _ => parts.concat(),
-    }
+    if names.len() > MAX_NAMED { many.to_owned() } else { listed(&names) }
 }
 
 /// Joins texts as “x, y and z”, for indications and variables. Run digests and saved questions depend on their exact

@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use super::stage::{Stage, read_stages};
-use super::words::{describe_assumptions, listed};
+use super::words::describe_assumptions;
+use crate::model::words::listed;
 use crate::model::{ProcessId, strip_bom};
 use crate::program::assignment::error::{AssignmentError, AssignmentProblem, SourceFile, start_of_line};
 use crate::program::assignment::joined::Joined;

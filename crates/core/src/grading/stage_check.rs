@@ -9,13 +9,14 @@ use super::outcome::{StageOutcome, StageProgress};
 use super::run::{StageRun, first_world};
 use super::sampled_orders::SampledOrders;
 use super::stage::Stage;
-use super::words::{counted, listed};
+use super::words::counted;
 use crate::check::plain::{Finding, PlainCheck, PlainLimits, Subject, with_loop};
 use crate::check::{
     Budget, BudgetItem, CheckRequest, SchedulingMode, SearchGoal, SearchLimits, StagedCheck, UNLIMITED,
 };
 use crate::model::Synchrony;
 use crate::model::id::with_process_names;
+use crate::model::words::listed;
 use crate::program::assignment::error::AssignmentError;
 use crate::program_run::algorithm_of;
 use crate::sim::{DynAlgorithm, Plan};

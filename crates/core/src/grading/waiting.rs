@@ -1,9 +1,9 @@
 //! Says who is still waiting at the end of a run that fails a liveness property.
 
 use super::run::{InterfaceEvent, InterfaceKind, StageRun, names_in};
-use super::words::listed;
 use crate::model::ProcessId;
 use crate::model::id::with_process_names;
+use crate::model::words::listed;
 use crate::program::definition::is_visible;
 use crate::program_run::planned::definition_of;
 use crate::sim::World;

@@ -16,14 +16,6 @@ pub fn counted(count: u64, noun: &str) -> String {
     format!("{} {noun}{}", with_commas(count), if count == 1 { "" } else { "s" })
 }
 
-/// "A", "A and B", or "A, B, and C".
-pub fn listed(items: &[String]) -> String {
-    match items {
-        [first @ .., last] if first.len() > 1 => format!("{}, and {last}", first.join(", ")),
-        _ => items.join(" and "),
-    }
-}
-
 /// What can go wrong under these assumptions, in sentences.
 pub fn describe_assumptions(assumptions: Assumptions, max_crashes: Option<u8>) -> String {
     let who = match max_crashes {

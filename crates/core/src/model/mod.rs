@@ -17,6 +17,7 @@ mod summary;
 mod text;
 mod timestamp;
 mod value;
+pub(crate) mod words;
 
 #[doc(hidden)]
 pub use crate::former::model::*;

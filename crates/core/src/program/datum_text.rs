@@ -1,6 +1,7 @@
 //! Values of a running program as text.
 
 use super::datum::Datum;
+use crate::model::words::listed;
 use crate::model::{Time, Value};
 
 /// A collection stops listing its elements once its text is this long, in bytes.
@@ -89,12 +90,7 @@ impl Datum {
         if set.items.len() > MAX_LISTED {
             items.push(format!("{} more", set.items.len() - MAX_LISTED));
         }
-        match items.as_slice() {
-            [] => "none".to_owned(),
-            [only] => only.clone(),
-            [first, second] => format!("{first} and {second}"),
-            [most @ .., last] => format!("{}, and {last}", most.join(", ")),
-        }
+        if items.is_empty() { "none".to_owned() } else { listed(&items) }
     }
 
     /// The value as a duration, if it's a number that can be one.

@@ -1,6 +1,8 @@
 //! Counting election messages: how many messages of each type a bully election sends.
 
-use super::support::{Simulation, micros, plan_of, texts, with_and};
+use orrery_core::internal::listed;
+
+use super::support::{Simulation, micros, plan_of, texts};
 use crate::algorithms::election::bully::Request;
 use crate::lesson::practice::{
     Conventions, Diagnosis, Dice, Entry, Field, Figure, Generator, Misconception, Problem, ProblemKind, Step, Table,
@@ -55,7 +57,7 @@ fn build(count: u16, down: &[ProcessId], starter: ProcessId) -> Option<Problem> 
     let (candidates, terms): (Vec<_>, Vec<_>) = senders.filter(|(_, sent)| *sent > 0).unzip();
     let crashed = match down {
         [only] => format!("process {only} is down"),
-        _ => format!("processes {} are down", with_and(&texts(down))),
+        _ => format!("processes {} are down", listed(&texts(down))),
     };
     let only_starter = Diagnosis::new(
         "only-starter",
@@ -86,7 +88,7 @@ fn build(count: u16, down: &[ProcessId], starter: ProcessId) -> Option<Problem> 
     let steps = [
         format!(
             "Processes {} each send ELECTION to every process with a higher ID. That makes {} = {elections} messages.",
-            with_and(&texts(&candidates)),
+            listed(&texts(&candidates)),
             texts(terms).join(" + ")
         ),
         format!(

@@ -1,6 +1,8 @@
 //! Two-phase commit: what each participant does after the coordinator crashes, and when.
 
-use super::support::{DELAY, Simulation, Sketch, micros, plan_of, texts, with_and};
+use orrery_core::internal::listed;
+
+use super::support::{DELAY, Simulation, Sketch, micros, plan_of, texts};
 use crate::algorithms::atomic_commitment::two_phase_commit::{Indication, Outcome, Request};
 use crate::faults::{EffectFilter, Fault};
 use crate::lesson::practice::{
@@ -108,7 +110,7 @@ fn story(simulation: &Simulation, transaction: &Transaction) -> Option<(Figure, 
     sketch.crash(crash, A);
     let receivers = |kind| {
         let from_a = simulation.messages(kind).into_iter().filter(|message| message.id.from == A);
-        with_and(&texts(from_a.map(|message| message.id.to)))
+        listed(&texts(from_a.map(|message| message.id.to)))
     };
     let votes = match transaction.refuser {
         Some(refuser) => format!("{refuser} votes no, and the others vote yes"),

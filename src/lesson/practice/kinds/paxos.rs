@@ -1,6 +1,8 @@
 //! Which value Paxos proposes, and whether a value was already chosen.
 
-use super::support::{DELAY, Simulation, micros, plan_of, table, texts, with_and};
+use orrery_core::internal::listed;
+
+use super::support::{DELAY, Simulation, micros, plan_of, table, texts};
 use crate::algorithms::consensus::paxos::{Ballot, Indication, Propose};
 use crate::faults::Fault;
 use crate::lesson::practice::{
@@ -155,7 +157,7 @@ fn build(proposals: &Proposals) -> Option<Problem> {
         Some(&Acceptance { ballot, value, .. }) => {
             let focus = voters(ballot);
             let text =
-                format!("{} accepted {value} in ballot {ballot}, so that value was already chosen.", with_and(&focus));
+                format!("{} accepted {value} in ballot {ballot}, so that value was already chosen.", listed(&focus));
             Step { focus, ..Step::new(text, &[1]) }
         }
         None => Step::new("No single ballot was accepted by three acceptors, so no value was chosen.".to_owned(), &[1]),

@@ -1,6 +1,8 @@
 //! Who can win in Raft. A run produces five logs, and one fork for each candidate holds the election.
 
-use super::support::{DELAY, Simulation, micros, plan_of, step_at, texts, with_and};
+use orrery_core::internal::listed;
+
+use super::support::{DELAY, Simulation, micros, plan_of, step_at, texts};
 use crate::algorithms::consensus::raft::{Indication, Timer, Write};
 use crate::faults::Fault;
 use crate::lesson::practice::{
@@ -119,7 +121,7 @@ fn build(terms: &Terms) -> Option<Problem> {
         let text = format!(
             "{server}'s log ends with term {term} at index {index}. It gets {} of the 5 votes ({}), so it {} win.",
             voters.len(),
-            with_and(&voters),
+            listed(&voters),
             if wins { "can" } else { "can't" }
         );
         steps.push(step_at(&server, text, &[]));

@@ -1,8 +1,10 @@
 //! The phases, labels, and narration that the broadcast algorithms share.
 
+use orrery_core::internal::listed;
+
 use super::reliable::{BroadcastId, broadcast_name};
 use crate::algorithms::failure_detection::heartbeat;
-use crate::algorithms::words::{join_with_and, names};
+use crate::algorithms::words::names;
 use crate::sim::prelude::*;
 
 pub const BROADCASTING: &str = "Broadcast";
@@ -17,7 +19,7 @@ pub const HEARTBEAT_LABEL: MessageLabel = MessageLabel::new("HEARTBEAT", "").hea
 /// Lists up to three messages by name, and otherwise counts them, as in “5 messages”.
 pub fn message_names(keys: &[BroadcastId]) -> String {
     match keys.len() {
-        0..=3 => join_with_and(&keys.iter().copied().map(broadcast_name).collect::<Vec<_>>()),
+        0..=3 => listed(&keys.iter().copied().map(broadcast_name).collect::<Vec<_>>()),
         many => format!("{many} messages"),
     }
 }

@@ -7,6 +7,7 @@ use super::rules::Rules;
 use super::trace::messages;
 use crate::check::{ReplayStep, Schedule, SchedulingMode};
 use crate::faults::Fault;
+use crate::model::words::listed;
 use crate::model::{FailureModel, LinkGuarantee, ProcessId, Synchrony};
 use crate::sim::act::Act;
 use crate::sim::arguments::arguments_text;
@@ -119,11 +120,11 @@ fn delayed_messages(world: &World) -> Option<String> {
         1 => names.push("1 other message".to_owned()),
         others => names.push(format!("{others} other messages")),
     }
-    Some(match names.split_last()? {
-        (only, []) => format!("{only} is still in flight"),
-        (last, [first]) => format!("{first} and {last} are still in flight"),
-        (last, others) => format!("{}, and {last} are still in flight", others.join(", ")),
-    })
+    match names.as_slice() {
+        [] => None,
+        [only] => Some(format!("{only} is still in flight")),
+        several => Some(format!("{} are still in flight", listed(several))),
+    }
 }
 
 fn crash_limit(count: usize) -> String {

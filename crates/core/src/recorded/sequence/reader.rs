@@ -9,6 +9,7 @@ use super::lane::{self, LANE_KEYWORDS, parse_lane, split_alias};
 use super::statements::{Script, Statement, strip_keyword};
 use super::words::plain_text;
 use crate::model::ProcessId;
+use crate::model::words::listed;
 use crate::recorded::builder::{RecordedError, RunBuilder};
 use crate::recorded::run::{Note, RecordedRun};
 
@@ -207,15 +208,14 @@ impl DiagramReader {
         let mut lines = lines.to_vec();
         lines.dedup();
         let Some((first, others)) = lines.split_first() else { return };
-        let mut listed: Vec<String> = others.iter().take(MAX_LISTED_LINES).map(u32::to_string).collect();
-        if others.len() > listed.len() {
-            listed.push(format!("{} more", others.len() - listed.len()));
+        let mut numbers: Vec<String> = others.iter().take(MAX_LISTED_LINES).map(u32::to_string).collect();
+        if others.len() > numbers.len() {
+            numbers.push(format!("{} more", others.len() - numbers.len()));
         }
-        let also = match listed.as_slice() {
+        let also = match numbers.as_slice() {
             [] => String::new(),
             [only] => format!(" The same goes for line {only}."),
-            [one, other] => format!(" The same goes for lines {one} and {other}."),
-            [most @ .., last] => format!(" The same goes for lines {}, and {last}.", most.join(", ")),
+            several => format!(" The same goes for lines {}.", listed(several)),
         };
         self.builder.add_remark(*first, None, format!("{text}.{also}"));
     }

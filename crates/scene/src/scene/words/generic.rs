@@ -1,6 +1,6 @@
 //! Narrates the events that any run can have, such as faults, and steps that an algorithm says nothing about.
 
-use orrery_core::internal::{Act, Directive};
+use orrery_core::internal::{Act, Directive, listed};
 
 use super::narration::{MAX_REASON_CHARS, request_caption};
 use super::sentence;
@@ -125,14 +125,6 @@ pub(crate) fn names(processes: &[ProcessId]) -> String {
     match processes.len() {
         1..=MAX_NAMED => listed(&processes.iter().map(ProcessId::to_string).collect::<Vec<_>>()),
         count => format!("{count} processes"),
-    }
-}
-
-/// "x", "x and y", or "x, y, and z".
-pub(in crate::scene) fn listed(items: &[String]) -> String {
-    match items {
-        [first @ .., last] if items.len() > 2 => format!("{}, and {last}", first.join(", ")),
-        _ => items.join(" and "),
     }
 }
 

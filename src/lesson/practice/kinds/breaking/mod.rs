@@ -6,9 +6,10 @@ mod families;
 #[cfg(test)]
 mod search;
 
+use orrery_core::internal::listed;
 use orrery_scene::internal::{message_summary, property_label};
 
-use super::support::{texts, with_and};
+use super::support::texts;
 use crate::document::read_script;
 use crate::faults::{Fault, When};
 use crate::lesson::practice::{
@@ -159,9 +160,9 @@ fn conventions(family: &families::Family, run: &Recording) -> Option<String> {
     Some(format!(
         "There are {} processes. {}. Links are FIFO, and messages take 10 ms. {} You can {}.",
         run.plan().processes,
-        with_and(&requests.collect::<Option<Vec<_>>>()?),
+        listed(&requests.collect::<Option<Vec<_>>>()?),
         family.assumptions,
-        with_and(&texts(moves)),
+        listed(&texts(moves)),
     ))
 }
 

@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use crate::lesson::practice::kinds::support::with_and;
+use orrery_core::internal::listed;
+
 use crate::lesson::practice::{Dice, Figure};
 use crate::model::ProcessId;
 use crate::recorded::{ClockRule, RecordedRun, StampEntries, read_text};
@@ -151,5 +152,5 @@ impl Sketch {
 
 /// Names within a sentence.
 pub fn in_words(names: &[String]) -> String {
-    if names.is_empty() { "no event".to_owned() } else { with_and(names) }
+    if names.is_empty() { "no event".to_owned() } else { listed(names) }
 }

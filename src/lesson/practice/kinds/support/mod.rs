@@ -15,14 +15,6 @@ pub fn texts(items: impl IntoIterator<Item = impl ToString>) -> Vec<String> {
     items.into_iter().map(|item| item.to_string()).collect()
 }
 
-/// “A”, “A and B”, or “A, B, and C”.
-pub fn with_and(items: &[String]) -> String {
-    match items {
-        [first @ .., last] if first.len() > 1 => format!("{}, and {last}", first.join(", ")),
-        _ => items.join(" and "),
-    }
-}
-
 pub fn table(caption: &str, header: &[&str], rows: Vec<Vec<String>>) -> Figure {
     Figure::Table(Table { caption: caption.to_owned(), header: texts(header), rows })
 }

@@ -1,7 +1,9 @@
 //! Narration of the steps of a remote procedure call.
 
+use orrery_core::internal::listed;
+
 use super::*;
-use crate::algorithms::words::{join_with_and, timer_duration};
+use crate::algorithms::words::timer_duration;
 
 pub const CALL: &str = "Call";
 pub const EXECUTE: &str = "Execute";
@@ -37,11 +39,7 @@ pub fn narrate(step: &StepView<'_, RemoteCall>) -> Option<Narration> {
         (StepCause::Timer { .. }, _) => {
             let numbers: Vec<String> = after.waiting.keys().map(|number| format!("#{number}")).collect();
             Narration::new(
-                format!(
-                    "{me} times out after {} and retransmits CALL {}.",
-                    timer_duration(step),
-                    join_with_and(&numbers)
-                ),
+                format!("{me} times out after {} and retransmits CALL {}.", timer_duration(step), listed(&numbers)),
                 format!(
                     "{me} can’t tell whether the request was lost, the reply was lost, or the server is slow. The \
                      retry keeps the same call number."

@@ -2,8 +2,9 @@
 
 use std::fmt;
 
+use orrery_core::internal::listed;
+
 use super::*;
-use crate::algorithms::words::join_with_and;
 use crate::sim::StatePicture;
 
 impl Appearance for EPaxos {
@@ -71,7 +72,7 @@ pub(super) fn replies_needed(attempt: &Attempt, replica_count: u16) -> u16 {
 pub(super) fn dependencies_text(proposal: &Proposal) -> String {
     match proposal.deps.len() {
         0 => "nothing".to_owned(),
-        1 | 2 => join_with_and(&instance_names(&proposal.deps)),
+        1 | 2 => listed(&instance_names(&proposal.deps)),
         many => format!("{many} others"),
     }
 }

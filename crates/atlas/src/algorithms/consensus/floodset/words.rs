@@ -1,8 +1,10 @@
 //! The narration of FloodSet.
 
+use orrery_core::internal::listed;
+
 use super::view::{DECIDING, set_text};
 use super::*;
-use crate::algorithms::words::{join_with_and, receiver_names};
+use crate::algorithms::words::receiver_names;
 
 pub fn narrate(step: &StepView<'_, FloodSet>) -> Option<Narration> {
     let (me, after) = (step.me, step.after);
@@ -34,7 +36,7 @@ pub fn narrate(step: &StepView<'_, FloodSet>) -> Option<Narration> {
             if new.is_empty() {
                 Narration::routine(format!("{me} receives {from}’s VALUES message, which contains nothing new."))
             } else {
-                let new = if new.len() > 4 { format!("{} values", new.len()) } else { join_with_and(&new) };
+                let new = if new.len() > 4 { format!("{} values", new.len()) } else { listed(&new) };
                 let narration = Narration::new(
                     format!("{me} receives {from}’s VALUES message and adds {new} to its set."),
                     match round {

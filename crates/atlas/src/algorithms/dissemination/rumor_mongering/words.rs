@@ -1,7 +1,9 @@
 //! The narration of rumor mongering’s steps.
 
+use orrery_core::internal::listed;
+
 use super::*;
-use crate::algorithms::words::{join_with_and, names};
+use crate::algorithms::words::names;
 
 pub const GOSSIPING: &str = "Gossip";
 
@@ -69,7 +71,7 @@ fn items_text(items: &[Item]) -> String {
     if items.len() > 3 {
         return format!("{} rumors", items.len());
     }
-    join_with_and(&items.iter().map(Item::to_string).collect::<Vec<_>>())
+    listed(&items.iter().map(Item::to_string).collect::<Vec<_>>())
 }
 
 /// The rumors that the process stops spreading in this step.

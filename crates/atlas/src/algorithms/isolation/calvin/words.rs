@@ -1,9 +1,11 @@
 //! The narration of Calvin.
 
+use orrery_core::internal::listed;
+
 use super::transaction::account_name;
 use super::view::{EXECUTING, RECOVERING, SCHEDULING, SEQUENCING};
 use super::*;
-use crate::algorithms::words::{join_as_recorded, join_with_and, names, receiver_names};
+use crate::algorithms::words::{join_as_recorded, names, receiver_names};
 
 type Step<'a> = StepView<'a, Calvin>;
 
@@ -190,7 +192,7 @@ fn executed(step: &Step<'_>, before: &Calvin, cause: &str) -> Option<Narration> 
         let list = if ran.len() > 3 {
             transactions_text(&ran)
         } else {
-            join_with_and(&ran.iter().map(ToString::to_string).collect::<Vec<_>>())
+            listed(&ran.iter().map(ToString::to_string).collect::<Vec<_>>())
         };
         let reason = format!(
             "The transactions run one at a time, in the order of the lock queue. The result is \

@@ -1,8 +1,10 @@
 //! The narration of RAMP-Fast.
 
+use orrery_core::internal::listed;
+
 use super::view::{COMMITTING, PREPARING, READING, REPAIRING};
 use super::*;
-use crate::algorithms::words::{join_as_recorded, join_with_and, names, receiver_names};
+use crate::algorithms::words::{join_as_recorded, names, receiver_names};
 
 type Step<'a> = StepView<'a, RampFast>;
 
@@ -105,7 +107,7 @@ fn partition(step: &Step<'_>, before: &Partition, after: &Partition) -> Option<N
 fn client(step: &Step<'_>, before: &Client, after: &Client) -> Option<Narration> {
     let (me, from, to) = (step.me, step.sender().unwrap_or(step.me), receiver_names(step));
     let (awaited, timestamp) = (names(&after.awaited), after.timestamp);
-    let read = join_with_and(&after.read.iter().map(ToString::to_string).collect::<Vec<_>>());
+    let read = listed(&after.read.iter().map(ToString::to_string).collect::<Vec<_>>());
     Some(match (before.phase, after.phase) {
         (Phase::Idle, Phase::Preparing) => Narration::new(
             format!("{me} starts writing {} and sends PREPARE to {to}.", item_list(&after.write_set)),
@@ -198,7 +200,7 @@ fn each_item_name(partitions: &Set<Item>) -> Vec<String> {
 }
 
 fn item_list(partitions: &Set<Item>) -> String {
-    join_with_and(&each_item_name(partitions))
+    listed(&each_item_name(partitions))
 }
 
 /// The items as a variable shows them: “x and y”.

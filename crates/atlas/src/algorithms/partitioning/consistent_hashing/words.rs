@@ -1,7 +1,9 @@
 //! The narration of consistent hashing’s steps.
 
+use orrery_core::internal::listed;
+
 use super::*;
-use crate::algorithms::words::{join_with_and, names};
+use crate::algorithms::words::names;
 
 pub const HASHING: &str = "Hash the key";
 pub const STORING: &str = "Store at the owner";
@@ -60,7 +62,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
 fn keys_text(keys: &[u32]) -> String {
     match keys {
         [key] => format!("key {key}"),
-        [_, _] | [_, _, _] => format!("keys {}", join_with_and(&keys.iter().map(u32::to_string).collect::<Vec<_>>())),
+        [_, _] | [_, _, _] => format!("keys {}", listed(&keys.iter().map(u32::to_string).collect::<Vec<_>>())),
         _ => format!("{} keys", keys.len()),
     }
 }

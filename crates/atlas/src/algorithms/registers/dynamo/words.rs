@@ -1,8 +1,10 @@
 //! The narration of Dynamo’s steps.
 
+use orrery_core::internal::listed;
+
 use super::versions::{TOMBSTONE, clock_value};
 use super::*;
-use crate::algorithms::words::{join_with_and, names, with_reason};
+use crate::algorithms::words::{names, with_reason};
 
 /// How a sentence names an empty list of versions.
 const NOTHING: &str = "nothing";
@@ -60,7 +62,7 @@ fn values_text<'a>(versions: impl IntoIterator<Item = &'a Version>) -> String {
     match values.len() {
         0 => NOTHING.to_owned(),
         count @ 4.. => format!("{count} versions"),
-        _ => join_with_and(&values),
+        _ => listed(&values),
     }
 }
 

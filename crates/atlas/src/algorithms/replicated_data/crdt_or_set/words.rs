@@ -1,7 +1,9 @@
 //! The narration of the observed-remove set’s steps.
 
+use orrery_core::internal::listed;
+
 use super::*;
-use crate::algorithms::words::{join_with_and, with_reason};
+use crate::algorithms::words::with_reason;
 
 pub const UPDATING: &str = "Update locally";
 pub const SENDING: &str = "Send state";
@@ -47,7 +49,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         StepCause::Request(Request::Remove(element)) => {
             let tags: Vec<String> =
                 before.present.iter().filter(|pair| pair.element == element).map(|pair| tag_name(pair.tag)).collect();
-            let tags = if tags.len() > 3 { format!("all {} tags", tags.len()) } else { join_with_and(&tags) };
+            let tags = if tags.len() > 3 { format!("all {} tags", tags.len()) } else { listed(&tags) };
             Narration::new(
                 format!("{me} removes the element {element} by moving {tags} to its tombstone set."),
                 format!("{me} records a tombstone for each tag of element {element} that it has observed. It doesn’t know about concurrent adds at other replicas."),

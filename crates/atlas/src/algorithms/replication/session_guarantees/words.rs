@@ -1,7 +1,9 @@
 //! The narration of the steps of session guarantees.
 
+use orrery_core::internal::listed;
+
 use super::*;
-use crate::algorithms::words::{join_with_and, names};
+use crate::algorithms::words::names;
 
 pub const REQUESTING: &str = "Request";
 pub const WAITING: &str = "Wait until up to date";
@@ -30,7 +32,7 @@ fn spelled_out(writes: &Writes) -> String {
         (0, _) => format!("{count} writes made at {server}"),
         _ => format!("{count} at {server}"),
     };
-    join_with_and(&(0..).map(ProcessId).zip(&writes.0).map(entry).collect::<Vec<_>>())
+    listed(&(0..).map(ProcessId).zip(&writes.0).map(entry).collect::<Vec<_>>())
 }
 
 fn server(step: &Step<'_>, before: &Server, after: &Server) -> Option<Narration> {

@@ -1,7 +1,9 @@
 //! What Chandy and Lamport's snapshot promises.
 
+use orrery_core::internal::listed;
+
 use super::{ChandyLamport, Indication, Snapshot};
-use crate::algorithms::words::{join_with_and, names};
+use crate::algorithms::words::names;
 use crate::sim::prelude::*;
 
 /// What the observer remembers of every snapshot.
@@ -114,7 +116,7 @@ fn channel_states(view: &Global<'_>) -> Option<Violation> {
     let actual = match &amounts[..] {
         [] => "no payments".to_owned(),
         [amount] => format!("a payment of {amount}"),
-        _ => format!("payments of {}", join_with_and(&amounts)),
+        _ => format!("payments of {}", listed(&amounts)),
     };
     let sentence = format!("snapshot {snapshot} should have recorded {actual} in flight from {from} to {to}");
     Some(Violation { process: Some(to), variable: "channel", sentence })

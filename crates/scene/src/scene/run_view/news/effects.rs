@@ -1,12 +1,14 @@
 //! Sentences about what a fault does to any algorithm: a quorum is out of reach, a message or a disk is lost, or a log
 //! entry is overwritten. They are derived from the algorithm's declarations.
 
+use orrery_core::internal::listed;
+
 use super::overtaken::changed_cells;
 use super::{Claim, News, ReadStep, Weight, fits};
 use crate::model::{ProcessId, RoleStyle};
 use crate::scene::run_view::rows::Reading;
 use crate::scene::words::forged::{ForgedText, lie_in};
-use crate::scene::words::generic::{self, listed, names, noun_of_kind};
+use crate::scene::words::generic::{self, names, noun_of_kind};
 use crate::scene::words::short::short_duration;
 use crate::scene::words::telling::has_new_disk;
 use crate::sim::{CellItem, DeliveryStatus, EventKind, PendingEvent, ProcessStatus, StateCell, World, flags};

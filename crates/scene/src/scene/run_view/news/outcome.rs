@@ -1,6 +1,6 @@
 //! Sums up what a move did by the end of a run: its main consequence, what clients saw, and whether the guarantees held.
 
-use orrery_core::internal::with_process_names;
+use orrery_core::internal::{listed, with_process_names};
 
 use super::lulls::Unreached;
 use super::{News, Weight, first_obstacle, fits};
@@ -8,7 +8,7 @@ use crate::model::{IndicationKind, ProcessId, RoleStyle};
 use crate::scene::input::incident::note_calls;
 use crate::scene::run_view::outline::Outline;
 use crate::scene::words::consequence::consequence;
-use crate::scene::words::generic::{listed, names};
+use crate::scene::words::generic::names;
 use crate::scene::words::narration::is_program;
 use crate::scene::words::narration::{MAX_REASON_CHARS, narration};
 use crate::scene::words::sentence::capital;
