@@ -3,7 +3,9 @@
 use std::rc::Rc;
 
 use orrery_atlas::internal::listed_scenario;
-use orrery_core::internal::{Definition, ProgramScenario, ScenarioError, default_plan, definition_of, scenarios};
+use orrery_core::internal::{
+    Definition, ProgramScenario, ScenarioError, charts_header, default_plan, definition_of, scenarios,
+};
 use orrery_scene::internal::ChartChoices;
 
 use super::document::{Document, DocumentView};
@@ -43,7 +45,7 @@ pub(crate) fn scenario_errors(text: &str) -> Vec<ScenarioError> {
 /// The scenarios of a program, unless there are errors in them or in its section `charts:`.
 pub(crate) fn checked_scenarios(definition: &Rc<Definition>) -> Result<Vec<ProgramScenario>, Vec<ScenarioError>> {
     let mut errors = Vec::new();
-    if definition.text.lines().any(|line| line.trim_start().starts_with("charts:")) {
+    if definition.text.lines().any(|line| charts_header(line.trim_start()).is_some()) {
         let algorithm = program_run::algorithm_of(&default_plan(definition));
         errors = ChartChoices::read(Some(definition.clone()), algorithm.declared_measures()).errors;
     }

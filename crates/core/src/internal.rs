@@ -37,7 +37,7 @@ pub use crate::program::margin::unindented_lines;
 pub use crate::program::output::{SENT_TO, timer_index};
 pub use crate::program::parse_atoms::is_keyword;
 pub use crate::program::resolve::parse_definition;
-pub use crate::program::scenario_text::code_lines;
+pub use crate::program::scenario_text::{charts_header, code_lines, continues_scenario};
 pub use crate::program::syntax::{ExprKind, Statement, StatementKind, Storage};
 pub use crate::program::warning::{ProgramWarning, program_warnings};
 pub use crate::program_run::algorithm::algorithm as program_algorithm;

@@ -26,7 +26,12 @@ pub fn scenario_header(line: &str) -> Option<ScenarioHeader<'_>> {
     Some(ScenarioHeader { id: line[id_start..title_start].trim_end(), id_start, title_start, body_start })
 }
 
-/// Whether this line still belongs to the scenario above it.
+/// The rest of a line that begins the section `charts:`. Returns `None` for any other line.
+pub fn charts_header(line: &str) -> Option<&str> {
+    line.strip_prefix("charts:")
+}
+
+/// Whether this line still belongs to the scenario or the section `charts:` above it.
 pub fn continues_scenario(line: &str) -> bool {
     line.is_empty() || line.starts_with(char::is_whitespace) || line.starts_with('#')
 }
@@ -74,7 +79,7 @@ pub fn scenario_file(text: &str) -> (Vec<ScenarioDeclaration>, Vec<(u16, &str)>)
 pub fn code_lines(text: &str) -> impl Iterator<Item = bool> {
     text.lines().scan(true, |is_code, line| {
         if !continues_scenario(line) {
-            *is_code = scenario_header(line).is_none() && !line.starts_with("charts:");
+            *is_code = scenario_header(line).is_none() && charts_header(line).is_none();
         }
         Some(*is_code)
     })

@@ -2,7 +2,10 @@
 
 use std::rc::Rc;
 
-use orrery_core::internal::{Definition, ScenarioError, ScenarioProblem, SweptSetting, read_values, unindented_lines};
+use orrery_core::internal::{
+    Definition, ScenarioError, ScenarioProblem, SweptSetting, charts_header, continues_scenario, read_values,
+    unindented_lines,
+};
 
 use super::choices::{BarChoice, ChartChoices, LoadChoice, SweepChoice, Theory};
 use super::formula::Formula;
@@ -29,9 +32,8 @@ fn unknown(of: &'static str, name: &str, known: Vec<String>) -> ScenarioProblem 
 fn section_lines(text: &str) -> impl Iterator<Item = (u16, &str)> {
     let mut is_inside = false;
     (1..).zip(unindented_lines(text)).filter_map(move |(number, line)| {
-        let inline = line.strip_prefix("charts:");
-        let continues = line.is_empty() || line.starts_with(char::is_whitespace) || line.starts_with('#');
-        is_inside = inline.is_some() || is_inside && continues;
+        let inline = charts_header(line);
+        is_inside = inline.is_some() || is_inside && continues_scenario(line);
         is_inside.then_some((number, inline.unwrap_or(line)))
     })
 }
