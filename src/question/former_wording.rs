@@ -21,10 +21,15 @@ const REWORDED: &[(&str, &str)] = &[
 
 /// Whether the sentence has these whole words, in today's wording or in the earlier one.
 pub(super) fn contains_phrase(sentence: &str, phrase: &str) -> bool {
+    if has_words(sentence, phrase) {
+        return true;
+    }
     let mut changes = REWORDED.iter().filter(|(now, _)| sentence.contains(now));
+    if changes.clone().next().is_none() {
+        return false;
+    }
     let with_all_changes = changes.clone().fold(sentence.to_owned(), |text, (now, before)| text.replace(now, before));
-    has_words(sentence, phrase)
-        || has_words(&with_all_changes, phrase)
+    has_words(&with_all_changes, phrase)
         || changes.any(|(now, before)| has_words(&sentence.replace(now, before), phrase))
 }
 
