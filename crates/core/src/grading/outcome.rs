@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::run::StageRun;
 use super::words::{as_sentence, counted};
-use crate::check::plain::Freedom;
+use crate::check::plain::{Freedom, FreedomKind};
 use crate::faults::Fault;
 use crate::program_run::process::ProcessState;
 use crate::sim::{Action, PropertyKind, PropertyStatus, World};
@@ -49,8 +49,8 @@ impl StageFailure {
         let acts = self.run.as_ref().map_or(&[][..], |run| &run.acts);
         let cause = |freedom: &Freedom| {
             let alike = acts.iter().filter(|(_, action)| match action {
-                Action::Fault(Fault::Drop { .. }) => freedom.kind == "loss",
-                Action::Fault(Fault::Duplicate { .. }) => freedom.kind == "duplication",
+                Action::Fault(Fault::Drop { .. }) => freedom.kind == FreedomKind::Loss,
+                Action::Fault(Fault::Duplicate { .. }) => freedom.kind == FreedomKind::Duplication,
                 _ => false,
             });
             let first = freedom.what.trim_end_matches('.');
@@ -60,7 +60,7 @@ impl StageFailure {
                 count => format!("{first}, and so are {} more messages.", count - 1),
             }
         };
-        self.causes = freedoms.iter().filter(|freedom| freedom.kind != "value").map(cause).collect();
+        self.causes = freedoms.iter().filter(|freedom| freedom.kind != FreedomKind::Value).map(cause).collect();
     }
 }
 

@@ -21,8 +21,7 @@ const MAX_LISTED_MESSAGES: usize = 4;
 /// Something that a counterexample does and that not every system allows. The fields are public in JSON.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Freedom {
-    /// One of `reordering`, `early`, `timeout`, `time`, `loss`, `duplication`, `crash`, `recovery`, `forgery`, `draw`, and `value`.
-    pub kind: String,
+    pub kind: FreedomKind,
     /// What happens in the run, as a sentence.
     pub what: String,
     /// The words after `assumes` that would rule it out.
@@ -34,6 +33,23 @@ pub struct Freedom {
     /// The role in which to write the assumption, unless it belongs outside the roles.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub role: Option<String>,
+}
+
+/// The kinds of freedom. Their names are public in JSON.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum FreedomKind {
+    Reordering,
+    Early,
+    Timeout,
+    Time,
+    Loss,
+    Duplication,
+    Crash,
+    Recovery,
+    Forgery,
+    Draw,
+    Value,
 }
 
 impl Freedom {
@@ -154,13 +170,13 @@ impl Explanation<'_> {
         Some(current.to_owned())
     }
 
-    fn add(&mut self, kind: &str, what: String, assumption: Option<&str>) {
+    fn add(&mut self, kind: FreedomKind, what: String, assumption: Option<&str>) {
         if self.freedoms.iter().all(|known| known.kind != kind) {
             let is_new = |new: &&str| self.current_assumption(new).as_deref() != Some(*new);
             let assumption = assumption.filter(is_new);
             let replaces = assumption.filter(|new| self.is_stated(new)).and_then(|new| self.current_assumption(new));
             let ruled_out_by = assumption.map(str::to_owned);
-            self.freedoms.push(Freedom { kind: kind.to_owned(), what, ruled_out_by, replaces, role: None });
+            self.freedoms.push(Freedom { kind, what, ruled_out_by, replaces, role: None });
         }
     }
 
@@ -176,7 +192,7 @@ impl Explanation<'_> {
     }
 
     /// Adds a failure of this process. If the program has several roles, the advice only changes that of the process.
-    fn add_failure(&mut self, kind: &str, process: ProcessId, what: String, assumption: Option<&str>) {
+    fn add_failure(&mut self, kind: FreedomKind, process: ProcessId, what: String, assumption: Option<&str>) {
         let (rules, is_new) = (self.rules, self.freedoms.iter().all(|known| known.kind != kind));
         let role = rules.hints.role_of(process).filter(|role| role.is_stated || rules.hints.roles.len() > 1);
         let Some(role) = role.filter(|_| is_new && assumption.is_some() && rules.failures != FailureModel::Omission)
@@ -184,7 +200,7 @@ impl Explanation<'_> {
             return self.add(kind, what, assumption);
         };
         self.freedoms.push(Freedom {
-            kind: kind.to_owned(),
+            kind,
             what,
             ruled_out_by: assumption.map(str::to_owned),
             replaces: role.is_stated.then(|| role.failures.label().to_owned()),
@@ -209,9 +225,9 @@ impl Explanation<'_> {
         let prescribed: Vec<String> = prescribed.collect();
         let draws = watch_draws(restart);
         if (1..=MAX_LISTED_DRAWS).contains(&prescribed.len()) {
-            self.add("draw", format!("At the start, {}.", prescribed.join(", ")), None);
+            self.add(FreedomKind::Draw, format!("At the start, {}.", prescribed.join(", ")), None);
         } else if !draws.is_empty() {
-            self.add("draw", "The processes make random draws when they start.".to_owned(), None);
+            self.add(FreedomKind::Draw, "The processes make random draws when they start.".to_owned(), None);
         }
     }
 
@@ -227,16 +243,16 @@ impl Explanation<'_> {
             let is_last = self.draws.len() == MAX_LISTED_DRAWS;
             let shown = if is_last { "More random draws follow.".to_owned() } else { sentence.clone() };
             self.draws.push(sentence);
-            match self.freedoms.iter_mut().find(|known| known.kind == "draw") {
+            match self.freedoms.iter_mut().find(|known| known.kind == FreedomKind::Draw) {
                 Some(known) => known.what = format!("{} {shown}", known.what),
-                None => self.add("draw", shown, None),
+                None => self.add(FreedomKind::Draw, shown, None),
             }
         }
     }
 
     fn note_crash(&mut self, process: ProcessId, is_in_handler: bool) {
         self.crashed.push(process);
-        self.freedoms.retain(|known| known.kind != "crash");
+        self.freedoms.retain(|known| known.kind != FreedomKind::Crash);
         let (hints, can_crash) = (&self.rules.hints, self.rules.can_crash(process));
         let is_inferred = |&crashed: &ProcessId| {
             self.rules.can_restart(crashed) && hints.role_of(crashed).is_none_or(|role| !role.is_stated)
@@ -247,11 +263,11 @@ impl Explanation<'_> {
         };
         if let count @ 2.. = self.crashed.len() {
             let limit = can_crash.then(|| crash_limit(count - 1));
-            return self.add("crash", format!("This run has {count} crashes{source}."), limit.as_deref());
+            return self.add(FreedomKind::Crash, format!("This run has {count} crashes{source}."), limit.as_deref());
         }
         let moment = if is_in_handler { " in the middle of a handler" } else { "" };
         let what = format!("{process} crashes{moment}{source}.");
-        self.add_failure("crash", process, what, can_crash.then_some("no failures"));
+        self.add_failure(FreedomKind::Crash, process, what, can_crash.then_some("no failures"));
     }
 
     fn note_action(&mut self, world: &World, action: &Action) {
@@ -262,29 +278,43 @@ impl Explanation<'_> {
         match (action, Act::of(action).directive()) {
             (_, Some(Directive::LoopStarts)) => self.is_in_loop = true,
             (_, Some(Directive::Wait { micros })) if self.is_alone => match delayed_messages(world) {
-                Some(delayed) => {
-                    self.add("time", format!("Time advances by {} while {delayed}.", wait_text(micros)), synchronous)
-                }
-                None => self.add("time", format!("Time advances by {} between two events.", wait_text(micros)), None),
+                Some(delayed) => self.add(
+                    FreedomKind::Time,
+                    format!("Time advances by {} while {delayed}.", wait_text(micros)),
+                    synchronous,
+                ),
+                None => self.add(
+                    FreedomKind::Time,
+                    format!("Time advances by {} between two events.", wait_text(micros)),
+                    None,
+                ),
             },
             (_, Some(Directive::Draw(process, DrawOutcome::DelayNumber(number)))) => {
-                self.add("draw", format!("{process} draws {} for a delay.", delay_text(number)), None)
+                self.add(FreedomKind::Draw, format!("{process} draws {} for a delay.", delay_text(number)), None)
             }
             (_, Some(Directive::Draw(process, DrawOutcome::DelayElement(_)))) => {
-                self.add("draw", format!("The run includes a random choice of a delay by {process}."), None)
+                self.add(FreedomKind::Draw, format!("The run includes a random choice of a delay by {process}."), None)
             }
             (_, Some(_)) => {}
             (Action::Deliver { message }, _) => {
                 let Some(message) = world.message(*message) else { return };
                 if self.rules.pace == SchedulingMode::Clock {
-                    self.add("early", format!("{} arrives earlier than usual.", describe(world, message)), None);
+                    self.add(
+                        FreedomKind::Early,
+                        format!("{} arrives earlier than usual.", describe(world, message)),
+                        None,
+                    );
                 }
                 let is_ahead = |other: &&InFlight| {
                     (other.id.from, other.id.to) == (message.id.from, message.id.to) && other.serial < message.serial
                 };
                 if let Some(ahead) = messages(world).find(is_ahead) {
                     let what = format!("{} overtakes an earlier {}.", describe(world, message), name(world, ahead));
-                    self.add("reordering", what, (card.links != LinkGuarantee::PerfectFifo).then_some("fifo links"));
+                    self.add(
+                        FreedomKind::Reordering,
+                        what,
+                        (card.links != LinkGuarantee::PerfectFifo).then_some("fifo links"),
+                    );
                 }
             }
             (Action::Fire { process, timer }, _) => self.note_timer(world, *process, *timer),
@@ -292,22 +322,31 @@ impl Explanation<'_> {
                 let Some(kind) = world.algorithm().offers().get(usize::from(*offer)) else { return };
                 if kind.argument.is_some_and(|range| range.default != *argument) {
                     let arguments = arguments_text(&**world.algorithm(), *offer, *argument);
-                    self.add("value", format!("The “{}” request is made with{arguments}.", kind.name), None);
+                    self.add(FreedomKind::Value, format!("The “{}” request is made with{arguments}.", kind.name), None);
                 }
             }
             (Action::Fault(Fault::Drop { message }), _) => {
                 let no_omissions = (card.failures == FailureModel::Omission).then_some("crash-stop");
-                self.add("loss", format!("{} is lost.", described(*message)), perfect_links.or(no_omissions));
+                self.add(
+                    FreedomKind::Loss,
+                    format!("{} is lost.", described(*message)),
+                    perfect_links.or(no_omissions),
+                );
             }
             (Action::Fault(Fault::Duplicate { message }), _) => {
-                self.add("duplication", format!("{} is duplicated.", described(*message)), perfect_links)
+                self.add(FreedomKind::Duplication, format!("{} is duplicated.", described(*message)), perfect_links)
             }
             (Action::Fault(Fault::Forge { message, .. }), _) => {
-                self.add("forgery", format!("{} is forged.", described(*message)), None)
+                self.add(FreedomKind::Forgery, format!("{} is forged.", described(*message)), None)
             }
             (Action::Fault(Fault::Recover { process }), _) => {
                 let what = format!("{process} restarts with only the data on its disk.");
-                self.add_failure("recovery", *process, what, self.rules.can_restart(*process).then_some("crash-stop"));
+                self.add_failure(
+                    FreedomKind::Recovery,
+                    *process,
+                    what,
+                    self.rules.can_restart(*process).then_some("crash-stop"),
+                );
             }
             (Action::Fault(_), _) => {}
         }
@@ -328,10 +367,10 @@ impl Explanation<'_> {
             None => format!("{fires} before a timer that is due earlier"),
         };
         if self.is_in_loop {
-            self.freedoms.retain(|known| known.kind != "timeout");
-            self.add("timeout", format!("{what}. This keeps happening."), Some("partially synchronous"));
+            self.freedoms.retain(|known| known.kind != FreedomKind::Timeout);
+            self.add(FreedomKind::Timeout, format!("{what}. This keeps happening."), Some("partially synchronous"));
         } else {
-            self.add("timeout", format!("{what}."), Some("synchronous"));
+            self.add(FreedomKind::Timeout, format!("{what}."), Some("synchronous"));
         }
     }
 }

@@ -39,7 +39,7 @@ mod workers;
 
 pub use coverage::{Coverage, Extent, with_commas};
 pub use driver::{PlainCheck, PlainLimits};
-pub use freedoms::Freedom;
+pub use freedoms::{Freedom, FreedomKind};
 pub use subject::{Subject, script_so_far};
 pub use trace::Finding;
 pub(crate) use trace::with_loop;
