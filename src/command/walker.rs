@@ -3,12 +3,11 @@
 use std::rc::Rc;
 
 use orrery_core::internal::Collector;
-use orrery_scene::internal::message_name;
+use orrery_scene::internal::{event_sentence, message_name};
 
 use crate::causality::{EventTimestamps, TimestampScan};
 use crate::model::{ProcessId, Time};
 use crate::program::TaggedValues;
-use crate::scene::words::sentence;
 use crate::sim::{Cause, DynValue, Effect, EventKind, EventRow, NO_MESSAGE, PendingEvent, Step, World};
 use crate::trace::Recording;
 
@@ -174,11 +173,7 @@ impl WalkedEvent<'_> {
 
     /// The sentence about the event. A recording doesn't keep the keys of timers, so the walker adds them.
     fn sentence(&self) -> String {
-        let sentence = sentence::event(self.recording, self.event);
-        match self.timer_key {
-            Some(key) => sentence.replacen(" timer fires", &format!("[{key}] timer fires"), 1),
-            None => sentence,
-        }
+        event_sentence(self.recording, self.event, self.timer_key)
     }
 
     /// Description of the event, in words.

@@ -28,6 +28,11 @@ pub fn narration_in(recording: &Recording, event: u32, is_counterexample: bool) 
     })
 }
 
+/// The plain sentence about an event, with the key of the timer that fires in it, if it has one.
+pub fn event_sentence(recording: &Recording, event: u32, timer_key: Option<&str>) -> String {
+    sentence::event_with_key(recording, event, timer_key)
+}
+
 /// Like [`narration`], for an event that has been replayed already.
 pub(in crate::scene) fn narrate_replayed(recording: &Recording, event: u32, replayed: &ReplayedEvent) -> Narration {
     recording

@@ -21,6 +21,11 @@ pub use crate::former::items::words_sentence::*;
 
 /// Event as a sentence with its subject, from the row alone: cheap enough for long lists.
 pub fn event(recording: &Recording, number: u32) -> String {
+    event_with_key(recording, number, None)
+}
+
+/// Like [`event`], with the key of the timer that fires, which a recording doesn't keep.
+pub(super) fn event_with_key(recording: &Recording, number: u32, timer_key: Option<&str>) -> String {
     let Some(row) = recording.row(number) else { return String::new() };
     if let Some(mut sentence) = recorded::event(recording, row) {
         if row.has(flags::VIOLATION) {
@@ -44,7 +49,8 @@ pub fn event(recording: &Recording, number: u32) -> String {
             format!("{who} {verb} {message} from {}{}", row.peer, forced_suffix(row))
         }
         EventKind::Fire => {
-            format!("{} fires{}", timer(recording.algorithm().as_ref(), who, row.timer), forced_suffix(row))
+            let key = timer_key.map_or_else(String::new, |key| format!("[{key}]"));
+            format!("{who}'s {}{key} timer fires{}", recording.algorithm().timer_name(row.timer), forced_suffix(row))
         }
         EventKind::LostAtCrashed => {
             let message = sent.map_or(String::new(), |sent| kind_name(recording, sent).to_owned());
