@@ -119,13 +119,7 @@ impl GradedStep<'_> {
                     let receivers: Vec<String> = group.iter().filter_map(sent).map(|(_, to)| self.name(to)).collect();
                     format!("send{ending} {} to {}", self.run.text_of(&**message)?, listed(&receivers))
                 }
-                Effect::Indicate { indication, .. } => {
-                    let text = self.run.text_of(&**indication)?;
-                    match self.replayed.after.algorithm().answer(&**indication).and(text.strip_prefix("answer")) {
-                        Some(value) => format!("answer{ending}{value}"),
-                        None => format!("indicate{ending} {text}"),
-                    }
-                }
+                Effect::Indicate { indication, .. } => self.run.indication_phrase(&**indication, ending)?,
                 Effect::SetTimer { timer, .. } => format!("start{ending} the timer {}", self.timer(*timer)?),
                 Effect::CancelTimer { timer } => format!("cancel{ending} the timer {}", self.timer(*timer)?),
                 Effect::Store(_) => format!("save{ending} to disk"),

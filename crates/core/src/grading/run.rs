@@ -43,6 +43,16 @@ pub struct InterfaceEvent {
     /// For example, "deliver(A, 1)", "answer 2", or "crash".
     pub text: String,
     pub(super) occurrence: Option<Occurrence>,
+    /// What the process does, such as "indicates deliver(A, 1)", "answers 2", or "crashes".
+    phrase: String,
+}
+
+/// The parts from which an [`InterfaceEvent`] is worded.
+struct Seen {
+    kind: InterfaceKind,
+    /// The request or indication with its values, or the value of an answer that has one.
+    object: Option<String>,
+    occurrence: Option<Occurrence>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -100,7 +110,7 @@ impl StageRun {
     /// A message or an indication with its values, such as "VOTE(1)".
     pub fn text_of(&self, value: &dyn DynValue) -> Option<String> {
         let Some(message) = value.as_any().downcast_ref::<TaggedValues>() else {
-            return Some(self.describer()(value)?.1);
+            return Some(self.describer()(value)?.text());
         };
         let program = definition_of(&self.plan).ok()?;
         let name = &program.messages.get(usize::from(message.kind))?.name.name;
@@ -109,12 +119,19 @@ impl StageRun {
         Some(if texts.is_empty() { name.clone() } else { format!("{name}({})", texts.join(", ")) })
     }
 
+    /// What a process does with this indication or answer, such as "indicate deliver(1)". The verb gets the `ending`.
+    pub fn indication_phrase(&self, indication: &dyn DynValue, ending: &str) -> Option<String> {
+        let seen = self.describer()(indication)?;
+        let verb = if seen.kind == InterfaceKind::Answer { "answer" } else { "indicate" };
+        Some(seen.after(&format!("{verb}{ending}")))
+    }
+
     /// A request with its values, such as "vote(1)".
     pub fn request_text(&self, offer: u8, argument: u32) -> Option<String> {
         self.text_of(&Requested { offer, argument })
     }
 
-    fn describer(&self) -> impl Fn(&dyn DynValue) -> Option<(InterfaceKind, String, Option<Occurrence>)> {
+    fn describer(&self) -> impl Fn(&dyn DynValue) -> Option<Seen> {
         let program = definition_of(&self.plan).unwrap_or_default();
         let (setup, names) = (setup_of(&program, &self.plan), names_in(&self.plan));
         move |seen| {
@@ -122,13 +139,14 @@ impl StageRun {
             let (occurrence, values) = occurrence_of(specification, &setup, seen)?;
             let texts = || values.iter().map(|value| value.to_shown_source(&program.symbol_names, false)).collect();
             let texts: Vec<String> = with_process_names(names.clone(), texts);
-            let (kind, text) = match occurrence {
-                Occurrence::Request(_) => (InterfaceKind::Request, specification.call_text(occurrence, &texts)),
-                Occurrence::Indication(_) => (InterfaceKind::Indication, specification.call_text(occurrence, &texts)),
-                Occurrence::Answer if values == [Datum::Nothing] => (InterfaceKind::Answer, "answer".to_owned()),
-                Occurrence::Answer => (InterfaceKind::Answer, format!("answer {}", texts.concat())),
+            let call = || specification.call_text(occurrence, &texts);
+            let (kind, object) = match occurrence {
+                Occurrence::Request(_) => (InterfaceKind::Request, Some(call())),
+                Occurrence::Indication(_) => (InterfaceKind::Indication, Some(call())),
+                Occurrence::Answer if values == [Datum::Nothing] => (InterfaceKind::Answer, None),
+                Occurrence::Answer => (InterfaceKind::Answer, Some(texts.concat())),
             };
-            Some((kind, text, Some(occurrence)))
+            Some(Seen { kind, object, occurrence: Some(occurrence) })
         }
     }
 
@@ -144,16 +162,23 @@ impl StageRun {
             }
             let Some(process) = step.row.at_process() else { continue };
             let [was_up, is_up] = [&hosts_before, world.hosts()].map(|hosts| hosts[process.index()].state.is_some());
-            let mut seen =
-                Vec::from_iter((is_up && !was_up).then(|| (InterfaceKind::Restart, "restart".to_owned(), None)));
+            let mut seen = Vec::from_iter((is_up && !was_up).then(|| Seen::fault(InterfaceKind::Restart)));
             if let Some(Act::Request { offer, argument, .. }) = step.act.as_ref().map(Act::of) {
                 seen.extend(describe(&Requested { offer, argument }));
             }
             seen.extend(step.given_indications().iter().filter_map(|indication| describe(&**indication)));
-            seen.extend((was_up && !is_up).then(|| (InterfaceKind::Crash, "crash".to_owned(), None)));
+            seen.extend((was_up && !is_up).then(|| Seen::fault(InterfaceKind::Crash)));
             let event = world.events() - 1;
-            for (kind, text, occurrence) in seen {
-                events.push(InterfaceEvent { event, process, kind, text, occurrence });
+            for seen in seen {
+                let Seen { kind, occurrence, .. } = seen;
+                events.push(InterfaceEvent {
+                    event,
+                    process,
+                    kind,
+                    text: seen.text(),
+                    occurrence,
+                    phrase: seen.phrase(),
+                });
             }
         }
         (events, world)
@@ -174,7 +199,8 @@ impl StageRun {
                 let all = specification.declared_as(is_request);
                 all.filter(|it| it.owner.is_none() || it.owner == setup.role_of(process)).collect()
             };
-            let mut phrases: Vec<String> = own.iter().take(MAX_LISTED_EVENTS).map(|event| event.phrase()).collect();
+            let mut phrases: Vec<String> =
+                own.iter().take(MAX_LISTED_EVENTS).map(|event| event.phrase.clone()).collect();
             if let more @ 1.. = own.len() - phrases.len() {
                 phrases.push(format!("does {}", counted(more as u64, "more thing")));
             }
@@ -213,14 +239,32 @@ fn omission(own: &[&InterfaceEvent], indications: &[&Declared], must_answer: boo
     (!names.is_empty()).then(|| format!("{verb} {}{since}", names.join(" or ")))
 }
 
-impl InterfaceEvent {
-    fn phrase(&self) -> String {
+impl Seen {
+    fn fault(kind: InterfaceKind) -> Seen {
+        Seen { kind, object: None, occurrence: None }
+    }
+
+    fn text(&self) -> String {
         match self.kind {
-            InterfaceKind::Request => format!("is asked to {}", self.text),
-            InterfaceKind::Indication => format!("indicates {}", self.text),
-            InterfaceKind::Answer => self.text.replacen("answer", "answers", 1),
-            InterfaceKind::Crash => "crashes".to_owned(),
-            InterfaceKind::Restart => "restarts".to_owned(),
+            InterfaceKind::Request | InterfaceKind::Indication => self.object.clone().unwrap_or_default(),
+            InterfaceKind::Answer => self.after("answer"),
+            InterfaceKind::Crash => "crash".to_owned(),
+            InterfaceKind::Restart => "restart".to_owned(),
         }
+    }
+
+    fn phrase(&self) -> String {
+        self.after(match self.kind {
+            InterfaceKind::Request => "is asked to",
+            InterfaceKind::Indication => "indicates",
+            InterfaceKind::Answer => "answers",
+            InterfaceKind::Crash => "crashes",
+            InterfaceKind::Restart => "restarts",
+        })
+    }
+
+    /// The verb, followed by the object if there is one.
+    fn after(&self, verb: &str) -> String {
+        self.object.as_ref().map_or_else(|| verb.to_owned(), |object| format!("{verb} {object}"))
     }
 }
