@@ -309,7 +309,7 @@ impl Shown {
     }
 
     pub fn executed_lines(&self, event: u32) -> Vec<LineTrace> {
-        write::lines::executed_lines(self, event)
+        write::lines::executed_lines(self, event).into_iter().map(|line| line.into_released()).collect()
     }
 
     pub fn events_of_line(&self, line: u16) -> Vec<(u32, ProcessId)> {

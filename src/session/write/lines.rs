@@ -2,14 +2,13 @@
 
 use std::rc::Rc;
 
-use orrery_core::internal::{Act, Definition, definition_of, trace_lines};
+use orrery_core::internal::{Act, Definition, TracedLine, definition_of, trace_lines};
 
 use orrery_scene::internal::{Outline, RunOptions, Screen, run_view};
 
 use orrery_core::internal::Directive;
 
 use crate::model::{ProcessId, Set};
-use crate::program::LineTrace;
 use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::text::FontTable;
 use crate::scene::input::scene_input::SceneInput;
@@ -32,7 +31,7 @@ pub(crate) fn program(shown: &Shown) -> Option<Rc<Definition>> {
 }
 
 /// Lines that an event executed, in order, each with its resulting value.
-pub(crate) fn executed_lines(shown: &Shown, event: u32) -> Vec<LineTrace> {
+pub(crate) fn executed_lines(shown: &Shown, event: u32) -> Vec<TracedLine> {
     let (recording, replayed) = (shown.recording(), shown.recording().replayed(event));
     let (Some(row), Some(program)) = (recording.row(event), self::program(shown)) else { return Vec::new() };
     let traces =
@@ -53,7 +52,7 @@ pub(crate) fn executed_lines(shown: &Shown, event: u32) -> Vec<LineTrace> {
         return traces;
     }
     let lines = replayed.step.effects.steps.iter().filter_map(|step| step.label.parse().ok());
-    lines.map(|line| LineTrace { line, value: String::new(), run_count: 1 }).collect()
+    lines.map(|line| TracedLine { line, run_count: 1, ..TracedLine::default() }).collect()
 }
 
 /// Events up to the playhead that went through a line, each with its process.

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use orrery_core::internal::{Definition, RunVerdict, SENT_TO, listed, program_warnings, with_commas};
+use orrery_core::internal::{Definition, LineRole, RunVerdict, TracedLine, listed, program_warnings, with_commas};
 use orrery_scene::internal::violation_heading;
 
 use crate::document::scenario_errors;
 use crate::model::ProcessId;
-use crate::program::{LineTrace, ProgramError, SourceLocation};
+use crate::program::{ProgramError, SourceLocation};
 use crate::scene::words::sentence;
 use crate::session::analysis::check_panel::CheckPanel;
 use crate::session::message::PropertyReply;
@@ -260,26 +260,22 @@ fn line_sentence(shown: &Shown, line: u16) -> String {
     }
 }
 
-pub(in crate::session) fn highlighted_line(LineTrace { line, value, run_count: times }: LineTrace) -> LineView {
+pub(in crate::session) fn highlighted_line(TracedLine { line, value, run_count: times, .. }: TracedLine) -> LineView {
     let value = if times > 1 { format!("{value} × {times}").trim_start().to_owned() } else { value };
     LineView { line, tone: LineTone::Highlighted, value, event_numbers: Vec::new() }
 }
 
 /// The executed lines that matter to a property: those that set one of its variables, or else those that send, each
 /// with the condition before it.
-fn relevant_lines(traces: Vec<LineTrace>, read_variables: &[&str]) -> Vec<LineTrace> {
-    let sets_variable = |trace: &LineTrace| {
-        let name = trace.value.split(" = ").next().unwrap_or_default();
-        read_variables.contains(&name) && trace.value.contains(" = ")
-    };
-    let is_condition = |trace: &LineTrace| trace.value.starts_with("True") || trace.value.starts_with("False");
+fn relevant_lines(traces: Vec<TracedLine>, read_variables: &[&str]) -> Vec<TracedLine> {
+    let sets_variable =
+        |trace: &TracedLine| matches!(&trace.role, LineRole::Sets(name) if read_variables.contains(&name.as_str()));
     let sets_any = traces.iter().any(sets_variable);
-    let is_relevant =
-        |trace: &LineTrace| if sets_any { sets_variable(trace) } else { trace.value.starts_with(SENT_TO) };
-    let mut relevant: Vec<LineTrace> = Vec::new();
+    let is_relevant = |trace: &TracedLine| if sets_any { sets_variable(trace) } else { trace.role == LineRole::Sends };
+    let mut relevant: Vec<TracedLine> = Vec::new();
     let mut condition = None;
     for trace in &traces {
-        if is_condition(trace) {
+        if trace.role == LineRole::Condition {
             condition = Some(trace);
         } else if is_relevant(trace) {
             relevant.extend(condition.take().cloned());

@@ -15,6 +15,7 @@ use crate::program::keywords::{BuiltinFunction, MutatingMethod, Operator, ReadMe
 use crate::program::output::{Agenda, Output, timer_index};
 use crate::program::setup::Setup;
 use crate::program::syntax::{AssignTarget, DrawCall, Expr, Local, Statement, Storage};
+use crate::program::traced_line::TracedLine;
 use crate::program::{
     Datum, ErrorKind, EvalResult, Handler, LineTrace, PropertyDeclaration, SourceLocation, TaggedValues,
     VariableDeclaration,
@@ -87,11 +88,14 @@ macro_rules! forward {
             let memory = Memory { variables, agenda: &mut Agenda::default(), observer_variables };
             let mut surroundings = Adapted(environment);
             let mut inner = interpreter::Interpreter::new(&self.program, &setup, &mut surroundings, memory);
-            (inner.executed_lines, inner.line_traces) = (take(&mut self.executed_lines), self.line_traces.take());
+            inner.executed_lines = take(&mut self.executed_lines);
+            let traces = self.line_traces.take();
+            inner.line_traces = traces.map(|all| all.into_iter().map(TracedLine::from_released).collect());
             inner.fuel_used = self.fuel_used;
             let result = inner.$name($($argument),*);
             self.effects.extend(inner.outputs.into_iter().filter_map(released_effect));
-            (self.executed_lines, self.line_traces) = (inner.executed_lines, inner.line_traces);
+            self.executed_lines = inner.executed_lines;
+            self.line_traces = inner.line_traces.map(|all| all.into_iter().map(TracedLine::into_released).collect());
             self.fuel_used = inner.fuel_used;
             result
         }

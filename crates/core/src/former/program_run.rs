@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use super::program::{Program, program_definition, released_program};
 use crate::program::LineTrace;
+use crate::program::traced_line::TracedLine;
 use crate::program_run::{algorithm as adapter, planned, settings, tracing};
 use crate::sim::{DynAlgorithm, Plan, PlanError, ProcessStep};
 
@@ -14,7 +15,7 @@ pub fn algorithm(program: &Rc<Program>, plan: &Plan) -> Rc<dyn DynAlgorithm> {
 
 /// The lines that a step of a process executed, with their results, in the order of their first execution.
 pub fn trace_lines(program: &Program, plan: &Plan, step: &ProcessStep<'_>) -> Vec<LineTrace> {
-    tracing::trace_lines(&program_definition(program), plan, step)
+    tracing::trace_lines(&program_definition(program), plan, step).into_iter().map(TracedLine::into_released).collect()
 }
 
 /// Parses the program that a plan carries. On failure, it reports the program's first error.

@@ -7,7 +7,8 @@ use super::interpreter::{EvalResult, Interpreter};
 use super::keywords::Operator;
 use super::mistake::{ErrorKind, SourceLocation, fail};
 use super::spares::grow_with_spare;
-use super::syntax::{AssignTarget, Expr, Local, Statement, StatementKind, Storage};
+use super::syntax::{AssignTarget, Expr, ExprKind, Local, Statement, StatementKind, Storage};
+use super::traced_line::LineRole;
 
 /// How a block ends.
 pub enum Flow {
@@ -67,7 +68,7 @@ impl<'p> Interpreter<'p, '_> {
             }
             StatementKind::Return(value) => {
                 let value = self.eval_optional(value.as_ref())?;
-                self.trace_line(location, |this| this.source_text(&value));
+                self.trace_result(location, &value);
                 return Ok(Flow::Return(value));
             }
             StatementKind::Break => {
@@ -83,7 +84,10 @@ impl<'p> Interpreter<'p, '_> {
             StatementKind::Draw(draw) => self.exec_draw(draw)?,
             StatementKind::Call(value) => {
                 self.eval(value)?;
-                self.trace_line(location, |this| this.call_trace_text(value));
+                match &value.kind {
+                    ExprKind::MutatingMethod(target, ..) => self.trace_targets(location, std::slice::from_ref(target)),
+                    _ => self.trace_line(location, |_| String::new()),
+                }
             }
             StatementKind::Assign(targets, value) => self.exec_assignment(location, targets, value)?,
             StatementKind::CompoundAssign(target, operator, value) => {
@@ -98,7 +102,7 @@ impl<'p> Interpreter<'p, '_> {
                 }
                 let new = self.apply_operator(*operator, &old, &operand, location)?;
                 self.assign(target, &path, new)?;
-                self.trace_line(location, |this| this.target_trace_text(target));
+                self.trace_targets(location, std::slice::from_ref(target));
             }
             _ => self.exec_effect(statement)?,
         }
@@ -108,14 +112,14 @@ impl<'p> Interpreter<'p, '_> {
     /// Evaluates the condition of an `if`, a `while`, or an `assert`, and traces its result.
     pub(super) fn eval_traced_condition(&mut self, condition: &'p Expr) -> EvalResult<bool> {
         let is_true = self.eval_bool(condition)?;
-        self.trace_line(condition.location, |_| if is_true { "True" } else { "False" }.to_owned());
+        self.trace_role(condition.location, |this| (LineRole::Condition, this.source_text(&Datum::Bool(is_true))));
         Ok(is_true)
     }
 
     fn exec_for(&mut self, names: &'p [Local], iterable: &'p Expr, body: &'p [Statement]) -> EvalResult<Flow> {
         for item in self.eval_elements(iterable)? {
             self.spend_fuel(iterable.location, 1)?;
-            self.trace_line(iterable.location, |this| this.source_text(&item));
+            self.trace_result(iterable.location, &item);
             self.bind_loop_variables(names, item)?;
             match self.exec_block(body)? {
                 Flow::Break => break,
@@ -163,9 +167,7 @@ impl<'p> Interpreter<'p, '_> {
             let path = self.eval_path(target)?;
             self.assign(target, &path, value)?;
         }
-        self.trace_line(location, |this| {
-            targets.iter().map(|target| this.target_trace_text(target)).collect::<Vec<_>>().join(", ")
-        });
+        self.trace_targets(location, targets);
         Ok(())
     }
 
@@ -279,10 +281,11 @@ impl<'p> Interpreter<'p, '_> {
         value.map_or(String::new(), |value| format!("{} = {}", target.name.name, text(value)))
     }
 
-    fn call_trace_text(&self, value: &Expr) -> String {
-        match &value.kind {
-            super::syntax::ExprKind::MutatingMethod(target, ..) => self.target_trace_text(target),
-            _ => String::new(),
-        }
+    /// Records that a line has set these variables.
+    fn trace_targets(&mut self, location: SourceLocation, targets: &[AssignTarget]) {
+        self.trace_role(location, |this| {
+            let role = targets.first().map_or(LineRole::Other, |first| LineRole::Sets(first.name.name.clone()));
+            (role, targets.iter().map(|target| this.target_trace_text(target)).collect::<Vec<_>>().join(", "))
+        });
     }
 }

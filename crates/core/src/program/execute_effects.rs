@@ -7,8 +7,9 @@ use super::decisions::Use;
 use super::interpreter::{EvalResult, Interpreter};
 use super::limits::MAX_KEYED_TIMERS;
 use super::mistake::{ErrorKind, SourceLocation, TIMER_LIMIT, fail};
-use super::output::{Output, Report, SENT_TO, TIMER_INDEX_BITS, TaggedValues};
+use super::output::{Output, Report, TIMER_INDEX_BITS, TaggedValues};
 use super::syntax::{Expr, Statement, StatementKind, TimerReference};
+use super::traced_line::LineRole;
 use crate::model::{MILLISECOND, ProcessId, digest_of};
 
 /// The number of ids that the keys of one timer can have. It leaves the highest ids to the link layer.
@@ -70,8 +71,9 @@ impl<'p> Interpreter<'p, '_> {
                 if self.program.specification.is_some() || self.program.client_store.is_some() {
                     self.note_use(location, Use::Exact, &fields);
                 }
-                self.trace_line(location, |this| {
-                    fields.iter().map(|field| this.source_text(field)).collect::<Vec<_>>().join(", ")
+                self.trace_role(location, |this| {
+                    let role = fields.first().map_or(LineRole::Other, LineRole::of_result);
+                    (role, fields.iter().map(|field| this.source_text(field)).collect::<Vec<_>>().join(", "))
                 });
                 self.save_durable()?;
                 Output::Indicate(TaggedValues { kind: *kind, fields })
@@ -79,7 +81,7 @@ impl<'p> Interpreter<'p, '_> {
             StatementKind::Answer(value) => {
                 let value = self.eval_optional(value.as_ref())?;
                 self.note_use(location, Use::Exact, std::slice::from_ref(&value));
-                self.trace_line(location, |this| this.source_text(&value));
+                self.trace_result(location, &value);
                 self.save_durable()?;
                 Output::Answer(value)
             }
@@ -92,12 +94,12 @@ impl<'p> Interpreter<'p, '_> {
     }
 
     fn send(&mut self, location: SourceLocation, message: &Rc<TaggedValues>, to: Vec<ProcessId>) -> EvalResult<()> {
-        self.trace_line(location, |this| {
+        self.trace_role(location, |this| {
             let names: Vec<String> = to.iter().map(|process| this.process_name(*process)).collect();
             if names.is_empty() {
-                format!("{SENT_TO}no one (no other process is a receiver)")
+                (LineRole::Sends, "to no one (no other process is a receiver)".to_owned())
             } else {
-                format!("{SENT_TO}{}", names.join(", "))
+                (LineRole::Sends, format!("to {}", names.join(", ")))
             }
         });
         if !to.is_empty() {

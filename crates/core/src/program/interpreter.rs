@@ -11,6 +11,7 @@ use super::mistake::{ErrorKind, ProgramError, SourceLocation, fail};
 use super::output::{Agenda, Output};
 use super::setup::Setup;
 use super::syntax::{DrawCall, Expr, Handler, Local, PropertyDeclaration, VariableDeclaration};
+use super::traced_line::{LineRole, TracedLine};
 use crate::model::ProcessId;
 use crate::model::state_picture::StatePicture;
 
@@ -96,7 +97,7 @@ pub struct Interpreter<'p, 's> {
     /// Numbers of the executed lines, each once, in the order of first execution.
     pub executed_lines: Vec<u16>,
     /// Executed lines with their results; they are only recorded if this starts as `Some`.
-    pub line_traces: Option<Vec<LineTrace>>,
+    pub line_traces: Option<Vec<TracedLine>>,
     /// The first traced part of each line. Only it counts as a run of the line, because a line can have several parts.
     line_starts: Vec<SourceLocation>,
     /// Fuel spent so far, in evaluation steps.
@@ -186,10 +187,12 @@ impl<'p, 's> Interpreter<'p, 's> {
         if self.first_line == 0 && self.call_depth == 0 {
             self.first_line = handler.location.line;
         }
-        self.trace_line(handler.location, |this| {
+        self.trace_role(handler.location, |this| {
             let binding_text =
                 |(local, value): (&Local, &Datum)| format!("{} = {}", local.name, this.source_text(value));
-            handler.parameters.iter().zip(arguments).map(binding_text).collect::<Vec<_>>().join(", ")
+            let bindings = || handler.parameters.iter().zip(arguments);
+            let role = bindings().next().map_or(LineRole::Other, |(local, _)| LineRole::Sets(local.name.clone()));
+            (role, bindings().map(binding_text).collect::<Vec<_>>().join(", "))
         });
         self.with_frame(handler.local_count, arguments, |this| this.exec_block(&handler.body))
             .map(|flow| flow.into_return_value())
@@ -265,6 +268,16 @@ impl<'p, 's> Interpreter<'p, 's> {
 
     /// Records that a line was executed. `value` is called only if tracing is enabled.
     pub(super) fn trace_line(&mut self, location: SourceLocation, value: impl FnOnce(&Self) -> String) {
+        self.trace_role(location, |this| (LineRole::Other, value(this)));
+    }
+
+    /// Records that a line was executed and had this result.
+    pub(super) fn trace_result(&mut self, location: SourceLocation, result: &Datum) {
+        self.trace_role(location, |this| (LineRole::of_result(result), this.source_text(result)));
+    }
+
+    /// Like [`Interpreter::trace_line`], for a line that may have a role.
+    pub(super) fn trace_role(&mut self, location: SourceLocation, describe: impl FnOnce(&Self) -> (LineRole, String)) {
         if self.is_quiet {
             return;
         }
@@ -275,15 +288,19 @@ impl<'p, 's> Interpreter<'p, 's> {
         if self.line_traces.is_none() {
             return;
         }
-        let value = value(self);
+        let (role, value) = describe(self);
         if !self.line_starts.iter().any(|start| start.line == location.line) {
             self.line_starts.push(location);
         }
         let starts_line = self.line_starts.contains(&location);
         let traces = self.line_traces.get_or_insert_default();
         match traces.iter_mut().find(|trace| trace.line == location.line) {
-            Some(trace) => (trace.value, trace.run_count) = (value, trace.run_count.saturating_add(starts_line.into())),
-            None => traces.push(LineTrace { line: location.line, value, run_count: 1 }),
+            Some(trace) => {
+                trace.value = value;
+                trace.role = role;
+                trace.run_count = trace.run_count.saturating_add(starts_line.into());
+            }
+            None => traces.push(TracedLine { line: location.line, value, run_count: 1, role }),
         }
     }
 

@@ -74,6 +74,7 @@ pub(crate) mod decisions;
 pub(crate) mod delays;
 pub(crate) mod joint_writes;
 pub(crate) mod reach;
+pub(crate) mod traced_line;
 mod walk;
 
 #[cfg(test)]

@@ -8,9 +8,6 @@ use super::datum::Datum;
 use super::syntax::Saying;
 use crate::model::{Map, ProcessId};
 
-/// The trace of a line that sends starts with this.
-pub const SENT_TO: &str = "to ";
-
 /// A message or an indication: its kind, and the values that go with it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct TaggedValues {

@@ -9,9 +9,8 @@ use crate::program::interpreter::{Interpreter, Memory};
 use crate::program::limits::{MAX_SUBMISSION_VALUES, MAX_WAITING_EVENTS};
 use crate::program::output::{Input, Output};
 use crate::program::setup::Setup;
-use crate::program::{
-    Datum, ErrorKind, EvalResult, LineTrace, ProgramError, SourceLocation, VALUE_LIMIT, WAITING_LIMIT,
-};
+use crate::program::traced_line::TracedLine;
+use crate::program::{Datum, ErrorKind, EvalResult, ProgramError, SourceLocation, VALUE_LIMIT, WAITING_LIMIT};
 use crate::sim::HandlerEnv;
 use crate::sim::budget::note_work;
 
@@ -32,7 +31,7 @@ pub struct Outcome {
     pub outputs: Vec<Output>,
     pub executed_lines: Vec<u16>,
     /// The executed lines with their results, if [`Outcome::traced`] made this outcome.
-    pub line_traces: Option<Vec<LineTrace>>,
+    pub line_traces: Option<Vec<TracedLine>>,
     pub fuel_used: u32,
     /// The number of draws that the process has made in the whole run.
     pub draw_count: u32,

@@ -7,13 +7,14 @@ use super::process::ProcessState;
 use super::settings::setup_of;
 use crate::program::definition::Definition;
 use crate::program::output::Input;
-use crate::program::{Datum, LineTrace, TaggedValues};
+use crate::program::traced_line::TracedLine;
+use crate::program::{Datum, TaggedValues};
 use crate::sim::{HandlerEnv, Plan, ProcessStep, ProcessStepCause};
 
 /// The lines that a step of a process executed, with their results, in the order of their first execution.
 ///
 /// The step runs again with the same random numbers, and with the run's time instead of the process's own clock.
-pub fn trace_lines(program: &Definition, plan: &Plan, step: &ProcessStep<'_>) -> Vec<LineTrace> {
+pub fn trace_lines(program: &Definition, plan: &Plan, step: &ProcessStep<'_>) -> Vec<TracedLine> {
     let (setup, me) = (setup_of(program, plan), step.process);
     let Some(after) = ProcessState::downcast(step.after) else { return Vec::new() };
     // The stored record is taken from the durable variables after the step. They differ only if the step changed them.

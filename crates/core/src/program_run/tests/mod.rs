@@ -4,6 +4,7 @@ mod fuzz;
 mod narration;
 mod roles;
 mod shortcuts;
+mod traces;
 mod time;
 mod values;
 mod warnings;
