@@ -4,6 +4,7 @@
 //! `renamed/` has the old names of methods, and `items.rs` those of items in modules inside a layer. Each other file has
 //! the old names of one layer, which re-exports them from its `mod.rs`.
 //! `contract.rs` is the trait that algorithms implemented in the first release.
+//! `problem.rs` is the exception that Orrery does use: it stores errors in their released type.
 
 mod renamed;
 
@@ -19,6 +20,7 @@ pub mod interpreter;
 pub mod items;
 pub mod links;
 pub mod model;
+mod problem;
 pub mod program;
 pub mod program_run;
 pub mod recorded;

@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use super::words::{counted, describe_assumptions};
 use crate::model::Synchrony;
-use crate::program::ErrorKind;
 use crate::program::assignment::error::{AssignmentError, AssignmentProblem, SourceFile, start_of_line};
 use crate::program::assignment::{Specification, StageDeclaration};
 use crate::program::definition::{Definition, ScenarioDeclaration};
+use crate::program::problem::Problem;
 use crate::program_run::scenarios::statements::{Statement, integer, statements};
 use crate::program_run::scenarios::{ScenarioError, scenarios};
 use crate::sim::Plan;
@@ -39,8 +39,8 @@ pub(super) fn read_stages(specification: &Specification) -> Result<Vec<Stage>, V
     specification.stages.iter().map(|stage| read_stage(&specification.definition, stage)).collect()
 }
 
-fn expected(line: u16, wanted: &str) -> Vec<AssignmentError> {
-    let problem = AssignmentProblem::Language(ErrorKind::Missing { wanted: wanted.to_owned() });
+fn expected(line: u16, wanted: &str, advice: Option<&str>) -> Vec<AssignmentError> {
+    let problem = AssignmentProblem::Language(Problem::Expected { wanted, found: None, advice }.into());
     vec![SourceFile::Assignment.error(start_of_line(line), problem)]
 }
 
@@ -50,13 +50,15 @@ fn read_stage(teacher: &Definition, declaration: &StageDeclaration) -> Result<St
         match text.split_whitespace().collect::<Vec<_>>()[..] {
             ["search", count, "states"] if max_states.is_none() => {
                 let count = integer(count).ok().filter(|count| (MIN_STATES..=MAX_STATES).contains(count));
-                max_states = Some(count.ok_or_else(|| expected(line, "a number of states from 1000 to 1000000"))?);
+                max_states =
+                    Some(count.ok_or_else(|| expected(line, "a number of states from 1000 to 1000000", None))?);
             }
             ["expect", "at", "most", count, "message" | "messages"] if max_messages.is_none() => {
-                max_messages = Some(integer(count).map_err(|_| expected(line, "a number of messages"))?);
+                max_messages = Some(integer(count).map_err(|_| expected(line, "a number of messages", None))?);
             }
             _ if script.len() == MAX_SCRIPT_ENTRIES => {
-                return Err(expected(line, "the end of the script; a script can have at most 100 entries"));
+                let advice = "a script can have at most 100 entries";
+                return Err(expected(line, "the end of the script", Some(advice)));
             }
             [word, ..]
                 if word.starts_with(|first: char| first.is_ascii_digit()) || SCENARIO_KEYWORDS.contains(&word) =>
@@ -64,9 +66,9 @@ fn read_stage(teacher: &Definition, declaration: &StageDeclaration) -> Result<St
                 script.push(statement);
             }
             _ => {
-                let wanted = "an “assumes” line or an entry such as “1 ms crash A”; a stage can also have one line \
-                              such as “search 50000 states” or “expect at most 9 messages”";
-                return Err(expected(line, wanted));
+                let advice =
+                    "a stage can also have one line such as “search 50000 states” or “expect at most 9 messages”";
+                return Err(expected(line, "an “assumes” line or an entry such as “1 ms crash A”", Some(advice)));
             }
         }
     }
@@ -75,29 +77,30 @@ fn read_stage(teacher: &Definition, declaration: &StageDeclaration) -> Result<St
     let is_fault = |it: &Statement<'_>| matches!(it.text.split_whitespace().next(), Some("loss" | "duplication"));
     let description = match max_states.map(|states| counted(states.into(), "state")) {
         Some(_) if max_messages.is_some() => {
-            return Err(expected(line, "either “search” or “expect”; a stage can't have both"));
+            let advice = "a stage can't have both";
+            return Err(expected(line, "either “search” or “expect”", Some(advice)));
         }
         Some(states) if entries.is_empty() => {
             let assumptions = describe_assumptions(declaration.assumptions, declaration.max_crashes);
             format!("Searches up to {states}. {assumptions}")
         }
         Some(_) if !plan.script.iter().all(|entry| Act::of(&entry.act).is_request()) => {
-            return Err(expected(line, "a script with only requests; move the faults to a stage without “search”"));
+            let advice = "move the faults to a stage without “search”";
+            return Err(expected(line, "a script with only requests", Some(advice)));
         }
         Some(_) if declaration.has_own_faults || script.iter().any(is_fault) => {
-            let wanted = "a stage without faults; to allow faults, remove the script or the “search” line";
-            return Err(expected(line, wanted));
+            let advice = "to allow faults, remove the script or the “search” line";
+            return Err(expected(line, "a stage without faults", Some(advice)));
         }
         Some(_) if declaration.assumptions.timing == Some(Synchrony::Synchronous) => {
-            let wanted = "a different timing assumption; to use “synchronous”, remove the script or the \
-                          “search” line";
-            return Err(expected(line, wanted));
+            let advice = "to use “synchronous”, remove the script or the “search” line";
+            return Err(expected(line, "a different timing assumption", Some(advice)));
         }
         Some(_) => {
             format!("Searches the possible orders of these requests and their messages: {}.", entries.join("; "))
         }
         None if script.is_empty() && !teacher.requests.is_empty() => {
-            return Err(expected(line, "a stage with a script or a line such as “search 50000 states”"));
+            return Err(expected(line, "a stage with a script or a line such as “search 50000 states”", None));
         }
         None => {
             let script = if entries.is_empty() { String::new() } else { format!(": {}", entries.join("; ")) };

@@ -3,8 +3,9 @@
 use super::cursor::{Cursor, ParseResult};
 use super::interpreter::{EvalResult, Interpreter};
 use super::lexer::{Token, source_between};
-use super::mistake::{ErrorKind, SourceLocation, fail};
+use super::mistake::{SourceLocation, fail};
 use super::parse_say::parse_template;
+use super::problem::Problem;
 use super::syntax::{Assertion, ExprKind, StatementKind, TextPiece};
 use crate::model::ProcessId;
 use crate::model::id::with_process_names;
@@ -22,7 +23,7 @@ pub fn parse_assertion(cursor: &mut Cursor<'_, '_>) -> ParseResult<StatementKind
         _ => None,
     };
     if let Some(instead) = instead {
-        return fail(first, ErrorKind::Missing { wanted: format!("a condition; {instead}") });
+        return fail(first, Problem::Expected { wanted: "a condition", found: None, advice: Some(instead) });
     }
     let last = cursor.tokens.get(cursor.next_index - 1).map_or(first, |(_, location)| *location);
     let mut values = Vec::new();
@@ -35,18 +36,17 @@ impl<'p> Interpreter<'p, '_> {
         if self.eval_traced_condition(&assertion.condition)? {
             return Ok(());
         }
-        let mut wanted = format!("“{}” to be true", source_between(&self.program.text, assertion.span));
-        if !assertion.message.is_empty() {
-            wanted += "; ";
-        }
         // The error is part of the state, so its text must not depend on which run was shown last.
         let names = ProcessId::all(self.setup.process_count).map(|process| self.process_name(process)).collect();
+        let mut text = String::new();
         with_process_names(names, || {
             for piece in &assertion.message {
-                wanted += &self.message_piece(assertion, piece);
+                text += &self.message_piece(assertion, piece);
             }
         });
-        fail(location, ErrorKind::Missing { wanted })
+        let condition = &source_between(&self.program.text, assertion.span);
+        let message = if assertion.message.is_empty() { None } else { Some(text.as_str()) };
+        fail(location, Problem::FailedAssertion { condition, message })
     }
 
     fn message_piece(&mut self, assertion: &'p Assertion, piece: &TextPiece) -> String {

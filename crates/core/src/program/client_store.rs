@@ -4,6 +4,7 @@ use super::cursor::{Cursor, ParseResult};
 use super::definition::Definition;
 use super::keywords::{KeywordEntry, look_up};
 use super::mistake::{ErrorKind, SourceLocation, fail};
+use super::problem::Problem;
 use super::syntax::{Expr, Name};
 
 /// What a store promises its clients.
@@ -109,7 +110,7 @@ impl Definition {
             _ => return Ok(()),
         };
         let message = format!("“clients see” requires this indication to have the form “{}({formals})”", name.name);
-        fail(name.location, ErrorKind::custom(&message))
+        fail(name.location, Problem::Message(&message))
     }
 
     /// Checks that the store's property is the only one of its kind, and that these indications give it something to
@@ -125,6 +126,6 @@ impl Definition {
             return Ok(());
         }
         let message = format!("“clients see” has nothing to check; report each {needed} with “indicate {needed}”");
-        fail(location, ErrorKind::custom(&message))
+        fail(location, Problem::Message(&message))
     }
 }

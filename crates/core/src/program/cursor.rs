@@ -3,6 +3,7 @@
 use super::lexer::Token;
 use super::limits::MAX_EXPR_DEPTH;
 use super::mistake::{ErrorKind, ProgramError, SourceLocation, fail};
+use super::problem::Problem;
 use super::syntax::Name;
 
 /// Result of parsing, or of resolving names.
@@ -62,13 +63,17 @@ impl<'l, 'a> Cursor<'l, 'a> {
 
     /// Fails because `wanted` is expected instead of the next token.
     pub fn fail_expected<T>(&self, wanted: &str) -> ParseResult<T> {
-        let wanted = wanted.to_owned();
+        self.fail_with_advice(wanted, None)
+    }
+
+    /// Like [`Cursor::fail_expected`], with advice at the end of the message.
+    pub fn fail_with_advice<T>(&self, wanted: &str, advice: Option<&str>) -> ParseResult<T> {
         let found = match self.peek() {
-            None => return fail(self.location(), ErrorKind::Missing { wanted }),
+            None => None,
             Some(Token::Punct("=")) => return fail(self.location(), ErrorKind::OneEqualsSign),
-            Some(token) => token.to_string(),
+            Some(token) => Some(token.to_string()),
         };
-        fail(self.location(), ErrorKind::Expected { wanted, found })
+        fail(self.location(), Problem::Expected { wanted, found: found.as_deref(), advice })
     }
 
     pub fn expect(&mut self, wanted: &'static str) -> ParseResult<()> {

@@ -12,6 +12,7 @@ const MAX_LISTED: usize = 8;
 
 impl Datum {
     /// The value in a sentence: “a number (1)”, “a set”.
+    // Errors quote values in this notation, so the digests of saved runs depend on it.
     pub fn describe(&self, symbol_names: &[String]) -> String {
         match self {
             Datum::Nothing => "None".to_owned(),

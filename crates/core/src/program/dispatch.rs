@@ -6,6 +6,7 @@ use super::interpreter::{EvalResult, Interpreter};
 use super::limits::MAX_RULE_ROUNDS;
 use super::mistake::{ErrorKind, fail};
 use super::output::{Input, timer_index};
+use super::problem::Wanted;
 use super::syntax::Handler;
 
 impl Input {
@@ -125,7 +126,7 @@ impl<'p> Interpreter<'p, '_> {
             let level = match self.eval_alone(&gauge.value, gauge.local_count)? {
                 Datum::Bool(truth) => i64::from(truth),
                 Datum::Number(number) => number,
-                other => return self.fail_wrong_type(gauge.value.location, "a number", &other),
+                other => return self.fail_wrong_type(gauge.value.location, Wanted::Number, &other),
             };
             if let Some(variable) = self.variables.get_mut(usize::from(gauge.slot)) {
                 *variable = Datum::Number(level);

@@ -6,6 +6,7 @@ use super::interpreter::{EvalResult, Interpreter};
 use super::keywords::{Comparison, Operator, ReadMethod};
 use super::limits::MAX_EVAL_DEPTH;
 use super::mistake::{ErrorKind, SourceLocation, fail};
+use super::problem::Wanted;
 use super::syntax::{CollectionForm, Comprehension, ComprehensionLoop, Expr, ExprKind, Storage};
 use crate::model::Map;
 
@@ -198,7 +199,7 @@ impl<'p> Interpreter<'p, '_> {
     pub fn eval_number(&mut self, expr: &'p Expr) -> EvalResult<i64> {
         match self.eval(expr)? {
             Datum::Number(number) => Ok(number),
-            other => fail(expr.location, ErrorKind::WrongType { wanted: "a number", found: self.describe(&other) }),
+            other => self.fail_wrong_type(expr.location, Wanted::Number, &other),
         }
     }
 
@@ -206,7 +207,7 @@ impl<'p> Interpreter<'p, '_> {
     pub fn eval_elements(&mut self, expr: &'p Expr) -> EvalResult<Vec<Datum>> {
         let value = self.eval(expr)?;
         self.spend_fuel(expr.location, value.size() / 8)?;
-        value.into_elements().or_else(|other| self.fail_wrong_type(expr.location, "a list, set, or map", &other))
+        value.into_elements().or_else(|other| self.fail_wrong_type(expr.location, Wanted::Iterable, &other))
     }
 
     fn eval_binary(&mut self, first: &'p Expr, rest: &'p [(Operator, Expr)]) -> EvalResult<Datum> {
@@ -308,7 +309,7 @@ impl<'p> Interpreter<'p, '_> {
                 Operator::Remainder => {
                     a.checked_rem(b).map(|rest| if rest != 0 && (rest < 0) != (b < 0) { rest + b } else { rest })
                 }
-                Operator::Power if b < 0 => return self.fail_wrong_type(location, "an exponent of 0 or more", right),
+                Operator::Power if b < 0 => return self.fail_wrong_type(location, Wanted::Exponent, right),
                 Operator::Power => u32::try_from(b).ok().and_then(|exponent| a.checked_pow(exponent)),
                 Operator::Union | Operator::Intersection => {
                     return self.operand_error(operator.symbol(), left, right, location);

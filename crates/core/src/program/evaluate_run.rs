@@ -6,6 +6,7 @@ use super::interpreter::{DrawRange, EvalResult, Interpreter};
 use super::keywords::{BuiltinName, DrawFunction};
 use super::mistake::{ErrorKind, SourceLocation, fail};
 use super::output::Input;
+use super::problem::{Element, Problem, Wanted};
 use super::syntax::{DrawCall, Expr, Name};
 use crate::model::ProcessId;
 
@@ -66,8 +67,8 @@ impl<'p> Interpreter<'p, '_> {
             (value, Some(symbol), _) if value.as_record().is_some() => {
                 self.get_item(&value, &Datum::Symbol(symbol), name.location)
             }
-            (other, Some(_), _) => self.fail_wrong_type(object.location, "a record", &other),
-            (other, None, _) => self.fail_wrong_type(object.location, "a process", &other),
+            (other, Some(_), _) => self.fail_wrong_type(object.location, Wanted::Record, &other),
+            (other, None, _) => self.fail_wrong_type(object.location, Wanted::Process, &other),
         }
     }
 
@@ -76,8 +77,8 @@ impl<'p> Interpreter<'p, '_> {
             return fail(name.location, ErrorKind::NoProcess { process: process.letter() });
         }
         if self.program.variable(self.setup.role_of(process), slot).is_none() {
-            let found = format!("{}, which has no “{}”", self.process_name(process), name.name);
-            return fail(name.location, ErrorKind::WrongType { wanted: "a process with this variable", found });
+            let process = &self.process_name(process);
+            return fail(name.location, Problem::NoVariable { process, name: &name.name });
         }
         self.surroundings.note_read(slot);
         let value = match self.surroundings.variables(process) {
@@ -140,14 +141,14 @@ impl<'p> Interpreter<'p, '_> {
                     self.surroundings.note_choice(drawn as u32, &text);
                 }
                 let chosen = drawn.and_then(|drawn| options.into_iter().nth(usize::try_from(drawn).ok()?));
-                chosen.map_or_else(|| fail(location, ErrorKind::EmptyCollection { what: "chosen element" }), Ok)
+                chosen.map_or_else(|| fail(location, Problem::Empty(Element::Chosen)), Ok)
             }
             DrawFunction::Exponential => match self.eval(first)? {
                 Datum::Number(mean @ 0..) => {
                     let drawn = self.surroundings.draw(draw, DrawRange::Exponential { mean: mean.unsigned_abs() });
                     Ok(Datum::Number(i64::try_from(drawn).unwrap_or(i64::MAX)))
                 }
-                other => self.fail_wrong_type(first.location, "a mean of 0 or more", &other),
+                other => self.fail_wrong_type(first.location, Wanted::Mean, &other),
             },
         }
     }

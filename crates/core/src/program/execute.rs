@@ -6,6 +6,7 @@ use super::decisions::Use;
 use super::interpreter::{EvalResult, Interpreter};
 use super::keywords::Operator;
 use super::mistake::{ErrorKind, SourceLocation, fail};
+use super::problem::Wanted;
 use super::spares::grow_with_spare;
 use super::syntax::{AssignTarget, Expr, ExprKind, Local, Statement, StatementKind, Storage};
 use super::traced_line::LineRole;
@@ -150,7 +151,7 @@ impl<'p> Interpreter<'p, '_> {
                 let (wanted, given) = (wanted as u64, list.items.len() as u64);
                 fail(location, ErrorKind::UnpackMismatch { wanted, given })
             }
-            other => fail(location, ErrorKind::WrongType { wanted: "a list", found: self.describe(other) }),
+            other => self.fail_wrong_type(location, Wanted::List, other),
         }
     }
 

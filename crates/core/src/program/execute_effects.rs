@@ -6,8 +6,9 @@ use super::datum::Datum;
 use super::decisions::Use;
 use super::interpreter::{EvalResult, Interpreter};
 use super::limits::MAX_KEYED_TIMERS;
-use super::mistake::{ErrorKind, SourceLocation, TIMER_LIMIT, fail};
+use super::mistake::{ErrorKind, SourceLocation, fail};
 use super::output::{Output, Report, TIMER_INDEX_BITS, TaggedValues};
+use super::problem::{Capacity, Problem, Wanted};
 use super::syntax::{Expr, Statement, StatementKind, TimerReference};
 use super::traced_line::LineRole;
 use crate::model::{MILLISECOND, ProcessId, digest_of};
@@ -53,7 +54,7 @@ impl<'p> Interpreter<'p, '_> {
                 let value = match self.eval(value)? {
                     Datum::Number(number) => number,
                     Datum::Bool(truth) => i64::from(truth),
-                    other => return self.fail_wrong_type(value.location, "a number", &other),
+                    other => return self.fail_wrong_type(value.location, Wanted::Number, &other),
                 };
                 self.trace_line(location, |_| value.to_string());
                 Output::Report(Report::Sample { measure: *measure, value })
@@ -121,7 +122,7 @@ impl<'p> Interpreter<'p, '_> {
                 keys = map.items.keys().cloned().collect();
                 &keys
             }
-            _ => return self.fail_wrong_type(to.location, "a process, or a set of processes,", &value),
+            _ => return self.fail_wrong_type(to.location, Wanted::Receivers, &value),
         };
         let me = self.surroundings.me();
         let mut receivers: Vec<ProcessId> = me.filter(|_| includes_me).into_iter().collect();
@@ -132,7 +133,7 @@ impl<'p> Interpreter<'p, '_> {
                 }
                 Datum::Process(process) if Some(*process) == me => {}
                 Datum::Process(process) => receivers.push(*process),
-                other => return self.fail_wrong_type(to.location, "a process", other),
+                other => return self.fail_wrong_type(to.location, Wanted::Process, other),
             }
         }
         Ok(receivers)
@@ -144,7 +145,7 @@ impl<'p> Interpreter<'p, '_> {
                 self.note_use(duration.location, Use::Delay, &[Datum::Number(micros)]);
                 Ok(micros.unsigned_abs())
             }
-            other => self.fail_wrong_type(duration.location, "a time, such as 20 ms,", &other),
+            other => self.fail_wrong_type(duration.location, Wanted::Time, &other),
         }
     }
 
@@ -164,8 +165,7 @@ impl<'p> Interpreter<'p, '_> {
             return Ok(index);
         }
         if timers.len() >= MAX_KEYED_TIMERS {
-            let found = "one more; cancel the timers that you no longer need".to_owned();
-            return fail(location, ErrorKind::WrongType { wanted: TIMER_LIMIT, found });
+            return fail(location, Problem::Exceeded(Capacity::Timers));
         }
         // The id comes from the key, so that the order in which timers were set doesn't make equal states differ.
         let fresh_id = || {

@@ -6,6 +6,7 @@ use super::interpreter::{EvalResult, Interpreter};
 use super::keywords::BuiltinFunction;
 use super::limits::MAX_CALL_DEPTH;
 use super::mistake::{ErrorKind, SourceLocation, fail};
+use super::problem::Wanted;
 use super::syntax::{Expr, ExprKind};
 
 impl<'p> Interpreter<'p, '_> {
@@ -42,7 +43,7 @@ impl<'p> Interpreter<'p, '_> {
                 let value = self.eval(first_argument)?;
                 match value.element_count() {
                     Some(count) => Ok(Datum::Number(i64::from(count))),
-                    None => self.fail_wrong_type(first_argument.location, "a list, set, or map", &value),
+                    None => self.fail_wrong_type(first_argument.location, Wanted::Iterable, &value),
                 }
             }
             BuiltinFunction::Abs => {
@@ -58,11 +59,7 @@ impl<'p> Interpreter<'p, '_> {
                     // As in Python, True counts 1.
                     let item = if let Datum::Bool(truth) = item { Datum::Number(truth.into()) } else { item };
                     let Datum::Number(number) = item else {
-                        let found = self.describe(&item);
-                        return fail(
-                            first_argument.location,
-                            ErrorKind::WrongType { wanted: "a list of numbers", found },
-                        );
+                        return self.fail_wrong_type(first_argument.location, Wanted::Numbers, &item);
                     };
                     let Some(next) = sum.checked_add(number) else { return fail(location, ErrorKind::Overflow) };
                     sum = next;
@@ -101,7 +98,7 @@ impl<'p> Interpreter<'p, '_> {
             }
             BuiltinFunction::Number => match self.eval(first_argument)? {
                 Datum::Process(process) => Ok(Datum::Number(i64::from(self.setup.number_of(process)))),
-                other => self.fail_wrong_type(first_argument.location, "a process", &other),
+                other => self.fail_wrong_type(first_argument.location, Wanted::Process, &other),
             },
         }
     }

@@ -9,6 +9,7 @@ use super::growth::Growing;
 use super::limits::{MAX_EFFECTS, MAX_EVAL_DEPTH, MAX_FUEL, MAX_FUEL_2, MAX_VALUE_SIZE, MAX_VALUE_SIZE_2};
 use super::mistake::{ErrorKind, ProgramError, SourceLocation, fail};
 use super::output::{Agenda, Output};
+use super::problem::{Problem, Wanted};
 use super::setup::Setup;
 use super::syntax::{DrawCall, Expr, Handler, Local, PropertyDeclaration, VariableDeclaration};
 use super::traced_line::{LineRole, TracedLine};
@@ -321,13 +322,8 @@ impl<'p, 's> Interpreter<'p, 's> {
         self.setup.name_of(self.program, process)
     }
 
-    pub(super) fn fail_wrong_type<T>(
-        &self,
-        location: SourceLocation,
-        wanted: &'static str,
-        found: &Datum,
-    ) -> EvalResult<T> {
-        fail(location, ErrorKind::WrongType { wanted, found: self.describe(found) })
+    pub(super) fn fail_wrong_type<T>(&self, location: SourceLocation, wanted: Wanted, found: &Datum) -> EvalResult<T> {
+        fail(location, Problem::WrongType(wanted, &self.describe(found)))
     }
 
     /// The size limit for values in this program's version of the language.

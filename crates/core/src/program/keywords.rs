@@ -409,6 +409,9 @@ pub const FOREIGN_WORDS: &[KeywordEntry<&'static str>] = &[
     ("copy", "write “y = x”, which makes a copy"),
 ];
 
+/// Words that the language does have, but only in other places than those where they are rejected.
+pub const MISPLACED_WORDS: [&str; 7] = ["const", "gauge", "lambda", "with", "from", "every", "message"];
+
 /// Functions of Python that aren't in this language, with what to write instead. A variable may have these names.
 pub const FOREIGN_FUNCTIONS: &[KeywordEntry<&'static str>] = &[
     ("next", "write [x for x in … if …][0] for the first match, or min(…, default=None) if there may be none"),

@@ -6,6 +6,7 @@ use super::evaluate::with_location;
 use super::interpreter::{EvalResult, Interpreter};
 use super::keywords::{MutatingMethod, ReadMethod};
 use super::mistake::{ErrorKind, SourceLocation, fail};
+use super::problem::{Element, Problem, Wanted};
 use super::syntax::{AssignTarget, Expr};
 use crate::model::Map;
 
@@ -31,7 +32,7 @@ impl<'p> Interpreter<'p, '_> {
             Datum::Map(map) => &map.items,
             Datum::Set(set) if set.items.is_empty() => &no_entries,
             other => {
-                return fail(location, ErrorKind::WrongType { wanted: "a map", found: self.describe(other) });
+                return self.fail_wrong_type(location, Wanted::Map, other);
             }
         };
         let found = match (method, arguments) {
@@ -54,7 +55,7 @@ impl<'p> Interpreter<'p, '_> {
         method: ReadMethod,
         wanted: &Datum,
     ) -> EvalResult<Datum> {
-        let Datum::List(list) = object else { return self.fail_wrong_type(location, "a list", object) };
+        let Datum::List(list) = object else { return self.fail_wrong_type(location, Wanted::List, object) };
         let mut positions = (0..).zip(&list.items).filter(|(_, item)| *item == wanted).map(|(position, _)| position);
         let found = if method == ReadMethod::Index { positions.next() } else { Some(positions.map(|_| 1).sum()) };
         let missing = || fail(location, ErrorKind::NoEntry { key: self.source_text(wanted) });
@@ -93,10 +94,10 @@ fn apply_method(
     let first_argument = || arguments.first().cloned().unwrap_or(Datum::Nothing);
     let wanted = match method {
         MutatingMethod::Clear | MutatingMethod::Remove | MutatingMethod::Pop | MutatingMethod::Replace => {
-            "a collection"
+            Wanted::Collection
         }
-        MutatingMethod::Add | MutatingMethod::Discard => "a set",
-        MutatingMethod::Append | MutatingMethod::Insert => "a list",
+        MutatingMethod::Add | MutatingMethod::Discard => Wanted::Set,
+        MutatingMethod::Append | MutatingMethod::Insert => Wanted::List,
     };
     let changed = match (method, &object) {
         _ if object.as_record().is_some() => None,
@@ -131,7 +132,7 @@ fn apply_method(
             object.add_or_remove(element, |list| apply_list_method(list, method, arguments, symbol_names))
         }
     };
-    changed.unwrap_or_else(|| Err(ErrorKind::WrongType { wanted, found: object.describe(symbol_names) }))
+    changed.unwrap_or_else(|| Err(Problem::WrongType(wanted, &object.describe(symbol_names)).into()))
 }
 
 fn apply_list_method(
@@ -142,7 +143,7 @@ fn apply_list_method(
 ) -> Result<Datum, ErrorKind> {
     let expect_number = |datum: &Datum| match datum {
         Datum::Number(expect_number) => Ok(*expect_number),
-        other => Err(ErrorKind::WrongType { wanted: "a number", found: other.describe(symbol_names) }),
+        other => Err(ErrorKind::from(Problem::WrongType(Wanted::Number, &other.describe(symbol_names)))),
     };
     let length = i64::try_from(list.len()).unwrap_or(i64::MAX);
     match (method, arguments) {
@@ -156,7 +157,7 @@ fn apply_list_method(
             let offset = list.iter().position(|item| item == value);
             list.remove(offset.ok_or_else(|| ErrorKind::ElementNotFound { key: value.to_source(symbol_names) })?);
         }
-        (_, []) if list.is_empty() => return Err(ErrorKind::EmptyCollection { what: "last element" }),
+        (_, []) if list.is_empty() => return Err(Problem::Empty(Element::Last).into()),
         (_, arguments) => {
             let index = arguments.first().map_or(Ok(-1), expect_number)?;
             let from_start = if index < 0 { index.saturating_add(length) } else { index };

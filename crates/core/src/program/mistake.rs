@@ -3,6 +3,8 @@
 use thiserror::Error;
 
 use super::characters::{code_point, is_invisible};
+use super::keywords::MISPLACED_WORDS;
+use super::problem::Problem;
 
 /// Span in the source of a program. Lines and columns are counted from 1, columns and lengths in characters.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -22,8 +24,8 @@ pub struct ProgramError {
 
 /// Returns an error at this location, during parsing or at run time.
 #[cold]
-pub fn fail<T>(location: SourceLocation, problem: ErrorKind) -> Result<T, Box<ProgramError>> {
-    Err(Box::new(ProgramError { location, problem }))
+pub fn fail<T>(location: SourceLocation, problem: impl Into<ErrorKind>) -> Result<T, Box<ProgramError>> {
+    Err(Box::new(ProgramError { location, problem: problem.into() }))
 }
 
 /// Sorts errors by location, and keeps one for each location.
@@ -46,53 +48,14 @@ impl ProgramError {
 }
 
 /// “; did you mean …?”, if there is a suggestion; else empty.
-fn did_you_mean(suggestion: Option<&String>) -> String {
+pub(super) fn did_you_mean(suggestion: Option<&String>) -> String {
     suggestion.map_or_else(String::new, |suggestion| format!("; did you mean “{suggestion}”?"))
-}
-
-impl ErrorKind {
-    /// An error with this complete message. A released enum can't gain a variant, so the message is stored as advice
-    /// with nothing before it.
-    pub(crate) fn custom(message: &str) -> ErrorKind {
-        ErrorKind::Missing { wanted: format!("; {message}") }
-    }
-}
-
-/// Says that a name is unknown. `of` is the kind of thing, or a complete message with “…” in place of the name.
-fn unknown_name(of: &str, name: &str) -> String {
-    if of.contains('…') { of.replace('…', name) } else { format!("there is no {of} “{name}”") }
 }
 
 /// Rejects a word that the language doesn't have, or has only in another place.
 fn foreign_word(word: &str, instead: &str) -> String {
-    let is_misplaced = matches!(word, "const" | "gauge" | "lambda" | "with" | "from" | "every" | "message");
-    let problem = if is_misplaced { "can't be used here" } else { "isn't part of this language" };
+    let problem = if MISPLACED_WORDS.contains(&word) { "can't be used here" } else { "isn't part of this language" };
     format!("“{word}” {problem}; {instead}")
-}
-
-/// Says that something is expected at a place. Advice that follows a semicolon in `wanted` stays at the end.
-fn expected(wanted: &str, place: &str) -> String {
-    if let Some(message) = wanted.strip_prefix("; ") {
-        return message.to_owned();
-    }
-    let (wanted, advice) = wanted.split_at(wanted.find("; ").unwrap_or(wanted.len()));
-    format!("expected {wanted} {place}{advice}")
-}
-
-/// The limits that are reported as a [`ErrorKind::WrongType`]. Like the rest of that error, these texts feed digests.
-pub(crate) const TIMER_LIMIT: &str = "at most 10,000 timers in one process";
-pub(crate) const WAITING_LIMIT: &str = "at most 50,000 events to wait for a busy process";
-pub(crate) const VALUE_LIMIT: &str = "at most 2,000 values in a process and its new messages";
-
-/// Says that a value has the wrong type, or that a limit is exceeded. After a limit, `found` ends with advice.
-fn wrong_type(wanted: &str, found: &str) -> String {
-    let limit = match wanted {
-        TIMER_LIMIT => "a process can have at most 10,000 timers",
-        WAITING_LIMIT => "at most 50,000 events can wait for a busy process",
-        VALUE_LIMIT => "a process and its new messages can hold at most 2,000 values",
-        _ => return format!("expected {}, found {found}", wanted.trim_end_matches(',')),
-    };
-    format!("{limit}; {}", found.split_once("; ").map_or(found, |(_, advice)| advice))
 }
 
 /// Message about a character that the language doesn't have. Quoting an invisible one would show nothing.
@@ -139,9 +102,9 @@ pub enum ErrorKind {
     UnevenIndent,
 
     // Syntax errors.
-    #[error("{}", expected(wanted, "here"))]
+    #[error("{}", Problem::from_expected(wanted, None))]
     Missing { wanted: String },
-    #[error("{}", expected(wanted, &format!("before “{found}”")))]
+    #[error("{}", Problem::from_expected(wanted, Some(found)))]
     Expected { wanted: String, found: String },
     #[error("expected the end of the line")]
     TrailingTokens,
@@ -193,7 +156,7 @@ pub enum ErrorKind {
     // Errors of name resolution.
     #[error("“{name}” is already defined on line {line}")]
     DuplicateName { name: String, line: u16 },
-    #[error("{}{}", unknown_name(of, name), did_you_mean(near.as_ref()))]
+    #[error("{}", Problem::from_unknown_name(of, name, near.clone()))]
     UnknownName { of: &'static str, name: String, near: Option<String> },
     #[error("“{name}” is already {what}; choose a different name")]
     NameTaken { name: String, what: &'static str },
@@ -232,7 +195,7 @@ pub enum ErrorKind {
     #[error("{name} is never sent")]
     NeverSent { name: String },
 
-    // Run-time errors.
+    // Run-time errors. A stopped process hashes their fields, so only a `Problem` may put words in one.
     #[error("this code takes too long to run; check for an infinite loop")]
     OutOfFuel,
     #[error("function calls are nested too deeply")]
@@ -249,8 +212,7 @@ pub enum ErrorKind {
     InvalidOperands { sign: &'static str, left: String, right: String },
     #[error("{left} is never equal to {right}; did you mean len(…)?")]
     NeverEqual { left: String, right: String },
-    // A stopped process hashes both texts, so rewording one would change the digests of saved runs.
-    #[error("{}", wrong_type(wanted, found))]
+    #[error("{}", Problem::from_wrong_type(wanted, found))]
     WrongType { wanted: &'static str, found: String },
     #[error("the result doesn't fit in 64 bits")]
     Overflow,
@@ -262,7 +224,7 @@ pub enum ErrorKind {
     NoEntry { key: String },
     #[error("can't remove {key} because it isn't in the collection")]
     ElementNotFound { key: String },
-    #[error("can't get the {what} because the collection is empty")]
+    #[error("{}", Problem::from_empty_collection(what))]
     EmptyCollection { what: &'static str },
     #[error("“{name}” is used before it is assigned")]
     UnsetVariable { name: String },

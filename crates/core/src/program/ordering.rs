@@ -7,6 +7,7 @@ use super::evaluate::with_location;
 use super::interpreter::{EvalResult, Interpreter};
 use super::keywords::BuiltinFunction;
 use super::mistake::{ErrorKind, SourceLocation, fail};
+use super::problem::{Element, Problem};
 use super::syntax::{Expr, OrderedCall};
 
 impl<'p> Interpreter<'p, '_> {
@@ -39,13 +40,13 @@ impl<'p> Interpreter<'p, '_> {
             return self.sort(keyed, is_reversed, location);
         }
         let (wanted, what) = match function {
-            BuiltinFunction::Min => (Ordering::Less, "least element"),
-            _ => (Ordering::Greater, "greatest element"),
+            BuiltinFunction::Min => (Ordering::Less, Element::Least),
+            _ => (Ordering::Greater, Element::Greatest),
         };
         let mut keyed = keyed.into_iter();
         let Some(mut best) = keyed.next() else {
             let default = keywords.and_then(|call| call.default.as_ref());
-            return default.map_or_else(|| fail(location, ErrorKind::EmptyCollection { what }), |it| self.eval(it));
+            return default.map_or_else(|| fail(location, Problem::Empty(what)), |it| self.eval(it));
         };
         for candidate in keyed {
             match candidate.0.compare(&best.0) {

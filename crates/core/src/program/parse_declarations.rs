@@ -10,6 +10,7 @@ use super::lexer::Token;
 use super::mistake::{ErrorKind, fail};
 use super::parse_handlers::{index_as_u16, shape_of};
 use super::parse_sections::{SectionParser, push_bounded};
+use super::problem::Problem;
 use super::scenario_text::{is_id_character, scenario_body};
 use super::syntax::{Expr, ExprKind, Name, ParameterDeclaration, VariableDeclaration};
 
@@ -163,7 +164,7 @@ impl SectionParser<'_, '_> {
         let id = cursor.expect_name("a scenario ID")?;
         if !id.name.chars().all(is_id_character) {
             let message = "an ID can only contain letters, digits, hyphens, and underscores";
-            return fail(id.location, ErrorKind::custom(message));
+            return fail(id.location, Problem::Message(message));
         }
         let title = cursor.expect_quoted()?.name;
         let mut without = Vec::new();

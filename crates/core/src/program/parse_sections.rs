@@ -11,6 +11,7 @@ use super::margin::unindented_lines;
 use super::mistake::{ErrorKind, ProgramError, SourceLocation, fail, sort_and_dedup};
 use super::parse_declarations::VariableSection;
 use super::parse_statements::{BlockParser, start_location};
+use super::problem::Problem;
 use super::suggestion::nearest_name;
 use super::syntax::{Expr, Name, PropertyDeclaration, TemporalOperator};
 
@@ -164,7 +165,7 @@ impl<'l, 'a> SectionParser<'l, 'a> {
             "phases" => self.parse_phases(cursor),
             "assignment" if matches!(cursor.peek(), Some(Token::Name(_))) => {
                 let message = "this file is an assignment, not a program; open it under Teach, or use “orrery grade”";
-                fail(location, ErrorKind::custom(message))
+                fail(location, Problem::Message(message))
             }
             word @ ("processes" | "nodes") => fail(
                 cursor.location(),
@@ -205,10 +206,7 @@ impl<'l, 'a> SectionParser<'l, 'a> {
                     return fail(location, ErrorKind::DefaultOutOfRange);
                 }
                 if self.program.roles.iter().any(|role| role.count_range.is_some()) {
-                    return fail(
-                        location,
-                        ErrorKind::custom("only one role can have a range; use a fixed number here"),
-                    );
+                    return fail(location, Problem::Message("only one role can have a range; use a fixed number here"));
                 }
             }
             count = Some(default);
@@ -338,10 +336,7 @@ impl<'l, 'a> SectionParser<'l, 'a> {
         };
         let initial = if cursor.eat("=") { Some(cursor.expect_number()?.0) } else { None };
         if initial.is_some() && object == ObjectKind::Kv {
-            return fail(
-                name.location,
-                ErrorKind::custom("“kv” can't have an initial value; every key starts as None"),
-            );
+            return fail(name.location, Problem::Message("“kv” can't have an initial value; every key starts as None"));
         }
         self.program.client_object = Some((object, initial, location));
         cursor.expect_end()

@@ -7,6 +7,7 @@ use super::datum::Datum;
 use super::declarations::index_of;
 use super::keywords::{Comparison, foreign_word_hint};
 use super::mistake::{ErrorKind, SourceLocation, fail};
+use super::problem::{Problem, Unresolved};
 use super::scope::{CodeRegion, Scope};
 use super::suggestion::nearest_name;
 use super::syntax::{AssignTarget, Comprehension, Expr, ExprKind, Name, Statement, StatementKind, Storage};
@@ -267,12 +268,12 @@ impl Scope<'_> {
                 let Name { name: group, .. } = &group.name;
                 let message =
                     format!("“{group}” is a set of processes; pick one, as in {group}[1], or use “for p in {group}”");
-                return fail(object.location, ErrorKind::custom(&message));
+                return fail(object.location, Problem::Message(&message));
             }
             if self.declared.variable_named(Some(*role), &name.name).is_none() {
                 let names = program.variables_of(Some(*role)).map(|variable| variable.declaration.name.name.as_str());
-                let (near, of) = (nearest_name(&name.name, names), "that role has no variable “…”");
-                return fail(name.location, ErrorKind::UnknownName { of, name: name.name.clone(), near });
+                let near = nearest_name(&name.name, names);
+                return fail(name.location, Problem::Unresolved { why: Unresolved::NotInRole, name: &name.name, near });
             }
         }
         match slot {
@@ -293,14 +294,15 @@ impl Scope<'_> {
         let known = variables.iter().filter(|_| sees_processes).chain(fields).map(String::as_str);
         if fields.is_empty() && !sees_processes {
             let message = format!("unknown field “{name}”; declare it in a record, as in “record Item({name})”");
-            return fail(*location, ErrorKind::custom(&message));
+            return fail(*location, Problem::Message(&message));
         }
-        let of = match (sees_processes, fields.is_empty()) {
-            (true, true) => "variable",
-            (true, false) => "variable or field",
-            (false, _) => "no record has a field named “…”",
-        };
-        fail(*location, ErrorKind::UnknownName { of, name: name.clone(), near: nearest_name(name, known) })
+        let of = if fields.is_empty() { "variable" } else { "variable or field" };
+        let near = nearest_name(name, known);
+        if sees_processes {
+            fail(*location, ErrorKind::UnknownName { of, name: name.clone(), near })
+        } else {
+            fail(*location, Problem::Unresolved { why: Unresolved::NotInAnyRecord, name, near })
+        }
     }
 
     fn resolve_comprehension(&mut self, comprehension: &mut Comprehension) {

@@ -11,6 +11,7 @@ use super::keywords::{
 use super::mistake::{ErrorKind, SourceLocation, fail};
 use super::parse_calls::{check_arity, drop_last_keyword, positional_count};
 use super::parse_handlers::index_as_u16;
+use super::problem::{Problem, Unresolved};
 use super::scope::{CodeRegion, Scope};
 use super::suggestion::nearest_name;
 use super::syntax::{DrawCall, Expr, ExprKind, Local, Name, OrderedCall};
@@ -41,7 +42,7 @@ impl Scope<'_> {
         if name.name == "majority" {
             return match arguments.as_slice() {
                 [Expr { kind: ExprKind::Role(role), .. }] => Ok(ExprKind::MajorityOf(*role)),
-                _ => fail(name.location, ErrorKind::custom("“majority” takes one role, as in “majority(Replica)”")),
+                _ => fail(name.location, Problem::Message("“majority” takes one role, as in “majority(Replica)”")),
             };
         }
         let Ok(builtin) = look_up(&name.name, REPLACEABLE_FUNCTIONS) else { return self.fail_unknown_function(name) };
@@ -56,8 +57,7 @@ impl Scope<'_> {
         }
         let program = &self.declared.program;
         if program.functions.iter().any(|function| function.name.name == name) {
-            let of = "“…” is defined in a role, so only that role can call it; move it outside the role to share it";
-            return fail(location, ErrorKind::UnknownName { of, name, near: None });
+            return fail(location, Problem::Unresolved { why: Unresolved::FunctionOfRole, name: &name, near: None });
         }
         let functions = program.functions.iter().filter(|function| is_visible(function.owner, self.role));
         let own = functions.map(|function| &function.name).chain(program.records.iter().map(|record| &record.name));
@@ -95,7 +95,7 @@ impl Scope<'_> {
                 (Some(value), _) => value,
                 (None, Some(default)) => self.resolve_default(default, callee.location)?,
                 (None, None) => {
-                    return fail(callee.location, ErrorKind::custom(&format!("missing argument “{name}”")));
+                    return fail(callee.location, Problem::Message(&format!("missing argument “{name}”")));
                 }
             });
         }
@@ -106,7 +106,7 @@ impl Scope<'_> {
     fn resolve_default(&mut self, mut default: Expr, call: SourceLocation) -> ParseResult<Expr> {
         if std::mem::replace(&mut self.in_default, true) {
             let message = "this call is part of a default value, so it must pass every argument explicitly";
-            return fail(call, ErrorKind::custom(message));
+            return fail(call, Problem::Message(message));
         }
         self.resolve_expr(&mut default);
         self.in_default = false;

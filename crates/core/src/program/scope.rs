@@ -6,6 +6,7 @@ use super::definition::{MeasureDeclaration, Owner};
 use super::keywords::{BuiltinName, foreign_word_hint};
 use super::mistake::{ErrorKind, ProgramError, SourceLocation, fail};
 use super::parse_handlers::index_as_u16;
+use super::problem::{Problem, Unresolved};
 use super::suggestion::nearest_name;
 use super::syntax::{Expr, ExprKind, Local, Name, Storage};
 use super::warning::{Concern, ProgramWarning};
@@ -251,7 +252,7 @@ impl<'d> Scope<'d> {
                 _ => false,
             };
             let message = "a constant can only refer to parameters, rules, roles, and earlier constants";
-            return if is_constant { Ok(kind) } else { fail(location, ErrorKind::custom(message)) };
+            return if is_constant { Ok(kind) } else { fail(location, Problem::Message(message)) };
         }
         self.reads_inbox |= matches!(kind, ExprKind::Inbox);
         match kind {
@@ -291,13 +292,12 @@ impl<'d> Scope<'d> {
             let name = name.to_owned();
             return match self.role {
                 _ if self.region.sees_all_processes() => fail(location, ErrorKind::VariableNeedsProcess { name }),
-                Some(_) => {
-                    let of = "“…” belongs to another role, so this role can't use it";
-                    fail(location, ErrorKind::UnknownName { of, name, near: None })
-                }
+                Some(_) => fail(
+                    location,
+                    Problem::Unresolved { why: Unresolved::VariableOfOtherRole, name: &name, near: None },
+                ),
                 None => {
-                    let of = "“…” belongs to a role, so it can only be used inside that role";
-                    fail(location, ErrorKind::UnknownName { of, name, near: None })
+                    fail(location, Problem::Unresolved { why: Unresolved::VariableOfRole, name: &name, near: None })
                 }
             };
         }
@@ -305,7 +305,7 @@ impl<'d> Scope<'d> {
         let near = nearest_name(name, locals.chain(self.declared.names(self.role)));
         match foreign_word_hint(name) {
             Some(instead) => fail(location, ErrorKind::ForeignWord { word: name.to_owned(), instead }),
-            None => fail(location, ErrorKind::UnknownName { of: "“…” isn't defined", name: name.to_owned(), near }),
+            None => fail(location, Problem::Unresolved { why: Unresolved::Undefined, name, near }),
         }
     }
 

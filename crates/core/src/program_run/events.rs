@@ -8,9 +8,10 @@ use crate::program::definition::{Definition, is_visible};
 use crate::program::interpreter::{Interpreter, Memory};
 use crate::program::limits::{MAX_SUBMISSION_VALUES, MAX_WAITING_EVENTS};
 use crate::program::output::{Input, Output};
+use crate::program::problem::{Capacity, Problem};
 use crate::program::setup::Setup;
 use crate::program::traced_line::TracedLine;
-use crate::program::{Datum, ErrorKind, EvalResult, ProgramError, SourceLocation, VALUE_LIMIT, WAITING_LIMIT};
+use crate::program::{Datum, EvalResult, ProgramError, SourceLocation};
 use crate::sim::HandlerEnv;
 use crate::sim::budget::note_work;
 
@@ -86,8 +87,7 @@ impl<'a> Turn<'a> {
         if self.state.agenda.waiting().len() >= MAX_WAITING_EVENTS {
             let handler = self.program.handlers_for(self.setup.role_of(self.env.me), input.event()).next();
             let location = handler.map_or(SourceLocation::default(), |handler| handler.code.location);
-            let found = "one more; shorten the run or lower the load".to_owned();
-            let problem = ErrorKind::WrongType { wanted: WAITING_LIMIT, found };
+            let problem = Problem::Exceeded(Capacity::WaitingEvents).into();
             return Err(Box::new(ProgramError { location, problem }));
         }
         self.outcome.waits = true;
@@ -154,10 +154,8 @@ impl<'a> Turn<'a> {
             && self.program.specification.is_some()
             && self.value_count(&outputs) > MAX_SUBMISSION_VALUES.into()
         {
-            let wanted = VALUE_LIMIT;
-            let found = "more; look for a variable or a message that keeps growing".to_owned();
             let location = SourceLocation { line: first_line.max(1), column: 1, length: 0 };
-            result = Err(Box::new(ProgramError { location, problem: ErrorKind::WrongType { wanted, found } }));
+            result = Err(Box::new(ProgramError { location, problem: Problem::Exceeded(Capacity::Values).into() }));
         }
         self.emit(outputs);
         result

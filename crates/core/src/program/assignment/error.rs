@@ -3,6 +3,7 @@
 use thiserror::Error;
 
 use crate::program::limits::MAX_ERRORS;
+use crate::program::problem::Problem;
 use crate::program::{ErrorKind, ProgramError, SourceLocation};
 
 /// The file that an error is in.
@@ -78,7 +79,7 @@ impl From<AssignmentError> for ProgramError {
     fn from(error: AssignmentError) -> ProgramError {
         let problem = match error.problem {
             AssignmentProblem::Language(problem) => problem,
-            other => ErrorKind::custom(&other.to_string()),
+            other => Problem::Message(&other.to_string()).into(),
         };
         ProgramError { location: error.location, problem }
     }

@@ -8,6 +8,7 @@ use crate::program::definition::Definition;
 use crate::program::margin::unindented_lines;
 use crate::program::mistake::{ErrorKind, ProgramError, SourceLocation, fail};
 use crate::program::parse_sections::{parse, push_bounded};
+use crate::program::problem::Problem;
 use crate::program::scenario_text::continues_scenario;
 use crate::program::syntax::{Assumptions, Name};
 
@@ -22,8 +23,8 @@ enum Section {
     Invalid,
 }
 
-pub fn missing<T>(location: SourceLocation, wanted: &str) -> ParseResult<T> {
-    fail(location, ErrorKind::Missing { wanted: wanted.to_owned() })
+pub fn missing<T>(location: SourceLocation, wanted: &str, advice: Option<&str>) -> ParseResult<T> {
+    fail(location, Problem::Expected { wanted, found: None, advice })
 }
 
 pub fn keyword_of(line: &str) -> &str {
@@ -59,7 +60,7 @@ impl Specification {
             "assignment" => {
                 let (id, title, rest) = read_header(location, line)?;
                 if !self.id.is_empty() || !is_blank(rest) {
-                    return fail(location, ErrorKind::custom("an assignment can have only one ID and one title"));
+                    return fail(location, Problem::Message("an assignment can have only one ID and one title"));
                 }
                 (self.id, self.definition.name) = (id.name, title);
                 Ok(Section::Code)
@@ -79,7 +80,7 @@ impl Specification {
             }
             "starter" => {
                 let message = "“starter:” must appear only once, with its code on indented lines below it";
-                fail(location, ErrorKind::custom(message))
+                fail(location, Problem::Message(message))
             }
             _ => Ok(Section::Code),
         }
@@ -91,14 +92,14 @@ fn read_header(location: SourceLocation, line: &str) -> ParseResult<(Name, Strin
     let keyword = keyword_of(line);
     let mut pieces = line[keyword.len()..].splitn(3, '"');
     let (Some(id), Some(title), Some(rest)) = (pieces.next().map(str::trim), pieces.next(), pieces.next()) else {
-        return missing(location, &format!("an ID and a title; for example: {keyword} my-id \"My title\""));
+        return missing(location, "an ID and a title", Some(&format!("for example: {keyword} my-id \"My title\"")));
     };
     let is_allowed = |letter: char| letter.is_ascii_alphanumeric() || "-_".contains(letter);
     if !(1..=MAX_ID_CHARS).contains(&id.len()) || !id.chars().all(is_allowed) {
-        return fail(location, ErrorKind::custom("the ID must be 1 to 40 letters, digits, hyphens, or underscores"));
+        return fail(location, Problem::Message("the ID must be 1 to 40 letters, digits, hyphens, or underscores"));
     }
     if !(1..=MAX_TITLE_CHARS).contains(&title.chars().count()) || title.contains(char::is_control) {
-        return fail(location, ErrorKind::custom("the title must consist of 1 to 80 printable characters"));
+        return fail(location, Problem::Message("the title must consist of 1 to 80 printable characters"));
     }
     Ok((Name { name: id.to_owned(), location }, title.to_owned(), rest))
 }

@@ -13,6 +13,7 @@ use crate::program::mistake::{ErrorKind, ProgramError, SourceLocation, fail};
 use crate::program::parse_calls::check_arity;
 use crate::program::parse_handlers::index_as_u16;
 use crate::program::parse_sections::{SectionParser, push_bounded};
+use crate::program::problem::Problem;
 use crate::program::requests::parse_signature;
 use crate::program::resolve::resolve_names;
 use crate::program::suggestion::nearest_name;
@@ -125,8 +126,8 @@ impl TeacherParser<'_, '_> {
             ("request" | "indication" | "after", _) | (_, 1..) => return self.sections.block_parser.skip_block(0),
             _ => missing(
                 cursor.start_location(),
-                "an assignment section (such as task, request, indication, after, always, or stage); the \
-                 student's code goes under “starter:”",
+                "an assignment section (such as task, request, indication, after, always, or stage)",
+                Some("the student's code goes under “starter:”"),
             ),
         };
         self.sections.block_parser.ok_or_recover(parsed, 0);
@@ -137,7 +138,7 @@ impl TeacherParser<'_, '_> {
         push_bounded(&mut self.sections.program.roles, role, cursor.start_location())?;
         if !cursor.is_at_end() {
             let message = "a role in an assignment has no body; remove the rest of this line";
-            return fail(cursor.location(), ErrorKind::custom(message));
+            return fail(cursor.location(), Problem::Message(message));
         }
         Ok(())
     }
@@ -154,7 +155,7 @@ impl TeacherParser<'_, '_> {
     fn parse_property(&mut self, cursor: &mut Cursor<'_, '_>, kind: TemporalOperator) -> ParseResult<()> {
         let name = cursor.expect_quoted()?;
         let Some(sentence) = cursor.eat_quoted() else {
-            return cursor.fail_expected("a quoted description; it explains the property to students");
+            return cursor.fail_with_advice("a quoted description", Some("it explains the property to students"));
         };
         let mut stages = Vec::new();
         while cursor.eat(if stages.is_empty() { "in" } else { "," }) {
@@ -261,7 +262,7 @@ impl TeacherParser<'_, '_> {
                 };
                 (declared.occurrence, index_as_u16(declared.fields.len()), name)
             }
-            _ => return missing(kind.location, WANTED),
+            _ => return missing(kind.location, WANTED, None),
         };
         let mut parameters = parse_fields(cursor)?;
         if occurrence == Occurrence::Answer && parameters.is_empty() {
@@ -304,7 +305,7 @@ impl TeacherParser<'_, '_> {
         let mut tokens = lines.iter().flat_map(|line| &line.tokens);
         if let Some((_, location)) = tokens.find(|(token, _)| *token == Token::Name("now")) {
             let message = "an assignment can't use “now”; it can only check the order of events, not their times";
-            return fail(*location, ErrorKind::custom(message));
+            return fail(*location, Problem::Message(message));
         }
         let message = if specification.id.is_empty() {
             "the assignment has no title line; add one, such as: assignment my-id \"My title\""
@@ -315,6 +316,6 @@ impl TeacherParser<'_, '_> {
         } else {
             return Ok(());
         };
-        fail(start_of_line(1), ErrorKind::custom(message))
+        fail(start_of_line(1), Problem::Message(message))
     }
 }
