@@ -12,9 +12,9 @@ use crate::scene::input::arrangement::ArenaArrangement;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::scene::input::timestamps::TimestampKind;
 use crate::scene::words::sentence;
-use crate::session::page::calm_export::screen_for;
-use crate::session::page::figure::{NETWORK_SHARE, figure_frame_height, figure_heading, figure_with};
-use crate::session::watch::outline::column_choice;
+use crate::session::combined::export::screen_for;
+use crate::session::run_page::picture::figure::{NETWORK_SHARE, figure_frame_height, figure_heading, figure_with};
+use crate::session::run_page::picture::outline::column_choice;
 use crate::session::{
     Density, EXPORT_SIZE_RANGE, ExportColours, ExportOptions, ExportViews, Picture, Session, outside,
 };

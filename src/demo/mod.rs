@@ -8,9 +8,9 @@ use orrery_scene::internal::{RunOptions, Screen, network_view};
 use crate::faults::Fault;
 use crate::model::{ProcessId, RoleStyle, SECOND};
 use crate::scene::draw::display_list::DisplayList;
-use crate::session::watch::outline::outline;
-use crate::session::watch::playground::buttons::button;
-use crate::session::watch::playground::clock::{is_full, is_request_due, live_clock};
+use crate::session::run_page::picture::outline::outline;
+use crate::session::run_page::playground::buttons::button;
+use crate::session::run_page::playground::clock::{is_full, is_request_due, live_clock};
 use crate::session::{ActMessage, Input, PlayButton, PlayMessage, Session, SessionMessage};
 use crate::sim::Action;
 

@@ -13,6 +13,7 @@ pub(crate) mod api;
 pub(crate) mod assignment;
 mod cache;
 mod challenge;
+pub(crate) mod combined;
 mod commands;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(crate) mod control;
@@ -29,18 +30,16 @@ pub(crate) mod lesson;
 pub(crate) mod lookup;
 mod message;
 mod opening;
-pub(crate) mod page;
 pub(crate) mod questions;
 mod response;
 mod run;
+pub(crate) mod run_page;
 mod session;
 pub(crate) mod setup;
 mod shown;
 mod state;
 mod tools;
 mod update;
-pub(crate) mod view;
-pub(crate) mod watch;
 // Outside the browser, only tests save work.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 mod work;
@@ -66,6 +65,7 @@ pub use analysis::history::{
 pub use analysis::sweep::{MOST_SEEDS, SweepJob, SweepPanel};
 pub use challenge::opening::Challenges;
 pub use challenge::view::{ChallengeRow, ChallengeView};
+pub use combined::loading::LoadingView;
 pub use commands::command::{Command, commands};
 pub use commands::keymap::{Keymap, key_name, message_for_key};
 pub use drawing::draw::DrawingPanel;
@@ -101,7 +101,6 @@ pub use message::{
     SweepMessage, SweepSorting, TooLateMessage, ViewMessage, WriteMessage,
 };
 pub use opening::reading::{PASTED, ReadingPanel};
-pub use page::loading::LoadingView;
 pub use questions::asked::QuestionState;
 pub use questions::draft::{
     AnswerDraft, AnswerDraftView, Claim, ClaimView, DraftView, MAX_DRAFT_ANSWERS, QuestionDraft,
@@ -114,6 +113,16 @@ pub use run::other_fork::{ComparisonSetup, ComparisonState};
 pub use run::playback::Playback;
 pub use run::run::{Opening, Run};
 pub use run::stage::Feedback;
+pub use run_page::drawer::code::{CodeLineView, SourceView};
+pub use run_page::heading::changed::OriginalRunView;
+pub use run_page::heading::narration::{MilestoneView, SuggestionView, WatchView};
+pub use run_page::menus::choices::{MenuChoice, RequestValue, SelectionMenu};
+pub use run_page::menus::inspector::{InspectorView, LinkView, PropertyView, StatusTone, VariableView};
+pub use run_page::menus::term::TermView;
+pub use run_page::overlay::summary::{SummaryView, ViewingHistory};
+pub use run_page::panels::export::{EXPORT_SIZE_RANGE, ExportColours, ExportOptions, ExportViews};
+pub use run_page::picture::options::{OptionGroupView, OptionView};
+pub use run_page::picture::zoom::{DiagramExtent, DiagramState};
 pub use session::{Session, Workspace};
 pub use setup::plan::LinkCellView;
 pub use setup::script::{FaultTrackView, ScriptEntryView};
@@ -122,16 +131,6 @@ pub use state::lens::Lens;
 pub use state::looks::{MAX_STEP_PX, ViewOptions, Zoom};
 pub use state::question::Phase;
 pub use tools::{has_algorithm, load_tools};
-pub use view::code::{CodeLineView, SourceView};
-pub use view::export::{EXPORT_SIZE_RANGE, ExportColours, ExportOptions, ExportViews};
-pub use view::inspector::{InspectorView, LinkView, PropertyView, StatusTone, VariableView};
-pub use view::options::{OptionGroupView, OptionView};
-pub use view::term::TermView;
-pub use view::zoom::{DiagramExtent, DiagramState};
-pub use watch::changed::OriginalRunView;
-pub use watch::summary::{SummaryView, ViewingHistory};
-pub use watch::touch::{MenuChoice, RequestValue, SelectionMenu};
-pub use watch::view::{MilestoneView, SuggestionView, WatchView};
 pub use write::act::WritingPanel;
 pub use write::change::{MissingSetting, with_equivalent_program};
 pub use write::colours::{ColouredNames, HighlightKind};
@@ -140,6 +139,8 @@ pub use write::examples::{EXAMPLE_PROGRAMS, EXTRA_EQUIVALENT_PROGRAMS, ExamplePr
 pub use write::kept::{SavedProgram, SavedPrograms};
 pub use write::view::{BugSearch, LineTone, LineView, ProgramErrorView, WriteHeading, WriteView};
 
+#[cfg(target_arch = "wasm32")]
+pub(crate) use combined::speaker::{SpeakerNotes, note_sections};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use explore::results::{Destination, ResultRow};
 #[cfg(target_arch = "wasm32")]
@@ -159,8 +160,6 @@ pub(crate) use message::{
     Drawer, ItemKind, PinMessage, ProblemMessage, ScenarioMessage, SheetMessage, Sight, SpeakerMessage, WorkMessage,
 };
 pub(crate) use message::{Input, Picture, PlayMessage, Tool, address, route};
-#[cfg(target_arch = "wasm32")]
-pub(crate) use page::speaker::{SpeakerNotes, note_sections};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use questions::exercise::MAX_SENTENCE_CHARS;
 #[cfg(target_arch = "wasm32")]

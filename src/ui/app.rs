@@ -11,22 +11,25 @@ use super::browser::address::Address;
 use super::browser::focus::FocusTracker;
 use super::browser::preferences::{PreferenceChanges, restore_live_speed, restore_speeds};
 use super::browser::{address, browser, crash_page, location};
-use super::calm::{self, CalmPicture, QuestionFocus};
 use super::canvas::animation::AnimationLoop;
 use super::canvas::colours::CanvasColours;
 use super::canvas::film::Film;
 use super::embed::Embed;
+use super::header::HEADING_ID;
 use super::input::listeners;
 use super::input::listeners::Listener;
 use super::input::pull::TimeDrag;
 pub use super::message::AppMessage;
+use super::run_page::fit::fit_text;
+use super::run_page::picture::sheet::CalmPicture;
+use super::run_page::{self, QuestionFocus};
 use super::widgets::notice::notice;
 use super::workers::jobs::BackgroundJobs;
 use super::{audience, home, learn, own_page, parts, search, tools};
 use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::Theme;
 use crate::session::route::Page;
-use crate::session::watch::playground::clock::shows_load;
+use crate::session::run_page::playground::clock::shows_load;
 use crate::session::write::act::is_writing;
 use crate::session::{
     Density, Drawer, ExploreMessage, Input, Keymap, LectureMessage, OpenMessage, PanelMessage, PinMessage, PlayMessage,
@@ -255,7 +258,7 @@ impl Component for App {
         self.restore_cut(ctx);
         self.focus.follow(&self.session.borrow());
         if is_new_page {
-            browser::focus_in_place(calm::HEADING_ID);
+            browser::focus_in_place(HEADING_ID);
         }
         if !browser::has_own_page() {
             browser::set_title(page_title(&self.session.borrow()).as_deref());
@@ -268,7 +271,7 @@ impl Component for App {
             let question = session.visible().question_view().filter(|_| session.view.presenting.is_none());
             self.question_focus.follow(question.as_ref());
         } else {
-            calm::fit_text();
+            fit_text();
             self.question_focus.follow(None);
         }
         // This measures the page, which costs a second layout if the picture has yet to move its buttons.
@@ -322,7 +325,7 @@ impl Component for App {
                 self.refresh_picture();
                 // Canvases in panels are painted on a render, and that is also when the chips are fitted.
                 std::mem::replace(&mut self.pixel_ratio, browser::pixel_ratio()) != browser::pixel_ratio()
-                    || browser::element(super::watch::CHIPS_ID).is_some()
+                    || browser::element(super::run_page::overlay::chips::CHIPS_ID).is_some()
             }
             AppMessage::RepaintAll => {
                 self.calm_picture.borrow_mut().iter_mut().for_each(CalmPicture::invalidate);
@@ -405,7 +408,7 @@ impl Component for App {
             ),
         };
         let (calm_page, run_class, announcement) = match shows_run {
-            true => calm::page(self, link, &dispatch),
+            true => run_page::page(self, link, &dispatch),
             false => (html! {}, Classes::new(), full_session.feedback.spoken.clone()),
         };
         html! {

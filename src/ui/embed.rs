@@ -4,14 +4,14 @@ use orrery_scene::internal::{RunOptions, RunPicture, Screen};
 use yew::prelude::*;
 
 use super::browser::browser;
-use super::calm::WatchParts;
-use super::watch::{playback_controls, story_timeline};
+use super::run_page::WatchParts;
+use super::run_page::footer::scenario::{playback_controls, story_timeline};
 use super::widgets::icon::icon;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::input::scene_input::SceneInput;
-use crate::session::page::figure::draw_views;
-use crate::session::page::heading::Heading;
-use crate::session::watch::outline::outline;
+use crate::session::combined::heading::Heading;
+use crate::session::run_page::picture::figure::draw_views;
+use crate::session::run_page::picture::outline::outline;
 use crate::session::{ExportViews, Input, Picture, Session, Shown};
 
 /// A frame that is lower than this has no room for the legend, px.

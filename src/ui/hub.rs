@@ -3,12 +3,12 @@
 use yew::prelude::*;
 
 use super::browser::{address, browser};
-use super::calm;
+use super::run_page::heading::{heading, heading_under};
 use super::widgets::buttons::on_follow_send;
 use super::widgets::cached::cached;
 use super::widgets::menu;
 use crate::explore::name_and_purpose;
-use crate::session::page::heading::Heading;
+use crate::session::combined::heading::Heading;
 use crate::session::route::{Page, Route, hub_tabs};
 use crate::session::{Input, Shown};
 
@@ -48,7 +48,7 @@ pub fn run_heading(shown: &Shown, text: &Heading, extra: Html, dispatch: &Callba
     let (card, is_live) = (shown.run.entry.card, shown.is_live());
     let is_guided = shown.is_in_lesson() || shown.is_in_challenge() || shown.view.presenting.is_some();
     if is_guided || browser::is_embedded() || hub_tabs(card.id).is_empty() {
-        return calm::heading(shown, text, extra, dispatch);
+        return heading(shown, text, extra, dispatch);
     }
     let tabs = cached((card.id, card.name, is_live), dispatch, |&(id, name, is_live), dispatch| {
         let (page, value) = if is_live { ("page=playground", "page") } else { ("page=scenarios", "true") };
@@ -70,5 +70,5 @@ pub fn run_heading(shown: &Shown, text: &Heading, extra: Html, dispatch: &Callba
             <p class="title-line"><span>{ text.title.join(" · ") }</span>{ extra }</p>
         </div>
     };
-    calm::heading_under(title, shown, text, dispatch)
+    heading_under(title, shown, text, dispatch)
 }

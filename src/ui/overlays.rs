@@ -10,7 +10,7 @@ use super::canvas::film::Film;
 use super::canvas::slides;
 use super::charts::Charts;
 use super::input::listeners;
-use super::panels::panels;
+use super::run_page::panels;
 use super::side_by_side::SideBySide;
 use super::widgets::notice::progress_notice;
 use super::{learn, work};

@@ -10,9 +10,9 @@ use yew::prelude::*;
 
 use super::app::SharedSession;
 use super::browser::browser::{self, listen, listen_in_phase};
-use super::calm::closable_header;
 use super::canvas::colours::CanvasColours;
 use super::canvas::surface::Surface;
+use super::header::closable_header;
 use super::widgets::buttons::on_click_send;
 use super::widgets::icon::{icon, sized_icon};
 use crate::scene::draw::display_list::DisplayList;
@@ -20,7 +20,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::{Theme, Tone};
 use crate::session::lecture::presentation::presenter_key;
 use crate::session::route::Page;
-use crate::session::view::arena;
+use crate::session::run_page::picture::arena;
 use crate::session::{
     ChartsCommand, Input, LectureMessage, Panel, PanelMessage, Phase, PresentMessage, Session, SessionMessage, Shown,
     SideBySideCommand, SpeakerMessage,

@@ -12,7 +12,7 @@ use yew::prelude::*;
 use super::app::SharedSession;
 use super::browser::{address, browser, texts};
 use super::input::listeners::open_files;
-use super::panels::share;
+use super::run_page::panels::share;
 use super::widgets::icon::icon;
 use crate::lesson::LecturePlan;
 use crate::scene::draw::glyph::GlyphKind;

@@ -16,16 +16,16 @@ use super::api::api;
 use super::app::{App, AppMessage, SharedPicture, SharedSession};
 use super::browser::address::{Address, HistoryEntry};
 use super::browser::sheets;
-use super::calm::{Terms, WatchParts};
 use super::canvas::export;
 use super::challenge;
 use super::charts;
-use super::drawer;
 use super::learn::LessonFocus;
 use super::overlays;
-use super::playground::{self, LiveFrames};
+use super::run_page::heading::{Terms, terms};
+use super::run_page::menus::popover;
+use super::run_page::playground::{self, LiveFrames};
+use super::run_page::{WatchParts, drawer, scenario};
 use super::side_by_side;
-use super::watch;
 use super::work;
 use super::workers::jobs::ToolJobs;
 use super::workers::{jobs, sweep_runner, task};
@@ -38,7 +38,7 @@ use crate::scene::input::scene_input::SceneInput;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::session;
 use crate::session::route::Route;
-use crate::session::watch::playground::clock::live_clock;
+use crate::session::run_page::playground::clock::live_clock;
 use crate::session::{ExportOptions, ExportViews, Input, LoadingView, Session, Shown, Tool};
 
 /// Function that draws the view with this name, on this axis or that of the page, in a size in pixels, as SVG.
@@ -172,15 +172,15 @@ fn not_loaded() -> String {
 }
 
 const PLAIN_WATCHING: Watching = Watching {
-    watch_parts: watch::watch_parts,
+    watch_parts: scenario::watch_parts,
     draw_picture: Shown::draw_picture,
-    picture_switch: super::calm::picture_switch,
+    picture_switch: super::run_page::picture::switch::picture_switch,
     playground_parts: playground::playground_parts,
     home_page: super::home::page,
     advance_playground: playground::advance,
     live_clock,
-    glossary_terms: watch::glossary_terms,
-    loading_page: super::calm::loading_page,
+    glossary_terms: terms::glossary_terms,
+    loading_page: super::run_page::loading::loading_page,
     write_address: Address::write,
     is_plain_link: |fragment| read_plain_link(fragment).is_ok(),
 };
@@ -225,13 +225,13 @@ pub fn install_tools() {
     TOOLS.set(Some(&Tools {
         top_strip: overlays::top_strip,
         has_lesson_strip: overlays::has_lesson_strip,
-        result: super::panels::panels::result,
+        result: super::run_page::panels::result,
         presenter_overlay: overlays::presenter_overlay,
         page: super::places::page,
         page_title: super::places::title,
         overlays: overlays::overlays,
         program_editor: write::program_editor,
-        popover: watch::popover,
+        popover: popover::popover,
         compare_button: side_by_side::compare_button,
         charts_button: charts::charts_button,
         mark_program_events: write::mark_program_events,

@@ -4,7 +4,7 @@ use orrery_scene::internal::RunOptions;
 
 use crate::explore;
 use crate::scene::simple::{NowPanelOptions, Options, Screen};
-use crate::session::page::run_picture::{add_watch_marks, guide_options};
+use crate::session::combined::picture::{add_watch_marks, guide_options};
 use crate::session::{Session, Shown};
 
 #[doc(hidden)]

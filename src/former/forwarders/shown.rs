@@ -12,13 +12,14 @@ use crate::scene::input::geometry::DiagramGeometry;
 use crate::scene::input::geometry::Viewport;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::scene::overview::legend::LegendEntry;
-use crate::session::page::timeline::{extent_of, timeline_with_tools};
-use crate::session::watch::outline::outline_at;
+use crate::session::run_page::picture::outline::outline_at;
+use crate::session::run_page::picture::timeline::{extent_of, timeline_with_tools};
+use crate::session::run_page::{drawer, footer, heading, menus, panels, picture};
 use crate::session::{
     Claim, CodeLineView, CompareView, DiagramExtent, DraftView, EventFilter, EventListView, ExplanationView,
     ExportOptions, FaultTrackView, FieldView, GroupView, InspectorView, LinkCellView, MenuChoice, OptionGroupView,
     Panel, PresentationCaption, QuestionView, SelectionMenu, SessionMessage, Shown, SourceView, SplitView,
-    SuggestionView, TermView, analysis, events, interfere, lecture, page, questions, setup, view, watch, write,
+    SuggestionView, TermView, analysis, combined, events, interfere, lecture, questions, setup, write,
 };
 use crate::sim::Action;
 
@@ -81,19 +82,19 @@ impl Shown {
     }
 
     pub fn algorithm_heading(&self) -> String {
-        page::calm_export::algorithm_heading(self)
+        combined::export::algorithm_heading(self)
     }
 
     pub fn calm_timing(from: f32, progress: f32) -> (f32, f32) {
-        page::calm_export::calm_timing(from, progress)
+        combined::export::calm_timing(from, progress)
     }
 
     pub fn calm_frame(&self, export: &ExportOptions, moment: f32) -> DisplayList {
-        page::calm_export::calm_frame(self, export, moment)
+        combined::export::calm_frame(self, export, moment)
     }
 
     pub fn is_playhead_away_from(&self, question: &QuestionView) -> bool {
-        page::calm_picture::is_playhead_away_from(self, question)
+        combined::picture::is_playhead_away_from(self, question)
     }
 
     pub fn claim_hint(&self, claim: &Claim, stop: u32) -> Option<String> {
@@ -165,23 +166,23 @@ impl Shown {
     }
 
     pub fn arena_label(&self) -> String {
-        view::arena::arena_label(self)
+        picture::arena::arena_label(self)
     }
 
     pub fn key(&self, key: &str, shift: bool) -> Option<SessionMessage> {
-        view::arena::key(self, key, shift)
+        picture::arena::key(self, key, shift)
     }
 
     pub fn event_for_code(&self) -> u32 {
-        view::code::event_for_code(self)
+        drawer::code::event_for_code(self)
     }
 
     pub fn source(&self) -> Vec<SourceView> {
-        view::code::source(self)
+        drawer::code::source(self)
     }
 
     pub fn pseudocode<'a>(&'a self) -> Vec<(&'a str, Vec<CodeLineView<'a>>)> {
-        view::code::pseudocode(self)
+        drawer::code::pseudocode(self)
     }
 
     pub fn figure(&self, options: &ExportOptions, moment: f32) -> DisplayList {
@@ -197,35 +198,35 @@ impl Shown {
         // `lay_out` says where the picture starts by scrolling there.
         let scroll = self.diagram.scroll.filter(|_| self.view.looks.axis == TimeAxis::Step);
         let first_event = scroll.map(|position| position.clamp(0.0, moment.max(0.0)) as u32);
-        page::figure::figure_with(self, options, moment, first_event, finish)
+        picture::figure::figure_with(self, options, moment, first_event, finish)
     }
 
     pub fn figure_frame_height(&self, options: &ExportOptions) -> f32 {
-        page::figure::figure_frame_height(self, options)
+        picture::figure::figure_frame_height(self, options)
     }
 
     pub fn figure_name(&self, options: &ExportOptions) -> String {
-        view::export::figure_name(self, options)
+        panels::export::figure_name(self, options)
     }
 
     pub fn film_name(&self, options: &ExportOptions, range: (u32, u32)) -> String {
-        view::export::film_name(self, options, range)
+        panels::export::film_name(self, options, range)
     }
 
     pub fn film_range(&self) -> (u32, u32) {
-        view::export::film_range(self)
+        panels::export::film_range(self)
     }
 
     pub fn film_length(&self) -> u32 {
-        view::export::film_length(self)
+        panels::export::film_length(self)
     }
 
     pub fn figure_fields(&self) -> Vec<FieldView> {
-        view::export::figure_fields(self)
+        panels::export::figure_fields(self)
     }
 
     pub fn film_fields(&self) -> Vec<FieldView> {
-        view::export::film_fields(self)
+        panels::export::film_fields(self)
     }
 
     pub fn exports_calm_view(&self) -> bool {
@@ -233,7 +234,7 @@ impl Shown {
     }
 
     pub fn inspector(&self) -> InspectorView {
-        view::inspector::inspector(self)
+        menus::inspector::inspector(self)
     }
 
     pub fn legend(&self) -> Vec<LegendEntry> {
@@ -241,67 +242,67 @@ impl Shown {
     }
 
     pub fn lenses(&self) -> OptionGroupView {
-        view::lens::lenses(self)
+        picture::lens::lenses(self)
     }
 
     pub fn lens_sentence(&self) -> Option<String> {
-        view::lens::lens_sentence(self)
+        picture::lens::lens_sentence(self)
     }
 
     pub fn last_heard(&self) -> Vec<(ProcessId, String)> {
-        view::lens::last_heard(self)
+        picture::lens::last_heard(self)
     }
 
     pub fn clock_text(&self) -> String {
-        view::lens::clock_text(self)
+        picture::lens::clock_text(self)
     }
 
     pub fn is_hidden_by_lens(&self, panel: Panel) -> bool {
-        view::lens::is_hidden_by_lens(self, panel)
+        picture::lens::is_hidden_by_lens(self, panel)
     }
 
     pub fn option_groups(&self) -> Vec<OptionGroupView> {
-        view::options::option_groups(self)
+        picture::options::option_groups(self)
     }
 
     pub fn explained_variable(&self, process: ProcessId) -> Option<(&'static str, TermView<'_>)> {
-        view::term::explained_variable(self, process)
+        menus::term::explained_variable(self, process)
     }
 
     pub fn message_lines(&self) -> Vec<&str> {
-        view::term::message_lines(self)
+        menus::term::message_lines(self)
     }
 
     pub fn story_milestones(&self) -> Vec<u32> {
-        watch::marks::story_milestones(self)
+        footer::stops::story_milestones(self)
     }
 
     pub fn selection_menu(&self) -> Option<SelectionMenu> {
-        watch::menus::selection_menu(self)
+        menus::selection::selection_menu(self)
     }
 
     pub fn last_event_in_flight(&self, mark: HitTarget) -> Option<u32> {
-        watch::touch::last_event_in_flight(self, mark)
+        menus::choices::last_event_in_flight(self, mark)
     }
 
     pub fn what_if_choices(&self) -> Vec<(&'static str, Vec<MenuChoice>)> {
-        watch::touch::what_if_choices(self)
+        menus::choices::what_if_choices(self)
     }
 
     pub fn step_sentence(&self) -> String {
-        watch::view::step_sentence(self)
+        heading::narration::step_sentence(self)
     }
 
     pub fn process_descriptions(&self) -> Vec<String> {
-        watch::view::process_descriptions(self)
+        heading::narration::process_descriptions(self)
     }
 
     pub fn suggestions(&self) -> Vec<SuggestionView> {
-        watch::view::suggestions(self)
+        heading::narration::suggestions(self)
     }
 
     pub fn suggest_next_run(&self) -> Option<SuggestionView> {
-        watch::view::suggest_next_run(self)
+        heading::narration::suggest_next_run(self)
     }
 
     pub fn program(&self) -> Option<Rc<Program>> {

@@ -7,6 +7,7 @@ use crate::session::analysis::divergence::{RUN_NAMES, explain_divergence};
 use crate::session::message::CompareMessage;
 use crate::session::run::other_fork::ComparisonSetup;
 use crate::session::run::stage::Stage;
+use crate::session::run_page::menus::inspector::abridged_text;
 use crate::session::shown::Shown;
 use crate::trace::{Alignment, ComparedSide, RunComparison};
 
@@ -115,19 +116,12 @@ fn differences(
         push_if_different("role".to_owned(), worlds.each_ref().map(|world| sentence::condition(world, process)));
         for variable in &one {
             let counterpart = other.iter().find(|it| (it.name, it.layer) == (variable.name, variable.layer));
-            let counterpart =
-                counterpart.map_or("–".to_owned(), |it| crate::session::view::inspector::abridged_text(&it.value));
-            push_if_different(
-                variable.name.to_owned(),
-                [crate::session::view::inspector::abridged_text(&variable.value), counterpart],
-            );
+            let counterpart = counterpart.map_or("–".to_owned(), |it| abridged_text(&it.value));
+            push_if_different(variable.name.to_owned(), [abridged_text(&variable.value), counterpart]);
         }
         for variable in &other {
             if !one.iter().any(|it| (it.name, it.layer) == (variable.name, variable.layer)) {
-                push_if_different(
-                    variable.name.to_owned(),
-                    ["–".to_owned(), crate::session::view::inspector::abridged_text(&variable.value)],
-                );
+                push_if_different(variable.name.to_owned(), ["–".to_owned(), abridged_text(&variable.value)]);
             }
         }
     }

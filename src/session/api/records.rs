@@ -15,7 +15,7 @@ use crate::scene::draw::theme::Theme;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::scene::words::sentence;
 use crate::session::ExportViews;
-use crate::session::page::figure::{draw_views, prepare};
+use crate::session::run_page::picture::figure::{draw_views, prepare};
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::sim::{Action, DeliveryStatus, PropertyStatus};

@@ -10,8 +10,8 @@ use crate::session::challenge::opening::Challenges;
 use crate::session::lesson::acts::possible_acts;
 use crate::session::lesson::learning::Learning;
 use crate::session::message::{ActMessage, SessionMessage};
+use crate::session::run_page::menus::selection::selection_menu;
 use crate::session::shown::Shown;
-use crate::session::watch::menus::selection_menu;
 use crate::session::{ActGroup, MenuChoice, Phase, SelectionMenu};
 use crate::sim::Action;
 

@@ -15,11 +15,11 @@ use crate::session::questions::exercise::{go_to_own_question, notes, open_pendin
 use crate::session::questions::story::frame_answers;
 use crate::session::questions::turn::{apply_turn_reaching, is_in_shown_scenario, play_turn};
 use crate::session::run::stage::Stage;
+use crate::session::run_page::footer::stops::opening_step;
+use crate::session::run_page::overlay::summary::show_summary;
+use crate::session::run_page::picture::lens::set_lens;
 use crate::session::shown::Shown;
 use crate::session::state::question::{ActiveQuestion, Phase};
-use crate::session::view::lens::set_lens;
-use crate::session::watch::marks::opening_step;
-use crate::session::watch::summary::show_summary;
 use crate::sim::BuiltinScenario;
 
 /// Questions of the shown run.

@@ -14,10 +14,10 @@ use crate::session::questions::exercise::all_notes;
 use crate::session::questions::turn::is_in_shown_scenario;
 use crate::session::response::Response;
 use crate::session::run::stage::Stage;
+use crate::session::run_page::footer::stops::story_milestones;
+use crate::session::run_page::heading::narration::suggest_next_run;
 use crate::session::shown::Shown;
 use crate::session::state::question::{ActiveQuestion, Phase};
-use crate::session::watch::marks::story_milestones;
-use crate::session::watch::view::suggest_next_run;
 
 /// Most steps of a story, not counting those that a question or a note names.
 const MAX_STORY_STEPS: usize = 30;

@@ -12,8 +12,8 @@ use crate::session::field::{
 use crate::session::interfere::fault_form::set_form_field;
 use crate::session::message::{FieldId, LinkField};
 use crate::session::run::stage::Stage;
+use crate::session::run_page::panels::export::set_export_field;
 use crate::session::shown::Shown;
-use crate::session::view::export::set_export_field;
 use crate::sim::Plan;
 
 /// Most processes whose links fit into the table.

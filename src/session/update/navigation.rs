@@ -5,8 +5,8 @@
 use crate::question::QuestionRef;
 use crate::session::message::route::{Page, Route};
 use crate::session::message::{DrawMessage, Input, Panel, QuestionMessage};
+use crate::session::run_page::drawer::show_panel;
 use crate::session::session::Session;
-use crate::session::view::drawer::show_panel;
 
 /// Whether this dialog lies over the current page. Every other panel is a page itself, or belongs to the run.
 fn keeps_page(panel: Panel) -> bool {

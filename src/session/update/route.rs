@@ -5,10 +5,10 @@ use crate::session::interfere::selection::update_selection;
 use crate::session::message::route::Page;
 use crate::session::message::{ChallengeMessage, Input, LessonMessage, QuestionMessage};
 use crate::session::questions::asked::{skip_playback, update_question};
+use crate::session::run_page::footer::stops::next_milestone;
+use crate::session::run_page::picture::pins::update_pins;
 use crate::session::session::Session;
 use crate::session::tools;
-use crate::session::view::pins::update_pins;
-use crate::session::watch::marks::next_milestone;
 
 impl Session {
     /// Hands a message to its feature. Those of a first visit are called here, and all others through [`tools`].

@@ -8,14 +8,14 @@ use crate::session::message::route::Page;
 use crate::session::message::{Input, PlaybackMessage, SessionMessage};
 use crate::session::questions::asked::{interpret_as_answer, refresh_question};
 use crate::session::response::Notice;
+use crate::session::run_page::drawer::refuse_if_withheld;
+use crate::session::run_page::footer::stops::record_to_outcome;
+use crate::session::run_page::menus::inspector::selection_sentence;
+use crate::session::run_page::overlay::summary::record_seen;
+use crate::session::run_page::playground::clock::run_clock;
 use crate::session::session::Session;
 use crate::session::shown::DEFAULT_SPEED_INDEX;
 use crate::session::tools;
-use crate::session::view::drawer::refuse_if_withheld;
-use crate::session::view::inspector::selection_sentence;
-use crate::session::watch::marks::record_to_outcome;
-use crate::session::watch::playground::clock::run_clock;
-use crate::session::watch::summary::record_seen;
 
 /// What the user saw and heard before an input.
 struct Before {

@@ -8,9 +8,9 @@ use crate::scene::input::scene_input::Selection;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::scene::words::sentence;
 use crate::session::message::{BranchMessage, FieldId, ScriptMessage, SessionMessage};
+use crate::session::run_page::menus::inspector::selection_sentence;
+use crate::session::run_page::panels::export::{film_length, film_name, film_range};
 use crate::session::session::Session;
-use crate::session::view::export::{film_length, film_name, film_range};
-use crate::session::view::inspector::selection_sentence;
 use crate::session::{
     ActMessage, ArenaMessage, ExportField, FormAction, LensMessage, PanelMessage, PlaybackMessage, RunMessage,
     SelectionMessage, SetupMessage, ViewMessage,

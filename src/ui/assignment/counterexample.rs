@@ -12,14 +12,17 @@ use crate::scene::draw::theme::Tone;
 use crate::scene::input::scene_input::Selection;
 use crate::session::assignment::desk::Desk;
 use crate::session::assignment::steps::step_sentence;
-use crate::session::page::spoken_state::spoken_state;
+use crate::session::combined::spoken_state::spoken_state;
 use crate::session::route::Page;
-use crate::session::watch::outline::outline;
+use crate::session::run_page::picture::outline::outline;
 use crate::session::{Input, PlaybackMessage};
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
-use crate::ui::calm::{NARROW_WINDOW_QUERY, hidden_table, playback_button, with_names};
 use crate::ui::own_page::Canvases;
+use crate::ui::run_page::footer::question::playback_button;
+use crate::ui::run_page::heading::with_names;
+use crate::ui::run_page::picture::sheet::NARROW_WINDOW_QUERY;
+use crate::ui::run_page::picture::state::hidden_table;
 use crate::ui::widgets::buttons::on_click_send;
 
 pub fn pane(shared: &SharedSession, desk: &Desk, run: &StageRun, dispatch: &Callback<Input>) -> Html {

@@ -15,8 +15,9 @@ use crate::session::route::{Page, Route};
 use crate::session::{AssignmentMessage, Input, LinkFor, Pane, Session, StoreStatus};
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
-use crate::ui::calm::{HEADING_ID, with_plain_names};
+use crate::ui::header::HEADING_ID;
 use crate::ui::learn::summary::name_field;
+use crate::ui::run_page::heading::with_plain_names;
 use crate::ui::widgets::buttons::{on_click_send, on_follow_send};
 use crate::ui::write::{EditAction, Editor, Reference};
 

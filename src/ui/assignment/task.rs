@@ -7,8 +7,8 @@ use crate::session::assignment::desk::{Desk, Solution};
 use crate::session::assignment::view::{StageRow, StageStatus};
 use crate::session::{AssignmentMessage, Input, StatusTone};
 use crate::ui::browser::browser;
-use crate::ui::calm::HEADING_ID;
-use crate::ui::drawer::status_icon;
+use crate::ui::header::HEADING_ID;
+use crate::ui::run_page::drawer::status_icon;
 use crate::ui::widgets::buttons::on_click_send;
 
 /// `best` is an earlier version of the program that has passed more stages.

@@ -15,8 +15,8 @@ use crate::session::{
     Input, LectureMessage, PresentMessage, Session, SessionMessage, Shown, SpeakerMessage, VotesView,
 };
 use crate::ui::browser::reach;
-use crate::ui::calm::{card_class, card_name};
-use crate::ui::panels::share;
+use crate::ui::run_page::overlay::vote::{card_class, card_name};
+use crate::ui::run_page::panels::share;
 use crate::ui::widgets::buttons::{button, on_click_send};
 use crate::ui::widgets::icon::icon;
 

@@ -5,7 +5,8 @@ use web_sys::HtmlElement;
 
 use super::browser;
 use crate::session::{Panel, Shown, Tool};
-use crate::ui::calm::{DRAWER_ID, TOOLS_BUTTON_ID};
+use crate::ui::header::TOOLS_BUTTON_ID;
+use crate::ui::run_page::DRAWER_ID;
 
 #[derive(Default)]
 pub struct FocusTracker {

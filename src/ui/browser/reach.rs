@@ -1,6 +1,6 @@
 //! Tells whether the page's links work on other devices, which they don't if the page is a file or is served locally.
 
-use crate::ui::panels::share;
+use crate::ui::run_page::panels::share;
 
 /// A warning about the links that this page makes, unless they work everywhere.
 pub fn link_warning() -> Option<&'static str> {

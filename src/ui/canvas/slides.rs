@@ -4,8 +4,8 @@ use super::export::{remove_print_sheet, svg_node};
 use crate::paint::colours::Colours;
 use crate::paint::svg::SvgOptions;
 use crate::scene::draw::theme::Tone;
-use crate::session::page::calm_export::screen_for;
-use crate::session::page::slides::slides;
+use crate::session::combined::export::screen_for;
+use crate::session::combined::slides::slides;
 use crate::session::{ExportColours, ExportOptions, Session};
 use crate::ui::browser::browser;
 

@@ -6,7 +6,8 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::words::sentence::capital;
 use crate::session::{BranchMessage, ChallengeMessage, ChallengeView, Input, Phase, Session, WatchView};
 use crate::ui::browser::{browser, clipboard};
-use crate::ui::watch;
+use crate::ui::run_page::footer::scenario::{playback_controls, story_timeline};
+use crate::ui::run_page::menus::moves::move_menu;
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::icon;
 
@@ -45,15 +46,15 @@ pub fn footer(session: &Session, view: &ChallengeView, watch: &WatchView, dispat
                     onclick={on_click_send(dispatch, ChallengeMessage::ToggleHint)}>{ "Hint" }</button>
                 <button key="give-up" type="button" class="wide" title="Give up, or claim that it can’t be done"
                     onclick={on_click_send(dispatch, ChallengeMessage::GiveUp)}>{ "Give up" }</button>
-                { watch::move_menu(&view.act_groups, |kind| capital(kind.phrase()), dispatch) }
+                { move_menu(&view.act_groups, |kind| capital(kind.phrase()), dispatch) }
             </>
         },
     };
     html! {
         <footer class="foot watch-foot challenge-foot">
             <div class="foot-next">{ buttons }</div>
-            <div class="foot-time">{ watch::playback_controls(session, dispatch) }</div>
-            { watch::story_timeline(session, watch, dispatch) }
+            <div class="foot-time">{ playback_controls(session, dispatch) }</div>
+            { story_timeline(session, watch, dispatch) }
         </footer>
     }
 }

@@ -7,9 +7,11 @@ pub use status::act_count_text;
 
 use yew::prelude::*;
 
-use super::calm::{self, WatchParts};
-use super::{learn, watch, write};
-use crate::session::page::heading::Heading;
+use super::run_page::WatchParts;
+use super::run_page::heading::heading;
+use super::run_page::scenario::title_extras;
+use super::{learn, write};
+use crate::session::combined::heading::Heading;
 use crate::session::{ChallengeView, Input, Phase, Session};
 
 /// The parts of the page for a run that is watched: that of a challenge if one is open.
@@ -19,10 +21,10 @@ pub fn watch_parts(session: &Session, dispatch: &Callback<Input>) -> Option<Watc
     };
     let watch = session.watch_view()?;
     Some(WatchParts {
-        heading: calm::heading(
+        heading: heading(
             session,
             &Heading::of_challenge(&view, &watch),
-            watch::title_extras(session, &watch, dispatch),
+            title_extras(session, &watch, dispatch),
             dispatch,
         ),
         beside: Some(status::status(&view)),

@@ -17,7 +17,7 @@ use crate::recorded::Edit;
 use crate::scene::drawing::Blanks;
 use crate::session::{DrawMessage, DrawingPanel, Input, Session};
 use crate::ui::app::SharedSession;
-use crate::ui::calm::HEADING_ID;
+use crate::ui::header::HEADING_ID;
 use crate::ui::widgets::buttons::{on_click_send, text_button};
 use picture::DrawingCanvas;
 

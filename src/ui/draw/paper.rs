@@ -16,7 +16,7 @@ use crate::session::{DrawingForm, DrawingPanel, Input, PanelMessage};
 use crate::ui::app::SharedSession;
 use crate::ui::browser::{browser, clipboard};
 use crate::ui::canvas::export::{png_blob, svg_node};
-use crate::ui::panels::share;
+use crate::ui::run_page::panels::share;
 
 /// PNG pixels per pixel of the picture.
 const PNG_PIXEL_RATIO: f64 = 2.0;

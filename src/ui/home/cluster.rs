@@ -7,15 +7,17 @@ use yew::prelude::*;
 use crate::demo::{ALGORITHM, Demo};
 use crate::scene::draw::theme::{Theme, Tone};
 use crate::session::address::open_message;
-use crate::session::page::spoken_state::spoken_state;
-use crate::session::watch::playground::clock::{speed, speed_text};
+use crate::session::combined::spoken_state::spoken_state;
+use crate::session::run_page::playground::clock::{speed, speed_text};
 use crate::session::{Input, PlayButton, PlayMessage};
 use crate::ui::browser::browser;
-use crate::ui::calm::{NARROW_WINDOW_QUERY, hidden_table, with_names};
 use crate::ui::canvas::animation::AnimationLoop;
 use crate::ui::canvas::colours::CanvasColours;
 use crate::ui::canvas::surface::Surface;
-use crate::ui::playground::{fault_button, play_button, request_button};
+use crate::ui::run_page::heading::with_names;
+use crate::ui::run_page::picture::sheet::NARROW_WINDOW_QUERY;
+use crate::ui::run_page::picture::state::hidden_table;
+use crate::ui::run_page::playground::{fault_button, play_button, request_button};
 use crate::ui::widgets::buttons::on_follow_send;
 
 #[derive(PartialEq, Properties)]

@@ -6,7 +6,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::browser::browser;
-use super::calm::header;
+use super::header::header;
 use crate::session::route::Page;
 use crate::session::{Input, Panel, Session};
 use cluster::Cluster;

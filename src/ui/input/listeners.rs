@@ -14,12 +14,12 @@ use crate::session::{
 use crate::ui::app::{App, AppMessage, SharedSession};
 use crate::ui::browser::browser;
 use crate::ui::browser::browser::{listen, listen_in_phase};
-use crate::ui::calm::CalmPicture;
 use crate::ui::canvas::animation::AnimationLoop;
 use crate::ui::canvas::motion::is_playing_to_question;
 use crate::ui::canvas::slides::SLIDES_ID;
 use crate::ui::canvas::{colours, export};
-use crate::ui::playground::LiveFrames;
+use crate::ui::run_page::picture::sheet::CalmPicture;
+use crate::ui::run_page::playground::LiveFrames;
 use crate::ui::tools;
 
 /// Listener to events of the browser, until it is dropped.

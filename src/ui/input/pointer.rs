@@ -10,7 +10,8 @@ use crate::session::{CausalityMessage, CompareMessage, QuestionMessage, Selectio
 use crate::ui::app::App;
 use crate::ui::audience::screen;
 use crate::ui::browser::browser;
-use crate::ui::calm;
+use crate::ui::run_page;
+use crate::ui::run_page::picture::marks::VARIABLES_ID;
 use crate::ui::widgets::tooltip;
 
 /// Least length of a line that splits the network, px; anything shorter is a click.
@@ -73,7 +74,7 @@ impl App {
             }
             _ => {}
         }
-        let message = hit.and_then(|id| calm::click_message(&self.session.borrow(), id));
+        let message = hit.and_then(|id| run_page::click_message(&self.session.borrow(), id));
         let message = message.or_else(|| self.move_cut_message(x, y));
         let is_event = matches!(hit, Some(HitTarget::Event(_)));
         let is_answer = matches!(message, Some(SessionMessage::Question(_)));
@@ -83,7 +84,7 @@ impl App {
         if matches!(hit, Some(HitTarget::Cell(..))) {
             // A row of the table opens the variables. They exist only after the page has been rendered.
             wasm_bindgen_futures::spawn_local(async {
-                _ = browser::element(calm::VARIABLES_ID).map(|variables| variables.set_attribute("open", ""));
+                _ = browser::element(VARIABLES_ID).map(|variables| variables.set_attribute("open", ""));
             });
         }
         // A finger cannot hover, so a tap shows the tooltip, unless it answers or opens a menu.

@@ -12,7 +12,7 @@ use crate::paint::qr::full_screen_qr_code;
 use crate::session::{HistoryMessage, Input, LabMessage, PresentMessage, Session, SessionMessage};
 use crate::ui::audience::screen;
 use crate::ui::browser::{address, browser, clipboard};
-use crate::ui::panels::share;
+use crate::ui::run_page::panels::share;
 use crate::ui::widgets::buttons::on_click_send;
 
 /// The open laboratory.

@@ -3,12 +3,14 @@
 use yew::prelude::*;
 
 use super::beat::{exercise, hint_button, navigation_buttons, next_button, progress_dots};
+use crate::session::combined::heading::Heading;
 use crate::session::lesson::acts::move_name;
-use crate::session::page::heading::Heading;
 use crate::session::{BeatView, ExerciseView, Input, LessonMessage, Phase, Session};
-use crate::ui::calm::{self, WatchParts, foot};
 use crate::ui::problem::{problem_buttons, task_notes};
-use crate::ui::watch::move_menu;
+use crate::ui::run_page::footer::question::{hint, playback_controls, question_buttons};
+use crate::ui::run_page::heading::heading;
+use crate::ui::run_page::menus::moves::move_menu;
+use crate::ui::run_page::{self, WatchParts};
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::menu;
 
@@ -17,7 +19,7 @@ pub fn lesson_parts(session: &Session, dispatch: &Callback<Input>) -> Option<Wat
     let beat = session.beat_view().filter(|beat| !beat.is_elsewhere && !session.is_watched())?;
     let footer = footer(session, &beat, dispatch);
     if session.question_view().is_some() {
-        return Some(WatchParts { footer, ..calm::question_parts(session, dispatch) });
+        return Some(WatchParts { footer, ..run_page::question_parts(session, dispatch) });
     }
     let text = Heading::of_exercise(session, &beat);
     let beside = match &beat.exercise {
@@ -29,7 +31,7 @@ pub fn lesson_parts(session: &Session, dispatch: &Callback<Input>) -> Option<Wat
     };
     let is_stepping = beat.told.is_none() && matches!(beat.exercise, ExerciseView::Act { .. });
     Some(WatchParts {
-        heading: calm::heading(session, &text, html! {}, dispatch),
+        heading: heading(session, &text, html! {}, dispatch),
         beside,
         overlay: html! {},
         footer,
@@ -63,7 +65,7 @@ fn footer(session: &Session, beat: &BeatView, dispatch: &Callback<Input>) -> Htm
         <footer class="foot lesson-bar">
             <section aria-label={format!("Lesson: {}", beat.title)}>
                 <div class="foot-next">
-                    if let Some(question) = &question { { foot::question_buttons(shown, question, dispatch) } }
+                    if let Some(question) = &question { { question_buttons(shown, question, dispatch) } }
                     if problem.is_none() { { hint_button(beat, "wide", dispatch) } }
                     if let (ExerciseView::Act { groups, .. }, Phase::Open) = (&beat.exercise, beat.phase) {
                         { move_menu(groups, move_name, dispatch) }
@@ -74,13 +76,13 @@ fn footer(session: &Session, beat: &BeatView, dispatch: &Callback<Input>) -> Htm
                         { next_button(beat, if is_done { "wide primary onward" } else { "wide" }, dispatch) }
                     }
                 </div>
-                <div class="foot-time">{ foot::playback_controls(shown, question.as_ref(), dispatch) }</div>
+                <div class="foot-time">{ playback_controls(shown, question.as_ref(), dispatch) }</div>
                 if problem.is_some_and(|problem| problem.is_practice) {
                     <button type="button" class="wide" onclick={on_click_send(dispatch, LessonMessage::Again)}>{ "Try again" }</button>
                 } else {
                     { lesson_menu(beat, dispatch) }
                 }
-                <p class="foot-hint">{ foot::hint(shown, question.as_ref()) }</p>
+                <p class="foot-hint">{ hint(shown, question.as_ref()) }</p>
             </section>
         </footer>
     }

@@ -9,8 +9,8 @@ use crate::session::route::Page;
 use crate::session::{Input, LessonMessage, Session};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
-use crate::ui::panels::share;
 use crate::ui::places::heading;
+use crate::ui::run_page::panels::share;
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::icon;
 

@@ -12,7 +12,7 @@ use crate::session::write::change::has_program;
 use crate::session::{Input, RunMessage, Session, Tool, WriteMessage};
 use crate::side_by_side::builtin;
 use crate::sim::{BuiltinScenario, Plan};
-use crate::ui::panels::about;
+use crate::ui::run_page::panels::about;
 use crate::ui::widgets::buttons::on_follow_send;
 
 pub fn page(session: &Session, route: &Route, dispatch: &Callback<Input>) -> Html {

@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use super::app::{App, AppMessage};
 use super::browser::browser;
-use super::calm::{HEADING_ID, header};
+use super::header::{HEADING_ID, header};
 use super::learn::{self, gradebook, lectures, summary};
 use super::widgets::icon::icon;
 use super::{assignment, draw, hub, lab};
@@ -118,7 +118,7 @@ pub fn row(link: Html, fact: impl Into<Html>) -> Html {
 
 /// A click handler that copies the link with this fragment.
 pub fn on_click_copy(link: &Scope<App>, fragment: &str) -> Callback<MouseEvent> {
-    let address = super::panels::share::base_url() + fragment;
+    let address = super::run_page::panels::share::base_url() + fragment;
     link.callback(move |_| AppMessage::CopyToClipboard(address.clone()))
 }
 

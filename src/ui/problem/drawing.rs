@@ -19,8 +19,8 @@ use crate::scene::drawing::{DrawingLayout, DrawingOptions, drawing};
 use crate::session::lesson::problem::ProblemView;
 use crate::session::{Input, ProblemMessage};
 use crate::ui::browser::browser;
-use crate::ui::calm::NARROW_WINDOW_QUERY;
 use crate::ui::canvas::export::svg_node;
+use crate::ui::run_page::picture::sheet::NARROW_WINDOW_QUERY;
 use crate::ui::widgets::buttons::on_click_send;
 
 /// The space for a drawing on a laptop, in pixels. The style sheet scales it from there.

@@ -8,7 +8,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::lesson::problem::ProblemView;
 use crate::session::{Input, LessonMessage, ProblemMessage};
 use crate::ui::browser::browser;
-use crate::ui::calm::with_plain_names;
+use crate::ui::run_page::heading::with_plain_names;
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::sized_icon;
 

@@ -15,7 +15,8 @@ use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::browser::browser;
-use super::calm::{HEADING_ID, with_plain_names};
+use super::header::HEADING_ID;
+use super::run_page::heading::with_plain_names;
 use super::widgets::buttons::{app_link, on_click_send};
 use crate::lesson::practice::{Entry, Figure, Table};
 use crate::paint::colours::Colours;

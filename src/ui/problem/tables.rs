@@ -7,7 +7,7 @@ use crate::history::counted;
 use crate::lesson::practice::Table;
 use crate::session::lesson::problem::ProblemView;
 use crate::session::{Input, ProblemMessage};
-use crate::ui::calm::with_plain_names;
+use crate::ui::run_page::heading::with_plain_names;
 use crate::ui::widgets::buttons::on_click_send;
 
 /// The number of colors that `static/practice.css` has for terms.

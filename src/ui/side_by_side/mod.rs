@@ -17,7 +17,7 @@ use yew::prelude::*;
 use super::browser::address::HistoryEntry;
 use super::browser::{browser, clipboard, location, sheets};
 use super::own_page::{self, Props, WRITE_DELAY_MS, after, is_question_open, say, split_address};
-use super::panels::share;
+use super::run_page::panels::share;
 use super::widgets::buttons::on_click_send;
 use super::widgets::icon::icon;
 use crate::embedded::embedded_text;

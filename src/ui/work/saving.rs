@@ -12,7 +12,7 @@ use crate::session::{FileRequest, Input, PanelMessage, Session, WorkMessage, con
 use crate::store::{Backend, Backup, StorageError};
 use crate::ui::app::SharedSession;
 use crate::ui::browser::{browser, clipboard};
-use crate::ui::panels::share::base_url;
+use crate::ui::run_page::panels::share::base_url;
 
 /// Text fields that hold the user's work, but only report it when they lose the focus.
 const LATE_FIELDS: &str = ":is(.exercise, .draw) input:focus:not([type=checkbox])";

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::start;
 use crate::scene::draw::display_list::HitTarget;
 use crate::session::analysis::check_verdict::describe_undecided;
-use crate::session::page::heading::Heading;
+use crate::session::combined::heading::Heading;
 use crate::session::write::bug::KEEP_GOING;
 use crate::session::write::view::{numbered_events, program_properties};
 use crate::session::{
@@ -15,9 +15,10 @@ use crate::session::{
     WriteHeading, WriteMessage, WriteView,
 };
 use crate::ui::browser::browser;
-use crate::ui::calm::{self, WatchParts};
-use crate::ui::drawer::status_icon;
-use crate::ui::watch;
+use crate::ui::run_page::WatchParts;
+use crate::ui::run_page::drawer::status_icon;
+use crate::ui::run_page::heading::heading_under;
+use crate::ui::run_page::scenario::run_parts;
 use crate::ui::widgets::buttons::on_click_send;
 
 /// The number of events that can be marked with a letter.
@@ -31,7 +32,7 @@ pub fn visible_write_view(session: &Session) -> Option<WriteView> {
 /// The parts of the page for a run that is watched, whether it has a program beside it or not.
 pub fn watch_parts(session: &Session, dispatch: &Callback<Input>) -> Option<WatchParts> {
     let run = session.watch_view()?;
-    let mut parts = watch::run_parts(session, &run, dispatch);
+    let mut parts = run_parts(session, &run, dispatch);
     let Some(view) = visible_write_view(session) else { return Some(parts) };
     if let Some(write_heading) = &view.heading {
         let text = match &write_heading.sentence {
@@ -39,7 +40,7 @@ pub fn watch_parts(session: &Session, dispatch: &Callback<Input>) -> Option<Watc
             None => Heading::of_run(session, &run),
         };
         let title = title_line(session, write_heading, dispatch);
-        (parts.heading, parts.announcement) = (calm::heading_under(title, session, &text, dispatch), text.spoken());
+        (parts.heading, parts.announcement) = (heading_under(title, session, &text, dispatch), text.spoken());
     }
     if view.is_choosing_program {
         let (overlay, footer) = (start::program_list(session, dispatch), start::footer(session, dispatch));

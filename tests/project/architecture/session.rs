@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The folders that may see the whole session. All others get only what they need, as arguments.
 const TOP_FOLDERS: &[(&str, &str)] = &[
     ("work", "It lists the saved work of every feature."),
-    ("page", "Its views combine several features."),
+    ("combined", "Its views combine several features."),
     ("update", "It delivers the messages to the features."),
     ("api", "A script can ask about any feature."),
 ];
@@ -23,10 +23,9 @@ const RUN_FOLDERS: &[(&str, &str)] = &[
     ("run", "It defines the run and `Stage`."),
     ("interfere", "It applies faults and forks the run."),
     ("events", "The cut and the time axis are part of `Shown`."),
-    ("view", "The view options are part of `Shown`."),
+    ("run_page", "The view options are part of `Shown`, and the playground extends the run."),
     ("setup", "It edits the plan."),
     ("analysis", "The comparison of forks is part of `Shown`."),
-    ("watch", "The playground extends the run."),
     ("questions", "The open question is part of `Shown`."),
     ("opening", "It replaces the run with a document's."),
     ("update", "It carries out the responses."),

@@ -68,7 +68,7 @@ pub fn figure(writer: &mut Writer<'_>, text: &str, line: usize, number: usize) -
     ))
 }
 
-/// The playback buttons, with the icons, the order, and the labels of `src/ui/calm/foot.rs`.
+/// The playback buttons, with the icons, the order, and the labels of `src/ui/run_page/footer/question.rs`.
 fn step_controls(count: usize) -> String {
     let button = |action: &str, label: &str, icons: String| {
         let disabled = if action == "next" { " aria-disabled=\"true\"" } else { "" };

@@ -1,4 +1,4 @@
-//! The header of every page. It has the markup of `src/ui/calm/top.rs`, because `static/header.css` styles both.
+//! The header of every page. It has the markup of `src/ui/header.rs`, because `static/header.css` styles both.
 
 use orrery::internal::PLACES;
 use orrery::scene::draw::glyph::GlyphKind;

@@ -1,0 +1,77 @@
+//! The user's latest change to a run, what came of it, and the way back to the original run.
+
+use orrery_scene::internal::moves_up_to;
+
+use crate::scene::words::telling;
+use crate::session::message::Input;
+use crate::session::run::other_fork::PAST_CHANGED_NOTICE;
+use crate::session::run::stage::Stage;
+use crate::session::run_page::footer::ending::ending_of;
+use crate::session::shown::Shown;
+
+/// The run as it was before somebody changed it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OriginalRunView {
+    pub branch: usize,
+    /// The label of the button that returns to it.
+    pub label: String,
+    /// Index of the last milestone that both runs share.
+    pub last_shared_index: usize,
+}
+
+/// The parent branch, and the last event that both share.
+fn fork_point(shown: &Shown) -> Option<(usize, u32)> {
+    shown.run.branches.get(shown.run.branch).parent
+}
+
+/// Whether the playhead is at the first event of a fork: the person's change.
+pub(in crate::session) fn is_at_fork_start(shown: &Shown) -> bool {
+    fork_point(shown).is_some_and(|(_, last_shared)| shown.playback.event == last_shared + 1)
+}
+
+/// The user's latest move up to this event. A fork with another script has none, so its first event stands in.
+pub(in crate::session) fn change_up_to(shown: &Shown, event: u32) -> Option<u32> {
+    let fork_start = fork_point(shown).map(|(_, last_shared)| last_shared + 1).filter(|start| *start <= event);
+    moves_up_to(shown.recording(), event).next().max(fork_start)
+}
+
+/// The sentence of the latest change up to the current step.
+pub(in crate::session) fn change_summary(shown: &Shown) -> Option<String> {
+    let change = change_up_to(shown, shown.playback.event).filter(|_| shown.lens.viewpoint().is_none())?;
+    Some(telling::narrate(shown.recording(), change))
+}
+
+/// The event of the newest change to the shown run, if it was changed: the start of the fork, or a later action. There
+/// is none while the future is cut off, because the outcome of a change would reveal it.
+pub(in crate::session::run_page) fn last_change(shown: &Shown) -> Option<u32> {
+    let is_whole_run = !shown.questions.is_past_only && shown.lens.viewpoint().is_none();
+    let last_action = shown.recording().decisions().last().map(|decision| decision.after);
+    let before = last_action.max(fork_point(shown).map(|(_, last_shared)| last_shared)).filter(|_| is_whole_run)?;
+    Some(before.saturating_add(1))
+}
+
+/// What came of the newest change, as a headline and a second line.
+pub(in crate::session) fn outcome_of_change(shown: &Shown) -> Option<(String, String)> {
+    Some(ending_of(shown, last_change(shown)?).outcome().clone())
+}
+
+/// The original run, for the second row of milestones.
+pub(in crate::session) fn original_view(shown: &Shown, milestones: &[u32]) -> Option<OriginalRunView> {
+    let (branch, last_shared) = fork_point(shown)?;
+    let milestone = milestones.partition_point(|milestone| *milestone <= last_shared).saturating_sub(1);
+    Some(OriginalRunView { branch, label: "Show the original run".to_owned(), last_shared_index: milestone })
+}
+
+/// Puts the outcome of a change of the past into the notice, if both futures are drawn anyway.
+pub(in crate::session) fn notify_change_outcome(stage: &mut Stage<'_>, message: &Input) {
+    let is_drawn = !stage.is_narrated() && !stage.hides_future() && stage.lens.process.is_none();
+    if is_drawn
+        && matches!(message, Input::Act(_))
+        && is_at_fork_start(stage)
+        && let Some(rest) =
+            stage.feedback.notice.as_ref().and_then(|notice| notice.text.strip_prefix(PAST_CHANGED_NOTICE))
+        && let Some((outcome, _)) = outcome_of_change(stage)
+    {
+        stage.notify(format!("{outcome}{rest}"));
+    }
+}

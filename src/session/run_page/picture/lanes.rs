@@ -1,0 +1,83 @@
+//! The lanes of the diagram: hidden and shown again, moved, grouped by who can reach whom.
+
+use orrery_scene::internal::partition_sides;
+
+use crate::model::ProcessId;
+use crate::scene::input::lane_order::LaneOrder;
+use crate::scene::input::scene_input::Selection;
+use crate::session::message::{LaneMessage, SessionMessage, ViewMessage};
+use crate::session::run::stage::Stage;
+use crate::session::run_page::picture::options::{OptionGroupView, OptionView};
+use crate::session::shown::Shown;
+
+/// Lane order grouped by the partition at the playhead; if there is none, by that after the last link cut before
+/// it.
+fn lanes_by_partition(shown: &Shown) -> Option<LaneOrder> {
+    use crate::sim::EventKind::Cut;
+    let recording = shown.recording();
+    let interesting = recording.interesting();
+    let past_count = interesting.partition_point(|event| *event <= shown.playback.event);
+    let cut = |event: &&u32| recording.row(**event).is_some_and(|row| row.kind == Cut);
+    let cut = interesting[..past_count].iter().rev().find(cut).copied();
+    let groups = [Some(shown.playback.event), cut]
+        .into_iter()
+        .flatten()
+        .map(|event| partition_sides(&recording.world_at(event)));
+    let groups = groups.into_iter().find(|groups| !groups.is_empty())?;
+    let group_of = |process: ProcessId| groups.get(process.index()).copied().unwrap_or(0);
+    Some(shown.view.looks.lanes.grouped(group_of, recording.plan().processes))
+}
+
+/// View options that show, hide, move and group lanes.
+pub(in crate::session) fn lane_options(shown: &Shown) -> OptionGroupView {
+    let is_default_order = shown.view.looks.lanes.is_usual();
+    let option = |name: &str, chosen, lane_message| OptionView {
+        name: name.to_owned(),
+        chosen,
+        message: SessionMessage::View(ViewMessage::Lane(lane_message)),
+    };
+    let options = vec![
+        option("all", is_default_order, LaneMessage::ShowAll),
+        option("hide", false, LaneMessage::Hide),
+        option("↑", false, LaneMessage::Move(-1)),
+        option("↓", false, LaneMessage::Move(1)),
+        option("group", false, LaneMessage::Group),
+    ];
+    OptionGroupView { name: "Lanes", options }
+}
+
+/// Arranges the lanes. The playhead and the selection stay.
+pub(in crate::session) fn update_lanes(stage: &mut Stage<'_>, message: LaneMessage) {
+    let process_count = stage.recording().plan().processes;
+    let order = &stage.view.looks.lanes;
+    let (next, notice) = match message {
+        // The page can't reorder lanes, so this is also how it undoes the order in an older link.
+        LaneMessage::ShowAll if stage.drawer.is_some() => (LaneOrder::default(), "All lanes are shown.".to_owned()),
+        LaneMessage::ShowAll => (order.whole(process_count), "All lanes are shown.".to_owned()),
+        LaneMessage::Drag(process, by) => (order.moved(process, by, process_count), String::new()),
+        LaneMessage::Group => match lanes_by_partition(stage) {
+            Some(next) if next == *order => (LaneOrder::default(), "The lanes are in their default order.".to_owned()),
+            Some(next) => (next, "Processes that can reach each other are grouped together.".to_owned()),
+            None => return stage.refuse("No links are cut at this step, so there are no groups.".to_owned()),
+        },
+        LaneMessage::Hide | LaneMessage::Move(_) => {
+            let Selection::Process(process) = stage.selection.selection else {
+                return stage.refuse("First, select the process whose lane you want to change.".to_owned());
+            };
+            match message {
+                LaneMessage::Move(_) if order.hides(process) => {
+                    return stage.refuse(format!("{process}'s lane is hidden. Show all lanes first."));
+                }
+                LaneMessage::Move(by) => (order.moved(process, by, process_count), String::new()),
+                _ if order.lanes(process_count).len() < 2 => {
+                    return stage.refuse("You can't hide the last visible lane.".to_owned());
+                }
+                _ => (order.without(process, process_count), format!("{process}'s lane and its messages are hidden.")),
+            }
+        }
+    };
+    stage.view.looks.lanes = next;
+    if !notice.is_empty() {
+        stage.notify(notice);
+    }
+}

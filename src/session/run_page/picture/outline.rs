@@ -1,0 +1,83 @@
+//! The outline of the shown run, which is kept so that a step only has to add one event to it.
+
+use std::cell::{Ref, RefCell};
+use std::rc::Rc;
+
+use orrery_scene::internal::{ColumnChoice, Outline};
+
+use crate::session::shown::Shown;
+use crate::sim::Plan;
+use crate::trace::Decision;
+
+/// Everything that an outline depends on. A plan and its decisions determine a run.
+struct Key {
+    plan: Rc<Plan>,
+    branch: usize,
+    decisions: Vec<Decision>,
+    /// The last event that may be revealed.
+    limit: Option<u32>,
+    /// In one process's view, the number of events that it knows, because these are renumbered as it learns more.
+    known_events: Option<u32>,
+}
+
+#[derive(Default)]
+pub(in crate::session) struct OutlineCache {
+    key: RefCell<Option<Key>>,
+    outline: RefCell<Outline>,
+}
+
+/// The columns of the shown run's scenario, and those that the user has pinned.
+pub(crate) fn column_choice(shown: &Shown) -> ColumnChoice {
+    ColumnChoice {
+        scenario: shown.run.shipped.as_ref().map(|shipped| shipped.id).or(shown.original_scenario).map(str::to_owned),
+        pinned: shown.pins.columns.clone(),
+        needed: shown.incident().map(|incident| incident.variables.clone()).unwrap_or_default(),
+        follows_moves: shown.incident().is_none(),
+        is_live: shown.is_live() && shown.lens.viewpoint().is_none(),
+        ..ColumnChoice::default()
+    }
+}
+
+/// The outline up to the end of the story. While a question is open, it ends at what may be revealed.
+pub(crate) fn outline(shown: &Shown) -> Ref<'_, Outline> {
+    outline_at(shown, shown.playback.event)
+}
+
+/// Like [`outline`], for a picture of another event than the current one.
+pub(crate) fn outline_at(shown: &Shown, event: u32) -> Ref<'_, Outline> {
+    let until = shown.reveal_limit().unwrap_or_else(|| if shown.is_watched() { shown.story_end() } else { event });
+    outline_up_to(shown, event, until)
+}
+
+/// The outline that covers `event`, and the events up to `until` unless they are too many.
+pub(in crate::session::run_page) fn outline_up_to(shown: &Shown, event: u32, until: u32) -> Ref<'_, Outline> {
+    let cache = &shown.caches.outline;
+    // A caller may hold the outline already, and then it is up to date.
+    if let Ok(mut outline) = cache.outline.try_borrow_mut() {
+        let (recording, choice, mut key) = (shown.recording(), column_choice(shown), cache.key.borrow_mut());
+        let (branch, decisions) = (shown.run.branch, recording.decisions());
+        let (limit, known_events) = (shown.reveal_limit(), shown.lens.viewpoint().map(|_| recording.len()));
+        let is_same_view = |key: &&mut Key| {
+            Rc::ptr_eq(&key.plan, recording.plan())
+                && (key.branch, key.limit, key.known_events) == (branch, limit, known_events)
+                && *outline.choice() == choice
+        };
+        match key.as_mut().filter(is_same_view) {
+            // A branch only changes at its end, so this is enough to know that nothing has changed.
+            Some(key) if key.decisions.len() == decisions.len() && key.decisions.last() == decisions.last() => {}
+            Some(key) => {
+                let shared = key.decisions.iter().zip(decisions).take_while(|(old, new)| old == new).count();
+                let first_changes = [key.decisions.get(shared), decisions.get(shared)].into_iter().flatten();
+                outline.forget_after(first_changes.map(|decision| decision.after).min().unwrap_or(0));
+                key.decisions = decisions.to_vec();
+            }
+            None => {
+                let (plan, decisions) = (recording.plan().clone(), decisions.to_vec());
+                *key = Some(Key { plan, branch, decisions, limit, known_events });
+                *outline = Outline::of(recording, &choice, 0);
+            }
+        }
+        outline.cover(recording, event, until);
+    }
+    cache.outline.borrow()
+}

@@ -1,0 +1,114 @@
+//! The heading of the run page: the title line, the headline, and the second line.
+
+pub mod answers;
+pub mod parameters;
+pub mod terms;
+
+use std::ops::{Range, RangeInclusive};
+use std::rc::Rc;
+
+use orrery_scene::internal::split_names;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+use crate::model::ProcessId;
+use crate::session::combined::heading::Heading;
+use crate::session::{Input, Panel, PanelMessage, Shown};
+use crate::ui::tools;
+use crate::ui::widgets::buttons::on_click_send;
+
+pub const HEADING_ID: &str = "heading";
+
+/// Only this many processes have their names marked in a text.
+const MAX_MARKED_NAMES: u16 = 128;
+
+/// The names that processes have unless a run gives them others. “I” is more often a word.
+const USUAL_NAMES: RangeInclusive<char> = 'A'..='H';
+
+/// The glossary's terms in a text: where each one is, in bytes, and its definition.
+pub type Terms = Vec<(Range<usize>, &'static str)>;
+
+/// The heading. `extra` goes at the end of the title line.
+pub fn heading(shown: &Shown, heading: &Heading, extra: Html, dispatch: &Callback<Input>) -> Html {
+    let on_show_card = on_click_send(dispatch, PanelMessage::Show(Panel::Card));
+    let title = html! {
+        <p class="title-line">
+            <button type="button" class="card-link" onclick={on_show_card}>{ shown.card().name.to_owned() }</button>
+            <span>{ heading.title.iter().map(|part| format!(" · {part}")).collect::<String>() }</span>
+            { extra }
+        </p>
+    };
+    heading_under(title, shown, heading, dispatch)
+}
+
+/// The heading with a title line of the caller's own.
+pub fn heading_under(title: Html, shown: &Shown, heading: &Heading, dispatch: &Callback<Input>) -> Html {
+    let tools = tools::watching().filter(|_| shown.view.presenting.is_none());
+    let terms = tools.map(|tools| (tools.glossary_terms)(shown, &heading.detail, dispatch)).unwrap_or_default();
+    html! {
+        <div id={HEADING_ID} class="ask">
+            { title }
+            <h1>
+                if let Some(is_correct) = heading.verdict {
+                    <span class={if is_correct { "verdict is-correct" } else { "verdict" }}>{ heading.verdict_text() }</span>{ " " }
+                }
+                { with_names(shown, &heading.headline) }
+            </h1>
+            <p class="second-line">{ marked(&process_names(shown), &heading.detail, &terms) }</p>
+        </div>
+    }
+}
+
+/// A text with the names of processes in bold.
+pub fn with_names(shown: &Shown, text: &str) -> Html {
+    with_bold(&process_names(shown), text)
+}
+
+/// The same, for a part of the page that doesn't hold on to the run.
+pub fn with_bold(names: &[String], text: &str) -> Html {
+    marked(names, text, &Terms::new())
+}
+
+/// A text that looks the same as ever, but in which a page translator leaves the usual names of processes alone.
+pub fn with_plain_names(text: &str) -> Html {
+    let names: Vec<String> = USUAL_NAMES.map(String::from).collect();
+    let piece = |(piece, is_name): (&str, bool)| {
+        html! { if is_name { <span translate="no">{ piece.to_owned() }</span> } else { { piece.to_owned() } } }
+    };
+    split_names(text, &names).into_iter().map(piece).collect()
+}
+
+pub fn process_names(shown: &Shown) -> Rc<[String]> {
+    let processes = ProcessId::all(shown.recording().plan().processes.min(MAX_MARKED_NAMES));
+    processes.map(|process| process.to_string()).collect()
+}
+
+/// A text with the names of processes in bold, and with terms that show their definitions when they have the focus.
+fn marked(names: &[String], text: &str, terms: &Terms) -> Html {
+    let (mut parts, mut start) = (Vec::new(), 0);
+    for (piece, is_name) in split_names(text, names) {
+        let end = start + piece.len();
+        if is_name {
+            parts.push(html! { <b translate="no">{ piece.to_owned() }</b> });
+        } else {
+            let mut written = start;
+            for (term, meaning) in terms.iter().filter(|(term, _)| start <= term.start && term.end <= end) {
+                parts.push(html! { { text[written..term.start].to_owned() } });
+                parts.push(html! {
+                    <dfn tabindex="0" aria-description={*meaning} onkeydown={blur_on_escape}>{ text[term.clone()].to_owned() }</dfn>
+                });
+                written = term.end;
+            }
+            parts.push(html! { { text[written..end].to_owned() } });
+        }
+        start = end;
+    }
+    parts.into_iter().collect()
+}
+
+fn blur_on_escape(event: KeyboardEvent) {
+    if let Some(term) = event.target_dyn_into::<HtmlElement>().filter(|_| event.key() == "Escape") {
+        // If this fails, the definition stays until the focus moves on.
+        let _ = term.blur();
+    }
+}

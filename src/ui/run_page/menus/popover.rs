@@ -1,0 +1,224 @@
+//! The popover of a message or a process: its contents and its actions. The variables of a process are folded
+//! away under its actions, so that they don't cover the picture.
+
+use orrery_core::internal::Argument;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlElement, HtmlInputElement};
+use yew::prelude::*;
+
+use super::on_choose;
+use crate::model::ProcessId;
+use crate::scene::draw::glyph::GlyphKind;
+use crate::scene::input::scene_input::Selection;
+use crate::scene::words::sentence::{capital, with_full_stop};
+use crate::session::combined::popover::{self, Entry, Section};
+use crate::session::run_page::menus::term::{TermView, explained_variable, message_lines};
+use crate::session::{
+    Input, MenuChoice, PinMessage, PlaybackMessage, RequestValue, SelectionMessage, Session, SessionMessage,
+};
+use crate::ui::browser::browser;
+use crate::ui::run_page::heading::{with_names, with_plain_names};
+use crate::ui::run_page::picture::marks::{POPOVER_ID, VARIABLES_ID};
+use crate::ui::widgets::buttons::on_click_send;
+use crate::ui::widgets::icon::{icon, sized_icon};
+
+pub fn popover(session: &Session, dispatch: &Callback<Input>) -> Html {
+    let Some(view) = popover::popover(session) else { return html! {} };
+    let close = on_click_send(dispatch, SelectionMessage::Select(Default::default()));
+    let choices = || view.actions.iter().flatten();
+    let refusal = |choice: &MenuChoice| choice.refusal.as_deref().map(|text| with_full_stop(capital(text)));
+    let notes = choices().filter_map(|choice| refusal(choice).or_else(|| choice.effect.clone()));
+    let is_menu = !matches!(session.selection.selection, Selection::Message(_)) && !view.actions.is_empty();
+    // During a question, the pseudocode could give the answer away.
+    let explains = session.offers_moves();
+    let process = match session.visible().selection.selection {
+        Selection::Process(process) if explains => Some(process),
+        _ => None,
+    };
+    let explained = process.and_then(|process| explained_variable(session.visible(), process));
+    let lines = if explains { message_lines(session.visible()) } else { Vec::new() };
+    let contents = html! {
+        if !view.sections.is_empty() {
+            // It can take the focus, so that the keyboard can scroll it.
+            <div class="popover-contents" tabindex="0" role="group" aria-label="Contents">
+                <table>{ for view.sections.iter().map(|section| self::section(section, process.is_some(), explained.as_ref(), dispatch)) }</table>
+                if !lines.is_empty() {
+                    <details class="entry-story" ontoggle={send_on_event(dispatch, SelectionMessage::Preview(None))}>
+                        <summary>{ "In the pseudocode" }</summary>
+                        { code_lines(&lines) }
+                    </details>
+                }
+            </div>
+        }
+    };
+    let (contents, folded) = if is_menu { (html! {}, Some(contents)) } else { (contents, None) };
+    html! {
+        <div id={POPOVER_ID} class={classes!("popover", is_menu.then_some("is-menu"))} role="dialog" tabindex="-1" aria-labelledby="popover-title">
+            <div class="popover-head">
+                <h2 id="popover-title">{ with_plain_names(&view.title) }</h2>
+                <p>{ with_names(session, &view.status) }</p>
+                <button type="button" aria-label="Close" onclick={close}>{ icon(GlyphKind::IconClose) }</button>
+            </div>
+            { contents }
+            if !view.actions.is_empty() || view.lane.is_some() {
+                <div class="popover-actions" role="group" aria-label="Actions">
+                    { for choices().map(|choice| action(session, choice, dispatch)) }
+                    if let Some((process, is_pinned)) = view.lane {
+                        <button type="button" class="boxed" aria-pressed={is_pinned.to_string()}
+                            onclick={dispatch.reform(move |_| Input::Pin(PinMessage::Lane(process)))}>{ "Pin lane" }</button>
+                    }
+                    if !view.links.is_empty() { { link_buttons(&view.links, dispatch) } }
+                    { for notes.map(|note| html! { <p>{ with_names(session, &note) }</p> }) }
+                </div>
+            }
+            if let Some(contents) = folded.filter(|_| !view.sections.is_empty()) {
+                // The popover is placed again after each message, so a change of its size sends one.
+                <details id={VARIABLES_ID} class="popover-variables" ontoggle={send_on_event(dispatch, SelectionMessage::Preview(None))}>
+                    <summary>{ "All variables" }</summary>
+                    { contents }
+                </details>
+            }
+        </div>
+    }
+}
+
+/// The buttons that open the menus of these links, which is how the keyboard reaches a link.
+fn link_buttons(links: &[(ProcessId, ProcessId)], dispatch: &Callback<Input>) -> Html {
+    let button = |&(from, to): &(ProcessId, ProcessId)| {
+        let onclick = dispatch.reform(move |_| {
+            // This button is about to disappear.
+            browser::focus(POPOVER_ID);
+            SelectionMessage::Select(Selection::Link(from, to)).into()
+        });
+        html! { <button type="button" aria-label={format!("Link {from}–{to}")} {onclick}>{ format!("{from}–{to}") }</button> }
+    };
+    html! { <div class="popover-links">{ if links.len() == 1 { "Link" } else { "Links" } }{ for links.iter().map(button) }</div> }
+}
+
+/// With `can_unfold`, each name is a button that shows the story of its variable.
+fn section(
+    section: &Section,
+    can_unfold: bool,
+    explained: Option<&(&str, TermView<'_>)>,
+    dispatch: &Callback<Input>,
+) -> Html {
+    let row = |entry: &Entry| {
+        let variable = entry.id;
+        let term = explained.filter(|(name, _)| *name == variable).map(|(_, term)| term);
+        let cells = html! {
+            <tr>
+                <th scope="row" translate="no">
+                    if can_unfold {
+                        <button type="button" class="term" aria-expanded={term.is_some().to_string()}
+                            onclick={on_click_send(dispatch, SelectionMessage::Term(variable))}>{ entry.name }</button>
+                    } else {
+                        { entry.name }
+                    }
+                </th>
+                <td class="entry-value" translate="no">
+                    if let Some(was) = &entry.was {
+                        <mark>{ value(entry) }<small>{ format!(" (was {was})") }</small></mark>
+                    } else {
+                        { value(entry) }
+                    }
+                </td>
+                <td class="entry-meaning">{ entry.meaning }</td>
+                <td class="entry-pin">
+                    if let Some(is_pinned) = entry.is_pinned {
+                        <button type="button" aria-pressed={is_pinned.to_string()} aria-label={format!("Pin {} as a column", entry.name)}
+                            title="Show this variable in the state table"
+                            onclick={dispatch.reform(move |_| Input::Pin(PinMessage::Column(variable)))}>{ "Pin" }</button>
+                    }
+                </td>
+            </tr>
+        };
+        html! { <>{ cells }{ term.map(|term| story(term, dispatch)).unwrap_or_default() }</> }
+    };
+    html! {
+        <tbody>
+            if !section.heading.is_empty() { <tr><td class="entry-group" colspan="4">{ section.heading }</td></tr> }
+            { for section.entries.iter().map(row) }
+        </tbody>
+    }
+}
+
+/// The row under a variable, with the step that last changed it and the lines of pseudocode that mention it.
+fn story(term: &TermView<'_>, dispatch: &Callback<Input>) -> Html {
+    html! {
+        <tr><td class="entry-story" colspan="4">
+            if let Some((event, sentence)) = &term.since {
+                <button type="button" onclick={on_click_send(dispatch, PlaybackMessage::Seek(*event))}>{ format!("Since step {event}: {sentence}") }</button>
+            } else {
+                <p>{ "No recent step has changed this variable." }</p>
+            }
+            { code_lines(&term.lines) }
+        </td></tr>
+    }
+}
+
+fn code_lines(lines: &[&str]) -> Html {
+    lines.iter().map(|line| html! { <code>{ line.to_string() }</code> }).collect()
+}
+
+/// A value as text, or a list as one box for each item.
+fn value(entry: &Entry) -> Html {
+    let items = entry.value.items();
+    html! {
+        <>
+            if items.is_empty() { { entry.value.to_string() } }
+            for item in items.iter() {
+                <span class={classes!("entry-item", item.is_struck.then_some("is-struck"))}>
+                    if !item.note.is_empty() { <small>{ format!("{} ", item.note) }</small> }
+                    { item.value.clone() }
+                </span>
+            }
+        </>
+    }
+}
+
+fn action(session: &Session, choice: &MenuChoice, dispatch: &Callback<Input>) -> Html {
+    // Going back in time leaves the popover open, because the message can be changed there. A panel needs the selection.
+    let onclick = match choice.message {
+        SessionMessage::Playback(_) | SessionMessage::Panel(_) => on_click_send(dispatch, choice.message.clone()),
+        _ => on_choose(dispatch, choice),
+    };
+    html! {
+        <span class="popover-action">
+            <button type="button" class="boxed" disabled={choice.refusal.is_some()} {onclick}
+                onpointerenter={send_on_event(dispatch, choice.preview_message())} onpointerleave={send_on_event(dispatch, SelectionMessage::Preview(None))}
+                onfocus={send_on_event(dispatch, choice.preview_message())} onblur={send_on_event(dispatch, SelectionMessage::Preview(None))}>
+                { sized_icon(choice.icon, 16, "") }{ choice.name.clone() }
+                if let Some(key) = &choice.shortcut { <kbd class="kbd">{ key.clone() }</kbd> }
+            </button>
+            if let Some(value) = &choice.request_value {
+                { for popover::request_arguments(session, value).into_iter().map(|argument| value_field(value, argument, dispatch)) }
+            }
+        </span>
+    }
+}
+
+fn send_on_event<Event: 'static>(dispatch: &Callback<Input>, message: SelectionMessage) -> Callback<Event> {
+    dispatch.reform(move |_| message.clone().into())
+}
+
+/// Field for one argument of a request. The button beside it says what will be asked, and Enter asks it.
+fn value_field(value: &RequestValue, argument: Argument, dispatch: &Callback<Input>) -> Html {
+    let (request_index, number, edited) = (value.offer, value.current, argument.clone());
+    let typed = dispatch.filter_reform(move |event: InputEvent| {
+        let typed = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
+        Some(SelectionMessage::RequestValue(request_index, edited.set_in(number, typed)).into())
+    });
+    html! {
+        <input class="field" type="number" aria-label={argument.name.clone()} title={format!("{} ({} to {})", argument.name, argument.min, argument.max)}
+            onkeydown={|event| _ = press_button_on_enter(&event)} min={argument.min.to_string()} max={argument.max.to_string()}
+            placeholder={argument.value_in(number).to_string()} oninput={move |event| _ = typed.emit(event)} />
+    }
+}
+
+/// Presses the button beside the field in which Enter was pressed. A disabled button ignores that.
+fn press_button_on_enter(event: &KeyboardEvent) -> Option<()> {
+    let field = event.target_dyn_into::<HtmlInputElement>().filter(|_| event.key() == "Enter")?;
+    // Otherwise the key would also press the button that gets the focus next.
+    event.prevent_default();
+    field.parent_element()?.query_selector("button").ok()??.dyn_ref::<HtmlElement>().map(HtmlElement::click)
+}

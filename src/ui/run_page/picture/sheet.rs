@@ -1,0 +1,412 @@
+//! The canvas of the run page, and the elements that are placed over it.
+
+use std::rc::Rc;
+
+use orrery_scene::internal::{Geometry, LiveClock, RunOptions, RunPicture, Screen, run_view};
+use web_sys::HtmlCanvasElement;
+
+use super::marks::{self, POPOVER_ID};
+use crate::model::ProcessId;
+use crate::paint::colours::Colours;
+use crate::scene::draw::hit::{Hit, HitShape, HitTarget, MIN_HIT_SIZE, MIN_TOUCH_HIT_SIZE};
+use crate::scene::draw::path::{Point, Rect, pt};
+use crate::scene::draw::theme::{Theme, Tone};
+use crate::scene::input::scene_input::Selection;
+use crate::session::combined::export::calm_timing;
+use crate::session::combined::picture::run_options;
+use crate::session::outside::{self, MarkRecord};
+use crate::session::run_page::picture::figure::NETWORK_SHARE;
+use crate::session::run_page::picture::outline::outline;
+use crate::session::{ExportViews, Picture, Session, Shown};
+use crate::ui::browser::browser;
+use crate::ui::canvas::motion::Motion;
+use crate::ui::canvas::surface::Surface;
+use crate::ui::embed::Embed;
+use crate::ui::input::listeners::Listener;
+use crate::ui::run_page::fit;
+use crate::ui::run_page::heading::answers::cut_handle_id;
+use crate::ui::tools;
+
+/// Media query for windows in which time runs down. `static/calm.css` has the same.
+pub const NARROW_WINDOW_QUERY: &str = "(max-width: 720px)";
+
+/// The size of a handle's element, in pixels.
+const HANDLE_SIZE: f32 = 32.0;
+/// The distance of a popover from its mark, and from the edges of the picture, in pixels.
+const POPOVER_GAP: f32 = 36.0;
+const POPOVER_MARGIN: f32 = 6.0;
+/// A lane counts as visible when it is this far from the edge of a picture that scrolls, in pixels.
+const LANE_MARGIN: f32 = 32.0;
+/// Beside the drawer, a live table leaves this many pixels to the picture and its discs, within these shares of the width.
+const WIDTH_BESIDE_TABLE: f32 = 640.0;
+const TABLE_SHARES: (f32, f32) = (0.36, 0.5);
+
+/// Id of the element that describes the picture for screen readers.
+pub const DESCRIPTION_ID: &str = "run-so-far";
+/// Id of the element that holds the canvas and everything over it.
+pub const SHEET_ID: &str = "sheet";
+/// Id of the element around the canvas, which scrolls sideways on a phone.
+pub const SCROLLER_ID: &str = "picture";
+
+/// Canvas of the calm view, with its colours and its animation.
+pub struct CalmPicture {
+    surface: Surface,
+    motion: Motion,
+    colours: Rc<Colours>,
+    reduces_motion: bool,
+    /// Text of the picture for screen readers, as it was last written.
+    description: String,
+    mark_buttons: Vec<marks::MarkButton>,
+    /// Position of the playhead along time, as it was painted last, px.
+    playhead_px: f32,
+    is_vertical: bool,
+    /// Whether the page has changed since its text was last fitted.
+    needs_fitting: bool,
+    /// Set when a render has just painted the picture, to the mark that was pointed at. The frame that follows the
+    /// render would paint the same picture again.
+    just_painted: Option<Option<HitTarget>>,
+    /// The step whose lane was last scrolled into view.
+    followed_event: Option<u32>,
+    /// The layout that was painted last.
+    geometry: Option<Geometry>,
+    /// These listen to the canvas for as long as it is shown.
+    _listeners: Vec<Listener>,
+    /// In a frame that has only pictures, which ones.
+    pub framed_views: Option<ExportViews>,
+    /// The message under the pointer, which gets a full label, or the event whose causal past and future are marked.
+    pub hover: Option<HitTarget>,
+}
+
+impl CalmPicture {
+    pub fn new(canvas: HtmlCanvasElement, listeners: Vec<Listener>) -> Option<CalmPicture> {
+        Some(CalmPicture {
+            surface: Surface::new(canvas)?,
+            motion: Motion::default(),
+            colours: Rc::new(Colours::of(Theme::Light)),
+            reduces_motion: false,
+            description: String::new(),
+            mark_buttons: Vec::new(),
+            playhead_px: 0.0,
+            is_vertical: false,
+            needs_fitting: true,
+            just_painted: None,
+            followed_event: None,
+            geometry: None,
+            _listeners: listeners,
+            framed_views: Embed::from_address().and_then(|embed| embed.views),
+            hover: None,
+        })
+    }
+
+    /// Sets the colours, and whether the person prefers reduced motion.
+    pub fn set_appearance(&mut self, colours: Rc<Colours>, reduces_motion: bool) {
+        (self.colours, self.reduces_motion) = (colours, reduces_motion);
+    }
+
+    pub fn invalidate(&mut self) {
+        self.just_painted = None;
+        self.surface.invalidate();
+    }
+
+    /// Catches up with a change of the session, and starts the animation of a step.
+    pub fn follow(&mut self, full_session: &Session) {
+        (self.needs_fitting, self.just_painted) = (true, None);
+        // A playground moves by its own clock.
+        self.motion.follow(full_session.calm_run(), full_session.pace(), self.reduces_motion || full_session.is_live());
+    }
+
+    /// Draws a frame. Returns the number of events by which playback must advance, and whether another frame is needed.
+    pub fn tick(&mut self, full_session: &Session, elapsed_ms: f64) -> (u32, bool) {
+        let is_still = !full_session.playback.playing && !self.motion.is_animating();
+        let events_due = self.motion.advance(full_session, full_session.pace(), elapsed_ms as f32);
+        if self.just_painted.take() != Some(self.pointed_at()) || !is_still {
+            self.paint(full_session);
+        }
+        (events_due, full_session.playback.playing || self.motion.is_animating())
+    }
+
+    /// Paints right after a render, so that the buttons over the picture are in place before the next frame.
+    pub fn paint_after_render(&mut self, full_session: &Session) {
+        self.paint(full_session);
+        // The first paint can change the width of the canvas on a phone, and then it needs a second one.
+        let is_settled = self.surface.size() == (self.surface.list.width, self.surface.list.height);
+        self.just_painted = is_settled.then(|| self.pointed_at());
+    }
+
+    pub fn pointed_at(&self) -> Option<HitTarget> {
+        self.hover.or_else(marks::focused)
+    }
+
+    /// Paints the picture and positions the elements that lie over it.
+    pub fn paint(&mut self, full_session: &Session) {
+        let (mut drawn, last_size) = (None, (self.surface.list.width, self.surface.list.height));
+        if std::mem::take(&mut self.needs_fitting) {
+            // A step rarely resizes the canvas. Moving its buttons before anything is measured saves a second layout.
+            drawn = (last_size.0 > 0.0).then(|| self.draw_with_buttons(full_session, last_size));
+            fit::fit_text();
+        }
+        let size = self.surface.size();
+        if size.0 <= 0.0 || size.1 <= 0.0 {
+            return;
+        }
+        let shown = full_session.calm_run();
+        let RunPicture { list, geometry, min_width, .. } =
+            drawn.filter(|_| size == last_size).unwrap_or_else(|| self.draw_with_buttons(full_session, size));
+        (self.playhead_px, self.is_vertical) = (geometry.now, geometry.is_vertical());
+        self.surface.show(list, &self.colours, Tone::Panel, browser::pixel_ratio());
+        let min_width = if self.is_vertical { min_width } else { 0.0 };
+        // The controls that end at the now line end at the edge of a Timeline that is rotated in a wide window.
+        let is_rotated = self.is_vertical && !browser::matches_media(NARROW_WINDOW_QUERY);
+        let lengths = [("--now", if is_rotated { size.0 } else { geometry.now }), ("--picture-width", min_width)];
+        browser::set_style(SHEET_ID, &lengths.map(|(name, length)| (name, format!("{length}px"))));
+        self.move_popover(shown, size);
+        self.update_description();
+        if self.motion.is_animating() {
+            return;
+        }
+        self.move_handles();
+        let acting = shown.recording().row(shown.playback.event).and_then(|row| row.at_process());
+        let lane = geometry.lanes.iter().find(|(process, _)| Some(*process) == acting).map(|(_, lane)| *lane);
+        let event = Some(shown.playback.event);
+        self.geometry = Some(geometry);
+        if self.is_vertical
+            && size.0 >= min_width.floor()
+            && std::mem::replace(&mut self.followed_event, event) != event
+        {
+            scroll_to_lane(lane);
+        }
+    }
+
+    fn draw_with_buttons(&mut self, full_session: &Session, size: (f32, f32)) -> RunPicture {
+        let picture = self.draw(full_session, size);
+        if !self.motion.is_animating() {
+            marks::update(&picture.list.hits, picture.geometry.plot, &mut self.mark_buttons);
+        }
+        picture
+    }
+
+    fn draw(&self, full_session: &Session, size: (f32, f32)) -> RunPicture {
+        let screen = match full_session.view.presenting {
+            _ if browser::matches_media(NARROW_WINDOW_QUERY) => Screen::Phone,
+            Some(_) => Screen::Room,
+            None => Screen::Laptop,
+        };
+        let shown = full_session.calm_run();
+        let (moment, scroll_lag) = match self.motion.step_progress() {
+            Some((to, progress)) => calm_timing(to as f32 - 1.0, progress),
+            None => (shown.playback.event as f32, 0.0),
+        };
+        let mut input = shown.scene_input(moment, self.pointed_at(), 1.0);
+        if matches!(input.selection, Selection::Event(_)) {
+            // The picture highlights the current step by itself.
+            input.selection = Selection::Nothing;
+        }
+        let mut options = RunOptions { scroll_lag, ..run_options(full_session, screen) };
+        if let Some(tools) = tools::loaded().filter(|_| full_session.is_watched()) {
+            (tools.mark_program_events)(shown, &mut options);
+        }
+        let Some(watching) = tools::watching() else { return run_view(&input, &outline(shown), &options, size) };
+        if shown.is_live() {
+            let share = (1.0 - WIDTH_BESIDE_TABLE / size.0).max(TABLE_SHARES.0).min(TABLE_SHARES.1);
+            options.table_share = shown.open_tool().map(|_| share);
+            let clock = (watching.live_clock)(shown);
+            // With reduced motion, the picture jumps from one event to the next.
+            options.clock =
+                Some(if self.reduces_motion { LiveClock { now: input.world.now(), ..clock } } else { clock });
+        }
+        if let Some((tools, views)) = tools::loaded().zip(self.framed_views) {
+            return (tools.draw_frame)(shown, &input, views, &options, size);
+        }
+        options.has_switch = shown.has_picture_switch();
+        (watching.draw_picture)(shown, &input, &outline(shown), &options, size)
+    }
+
+    /// Positions the popover beside the selected mark, over the diagram. On a phone, the style sheet places it.
+    fn move_popover(&self, shown: &Shown, (width, height): (f32, f32)) -> Option<()> {
+        let target = shown.selection.selection.hit().filter(|_| !browser::matches_media(NARROW_WINDOW_QUERY))?;
+        let popover = browser::element(POPOVER_ID)?.get_bounding_client_rect();
+        let (popover_width, popover_height) = (popover.width() as f32, popover.height() as f32);
+        let hits = self.surface.list.hits.iter().filter(|hit| hit.id == target);
+        let points = hits.map(anchor);
+        let links = self.link_segments().into_iter().filter(|(.., ends)| HitTarget::Link(ends.0, ends.1) == target);
+        let points = points.chain(links.map(|(from, to, _)| from.lerp(to, 0.5)));
+        let distance_from_now = |point: &Point| (point.x - self.playhead_px).abs();
+        let is_network = shown.picture() == Picture::Network;
+        // In Network, a process also has a disc on the now line, which belongs to the table.
+        let points = points.filter(|point| !is_network || point.x < self.playhead_px - 1.0);
+        let nearest = points.min_by(|a, b| distance_from_now(a).total_cmp(&distance_from_now(b)));
+        let mark = nearest.unwrap_or(pt(self.playhead_px, 0.5 * height));
+        let rightmost = (self.playhead_px - POPOVER_GAP).min(width) - popover_width;
+        // There it is better to cover some of the table than the mark itself.
+        let rightmost = if is_network || self.is_vertical { width - popover_width - POPOVER_MARGIN } else { rightmost };
+        let before_mark = mark.x - POPOVER_GAP - popover_width;
+        let after_gap = if is_network { POPOVER_GAP } else { 3.0 * POPOVER_GAP };
+        let left = if before_mark >= POPOVER_MARGIN { before_mark } else { mark.x + after_gap };
+        let top = (mark.y - 0.5 * popover_height).min(height - popover_height - POPOVER_MARGIN);
+        let beside = Rect::new(left.min(rightmost), top, popover_width, popover_height);
+        let shapes = || self.surface.list.hits.iter().filter(|hit| hit.id == target).map(|hit| hit.shape);
+        let arrow: Vec<HitShape> = shapes().collect();
+        let label: Vec<HitShape> = shapes().filter(|shape| matches!(shape, HitShape::Rect(_))).collect();
+        // A large popover covers some of its message's arrow, or even of the table, before it covers the label.
+        let attempts = [(&arrow, rightmost), (&label, rightmost), (&label, width - popover_width - POPOVER_MARGIN)];
+        let clear = attempts.into_iter().find_map(|(shapes, limit)| Self::clear_of(shapes, beside, (limit, height)));
+        let place = clear.filter(|_| matches!(target, HitTarget::Message(_))).unwrap_or(beside);
+        let corner = [("--left", place.x), ("--top-edge", place.y)];
+        browser::set_style(
+            POPOVER_ID,
+            &corner.map(|(name, length)| (name, format!("{}px", length.max(POPOVER_MARGIN)))),
+        );
+        Some(())
+    }
+
+    /// The nearest place in which a popover covers none of these lines and labels, if there is one.
+    fn clear_of(shapes: &[HitShape], popover: Rect, (rightmost, height): (f32, f32)) -> Option<Rect> {
+        let is_clear = |place: &Rect| {
+            let area = place.inflate(POPOVER_MARGIN);
+            !shapes.iter().any(|shape| match *shape {
+                HitShape::Segment(from, to) => area.is_crossed(from, to),
+                HitShape::Rect(label) => area.intersects(&label),
+                HitShape::Circle(..) => false,
+            })
+        };
+        let (left, top) = (popover.x.max(POPOVER_MARGIN), popover.y.max(POPOVER_MARGIN));
+        let shifts = (0..60u8).flat_map(|step| [-16.0 * f32::from(step), 16.0 * f32::from(step)]);
+        let lefts = shifts.map(|shift| (left + shift).min(rightmost).max(POPOVER_MARGIN));
+        let tops = [top, POPOVER_MARGIN, (height - popover.h - POPOVER_MARGIN).max(POPOVER_MARGIN)];
+        let mut places = lefts.flat_map(|x| tops.map(|y| Rect { x, y, ..popover }));
+        places.find(is_clear)
+    }
+
+    /// Moves the sliders of a cut onto its handles.
+    fn move_handles(&self) {
+        for hit in &self.surface.list.hits {
+            if let (HitTarget::Handle(process), HitShape::Circle(center, _)) = (hit.id, &hit.shape) {
+                marks::place(&cut_handle_id(process), Rect::centred(*center, HANDLE_SIZE, HANDLE_SIZE));
+            }
+        }
+    }
+
+    /// Position of a point along time, px.
+    pub fn axis_position(&self, x: f32, y: f32) -> f32 {
+        if self.is_vertical { y } else { x }
+    }
+
+    pub fn playhead_px(&self) -> f32 {
+        self.playhead_px
+    }
+
+    /// The processes of the Network picture, without their discs in the table.
+    pub fn network_discs(&self) -> Vec<(ProcessId, Point)> {
+        let disc = |hit: &Hit| match (hit.id, hit.shape) {
+            (HitTarget::Process(process), HitShape::Circle(at, _)) => Some((ProcessId(process), at)),
+            _ => None,
+        };
+        let is_in_network = |(_, at): &(ProcessId, Point)| self.axis_position(at.x, at.y) < self.playhead_px - 1.0;
+        self.surface.list.hits.iter().filter_map(disc).filter(is_in_network).collect()
+    }
+
+    /// Segments of the playhead line between the discs of neighbouring processes, with those two processes.
+    fn link_segments(&self) -> Vec<(Point, Point, (u16, u16))> {
+        let on_playhead = |hit: &Hit| match (hit.id, &hit.shape) {
+            (HitTarget::Process(process), HitShape::Circle(at, _))
+                if (self.axis_position(at.x, at.y) - self.playhead_px).abs() < 1.0 =>
+            {
+                Some((process, *at))
+            }
+            _ => None,
+        };
+        let mut discs: Vec<(u16, Point)> = self.surface.list.hits.iter().filter_map(on_playhead).collect();
+        discs.sort_by(|a, b| (a.1.x + a.1.y).total_cmp(&(b.1.x + b.1.y)));
+        discs.dedup_by_key(|disc| disc.0);
+        discs.windows(2).map(|pair| (pair[0].1, pair[1].1, (pair[0].0, pair[1].0))).collect()
+    }
+
+    /// The link whose segment of the playhead line is at this point.
+    pub fn link_at(&self, x: f32, y: f32) -> Option<HitTarget> {
+        let point = pt(x, y);
+        let is_near = |(from, to, _): &(Point, Point, (u16, u16))| {
+            let is_within = |value: f32, start: f32, end: f32| value > start.min(end) && value < start.max(end);
+            let (across, start, end) = if self.is_vertical { (point.x, from.x, to.x) } else { (point.y, from.y, to.y) };
+            (self.axis_position(x, y) - self.playhead_px).abs() < MIN_HIT_SIZE && is_within(across, start, end)
+        };
+        self.link_segments().into_iter().find(is_near).map(|(_, _, (from, to))| HitTarget::Link(from, to))
+    }
+
+    /// The lane at this point, and the last event on it that stands before the point.
+    pub fn event_before(&self, x: f32, y: f32, is_on_lane: impl Fn(u32, u16) -> bool) -> Option<(u16, u32)> {
+        let (hits, point, is_vertical) = (&self.surface.list.hits, pt(x, y), self.is_vertical);
+        let lane = hits.iter().find_map(|hit| match (hit.id, &hit.shape) {
+            (HitTarget::Lane(process), HitShape::Rect(lane)) if lane.distance(point) == 0.0 => Some(process),
+            _ => None,
+        })?;
+        let is_earlier = |at: Point| if is_vertical { at.y <= y } else { at.x <= x };
+        let before = hits.iter().filter_map(|hit| match (hit.id, &hit.shape) {
+            (HitTarget::Event(event), HitShape::Circle(at, _)) if is_on_lane(event, lane) && is_earlier(*at) => {
+                Some(event)
+            }
+            _ => None,
+        });
+        Some((lane, before.max().unwrap_or(0)))
+    }
+
+    /// How many of a lane's events stand before this position along time. They must be in order.
+    pub fn count_before(&self, events: &[u32], position: f32) -> u32 {
+        let is_before =
+            |event: &u32| self.geometry.as_ref().is_some_and(|it| it.position(*event) <= position.max(it.start()));
+        events.partition_point(is_before) as u32
+    }
+
+    /// Says in words what has happened, for those who do not see the picture.
+    fn update_description(&mut self) {
+        let hits = &self.surface.list.hits;
+        // Network has no events, so it lists the partition and the messages instead.
+        let has_events = hits.iter().any(|hit| matches!(hit.id, HitTarget::Event(_)));
+        let told = hits.iter().filter(|hit| match hit.id {
+            HitTarget::Seam(_) | HitTarget::Message(_) => !has_events,
+            target => matches!(target, HitTarget::Event(_)),
+        });
+        let description = told.map(|hit| hit.label.as_str()).collect::<Vec<_>>().join(" ");
+        if description != self.description {
+            browser::set_text(DESCRIPTION_ID, &description);
+            self.description = description;
+        }
+    }
+
+    /// Every mark of this picture that the pointer can hit, with its position in the window.
+    pub fn marks(&self, session: &Session, wanted: Picture) -> Vec<MarkRecord> {
+        let (mut list, shown) = (self.surface.list.clone(), session.calm_run().picture());
+        let divider = (self.framed_views == Some(ExportViews::Both)).then_some(NETWORK_SHARE * list.height);
+        list.hits.retain(|hit| {
+            let is_above = divider.is_some_and(|divider| anchor(hit).y < divider);
+            wanted == if is_above { Picture::Network } else { shown }
+        });
+        let (left, top) = self.surface.top_left();
+        let marks = outside::marks(session.calm_run(), &list).into_iter();
+        marks.map(|mark| MarkRecord { x: mark.x + left, y: mark.y + top, ..mark }).collect()
+    }
+
+    /// Mark at this point, with its sentence.
+    pub fn hit_test(&self, x: f32, y: f32, touch: bool) -> Option<(HitTarget, String)> {
+        let hit_size = if touch { MIN_TOUCH_HIT_SIZE } else { MIN_HIT_SIZE };
+        let hit = self.surface.list.hit_at(pt(x, y), hit_size)?;
+        Some((hit.id, hit.label.clone()))
+    }
+}
+
+/// The point that stands for a mark.
+fn anchor(hit: &Hit) -> Point {
+    match hit.shape {
+        HitShape::Circle(center, _) => center,
+        HitShape::Segment(from, to) => from.lerp(to, 0.5),
+        HitShape::Rect(area) => pt(area.x, area.centre().y),
+    }
+}
+
+/// Scrolls a picture that is wider than the phone, unless the lane at this position is in view already.
+fn scroll_to_lane(lane: Option<f32>) {
+    let Some((lane, scroller)) = lane.zip(browser::element(SCROLLER_ID)) else { return };
+    let (left, width) = (scroller.scroll_left() as f32, scroller.client_width() as f32);
+    if !(left + LANE_MARGIN..left + width - LANE_MARGIN).contains(&lane) {
+        scroller.set_scroll_left((lane - 0.5 * width) as i32);
+    }
+}

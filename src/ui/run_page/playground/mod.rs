@@ -1,0 +1,36 @@
+//! The page of a playground: the headline, the settings beside it, the chips, and the footer with its buttons.
+
+mod footer;
+mod frame;
+mod scrubber;
+mod settings;
+
+pub use footer::{fault_button, play_button, request_button};
+pub use frame::{LiveFrames, advance};
+
+pub use settings::main_choice;
+
+use yew::prelude::*;
+
+use super::WatchParts;
+use super::overlay::chips::chip_bar;
+use crate::embedded::embedded_text;
+use crate::session::combined::heading::Heading;
+use crate::session::run_page::overlay::chips::{chips as fault_chips, setting_chips, view_chips};
+use crate::session::{Input, Session};
+use crate::ui::browser::sheets;
+use crate::ui::hub;
+
+pub fn playground_parts(session: &Session, dispatch: &Callback<Input>) -> WatchParts {
+    sheets::adopt_styles(embedded_text!("static/playground.css"));
+    let (headline, detail) = session.live.as_ref().map(|live| live.text.clone()).unwrap_or_default();
+    let text = Heading { title: vec![session.run.title.clone()], verdict: None, headline, detail };
+    let chips = [view_chips(session, session.picture()), fault_chips(session), setting_chips(session)].concat();
+    WatchParts {
+        heading: hub::run_heading(session, &text, html! {}, dispatch),
+        beside: Some(settings::settings(session, dispatch)),
+        overlay: chip_bar(session, chips, false, dispatch),
+        footer: footer::footer(session, dispatch),
+        announcement: text.spoken(),
+    }
+}
