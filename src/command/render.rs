@@ -15,9 +15,7 @@ use crate::scene::words::sentence;
 use crate::session::combined::export::screen_for;
 use crate::session::run_page::picture::figure::{NETWORK_SHARE, figure_frame_height, figure_heading, figure_with};
 use crate::session::run_page::picture::outline::column_choice;
-use crate::session::{
-    Density, EXPORT_SIZE_RANGE, ExportColours, ExportOptions, ExportViews, Picture, Session, outside,
-};
+use crate::session::{EXPORT_SIZE_RANGE, ExportColours, ExportOptions, ExportViews, Picture, Session, outside};
 use crate::sim::PropertyStatus;
 
 use super::arguments::{RenderArguments, TimeDirection};
@@ -181,7 +179,8 @@ fn calm_picture(
     let defaults = common_options(options);
     let (width, height) = (options.width.unwrap_or(defaults.width), options.height.unwrap_or(defaults.height));
     let export_options = ExportOptions { width, height, ..defaults };
-    (session.view.density, session.pins.picture) = (Density::Simple, picture);
+    session.view.set_narration(true);
+    session.pins.picture = picture;
     Ok((session.calm_figure(&export_options), export_options))
 }
 

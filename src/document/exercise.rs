@@ -23,9 +23,9 @@ const MAX_JSON_OBJECTS: usize = 128;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Density {
-    /// Calm view: one question, one picture, and the actions that make sense now.
+    /// The run is narrated, and the drawer of tools is closed.
     Simple,
-    /// All tools.
+    /// On the page, the drawer is open. In a session without a page, the run isn't narrated.
     #[default]
     Tools,
 }

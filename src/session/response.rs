@@ -65,7 +65,10 @@ pub(super) enum SessionChange {
     Restart(Box<Plan>),
     LeaveQuestion,
     SetGlossary(Glossary),
-    SetDensity(Density),
+    /// See `Shown::show_run_alone`.
+    ShowRunAlone,
+    /// Puts the drawer, or the narration of a session without a page, back as it was before a presentation.
+    RestoreDensity(Density),
     /// Opens the text of a file like `OpenDocument`, but doesn't record ahead or close the panel.
     ReadDocument(String),
     /// Replaces the run in a way that Undo takes back. With `extends_last_edit`, it adds no undo step of its own.

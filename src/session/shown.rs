@@ -86,7 +86,7 @@ pub struct View {
     pub presenting: Option<Presentation>,
     /// Whether an answer first counts as a vote, which reveals nothing.
     pub is_voting: bool,
-    /// On the page, whether the drawer of tools is open. Elsewhere, `Density::Tools` turns the narration off.
+    /// `Density::Simple` turns the narration on. The page ignores this, because it always narrates.
     pub density: Density,
     /// Whether the future after the playhead is hidden in every run.
     pub hides_future: bool,

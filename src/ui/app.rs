@@ -32,7 +32,7 @@ use crate::session::route::Page;
 use crate::session::run_page::playground::clock::shows_load;
 use crate::session::write::act::is_writing;
 use crate::session::{
-    Density, Drawer, ExploreMessage, Input, Keymap, LectureMessage, OpenMessage, PanelMessage, PinMessage, PlayMessage,
+    Drawer, ExploreMessage, Input, Keymap, LectureMessage, OpenMessage, PanelMessage, PinMessage, PlayMessage,
     PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, SPEEDS, Session, Tool,
 };
 
@@ -116,7 +116,7 @@ fn note_strip(app: &App) -> Option<bool> {
 /// Opens Charts beside a playground that is about load, if the window has room for them.
 fn open_usual_tool(session: &mut Session) {
     if session.is_live() && shows_load(session) && browser::matches_media(WIDE_WINDOW_QUERY) {
-        (session.drawer, session.view.density) = (Some(Drawer { tool: Some(Tool::Charts) }), Density::Tools);
+        session.drawer = Some(Drawer { is_open: true, tool: Some(Tool::Charts) });
     }
 }
 
@@ -147,7 +147,7 @@ impl Component for App {
         }
         session.view.is_voting = browser::query_parameter("vote").as_deref() == Some("1");
         let run = browser::run_in_address();
-        (session.drawer, session.view.density) = (Some(Drawer::default()), Density::Simple);
+        session.drawer = Some(Drawer::default());
         let (embed, tool, route) = (Embed::from_address(), address::named_tool(), address::named_route());
         if !run.is_empty() {
             session.run.is_placeholder = true;

@@ -3,7 +3,6 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use crate::document::Density;
 use crate::lesson::{
     Attempt, CHALLENGES_FILE_ID, Challenge, LessonError, StartedRun, read_challenges, shipped_challenges,
 };
@@ -160,7 +159,7 @@ impl Challenges {
         Ok(Response::of(SessionChange::OpenRun(Box::new(shown)))
             .and(SessionChange::SetGuide(Guide::Challenge))
             .and(LessonContinuation::Close)
-            .and(SessionChange::SetDensity(Density::Simple))
+            .and(SessionChange::ShowRunAlone)
             .and(SessionChange::SetPanel(Panel::None)))
     }
 

@@ -95,7 +95,7 @@ mod tests {
     use crate::catalog;
     use crate::question::QuestionRef;
     use crate::scene::draw::display_list::DrawItem;
-    use crate::session::{Density, QuestionMessage, Session};
+    use crate::session::{QuestionMessage, Session};
 
     fn places_of(text: &str, list: &DisplayList) -> Vec<(i32, i32)> {
         let place = |item: &DrawItem| match item {
@@ -109,7 +109,7 @@ mod tests {
     fn every_key_event_has_a_slide_and_the_table_stays_in_place() {
         for entry in catalog::loaded().iter().step_by(7) {
             let mut shown = Shown::shipped(entry, (entry.scenarios)().remove(0));
-            shown.view.density = Density::Simple;
+            shown.view.set_narration(true);
             let (all, stops) = (slides(&shown, Screen::Laptop), story_milestones(&shown));
             assert_eq!(all.len(), stops.iter().filter(|stop| **stop > 0).count(), "{}", entry.card.id);
             let now: Set<_> = all.iter().map(|slide| places_of("now", &slide.list)).collect();
@@ -120,7 +120,7 @@ mod tests {
     #[test]
     fn the_slides_of_an_open_question_end_where_it_stops() {
         let mut session = Session::landing();
-        session.view.density = Density::Simple;
+        session.view.set_narration(true);
         session.update(QuestionMessage::Open(QuestionRef::parse("two-phase-commit/both-voted-yes/1").unwrap()));
         let limit = session.reveal_limit().unwrap();
         assert!(limit < session.recording().last());

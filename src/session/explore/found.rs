@@ -12,7 +12,7 @@ use crate::session::message::{
     RunMessage, SessionMessage,
 };
 use crate::session::shown::Shown;
-use crate::session::{Command, Density, commands, key_name};
+use crate::session::{Command, commands, key_name};
 use crate::{catalog, lesson};
 
 /// Most results that a group shows.
@@ -55,12 +55,11 @@ impl Explore {
             SearchTarget::Property(name) => vec![ExploreMessage::Show(ExplorePage::Property(name)).into()],
             SearchTarget::Scenario(algorithm, id) => {
                 let (algorithm, scenario) = (algorithm.to_owned(), id.to_owned());
-                vec![match shown.view.density {
-                    Density::Simple => {
-                        QuestionMessage::Open(QuestionRef { algorithm: Some(algorithm), scenario, index: 0 }).into()
-                    }
+                vec![if shown.is_run_alone() {
+                    QuestionMessage::Open(QuestionRef { algorithm: Some(algorithm), scenario, index: 0 }).into()
+                } else {
                     // A question would close the drawer.
-                    Density::Tools => RunMessage::Load { algorithm, scenario: Some(scenario) }.into(),
+                    RunMessage::Load { algorithm, scenario: Some(scenario) }.into()
                 }]
             }
             SearchTarget::Command(number @ FIRST_LAB_MOVE_NUMBER..) => {

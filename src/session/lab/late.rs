@@ -7,7 +7,6 @@ use crate::catalog;
 use crate::lab::TOO_LATE_BADGE;
 use crate::links::{DelayDistribution, Network};
 use crate::scene::words::telling;
-use crate::session::Density;
 use crate::session::lab::Labs;
 use crate::session::message::{Panel, PlaybackMessage, RunMessage, SessionMessage, SetupMessage, TooLateMessage};
 use crate::session::response::{Response, SessionChange};
@@ -163,7 +162,7 @@ impl Labs {
             curve: None,
         });
         Response::with_changes([
-            SessionChange::SetDensity(Density::Simple),
+            SessionChange::ShowRunAlone,
             SessionChange::SetPanel(Panel::None),
             SessionChange::LeaveQuestion,
             SessionChange::Seek(if is_story_playing { 0 } else { last_event }),

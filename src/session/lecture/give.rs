@@ -17,7 +17,7 @@ use crate::session::questions::story::remote_control_stops;
 use crate::session::response::{PlaybackChange, QuestionChange, Response, SessionChange};
 use crate::session::run::policy::Waiting;
 use crate::session::shown::Shown;
-use crate::session::{Density, DrawingPanel, ExerciseView, Phase};
+use crate::session::{DrawingPanel, ExerciseView, Phase};
 
 /// Slide with one sentence: the question before a lecture, or the takeaway after it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -85,7 +85,7 @@ impl LectureLibrary {
             Some(_) => change_presentation(shown, |it| it.shows_notes |= shows_notes),
         };
         if open.step_number == 0 {
-            response = response.and(SessionChange::SetDensity(Density::Simple)).and(PlaybackChange::SetPlaying(false));
+            response = response.and(SessionChange::ShowRunAlone).and(PlaybackChange::SetPlaying(false));
         }
         (self.open, self.interrupted) = (Some(open), None);
         response.and(SessionChange::SetPanel(Panel::None)).and(LectureContinuation::ShowStep)
@@ -176,7 +176,7 @@ impl LectureLibrary {
         if self.missing_questions(shown).is_some() {
             return Response::notify("Loading the question …".to_owned());
         }
-        let response = Response::of(SessionChange::DismissInformation).and(SessionChange::SetDensity(Density::Simple));
+        let response = Response::of(SessionChange::DismissInformation).and(SessionChange::ShowRunAlone);
         match self.lecture_step() {
             Some(step) => response.and(show_item(&step.show, shown)).and(LectureContinuation::RestoreQuestion),
             None => response.and(LectureContinuation::FinishStep),
@@ -300,7 +300,7 @@ fn show_item(item: &LectureItem, shown: &Shown) -> Response {
         }
         LectureItem::SharedLink { link, .. } => Response::send(RunMessage::Open(link.clone()))
             .and(PlaybackChange::RecordAhead)
-            .and(SessionChange::SetDensity(Density::Simple)),
+            .and(SessionChange::ShowRunAlone),
     }
 }
 

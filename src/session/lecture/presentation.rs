@@ -66,7 +66,7 @@ impl LectureLibrary {
         let (theme, density) = presenting.previous_view;
         Response::of(ViewChange::SetPresentation(None))
             .and(ViewChange::SetTheme(theme))
-            .and(SessionChange::SetDensity(density))
+            .and(SessionChange::RestoreDensity(density))
             .and(self.leave_lecture(presenting.shows_notes, shown))
     }
 
@@ -142,16 +142,16 @@ pub(crate) fn caption(shown: &Shown) -> PresentationCaption {
 }
 
 pub(in crate::session) fn begin_presentation(shown: &Shown, shows_notes: bool) -> Response {
-    let previous_view = (shown.view.looks.theme, shown.view.density);
+    let previous_view = (shown.view.looks.theme, shown.density());
     let (curtain, spot, code, framed, counts_votes) = (false, false, false, false, false);
     let presentation = Presentation { curtain, spot, code, framed, shows_notes, counts_votes, previous_view };
     // The audience gets the whole screen, unless the charts are what a playground is about.
-    let is_simple = match shown.drawer {
+    let shows_run_alone = match shown.drawer {
         Some(_) => shown.open_tool() != Some(Tool::Charts),
         None => shown.questions.active.is_some() || shown.comparison.compare.is_none(),
     };
     Response::of(ViewChange::SetPresentation(Some(presentation)))
-        .and(is_simple.then_some(SessionChange::SetDensity(Density::Simple)))
+        .and(shows_run_alone.then_some(SessionChange::ShowRunAlone))
         .and(ViewChange::SetTheme(Theme::Projector))
         .and(SessionChange::SetPanel(Panel::None))
 }

@@ -32,9 +32,10 @@ impl Tool {
     }
 }
 
-/// The drawer of the page. It is open while the view's density is `Density::Tools`.
+/// The drawer of the page.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Drawer {
+    pub is_open: bool,
     /// The tool that was open last.
     pub tool: Option<Tool>,
 }

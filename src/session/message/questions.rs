@@ -35,7 +35,7 @@ pub enum QuestionMessage {
     /// Hides what comes after the playhead, in every run, or shows it again.
     HideFuture,
     SetDensity(Density),
-    /// From the calm view to all tools, or back.
+    /// Opens or closes the drawer. In a session without a page, it turns the narration off or on.
     ToggleDensity,
     /// The questions of an algorithm have arrived: its id, and the text of their file. Without a text there are none.
     Loaded(String, Option<String>),

@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use crate::document::{self, Density, DocumentError, DocumentReplay, Exercise, OpenedDocument, Warning};
+use crate::document::{self, DocumentError, DocumentReplay, Exercise, OpenedDocument, Warning};
 use crate::model::ProcessId;
 use crate::session::Zoom;
 use crate::session::questions::exercise::begin_exercise;
@@ -84,7 +84,7 @@ fn finish_opening(stage: &mut Stage<'_>, Opening { replay, warnings, exercise, p
     stage.run_changes.has_opened_document = true;
     if is_first_program && stage.view.presenting.is_none() && stage.drawer.is_none() {
         // A program is shown beside its run.
-        stage.view.density = Density::Simple;
+        stage.view.set_narration(true);
     }
     begin_exercise(stage, exercise);
     let texts: Vec<String> =

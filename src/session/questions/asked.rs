@@ -6,7 +6,7 @@ use std::rc::Rc;
 use orrery_scene::internal::is_move;
 
 use crate::catalog::{self, CatalogEntry};
-use crate::document::{Density, Exercise};
+use crate::document::Exercise;
 use crate::question::{GivenAnswer, GradedAnswer, MAX_ANSWERS, Question, QuestionRef, notes_in};
 use crate::session::message::{Input, QuestionMessage};
 use crate::session::questions::draft::QuestionDraft;
@@ -125,13 +125,8 @@ pub(in crate::session) fn update_question(stage: &mut Stage<'_>, message: Questi
             };
             stage.notify(text.to_owned());
         }
-        QuestionMessage::SetDensity(density) => stage.view.density = density,
-        QuestionMessage::ToggleDensity => {
-            stage.view.density = match stage.view.density {
-                Density::Simple => Density::Tools,
-                Density::Tools => Density::Simple,
-            };
-        }
+        QuestionMessage::SetDensity(density) => stage.set_density(density),
+        QuestionMessage::ToggleDensity => stage.toggle_density(),
         QuestionMessage::Loaded(algorithm, text) => on_questions_loaded(stage, &algorithm, text.as_deref()),
     }
 }
@@ -178,7 +173,7 @@ pub(in crate::session) fn begin_question(
     let earlier: Vec<&Question> = all.by_ref().take(usize::from(question_id.index)).collect();
     let question = all.next();
     let is_reached = question.is_none_or(|question| question.reach(shown.recording_mut()).is_some());
-    if question.is_none() && stage.view.density == Density::Simple {
+    if question.is_none() && stage.is_run_alone() {
         shown.playback.event = opening_step(&shown);
     }
     stage.open_run(shown);
@@ -226,8 +221,8 @@ pub(in crate::session) fn play_to_question(stage: &mut Stage<'_>, active: Active
 
 /// Closes the page's drawer, whose tools could give the answer away.
 fn close_tools(stage: &mut Stage<'_>) {
-    if stage.drawer.is_some() && !stage.allows_tools_in_questions() {
-        stage.view.density = Density::Simple;
+    if !stage.allows_tools_in_questions() {
+        stage.close_drawer();
     }
 }
 

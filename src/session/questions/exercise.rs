@@ -142,7 +142,7 @@ fn save_draft(stage: &mut Stage<'_>) {
 /// next one.
 pub(in crate::session) fn begin_exercise(stage: &mut Stage<'_>, mut exercise: Exercise) {
     if let Some(density) = exercise.density {
-        stage.view.density = density;
+        stage.set_density(density);
     }
     let (asks, event) = (exercise.asks.take(), stage.playback.event);
     stage.questions.exercise = exercise;

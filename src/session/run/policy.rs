@@ -1,6 +1,5 @@
 //! What the features have told the run: who guides the user through it, and how much of it may be shown.
 
-use crate::document::Density;
 use crate::model::Set;
 use crate::scene::input::timestamps::TimestampKind;
 use crate::session::message::Tool;
@@ -44,7 +43,13 @@ impl Shown {
     /// The tool in the drawer, if that is open.
     pub(crate) fn open_tool(&self) -> Option<Tool> {
         let first = if self.live.is_some() { Tool::Settings } else { Tool::Steps };
-        self.drawer.filter(|_| self.view.density == Density::Tools).map(|drawer| drawer.tool.unwrap_or(first))
+        self.drawer.filter(|drawer| drawer.is_open).map(|drawer| drawer.tool.unwrap_or(first))
+    }
+
+    pub(in crate::session) fn close_drawer(&mut self) {
+        if let Some(drawer) = &mut self.drawer {
+            drawer.is_open = false;
+        }
     }
 
     /// Whether the drawer has to stay closed, because its tools could give the answer to a question away.
@@ -55,7 +60,7 @@ impl Shown {
 
     /// Whether the author of the run's questions lets students use the tools.
     pub(in crate::session) fn allows_tools_in_questions(&self) -> bool {
-        self.questions.exercise.density == Some(Density::Tools)
+        self.questions.exercise.opens_drawer()
     }
 
     /// The timestamps that the Timeline writes at its events. The clock that an algorithm is about is in its table
@@ -68,7 +73,20 @@ impl Shown {
 
     /// Whether the run has a headline and key events, as it always does on the page.
     pub(crate) fn is_narrated(&self) -> bool {
-        self.drawer.is_some() || self.view.density == Density::Simple
+        self.drawer.is_some() || self.view.wants_narration()
+    }
+
+    /// Whether the run is narrated, with no tool beside it.
+    pub(in crate::session) fn is_run_alone(&self) -> bool {
+        self.is_narrated() && self.open_tool().is_none()
+    }
+
+    /// Shows the narrated run with no tool beside it.
+    pub(in crate::session) fn show_run_alone(&mut self) {
+        if !self.is_narrated() {
+            self.view.set_narration(true);
+        }
+        self.close_drawer();
     }
 
     /// Whether the run is narrated, without a question or a lesson.

@@ -8,11 +8,11 @@ use crate::sim::{BuiltinScenario, Plan};
 use crate::trace::Recording;
 
 impl Shown {
-    /// Exercise that is shared with the run. One with questions opens in the calm view, unless the author has chosen a
-    /// view.
+    /// Exercise that is shared with the run. One with questions opens with the drawer closed, unless the author has
+    /// chosen otherwise.
     pub fn exercise_to_share(&self) -> Exercise {
         let exercise = self.exercise();
-        let default_density = (!exercise.questions.is_empty()).then_some(Density::Simple);
+        let default_density = (!exercise.questions.is_empty()).then_some(Density::of_drawer(false));
         Exercise { density: exercise.density.or(default_density), ..exercise }
     }
 

@@ -1,6 +1,5 @@
 //! Opening a panel, and closing whatever is on top, which may belong to any feature.
 
-use crate::document::Density;
 use crate::scene::input::scene_input::Selection;
 use crate::session::interfere::fault_form::close_fault_form;
 use crate::session::interfere::split::end_split;
@@ -52,9 +51,8 @@ impl Session {
             && stage.comparison.compare.take().is_none()
             && (stage.selection.selection != Selection::Nothing || features.labs.too_late.take().is_none())
             && std::mem::take(&mut stage.selection.selection) == Selection::Nothing
-            && stage.open_tool().is_some()
         {
-            stage.view.density = Density::Simple;
+            stage.close_drawer();
         }
     }
 }

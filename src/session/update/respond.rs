@@ -84,7 +84,8 @@ fn apply_change(stage: &mut Stage<'_>, change: SessionChange) {
         SessionChange::Restart(plan) => stage.restart_with_plan(*plan),
         SessionChange::LeaveQuestion => stage.questions.active = None,
         SessionChange::SetGlossary(glossary) => stage.view.glossary = glossary,
-        SessionChange::SetDensity(density) => stage.view.density = density,
+        SessionChange::ShowRunAlone => stage.show_run_alone(),
+        SessionChange::RestoreDensity(density) => stage.set_density(density),
         SessionChange::ReadDocument(text) => open_document_text(stage, &text),
         SessionChange::ReplaceRun { run, extends_last_edit } => {
             if extends_last_edit && stage.undo_stack.can_undo() {

@@ -2,11 +2,11 @@
 
 use crate::model::ProcessId;
 use crate::session::message::*;
-use crate::session::{Density, Session, Shown};
+use crate::session::{Session, Shown};
 
 fn on_page() -> Session {
     let mut session = Session::landing();
-    (session.drawer, session.view.density) = (Some(Drawer::default()), Density::Simple);
+    session.drawer = Some(Drawer::default());
     session
 }
 

@@ -1,6 +1,5 @@
 //! The one way into the session: the steps that every input goes through.
 
-use crate::document::Density;
 use crate::model::ProcessId;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::input::time_scale::TimeAxis;
@@ -152,11 +151,17 @@ impl Session {
         if self.is_live() {
             return change(self);
         }
-        let (drawer, density) = (self.drawer.take(), std::mem::replace(&mut self.view.density, Density::Tools));
+        let drawer = self.drawer.take();
+        let wanted_narration = self.view.wants_narration();
+        self.view.set_narration(false);
         let result = change(self);
+
+        // Whatever has turned the narration on, such as a link to a question, also closes the drawer.
+        let shows_run_alone = self.is_run_alone();
         self.drawer = drawer;
-        if self.view.density == Density::Tools {
-            self.view.density = density;
+        self.view.set_narration(wanted_narration);
+        if shows_run_alone {
+            self.show_run_alone();
         }
         if let Some(playground) = tools::playground().filter(|_| self.live.is_some()) {
             (playground.follow)(&mut self.stage(), false);

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::assignment::is_graded_run;
-use crate::document::{Density, scenario_errors};
+use crate::document::scenario_errors;
 use crate::model::strip_bom;
 use crate::program::{MAX_SOURCE_BYTES, ProgramError, is_program};
 use crate::session::analysis::check_panel::CheckPanel;
@@ -87,7 +87,7 @@ impl WritingPanel {
                 return Response::of(SessionChange::SetPanel(Panel::None))
                     .and(leave_lesson(learning))
                     .and(WriteContinuation::EnsureProgram)
-                    .and(SessionChange::SetDensity(Density::Simple));
+                    .and(SessionChange::ShowRunAlone);
             }
             WriteMessage::ToggleList => self.is_choosing_program = !self.is_choosing_program,
             WriteMessage::CloseList => self.is_choosing_program = false,
@@ -296,7 +296,7 @@ impl WritingPanel {
 }
 
 fn show_editor() -> Response {
-    Response::with_changes([SessionChange::SetDensity(Density::Simple), SessionChange::SetPanel(Panel::None)])
+    Response::with_changes([SessionChange::ShowRunAlone, SessionChange::SetPanel(Panel::None)])
 }
 
 /// Leaves the lesson if one is open.

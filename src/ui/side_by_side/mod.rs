@@ -22,7 +22,7 @@ use super::widgets::buttons::on_click_send;
 use super::widgets::icon::icon;
 use crate::embedded::embedded_text;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{Density, Input, Panel, PanelMessage, RunMessage, Session, SideBySideCommand};
+use crate::session::{Input, Panel, PanelMessage, RunMessage, Session, SideBySideCommand};
 use crate::side_by_side::change::{ChangeEdit, ChangeForm};
 use crate::side_by_side::error::ComparisonError;
 use crate::side_by_side::fault_form::{FaultEdit, FaultForm};
@@ -75,11 +75,11 @@ enum Dialog {
 }
 
 /// If any of this changes, the user has asked the session for something, so its page comes back.
-type SessionState = (u32, u32, usize, Density, bool);
+type SessionState = (u32, u32, usize, bool, bool);
 
 fn session_state(session: &Session) -> SessionState {
     let (run, view) = (&session.run, &session.view);
-    (run.opened, session.playback.event, run.branch, view.density, view.presenting.is_some())
+    (run.opened, session.playback.event, run.branch, session.open_tool().is_some(), view.presenting.is_some())
 }
 
 pub struct SideBySide {

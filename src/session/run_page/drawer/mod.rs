@@ -3,7 +3,6 @@
 pub(crate) mod charts;
 pub(crate) mod code;
 
-use crate::document::Density;
 use crate::scene::input::scene_input::Selection;
 use crate::session::message::{
     CausalityMessage, CompareMessage, Drawer, HistoryMessage, Input, Panel, PanelMessage, Picture, PinMessage,
@@ -20,7 +19,7 @@ pub(in crate::session) fn open_tool(stage: &mut Stage<'_>, tool: Tool) {
     if stage.drawer.is_none() || stage.open_tool() == Some(tool) {
         return;
     }
-    (stage.drawer, stage.view.density) = (Some(Drawer { tool: Some(tool) }), Density::Tools);
+    stage.drawer = Some(Drawer { is_open: true, tool: Some(tool) });
     if matches!(tool, Tool::Steps | Tool::Causality) {
         stage.playback.playing = false;
     }
@@ -38,9 +37,10 @@ fn refuse_tools(stage: &mut Stage<'_>) {
 
 /// Opens the tool, or closes the drawer if that tool is open.
 pub(super) fn toggle_tool(stage: &mut Stage<'_>, tool: Tool) {
-    match stage.open_tool() == Some(tool) {
-        true => stage.view.density = Density::Simple,
-        false => open_tool(stage, tool),
+    if stage.open_tool() == Some(tool) {
+        stage.close_drawer();
+    } else {
+        open_tool(stage, tool);
     }
 }
 

@@ -1,6 +1,7 @@
 //! Tests of the drawer: what opens it, what closes it, and what it leaves alone.
 
 use super::*;
+use crate::document::Density;
 use crate::model::ProcessId;
 use crate::question::QuestionRef;
 use crate::session::message::{
@@ -12,7 +13,7 @@ use crate::session::session::Session;
 /// A session as the page makes it.
 fn on_page() -> Session {
     let mut session = Session::landing();
-    (session.drawer, session.view.density) = (Some(Drawer::default()), Density::Simple);
+    session.drawer = Some(Drawer::default());
     session
 }
 
@@ -109,6 +110,16 @@ fn a_script_gets_the_results_of_the_library_and_leaves_the_drawer_as_it_is() {
 }
 
 #[test]
+fn a_script_that_turns_the_narration_on_closes_the_drawer() {
+    let mut session = on_page();
+    session.handle(Input::Tool(Tool::Check));
+    session.without_narration(|session| session.update(QuestionMessage::SetDensity(Density::Simple)));
+    assert_eq!(session.open_tool(), None);
+    session.update(QuestionMessage::SetDensity(Density::Tools));
+    assert_eq!(session.open_tool(), Some(Tool::Check));
+}
+
+#[test]
 fn a_question_closes_the_drawer_unless_its_author_allows_tools() {
     for (density, tool) in [(None, None), (Some(Density::Tools), Some(Tool::Steps))] {
         let mut session = on_page();
@@ -117,7 +128,7 @@ fn a_question_closes_the_drawer_unless_its_author_allows_tools() {
         session.update(QuestionMessage::Ask);
         assert!(session.reveal_limit().is_some());
         assert_eq!(session.open_tool(), tool);
-        session.view.density = Density::Simple;
+        session.close_drawer();
         session.handle(Input::Tool(Tool::Steps));
         assert_eq!(session.open_tool(), tool, "after it was closed");
     }

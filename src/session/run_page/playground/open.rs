@@ -5,7 +5,6 @@ use std::rc::Rc;
 use orrery_core::internal::playground_plan;
 
 use crate::catalog;
-use crate::document::Density;
 use crate::faults::When;
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
@@ -72,6 +71,7 @@ pub(super) fn start_again(stage: &mut Stage<'_>) {
 fn enter(stage: &mut Stage<'_>, mut next: Shown) {
     (next.run.title, next.live) = (TITLE.to_owned(), Some(Live::default()));
     stage.open_run(next);
-    (stage.view.density, stage.view.hides_future) = (Density::Simple, false);
+    stage.show_run_alone();
+    stage.view.hides_future = false;
     stage.playback.playing = true;
 }
