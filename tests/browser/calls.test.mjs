@@ -98,7 +98,7 @@ test("an impossible call is refused in a sentence, and the page stays as it was"
   });
   const inner = /nothing was said|thrown|variant|struct|enum|tuple|field|expected|invalid|[ui](8|16|32|64)\b|usize|null pointer|Cannot|undefined|convert|unwrap|borrow|JSON\.stringify|circular|__wbg|is not a function/;
   // Orrery's own phrases share a few words with the errors of serde and the browser, which must not show through.
-  const own = /^invalid (action|options for the model checker): (invalid value “|expected a name, )?|”; expected |expected (?=.*, found (an object|a list))|can be converted to JSON$/g;
+  const own = /^invalid (action|options for the model checker): (invalid value “|expected a name, )?|”; expected |can be converted to JSON$/g;
   const wrong = Object.entries(told).filter(([, text]) => inner.test(text.replace(own, " ")) || !/^[^\n]{12,700}$/.test(text));
   assert.deepEqual(Object.fromEntries(wrong), {});
   assert.deepEqual(await where(page), before);
