@@ -7,7 +7,7 @@ import { onDisk, open, orrery, start, until } from "./harness.mjs";
 import { chartsOfStorm } from "./storm.mjs";
 
 let site;
-before(async () => (site = await start()));
+before(async () => (site = await start({ testsLoading: true })));
 after(() => site?.close());
 
 /** Runs in the page. It counts the workers that answer, and gives the one with the index `broken` a task that it can't read. */

@@ -11,6 +11,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 import { chromium } from "playwright-core";
+import { decompressedCopy } from "./decompressed.mjs";
 
 export const TOP = join(dirname(fileURLToPath(import.meta.url)), "../..");
 export const DIST = join(TOP, "dist");
@@ -61,9 +62,10 @@ const GRAVE = ["serious", "critical"];
 
 /**
  * Serves a folder on a free port; answers like a plain file server, with 404 for what is not there. `onRequest` sees each request
- * first, and it may set headers or answer by itself.
+ * first, and it may set headers or answer by itself. With `skipsXz`, it sends the program as the service worker does on a later
+ * visit, so the page needn't decompress it.
  */
-export async function serve(folder = DIST, { compressed = false, onRequest } = {}) {
+export async function serve(folder = DIST, { compressed = false, skipsXz = false, onRequest } = {}) {
   const packed = new Map();
   if (!existsSync(join(folder, "index.html"))) {
     throw new Error("dist/ holds no page; run `cargo xtask build` first");
@@ -74,7 +76,9 @@ export async function serve(folder = DIST, { compressed = false, onRequest } = {
     const path = normalize(decodeURIComponent(new URL(request.url, "http://here").pathname));
     const file = join(folder, path.endsWith("/") ? `${path}index.html` : path);
     try {
-      const body = await readFile(file);
+      const isDecompressed = skipsXz && extname(file) === ".xz";
+      const body = await readFile(isDecompressed ? await decompressedCopy(file) : file);
+      if (isDecompressed) response.setHeader("orrery-decompressed", "yes");
       const usesGzip = compressed && extname(file) !== ".xz";
       if (usesGzip) response.setHeader("content-encoding", "gzip");
       if (usesGzip && !packed.has(file)) packed.set(file, gzipSync(body, { level: 9 }));
@@ -157,9 +161,12 @@ export function launch() {
   });
 }
 
-/** A server and a browser; `close` ends both. `base` is the address of the page, to which a test may add a query and a fragment. */
-export async function start() {
-  const server = IS_SINGLE_FILE ? undefined : await serve();
+/**
+ * A server and a browser; `close` ends both. `base` is the address of the page, to which a test may add a query and a fragment.
+ * Decompressing the program is a third of the work of opening a page, so only the tests that set `testsLoading` do that.
+ */
+export async function start({ testsLoading = false } = {}) {
+  const server = IS_SINGLE_FILE ? undefined : await serve(DIST, { skipsXz: !testsLoading });
   const browser = await launch();
   const close = async () => {
     await browser.close();

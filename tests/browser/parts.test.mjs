@@ -12,7 +12,7 @@ const LATE = "Check your connection";
 
 let site;
 before(async () => {
-  site = await start();
+  site = await start({ testsLoading: true });
 });
 after(() => site.close());
 

@@ -5,7 +5,7 @@ import { after, before, test } from "node:test";
 import { axe, open, overflow, serve, start, until } from "./harness.mjs";
 
 let site;
-before(async () => (site = await start()));
+before(async () => (site = await start({ testsLoading: true })));
 after(() => site?.close());
 
 for (const theme of ["light", "dark"]) {

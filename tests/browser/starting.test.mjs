@@ -6,7 +6,7 @@ import { pathToFileURL } from "node:url";
 import { DIST, axe, open, orrery, overflow, press, start } from "./harness.mjs";
 
 let site;
-before(async () => (site = await start()));
+before(async () => (site = await start({ testsLoading: true })));
 after(() => site?.close());
 
 /** What the page says in place of starting. */

@@ -38,7 +38,7 @@ export async function withoutXz(/** @type {import("./folder.js").Files} */ files
   return originals;
 }
 
-async function decompress(/** @type {Buffer} */ bytes) {
+export async function decompress(/** @type {Buffer} */ bytes) {
   const stream = new xz.XzReadableStream(new Blob([new Uint8Array(bytes)]).stream());
   return Buffer.from(await new Response(stream).arrayBuffer());
 }
