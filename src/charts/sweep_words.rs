@@ -1,6 +1,6 @@
 //! The sentences above a sweep.
 
-use orrery_core::internal::{Statistic, SweptSetting, duration_text};
+use orrery_core::internal::{Statistic, SweptSetting, duration_text, listed};
 
 use super::viewer::Viewer;
 use super::words::Heading;
@@ -49,12 +49,7 @@ fn other_curves(viewer: &Viewer, selected: usize, value: &dyn Fn(usize) -> Optio
     let is_beside = |point: &usize| *point != selected && sweep.place(*point).1 == sweep.place(selected).1;
     let phrase = |point: usize| Some(format!("{} with {}", value(point)?, sweep.curves[sweep.place(point).0].label));
     let others: Vec<String> = (0..sweep.point_count()).filter(is_beside).filter_map(phrase).collect();
-    match &others[..] {
-        [] => None,
-        [only] => Some(format!("By comparison, the value is {only}. ")),
-        [first, second] => Some(format!("By comparison, the value is {first} and {second}. ")),
-        [earlier @ .., last] => Some(format!("By comparison, the value is {}, and {last}. ", earlier.join(", "))),
-    }
+    (!others.is_empty()).then(|| format!("By comparison, the value is {}. ", listed(&others)))
 }
 
 /// What part of which runs a point stands for.

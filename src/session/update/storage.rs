@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use orrery_core::internal::listed;
+
 use crate::history::counted;
 use crate::session::DrawingPanel;
 use crate::session::message::{AssignmentMessage, ItemKind, Panel, WorkMessage};
@@ -136,9 +138,7 @@ fn import(session: &mut Session, text: &str) {
     let summary = match added.as_slice() {
         [] if added_ticks.is_err() => "Nothing was imported.".to_owned(),
         [] => "The file contains nothing new.".to_owned(),
-        [only] => format!("Imported {only}."),
-        [first, second] => format!("Imported {first} and {second}."),
-        [others @ .., last] => format!("Imported {}, and {last}.", others.join(", ")),
+        all => format!("Imported {}.", listed(all)),
     };
     let sections: Vec<Section> = KINDS.iter().map(|kind| kind.section).chain([ROUTE]).collect();
     let mut problems = match backup.unreadable_count(&sections) {
