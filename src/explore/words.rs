@@ -41,11 +41,14 @@ const SPELLINGS: [(&str, &str); 17] = [
     (" for ever ", " forever "),
 ];
 
-/// Words that the search ignores, separated by spaces.
-const STOP_WORDS: &str = " a an and are at be by can do does exist exists for happens how i if in is it its of on or the there to what when who why with ";
+/// Words that the search ignores.
+const STOP_WORDS: &[&str] = &[
+    "a", "an", "and", "are", "at", "be", "by", "can", "do", "does", "exist", "exists", "for", "happens", "how", "i",
+    "if", "in", "is", "it", "its", "of", "on", "or", "the", "there", "to", "what", "when", "who", "why", "with",
+];
 
 fn is_stop_word(word: &str) -> bool {
-    STOP_WORDS.split(' ').any(|stop_word| stop_word == word)
+    STOP_WORDS.contains(&word)
 }
 
 /// The normalised words of a text, without stop words unless it has no others.
