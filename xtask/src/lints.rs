@@ -26,12 +26,6 @@ fn clippy(targets: &str) -> TaskResult {
     run(&mut cargo_command(&line), &format!("`cargo {line}`"))
 }
 
-/// Builds the documentation, that of private items too, to find links that lead nowhere.
-pub fn documentation() -> TaskResult {
-    let line = "doc --workspace --no-deps --document-private-items --locked";
-    run(cargo_after_clippy(line).env("RUSTDOCFLAGS", "-D warnings --cfg internal_docs"), &format!("`cargo {line}`"))
-}
-
 /// Cargo with the environment that `cargo clippy` gives it. In any other, it would check every crate a second time.
 pub fn cargo_after_clippy(line: &str) -> Command {
     let mut cargo = cargo_command(&format!("{line} {MACRO_FEATURES}"));

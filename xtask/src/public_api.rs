@@ -68,10 +68,11 @@ fn public_items(cargo: Cargo) -> TaskResult<BTreeSet<String>> {
     Ok(items)
 }
 
-/// Writes the JSON for all libraries at once. A package by itself has other features, so it would be checked again.
+/// Writes the JSON for all crates at once. A package by itself has other features, so it would be checked again. It
+/// includes the private items, so that the same pass also finds every link that leads nowhere.
 fn write_documentation(cargo: Cargo) -> TaskResult {
-    let mut cargo = cargo("doc --quiet --locked --workspace --lib --no-deps");
-    cargo.env("RUSTDOCFLAGS", "-Zunstable-options --output-format=json --document-hidden-items --cap-lints=allow");
+    let mut cargo = cargo("doc --quiet --locked --workspace --no-deps --document-private-items --keep-going");
+    cargo.env("RUSTDOCFLAGS", "-Zunstable-options --output-format=json --document-hidden-items -D warnings");
     cargo.env("RUSTDOC", this_program()?).env(AS_RUSTDOC, "1");
     process::run(&mut cargo, "`cargo doc`")
 }
@@ -126,15 +127,20 @@ impl<'a> Library<'a> {
         }
     }
 
-    /// The items of a module or a trait, or the fields, variants, and inherent methods of a type.
+    /// The public items of a module or a trait, or the fields, variants, and inherent methods of a type.
     fn members(&self, owner: &'a Value) -> Vec<&'a Value> {
         let Some(inner) = owner["inner"].as_object().and_then(|kinds| kinds.values().next()) else { return Vec::new() };
         let kind = &inner["kind"];
         let lists = [&inner["items"], &inner["variants"], &kind["plain"]["fields"], &kind["struct"]["fields"]];
         let blocks = self.items(&inner["impls"]).into_iter().map(|block| &block["inner"]["impl"]);
         let inherent = blocks.filter(|block| block["trait"].is_null()).map(|block| &block["items"]);
-        lists.into_iter().chain(inherent).flat_map(|ids| self.items(ids)).collect()
+        lists.into_iter().chain(inherent).flat_map(|ids| self.items(ids)).filter(|item| is_public(item)).collect()
     }
+}
+
+/// Variants and the items of a trait have the visibility `default`, which is that of their owner.
+fn is_public(item: &Value) -> bool {
+    item["visibility"] == "public" || item["visibility"] == "default"
 }
 
 #[cfg(test)]
@@ -143,15 +149,18 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn fields_methods_and_reexports_are_listed_but_internal_items_are_not() {
+    fn fields_methods_and_reexports_are_listed_but_private_and_internal_items_are_not() {
         let index = json!({
-            "0": {"name": "top", "inner": {"module": {"items": [1, 5, 6]}}},
-            "1": {"name": "Plan", "inner": {"struct": {"kind": {"plain": {"fields": [2]}}, "impls": [3]}}},
-            "2": {"name": "seed", "inner": {"struct_field": {}}},
-            "3": {"inner": {"impl": {"trait": null, "items": [4]}}},
-            "4": {"name": "new", "inner": {"function": {}}},
-            "5": {"inner": {"use": {"name": "Setup", "id": 1, "is_glob": false}}},
-            "6": {"name": "internal", "inner": {"module": {"items": [1]}}},
+            "0": {"name": "top", "visibility": "public", "inner": {"module": {"items": [1, 5, 6]}}},
+            "1": {"name": "Plan", "visibility": "public",
+                  "inner": {"struct": {"kind": {"plain": {"fields": [2, 7, 8]}}, "impls": [3]}}},
+            "2": {"name": "seed", "visibility": "public", "inner": {"struct_field": {}}},
+            "3": {"visibility": "public", "inner": {"impl": {"trait": null, "items": [4]}}},
+            "4": {"name": "new", "visibility": "public", "inner": {"function": {}}},
+            "5": {"visibility": "public", "inner": {"use": {"name": "Setup", "id": 1, "is_glob": false}}},
+            "6": {"name": "internal", "visibility": "public", "inner": {"module": {"items": [1]}}},
+            "7": {"name": "rules", "visibility": "crate", "inner": {"struct_field": {}}},
+            "8": {"name": "cache", "visibility": {"restricted": {"parent": 0}}, "inner": {"struct_field": {}}},
         });
         let mut paths = BTreeSet::new();
         Library { index: &index }.add_members(&index["0"], "", &mut paths);
