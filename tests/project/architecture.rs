@@ -7,6 +7,7 @@ mod paths;
 mod session;
 mod table;
 
+use crate::support::project::top;
 use code::Code;
 use internal::InternalItems;
 use paths::{Place, Used, browser_crates, crate_paths, inner_paths, is_browser_crate};
@@ -180,10 +181,6 @@ fn folder_faults(folders: &Folders, Source { path, text }: &Source) -> Vec<Strin
 /// The file or folder with this path below one of the [`LIBRARY`] folders, if there is one.
 pub fn in_library(path: &str) -> Option<PathBuf> {
     LIBRARY.iter().map(|folder| top().join(folder).join(path)).find(|path| path.exists())
-}
-
-fn top() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR"))
 }
 
 fn read(name: &str) -> String {

@@ -14,7 +14,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
 
-use super::readme::{pages, read, top};
+use super::readme::{pages, read};
+use crate::support::project::top;
 
 #[path = "../../examples/library.rs"]
 #[allow(dead_code)] // Its `main` is for `cargo run`.

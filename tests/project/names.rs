@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::architecture::{LIBRARY, Source, in_library, sources};
-use super::readme::{read, top};
+use super::readme::read;
+use crate::support::project::top;
 
 /// Words that come before the name of something that is defined there.
 const DEFINES: [&str; 9] = ["fn", "struct", "enum", "trait", "type", "const", "static", "mod", "macro_rules"];

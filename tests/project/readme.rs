@@ -1,8 +1,9 @@
 //! README.md and the pages of docs/: their keys, their calls and their links are those of the program.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
+use crate::support::project::top;
 use orrery::catalog;
 use orrery::check::BUDGET_NAMES;
 use orrery::faults::{ByzantineStrategy, EventPatternKind, Fault, When};
@@ -12,11 +13,6 @@ use orrery::session::{Command, commands, key_name};
 use orrery::sim::Action;
 
 use super::architecture::sources;
-
-/// The top of the project.
-pub fn top() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
-}
 
 /// The text of a file, named from the top of the project.
 pub fn read(path: &str) -> String {
