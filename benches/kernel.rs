@@ -1,4 +1,5 @@
-//! What the program costs: running, seeking, causality, drawing, sharing. `cargo bench`, or `cargo bench -- seek` for a part.
+//! What the program costs: running, seeking, causality, drawing, sharing.
+//! Run `cargo bench --bench kernel`, and add `-- seek` for a part.
 
 #[path = "../tests/support/probe.rs"]
 mod probe;

@@ -838,7 +838,7 @@ const MEASURES = [
   conformance,
 ];
 
-const site = await start();
+const site = await start({ testsLoading: true });
 try {
   const rows = [];
   const wanted = process.argv.find((word) => word.startsWith("--only="))?.split("=")[1];

@@ -6,6 +6,9 @@ use crate::{TaskResult, notices, process, root, size, tools, xz};
 use std::fs;
 use std::process::Command;
 
+/// The file that marks a page as built for the tests.
+pub const FOR_TESTS_FILE: &str = "for-tests.txt";
+
 /// What a page that is cut into parts is built for.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Purpose {
@@ -57,6 +60,9 @@ pub fn page(purpose: Purpose) -> TaskResult {
     process::run(in_parts(&mut trunk, purpose), "trunk build")?;
     xz::compress_program(&root().join("dist"), purpose)?;
     if purpose == Purpose::Tests {
+        let marker = root().join("dist").join(FOR_TESTS_FILE);
+        let text = "This page was built for the tests. To publish Orrery, run `cargo xtask build`.\n";
+        fs::write(&marker, text).map_err(at(&marker))?;
         return finish(&["--for-tests"]);
     }
     finish(&[])?;

@@ -114,6 +114,8 @@ fn copy_for_registry(to: &Path) -> TaskResult {
 /// Makes Cargo compile as quickly as it can, in a folder that all checks of packages share.
 pub fn unoptimized(command: &mut Command) -> &mut Command {
     command.env("CARGO_TARGET_DIR", unoptimized_target()).env("CARGO_INCREMENTAL", "0");
+    // A package's own level in Cargo.toml overrides the profile's, but not this flag.
+    command.env("RUSTFLAGS", "-Copt-level=0");
     command
         .env("CARGO_PROFILE_DEV_OPT_LEVEL", "0")
         .env("CARGO_PROFILE_DEV_DEBUG", "0")

@@ -27,6 +27,9 @@ pub fn run(arguments: Vec<String>) -> TaskResult {
         build::page(build::Purpose::Publication)?;
     }
     let page = read_page(&built_page.map_or_else(|| root().join("dist"), PathBuf::from))?;
+    if !is_debug && page.iter().any(|(name, _)| name == build::FOR_TESTS_FILE) {
+        return Err("the page in --page was built for the tests; run `cargo xtask build` first.".into());
+    }
     let mut written = Vec::new();
     for part in parts {
         match part {

@@ -1,4 +1,4 @@
-//! `cargo xtask test`: every test there is, up to the first stage that fails.
+//! `cargo xtask test`: the tests, up to the first stage that fails.
 
 use crate::background::{Background, Priority, this_program};
 use crate::options::Options;
@@ -23,8 +23,8 @@ const FILES_AT_ONCE: u8 = 3;
 const SINGLE_FILE_TESTS: [&str; 4] = ["check", "homework", "landing", "sharing"];
 
 /// The files of browser tests that `--published` runs again. They cover whatever optimizing and compressing could break.
-const PUBLISHED_TESTS: [&str; 9] =
-    ["cores", "digests", "engines", "nginx", "offline", "parts", "single-file", "smoke", "starting"];
+const PUBLISHED_TESTS: [&str; 10] =
+    ["coming", "cores", "digests", "engines", "nginx", "offline", "parts", "single-file", "smoke", "starting"];
 
 /// A copy of what the last run of browser tests printed.
 const BROWSER_REPORT: &str = "target/browser-test-report.txt";
