@@ -13,7 +13,3 @@ mod recorded;
 mod runs;
 mod session;
 mod simulator;
-
-/// The allocator of the command.
-#[global_allocator]
-static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
