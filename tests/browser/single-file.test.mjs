@@ -1,5 +1,5 @@
 // orrery.html is the whole app in one file, and Share saves it with a run, a lesson, or a lecture in it.
-// `cargo xtask test` also runs several other files of tests against it: see ORRERY_SINGLE_FILE in harness.mjs.
+// `cargo xtask test --published` also runs several other files of tests against it: see ORRERY_SINGLE_FILE in harness.mjs.
 
 import assert from "node:assert/strict";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

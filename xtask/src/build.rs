@@ -46,7 +46,7 @@ pub fn in_parts(trunk: &mut Command, purpose: Purpose) -> &mut Command {
     trunk.args(["--release", "--features", "parts"]);
     match purpose {
         Purpose::Publication => trunk.env("ORRERY_CUT", "published"),
-        // Unlike a profile of its own, this shares the macros and the build scripts with the published page.
+        // index.html names the profile, so this changes that profile instead of choosing another.
         Purpose::Tests => trunk.env("ORRERY_CUT", "for-tests").env("CARGO_PROFILE_PAGE_LTO", "off"),
     }
 }

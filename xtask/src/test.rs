@@ -9,7 +9,6 @@ use crate::{
 };
 use std::env::consts::EXE_SUFFIX;
 use std::process::Command;
-use std::thread;
 use std::time::{Duration, Instant};
 
 /// How long one file of browser tests may take, ms. This only ends a file whose browser never answers, so it leaves
@@ -22,9 +21,12 @@ const FILES_AT_ONCE: u8 = 3;
 /// The files of browser tests that run a second time, against `orrery.html` with the network off.
 const SINGLE_FILE_TESTS: [&str; 4] = ["check", "homework", "landing", "sharing"];
 
-/// The files of browser tests that `--published` runs again. They cover whatever optimizing and compressing could break.
-const PUBLISHED_TESTS: [&str; 10] =
-    ["coming", "cores", "digests", "engines", "nginx", "offline", "parts", "single-file", "smoke", "starting"];
+/// The files of browser tests that check how the published files load: in other browsers, from other servers, and without a
+/// server. Only `--published` runs them.
+const LOADING_TESTS: [&str; 5] = ["engines", "nginx", "offline", "single-file", "starting"];
+
+/// The files of browser tests that run on both pages, because optimizing or compressing could break what they check.
+const TESTS_OF_BOTH_PAGES: [&str; 5] = ["coming", "cores", "digests", "parts", "smoke"];
 
 /// A copy of what the last run of browser tests printed.
 const BROWSER_REPORT: &str = "target/browser-test-report.txt";
@@ -48,11 +50,13 @@ const INSIDE_LAYERS: &str = "--lib";
 const ACROSS_LAYERS: &str = "--bins --test all --test algorithms --test core";
 
 /// The archive comes last because it needs Cargo, which would wait for the lints of the native stages.
-const BROWSER: &[Stage] =
-    &[("browser tests", browser), ("the single file", single_file), ("release archive", test_install::debug_archive)];
+const BROWSER: &[Stage] = &[("browser tests", browser), ("release archive", test_install::debug_archive)];
 
-const PUBLISHED: &[Stage] =
-    &[("published page", || build::page(build::Purpose::Publication)), ("its browser tests", published_browser)];
+const PUBLISHED: &[Stage] = &[
+    ("published page", || build::page(build::Purpose::Publication)),
+    ("its browser tests", published_browser),
+    ("the single file", single_file),
+];
 
 pub fn run(arguments: Vec<String>) -> TaskResult {
     let mut options = Options::new(arguments);
@@ -81,7 +85,7 @@ pub fn run(arguments: Vec<String>) -> TaskResult {
     }
     println!();
     for (name, time) in times {
-        println!("{name:<20} {:>12}", spoken(time));
+        println!("{name:<22} {:>12}", spoken(time));
     }
     kind.tell();
     println!();
@@ -91,7 +95,7 @@ pub fn run(arguments: Vec<String>) -> TaskResult {
     } else if with_published {
         ""
     } else {
-        "; the published page and its size were left out, which --published adds"
+        "; the published page's size and loading tests were left out, which --published adds"
     };
     println!("All tests passed in {}{left_out}.", spoken(start.elapsed()));
     Ok(())
@@ -103,13 +107,9 @@ type Times = Vec<(&'static str, Duration)>;
 fn everything(times: &mut Times) -> TaskResult {
     stages(&[("scripts", scripts), NATIVE[0]], times)?;
     let page = Background::start("building the page", &["build", "--for-tests"], Priority::Normal)?;
-    // Installing them is mostly waiting.
-    let servers_and_engines = thread::spawn(|| (nginx::nginx(), engines::programs()));
     stages(&[("building the tests", build_tests)], times)?;
     let native = Background::start("native stages", &["test", "--native"], Priority::Low)?;
     times.push(page.finish().map_err(|Failure(sentence)| failed("building the page", &sentence))?);
-    // The browser tests ask for them again, and say what is missing.
-    let _ = servers_and_engines.join();
     let passed = BROWSER.chunks(1).take_while(|_| !native.has_failed()).try_for_each(|stage| stages(stage, times));
     times.push(native.finish()?);
     passed
@@ -174,36 +174,33 @@ fn scripts() -> TaskResult {
     node(&["node_modules/typescript/bin/tsc", "--project", "."], "the type check of the scripts")
 }
 
-/// Runs the browser tests.
+/// Runs the browser tests, except for [`LOADING_TESTS`].
 fn browser() -> TaskResult {
     let folder = root().join("tests/browser");
     let entries = folder.read_dir().map_err(|error| format!("{} cannot be read: {error}.", folder.display()))?;
     let mut files: Vec<_> = entries.flatten().map(|entry| entry.path()).collect();
     // Named one by one: what `node --test` makes of a folder differs between versions.
     files.retain(|file| file.to_string_lossy().ends_with(".test.mjs"));
+    files.retain(|file| !LOADING_TESTS.iter().any(|name| file.ends_with(browser_file(name))));
     files.sort();
     let mut node = node_tests()?;
     node.arg("--test-reporter=./tests/browser/times.mjs");
     node.arg(format!("--test-reporter-destination={}", Kind::Browser.file().display()));
-    run_browser_tests(with_servers_and_engines(&mut node).args(files), "a browser test")
+    run_browser_tests(node.args(files), "a browser test")
 }
 
 fn published_browser() -> TaskResult {
     let mut node = node_tests()?;
-    node.args(PUBLISHED_TESTS.map(browser_file));
-    run_browser_tests(with_servers_and_engines(&mut node), "a browser test of the published page")
+    node.args(LOADING_TESTS.map(browser_file)).args(TESTS_OF_BOTH_PAGES.map(browser_file));
+    if let Some(nginx) = nginx::nginx() {
+        node.env("NGINX_PROGRAM", nginx);
+    }
+    node.envs(engines::programs());
+    run_browser_tests(&mut node, "a browser test of the published page")
 }
 
 fn browser_file(name: &str) -> String {
     format!("tests/browser/{name}.test.mjs")
-}
-
-/// Tells the tests where nginx, Firefox, and WebKit are.
-fn with_servers_and_engines(node: &mut Command) -> &mut Command {
-    if let Some(nginx) = nginx::nginx() {
-        node.env("NGINX_PROGRAM", nginx);
-    }
-    node.envs(engines::programs())
 }
 
 fn single_file() -> TaskResult {
