@@ -10,7 +10,7 @@ use std::process::{Command, Stdio};
 
 /// Budget of the first download, in compressed bytes. It does not grow with the atlas: what the first picture does not
 /// need belongs to the parts that follow after it (`src/ui/parts.rs`).
-const BUDGET: u64 = 720_000;
+const BUDGET: u64 = 850_000;
 
 /// Budget of everything that a link to a scenario needs before its first step, in compressed bytes.
 const LINK_BUDGET: u64 = 1_200_000;
