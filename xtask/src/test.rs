@@ -49,13 +49,12 @@ const NATIVE: &[Stage] = &[
 const INSIDE_LAYERS: &str = "--lib";
 const ACROSS_LAYERS: &str = "--bins --test all --test algorithms --test core";
 
-/// The archive comes last because it needs Cargo, which would wait for the lints of the native stages.
-const BROWSER: &[Stage] = &[("browser tests", browser), ("release archive", test_install::debug_archive)];
-
+/// The stages that `--published` adds.
 const PUBLISHED: &[Stage] = &[
     ("published page", || build::page(build::Purpose::Publication)),
     ("its browser tests", published_browser),
     ("the single file", single_file),
+    ("release archive", test_install::debug_archive),
 ];
 
 pub fn run(arguments: Vec<String>) -> TaskResult {
@@ -110,7 +109,7 @@ fn everything(times: &mut Times) -> TaskResult {
     stages(&[("building the tests", build_tests)], times)?;
     let native = Background::start("native stages", &["test", "--native"], Priority::Low)?;
     times.push(page.finish().map_err(|Failure(sentence)| failed("building the page", &sentence))?);
-    let passed = BROWSER.chunks(1).take_while(|_| !native.has_failed()).try_for_each(|stage| stages(stage, times));
+    let passed = if native.has_failed() { Ok(()) } else { stages(&[("browser tests", browser)], times) };
     times.push(native.finish()?);
     passed
 }

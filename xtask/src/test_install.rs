@@ -19,7 +19,7 @@ pub fn run(arguments: Vec<String>) -> TaskResult {
     ways.into_iter().try_for_each(|way| test(way, is_debug))
 }
 
-/// The stage of `cargo xtask test`, which reuses the page and the crates that the earlier stages have built.
+/// The stage of `cargo xtask test --published`, which reuses the page and the crates that the earlier stages have built.
 pub fn debug_archive() -> TaskResult {
     package::archive(&package::read_page(&root().join("dist"))?, true)?;
     test("archive", true)
