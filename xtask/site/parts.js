@@ -70,7 +70,7 @@ function merge(/** @type {string[]} */ names) {
   return readPiece("merged");
 }
 
-/** The same modules without the names of their functions, which are larger than the code. The optimizer drops them too. */
+/** The same modules without the names of their functions, which the optimizer drops too. */
 function withoutCustomSections(/** @type {Map<string, Buffer>} */ modules) {
   return new Map([...modules].map(([part, bytes]) => [part, writeSections(readSections(bytes).filter(([id]) => id !== CUSTOM))]));
 }

@@ -9,7 +9,8 @@ use crate::session::{Input, MenuChoice, PlaybackMessage, SelectionMessage};
 
 /// Click handler that sends the choice's message, closes the menu, and plays on if the choice changes the run.
 pub(super) fn on_choose(dispatch: &Callback<Input>, choice: &MenuChoice) -> Callback<MouseEvent> {
-    let (dispatch, choice) = (dispatch.clone(), choice.clone());
+    let dispatch = dispatch.clone();
+    let choice = choice.clone();
     Callback::from(move |_: MouseEvent| {
         dispatch.emit(choice.message.clone().into());
         dispatch.emit(SelectionMessage::Select(Default::default()).into());
