@@ -125,7 +125,7 @@ test("search offers the playground of the algorithm on screen, and the editor ha
 });
 
 test("without the Navigation API, Close leaves a comparison that is first in its tab's history", async (t) => {
-  const opener = await visit(t, "/guides/", { wait: false });
+  const opener = await visit(t, "/guides/", { wait: false, hasOwnContext: true });
   await opener.context().addInitScript(() => Object.defineProperty(globalThis, "navigation", { value: undefined }));
   const address = `${site.base}?compare=commit-no-failure`;
   const [page] = await Promise.all([opener.waitForEvent("popup"), opener.evaluate((address) => void window.open(address), address)]);

@@ -11,7 +11,7 @@ after(() => site?.close());
 const rows = (page) => orrery(page, "events", 0, 100_000);
 
 test("what was told goes by itself, a refusal stays until the next act", async () => {
-  const { page, context } = await open(site, { prepare: (page) => page.clock.install() });
+  const { page, context } = await open(site, { hasOwnContext: true, prepare: (page) => page.clock.install() });
   await press(page, "Shift+U");
   assert.match(await notice(page), /All lanes are shown/);
   await page.clock.fastForward(12_000);

@@ -2,16 +2,11 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, backTo, command, goTo, jsonLines, launch, notice, onDisk, open, orrery, overflow, ready, serve, until } from "./harness.mjs";
+import { axe, backTo, command, goTo, jsonLines, notice, onDisk, open, orrery, overflow, ready, start, until } from "./harness.mjs";
 
 let site;
-before(async () => {
-  site = { ...(await serve()), browser: await launch() };
-});
-after(async () => {
-  await site.browser.close();
-  await site.close();
-});
+before(async () => (site = await start()));
+after(() => site?.close());
 
 const button = (figure, name) => figure.getByRole("button", { name, exact: true });
 
@@ -28,7 +23,7 @@ function shownStep(figure) {
 }
 
 test("a reader steps through a figure, breaks its run, and comes back to the same place", async () => {
-  const { page, context, faults } = await open(site, { path: "/guides/raft/#figure-1", wait: false });
+  const { page, context, faults } = await open(site, { path: "/guides/raft/#figure-1", wait: false, hasOwnContext: true });
   const figure = page.locator("#figure-1");
   assert.deepEqual(await shownStep(figure), [4, 4]);
   assert.deepEqual(await axe(page), []);

@@ -4,13 +4,14 @@ import { execFileSync } from "node:child_process";
 import { randomInt } from "node:crypto";
 import { createServer } from "node:http";
 import { readFile } from "node:fs/promises";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, extname, join, normalize } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 import { chromium } from "playwright-core";
+import { POOL_FLAGS, contextPool } from "./context-pool.mjs";
 import { decompressedCopy } from "./decompressed.mjs";
 
 export const TOP = join(dirname(fileURLToPath(import.meta.url)), "../..");
@@ -56,6 +57,9 @@ const UNASSIGNED_PORTS = [20_000, 32_768];
 
 /** Pages and contexts whose requests a test intercepts. It may hold one back, so `painted` must not wait for their downloads. */
 const intercepted = new WeakSet();
+
+/** The site that `start` hands out, and how many callers haven't closed it yet. */
+const sharedSite = { users: 0, starting: undefined };
 
 /** Axe's word for what must not be in the page. */
 const GRAVE = ["serious", "critical"];
@@ -152,9 +156,10 @@ const GPU_FLAGS = ["--headless", "--no-sandbox", "--enable-gpu", "--use-angle=sw
  * Starts Chromium: the one that CHROMIUM names, or Debian's. Its headless shell opens a page with half the work.
  * On rare occasions, it crashes while it starts, before it has loaded any page, so it gets a second try.
  */
-export function launch() {
+export function launch(moreFlags = []) {
   const installed = ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium"].find(existsSync);
-  const options = { executablePath: process.env.CHROMIUM ?? installed, args: HAS_GPU_PROCESS ? GPU_FLAGS : FLAGS, timeout: PATIENCE };
+  const args = [...(HAS_GPU_PROCESS ? GPU_FLAGS : FLAGS), ...moreFlags];
+  const options = { executablePath: process.env.CHROMIUM ?? installed, args, timeout: PATIENCE };
   return chromium.launch(options).catch((error) => {
     console.warn(`Chromium didn't start, so it gets a second try: ${error.message.split("\n")[0]}`);
     return chromium.launch(options);
@@ -163,16 +168,65 @@ export function launch() {
 
 /**
  * A server and a browser; `close` ends both. `base` is the address of the page, to which a test may add a query and a fragment.
- * Decompressing the program is a third of the work of opening a page, so only the tests that set `testsLoading` do that.
+ * Most of the work of opening a page is to decompress and compile the program, so only tests that set `testsLoading` repeat that.
  */
 export async function start({ testsLoading = false } = {}) {
+  if (testsLoading) return startSite({ testsLoading });
+
+  // The files of a batch run in one process and share a site, which closes with the last of them.
+  if (sharedSite.users === 0) sharedSite.starting = startSite({ testsLoading });
+  sharedSite.users += 1;
+  const site = await sharedSite.starting;
+  const close = async () => {
+    sharedSite.users -= 1;
+    if (sharedSite.users === 0) await site.close();
+  };
+  return { ...site, close };
+}
+
+async function startSite({ testsLoading }) {
   const server = IS_SINGLE_FILE ? undefined : await serve(DIST, { skipsXz: !testsLoading });
-  const browser = await launch();
+  const hasPool = !IS_SINGLE_FILE && !testsLoading;
+  const browser = await launch(hasPool ? POOL_FLAGS : []);
   const close = async () => {
     await browser.close();
     await server?.close();
   };
-  return { ...(server ? { origin: server.origin, base: `${server.origin}/`, browser } : onDisk(browser)), close };
+  if (!server) return { ...onDisk(browser), close };
+  const { origin } = server;
+  const site = { origin, base: `${origin}/`, browser, close };
+  if (hasPool) site.lendContext = contextPool({ newContext: () => newContext(site, {}), origin, programFiles: programFiles() });
+  return site;
+}
+
+/** The files of the program that every page runs, whatever its algorithm. */
+function programFiles() {
+  const parts = existsSync(join(DIST, "parts")) ? readdirSync(join(DIST, "parts")) : [];
+  const common = parts.filter((name) => !/^(algorithm|everything)-/.test(name)).map((name) => `parts/${name}`);
+  return [...readdirSync(DIST), ...common].filter((name) => /\.wasm(\.xz)?$/.test(name));
+}
+
+/** What a page can find out about the screen that the options of `open` describe. */
+function screenOf({ width = 1366, height = 768, theme = "light", reducedMotion = true }) {
+  return {
+    viewport: { width, height },
+    colorScheme: theme === "dark" ? "dark" : "light",
+    reducedMotion: reducedMotion ? "reduce" : "no-preference",
+  };
+}
+
+/** A new context for the options of `open`. */
+async function newContext({ browser, origin }, options) {
+  const context = await browser.newContext({
+    ...screenOf(options),
+    offline: origin === "file://",
+    serviceWorkers: options.keepsOffline ? "allow" : "block",
+    deviceScaleFactor: options.scale ?? 1,
+  });
+  context.setDefaultTimeout(PATIENCE);
+  noteInterception(context);
+  if (!options.keepsOffline) await context.addInitScript(() => Object.defineProperty(navigator, "connection", { value: { saveData: true } }));
+  return context;
 }
 
 /** What `open` takes to open an HTML file from the disk, with the network off. */
@@ -182,30 +236,24 @@ export function onDisk(browser, file = SINGLE_FILE) {
 }
 
 /**
- * Opens the page in a context of its own and waits until the program runs. `prepare` may change what the page will meet; `path` may
+ * Opens the page with empty storage and waits until the program runs. `prepare` may change what the page will meet; `path` may
  * be a whole address. A run opens with the drawer on Steps, unless the address chooses a view itself or `view` is "simple" or null.
  * A page normally stores itself for offline use after a few seconds, which would make it depend on the test's speed
- * whether a later request reaches the server. So it only does that if `keepsOffline` is set.
+ * whether a later request reaches the server. So it only does that if `keepsOffline` is set. The context is borrowed from the
+ * site's pool, so a test that changes the whole context has to set `hasOwnContext`.
  *
  * Returns the page and `faults`, a function that resolves to what went wrong up to now, each as a sentence: console errors,
  * exceptions, refusals by the content security policy, requests to other origins, failed requests. A test ends with
  * `assert.deepEqual(await faults(), [])`.
  */
-export async function open({ browser, origin, base = `${origin}/` }, options = {}) {
-  const { width = 1366, height = 768, theme = "light", reducedMotion = true, path = "/", wait = true, scale = 1, view = "tools", prepare } = options;
-  const context = await browser.newContext({
-    offline: origin === "file://",
-    serviceWorkers: options.keepsOffline ? "allow" : "block",
-    viewport: { width, height },
-    deviceScaleFactor: scale,
-    colorScheme: theme === "dark" ? "dark" : "light",
-    reducedMotion: reducedMotion ? "reduce" : "no-preference",
-  });
+export async function open(site, options = {}) {
+  const { origin, base = `${origin}/`, lendContext } = site;
+  const { path = "/", wait = true, scale = 1, view = "tools", prepare } = options;
+  const borrows = lendContext && scale === 1 && !options.keepsOffline && !options.hasOwnContext;
+  const context = borrows ? await lendContext(screenOf(options)) : await newContext(site, options);
   const page = await context.newPage();
-  context.setDefaultTimeout(PATIENCE);
-  [page, context].forEach(noteInterception);
+  noteInterception(page);
   await page.addInitScript(trackPendingWork);
-  if (!options.keepsOffline) await context.addInitScript(() => Object.defineProperty(navigator, "connection", { value: { saveData: true } }));
   const found = watch(page, base);
   // A refusal of the policy is an event in the page; it must be caught from the first byte on.
   await page.exposeFunction("orreryRefused", (what) => found.push(`the content security policy refused ${what}`));

@@ -36,7 +36,7 @@ test("steps and jumps", async () => {
 });
 
 test("plays and pauses, faster and slower", async () => {
-  const { page, context, faults } = await open(site, { prepare: (page) => page.clock.install() });
+  const { page, context, faults } = await open(site, { hasOwnContext: true, prepare: (page) => page.clock.install() });
   const speed = page.getByRole("slider", { name: "Speed" });
   const usual = await speed.inputValue();
   await press(page, "+", "+", "+");

@@ -9,7 +9,7 @@ before(async () => (site = await start()));
 after(() => site?.close());
 
 test("opens at rest in the middle of a run, with a message in flight and a headline", async () => {
-  const { page, context, faults } = await open(site, { prepare: (page) => page.clock.install() });
+  const { page, context, faults } = await open(site, { hasOwnContext: true, prepare: (page) => page.clock.install() });
   const { event, events } = await where(page);
   assert.ok(event > 0 && event < events - 1, `event ${event} of ${events}`);
   await page.clock.runFor(5_000);
@@ -91,7 +91,7 @@ test("light, dark and projector: one button, and each looks different", async ()
 
 /** Opens the page and stops its clock, so that an animation moves only as far as the test says. */
 async function openPaused(reducedMotion) {
-  const opened = await open(site, { reducedMotion, prepare: (page) => page.clock.install({ time: 0 }) });
+  const opened = await open(site, { reducedMotion, hasOwnContext: true, prepare: (page) => page.clock.install({ time: 0 }) });
   await opened.page.clock.pauseAt(3_600_000);
   return opened;
 }

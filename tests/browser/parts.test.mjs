@@ -14,7 +14,7 @@ let site;
 before(async () => {
   site = await start({ testsLoading: true });
 });
-after(() => site.close());
+after(() => site?.close());
 
 const search = (page) => page.getByRole("combobox", { name: "Search" });
 const booted = (page) => page.waitForFunction(() => document.documentElement.dataset.boot === "ready");

@@ -7,7 +7,7 @@ import { centerOf, chips, chooseAt, clickAt, clickButton, elapse, headline, isRu
 
 let site;
 before(async () => (site = await start()));
-after(() => site.close());
+after(() => site?.close());
 
 const withRole = async (page, role) => Object.values(await stateTable(page)).filter((row) => role.test(row.Role)).map((row) => row.Process);
 const rowsWith = async (page, pattern) => Object.values(await stateTable(page)).filter((row) => pattern.test(Object.values(row).join(" ")));

@@ -20,7 +20,7 @@ before(async () => {
 });
 after(async () => {
   await browser?.close();
-  rmSync(folder, { recursive: true });
+  if (folder) rmSync(folder, { recursive: true });
 });
 
 const save = (name, text) => writeFileSync(join(folder, name), text);

@@ -174,7 +174,7 @@ test("“What if…?” crashes a process, adds one, and disables a rule", async
 });
 
 test("the speed button appears while the run plays, and goes through its speeds", async () => {
-  const { page, context, faults } = await watch("raft", "cold-start", 0, { prepare: (page) => page.clock.install({ time: 0 }) });
+  const { page, context, faults } = await watch("raft", "cold-start", 0, { hasOwnContext: true, prepare: (page) => page.clock.install({ time: 0 }) });
   await page.clock.pauseAt(3_600_000);
   const speed = page.getByRole("button", { name: /^Speed: / });
   assert.equal(await speed.count(), 0);

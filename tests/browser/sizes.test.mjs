@@ -203,7 +203,7 @@ test("a broken rule leaves room for the Tools button", async () => {
     { algorithm: "abd-register", scenario: "no-write-back" },
   ]) {
     for (const width of [360, 390, 560]) {
-      const { page, faults } = await open(site, { width, height: 844 });
+      const { page, context, faults } = await open(site, { width, height: 844 });
       await orrery(page, "load", scenario);
       await painted(page);
       assert.ok((await overflow(page)) <= 0, `${scenario.scenario} at ${width}`);
@@ -212,7 +212,7 @@ test("a broken rule leaves room for the Tools button", async () => {
       assert.ok(tools.y + tools.height <= title.y && tools.x + tools.width <= width, `${scenario.scenario} at ${width}`);
       assert.ok(title.x + title.width <= width, `${scenario.scenario} at ${width}`);
       assert.deepEqual(await faults(), []);
-      await page.context().close();
+      await context.close();
     }
   }
 });

@@ -6,7 +6,7 @@ import { goTo, open, painted, press, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
-after(() => site.close());
+after(() => site?.close());
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 

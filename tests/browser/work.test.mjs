@@ -11,7 +11,7 @@ after(() => site?.close());
 
 const DRAWING = "title: My figure\nX: x1\nY: y1\nx1 -> y1: mine";
 
-const openWrite = (options) => open(site, { path: "/#write", view: "simple", height: 657, ...options });
+const openWrite = (options, where = site) => open(where, { path: "/#write", view: "simple", height: 657, ...options });
 const editor = (page) => page.locator("#program");
 
 async function click(page, name) {
@@ -53,10 +53,17 @@ async function importBackup(page, text) {
   await chooser.setFiles({ name: "backup.json", mimeType: "application/json", buffer: Buffer.from(text) });
 }
 
-test("two tabs keep each other's programs, and a deletion reaches both", async () => {
-  const { page, context, faults } = await openWrite();
+/** Opens the editor in a browser whose tabs have separate processes, as a user's do, so that one can read outdated storage. */
+async function openFirstTab(t) {
+  const ownSite = await start({ testsLoading: true });
+  t.after(ownSite.close);
+  return { ...(await openWrite({}, ownSite)), base: ownSite.base };
+}
+
+test("two tabs keep each other's programs, and a deletion reaches both", async (t) => {
+  const { page, context, faults, base } = await openFirstTab(t);
   const other = await context.newPage();
-  await other.goto(`${site.base}#write`);
+  await other.goto(`${base}#write`);
   await ready(other);
   await nameProgram(page, "Homework one");
   await other.getByRole("button", { name: "Delete Homework one" }).waitFor();
@@ -248,8 +255,8 @@ test("a damaged entry is reported, and costs neither itself nor the good ones", 
   await context.close();
 });
 
-test("a reload returns to this tab's program, not to a draft that another tab began over it", async () => {
-  const { page, context } = await openWrite();
+test("a reload returns to this tab's program, not to a draft that another tab began over it", async (t) => {
+  const { page, context } = await openFirstTab(t);
   await nameProgram(page, "One");
   await addressed(page);
   const mine = await editor(page).inputValue();

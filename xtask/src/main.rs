@@ -3,6 +3,7 @@
 //! It has few dependencies, so that a newcomer's first command starts within seconds.
 
 mod background;
+mod batches;
 mod bench_edit;
 mod bench_web;
 mod build;

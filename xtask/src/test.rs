@@ -5,17 +5,19 @@ use crate::options::Options;
 use crate::process::{cargo_command, run as run_command, spoken};
 use crate::times::Kind;
 use crate::{
-    Failure, TaskResult, build, engines, guides, lints, nginx, public_api, root, target_folder, test_install, tools,
+    Failure, TaskResult, batches, build, engines, guides, lints, nginx, public_api, root, target_folder, test_install,
+    tools,
 };
 use std::env::consts::EXE_SUFFIX;
 use std::process::Command;
 use std::time::{Duration, Instant};
 
-/// How long one file of browser tests may take, ms. This only ends a file whose browser never answers, so it leaves
-/// room for a machine that is busy with other work.
-const LONGEST_FILE: u32 = 1_200_000;
+/// How long a file or a batch of browser tests may take, ms. This only ends one whose browser never answers,
+/// so it leaves room for a machine that is busy with other work.
+const LONGEST_FILE: u32 = 1_800_000;
 
-/// Number of files of browser tests that run at once. Each waits for frames of its browser a third of the time.
+/// Number of files or batches of browser tests that run at once. Each waits for its browser's frames
+/// a third of the time.
 const FILES_AT_ONCE: u8 = 3;
 
 /// The files of browser tests that run a second time, against `orrery.html` with the network off.
@@ -177,15 +179,14 @@ fn scripts() -> TaskResult {
 fn browser() -> TaskResult {
     let folder = root().join("tests/browser");
     let entries = folder.read_dir().map_err(|error| format!("{} cannot be read: {error}.", folder.display()))?;
-    let mut files: Vec<_> = entries.flatten().map(|entry| entry.path()).collect();
-    // Named one by one: what `node --test` makes of a folder differs between versions.
-    files.retain(|file| file.to_string_lossy().ends_with(".test.mjs"));
-    files.retain(|file| !LOADING_TESTS.iter().any(|name| file.ends_with(browser_file(name))));
+    let file_names: Vec<_> = entries.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned()).collect();
+    let names = file_names.iter().filter_map(|name| name.strip_suffix(".test.mjs"));
+    let mut files: Vec<_> = names.filter(|name| !LOADING_TESTS.contains(name)).map(browser_file).collect();
     files.sort();
     let mut node = node_tests()?;
     node.arg("--test-reporter=./tests/browser/times.mjs");
     node.arg(format!("--test-reporter-destination={}", Kind::Browser.file().display()));
-    run_browser_tests(node.args(files), "a browser test")
+    run_browser_tests(node.args(batches::write(&files)?), "a browser test")
 }
 
 fn published_browser() -> TaskResult {

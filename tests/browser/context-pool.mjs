@@ -1,0 +1,97 @@
+// Lends browser contexts to one test after another, so that Chromium compiles the program once instead of once for each page.
+// A test still gets new tabs, empty storage, and no permissions. A context is never lent to two callers at once.
+
+import { beforeEach } from "node:test";
+
+/** For each context that is on loan, the function that gives it back. */
+const loans = new Set();
+
+// A test that fails doesn't close its pages, and they would slow down the rest of its batch. Scripts that aren't tests skip this.
+if (process.env.NODE_TEST_CONTEXT) beforeEach(() => Promise.all([...loans].map((close) => close())));
+
+export const POOL_FLAGS = [
+  // Tabs only share compiled code within a process.
+  "--process-per-site",
+  // A function is validated when it is first called. The tests of loading still validate the whole program.
+  "--js-flags=--wasm-lazy-validation",
+  // Downloads pass through one process less. This flag replaces Playwright's, so it repeats the other two features.
+  "--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface,SkipListAccountsWithoutGaiaCookies",
+];
+
+/** Makes the methods fail whose effect would reach the next test. A page's clock belongs to its whole context. */
+function refuseLastingChanges(context) {
+  const refuse = (owner, names) => {
+    for (const name of names) {
+      owner[name] = () => Promise.reject(new Error(`${name} would affect later tests; give \`open\` the option \`hasOwnContext\``));
+    }
+  };
+  refuse(context, ["addInitScript", "exposeBinding", "exposeFunction", "route", "routeWebSocket", "setExtraHTTPHeaders", "setOffline"]);
+  refuse(context.clock, ["fastForward", "install", "pauseAt", "resume", "runFor", "setFixedTime", "setSystemTime"]);
+}
+
+/** Runs in a tab. As long as it holds these modules, other tabs of its process reuse their compiled code. */
+async function holdModules(files) {
+  const compile = async (file) => WebAssembly.compile(await (await fetch(file)).arrayBuffer());
+  globalThis.modules = await Promise.all(files.map(compile));
+}
+
+/**
+ * Returns a function that lends a context for a screen, which is `{ viewport, colorScheme, reducedMotion }`. `newContext` makes
+ * another context when all are in use, and `programFiles` are the paths of the decompressed WebAssembly at `origin`.
+ */
+export function contextPool({ newContext, origin, programFiles }) {
+  const idle = [];
+
+  /** The keeper is a tab that keeps the context's process alive. It doesn't run the app, so it can't react to a test. */
+  async function create() {
+    const context = await newContext();
+    refuseLastingChanges(context);
+    const keeper = await context.newPage();
+    await keeper.goto(`${origin}/version.txt`);
+    await keeper.evaluate(holdModules, programFiles);
+    return { context, keeper, session: await context.newCDPSession(keeper) };
+  }
+
+  async function clear({ context, keeper, session }) {
+    // A closing tab may still save its work. The keeper shares its process, so clearing from there comes after that.
+    await keeper.evaluate(() => localStorage.clear());
+    await session.send("Storage.clearDataForOrigin", { origin, storageTypes: "all" });
+    await context.clearPermissions();
+  }
+
+  return async function lend({ viewport, colorScheme, reducedMotion }) {
+    const lent = idle.pop() ?? (await create());
+    const { context, keeper } = lent;
+    const pages = () => context.pages().filter((page) => page !== keeper);
+    let closing;
+    const close = () => (closing ??= giveBack());
+    loans.add(close);
+
+    async function newPage() {
+      const page = await context.newPage();
+      await Promise.all([page.setViewportSize(viewport), page.emulateMedia({ colorScheme, reducedMotion })]);
+      return page;
+    }
+
+    async function giveBack() {
+      loans.delete(close);
+      await Promise.all(pages().map((page) => page.close()));
+      try {
+        await clear(lent);
+        idle.push(lent);
+      } catch {
+        // The context was closed or its process has crashed, so the next test gets another one.
+        await context.close();
+      }
+    }
+
+    return {
+      newPage,
+      pages,
+      close,
+      browser: () => context.browser(),
+      grantPermissions: (...given) => context.grantPermissions(...given),
+      newCDPSession: (page) => context.newCDPSession(page),
+    };
+  };
+}
