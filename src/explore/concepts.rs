@@ -55,12 +55,12 @@ impl Glossary {
         })
     }
 
-    /// Former title of a scenario; empty if none is listed.
-    pub(super) fn former_title(&self, algorithm: &str, scenario: &str) -> &'static str {
-        let title = |line: &'static str| {
-            let (key, title) = line.split_once(' ')?;
-            (key.split_once('/')? == (algorithm, scenario)).then_some(title)
+    /// The titles that scenarios had before, as `((algorithm, scenario), title)`.
+    pub(super) fn former_titles(&self) -> Vec<((&'static str, &'static str), &'static str)> {
+        let read = |line: &'static str| {
+            let (ids, title) = line.split_once(' ')?;
+            Some((ids.split_once('/')?, title))
         };
-        self.former_titles.lines().find_map(title).unwrap_or_default()
+        self.former_titles.lines().filter_map(read).collect()
     }
 }

@@ -2,6 +2,8 @@
 
 use std::cmp::Reverse;
 
+use orrery_atlas::internal::listed_scenarios;
+
 use super::concepts::{Concept, Glossary};
 use super::course::chapters;
 use super::words::{PREFIX_SCORE, match_score, search_words};
@@ -123,10 +125,10 @@ const FULL_NAME_BONUS: u32 = 10;
 /// Words in scenario titles that a search for "leader" should also find.
 const LEADER_SYNONYMS: [&str; 2] = ["primary", "master"];
 
-/// Searchable item, with its phrases as a weight and a list of words each.
+/// Searchable item, with its phrases as a weight and a text each.
 struct SearchEntry {
     hit: SearchHit,
-    phrases: Vec<(u32, Vec<String>)>,
+    phrases: Vec<(u32, String)>,
 }
 
 impl SearchEntry {
@@ -140,7 +142,7 @@ impl SearchEntry {
 
     /// Adds phrases that are divided by semicolons.
     fn add_phrases(&mut self, weight: u32, phrases: &str) {
-        self.phrases.extend(phrases.split(';').map(|phrase| (weight, search_words(phrase))));
+        self.phrases.extend(phrases.split(';').map(|phrase| (weight, phrase.to_owned())));
     }
 
     fn command(command: CommandNames) -> Self {
@@ -166,12 +168,20 @@ struct IndexedEntry {
 
 impl SearchIndex {
     fn new(entries: Vec<SearchEntry>) -> Self {
-        let phrases = entries.iter().flat_map(|entry| &entry.phrases);
-        let mut words: Vec<String> = phrases.flat_map(|(_, phrase)| phrase).cloned().collect();
+        // Most phrases are the context of many scenarios, so each one is split into words only once.
+        let mut phrases: Vec<String> =
+            entries.iter().flat_map(|entry| &entry.phrases).map(|(_, phrase)| phrase.clone()).collect();
+        phrases.sort_unstable();
+        phrases.dedup();
+        let split_phrases: Vec<Vec<String>> = phrases.iter().map(|phrase| search_words(phrase)).collect();
+
+        let mut words: Vec<String> = split_phrases.concat();
         words.sort_unstable();
         words.dedup();
-        let word_indices =
-            |phrase: Vec<String>| phrase.iter().filter_map(|word| words.binary_search(word).ok()).collect();
+        let word_indices = |phrase: String| {
+            let split = phrases.binary_search(&phrase).map_or(&[][..], |index| &split_phrases[index]);
+            split.iter().filter_map(|word| words.binary_search(word).ok()).collect()
+        };
         let index_entry = |entry: SearchEntry| IndexedEntry {
             hit: entry.hit,
             phrases: entry.phrases.into_iter().map(|(weight, phrase)| (weight, word_indices(phrase))).collect(),
@@ -231,11 +241,14 @@ impl IndexedEntry {
 /// All that comes with Orrery: algorithms in the order of the course, their scenarios, and concepts.
 fn shipped_entries(glossary: Glossary) -> impl Iterator<Item = SearchEntry> {
     let all_concepts: Vec<Concept> = glossary.concepts().collect();
+    let scenarios_by_concept: Vec<Vec<(&str, &str)>> =
+        all_concepts.iter().map(|concept| concept.scenarios().collect()).collect();
+    let former_titles = glossary.former_titles();
     let mut algorithms = Vec::new();
     let mut scenarios = Vec::new();
     let mut properties: Vec<SearchEntry> = Vec::new();
     let catalog_entries = chapters().flat_map(|chapter| chapter.algorithms).filter_map(|id| catalog::find(id));
-    for catalog::CatalogEntry { card, scenarios: make_scenarios, .. } in catalog_entries {
+    for catalog::CatalogEntry { card, .. } in catalog_entries {
         let mut new_entry = SearchEntry::new(SearchTarget::Algorithm(card.id), card.name, card.purpose);
         let other_names = catalog::OTHER_NAMES.iter().find(|(id, _)| *id == card.id).map_or("", |(_, names)| names);
         new_entry.add_phrases(OTHER_NAME_WEIGHT, other_names);
@@ -249,14 +262,16 @@ fn shipped_entries(glossary: Glossary) -> impl Iterator<Item = SearchEntry> {
             new_entry.add_phrases(CONTEXT_WEIGHT, title);
         }
         algorithms.push(new_entry);
-        for scenario in make_scenarios() {
-            if let Some(name) = scenario.expected.failed_property() {
+        for listed in listed_scenarios(card.id) {
+            let scenario = &listed.declared;
+            let ids = (card.id, scenario.id.as_str());
+            if let Some(name) = listed.expected().failed_property() {
                 let target = SearchTarget::Property(name);
                 let index = properties.iter().position(|entry| entry.hit.thing == target).unwrap_or_else(|| {
                     let mut property = SearchEntry::new(target, name, "");
                     // If the glossary explains the property under another name, that explanation comes first.
                     if all_concepts.iter().any(|concept| concept.also.split(';').any(|also| also.trim() == name)) {
-                        property.phrases = vec![(OTHER_NAME_WEIGHT, search_words(name))];
+                        property.phrases = vec![(OTHER_NAME_WEIGHT, name.to_owned())];
                     }
                     properties.push(property);
                     properties.len() - 1
@@ -264,16 +279,17 @@ fn shipped_entries(glossary: Glossary) -> impl Iterator<Item = SearchEntry> {
                 properties[index].add_phrases(CONTEXT_WEIGHT, card.name);
             }
             let mut new_entry =
-                SearchEntry::new(SearchTarget::Scenario(card.id, scenario.id), scenario.title, scenario.headline);
-            new_entry.add_phrases(OTHER_NAME_WEIGHT, scenario.id);
-            new_entry.add_phrases(OTHER_NAME_WEIGHT, glossary.former_title(card.id, scenario.id));
+                SearchEntry::new(SearchTarget::Scenario(card.id, &scenario.id), &scenario.title, &scenario.summary);
+            new_entry.add_phrases(OTHER_NAME_WEIGHT, &scenario.id);
+            let former_title = former_titles.iter().find(|(of, _)| *of == ids).map_or("", |(_, title)| title);
+            new_entry.add_phrases(OTHER_NAME_WEIGHT, former_title);
             for leader in LEADER_SYNONYMS.iter().filter(|leader| scenario.title.contains(**leader)) {
                 new_entry.add_phrases(OTHER_NAME_WEIGHT, &scenario.title.replace(leader, "leader"));
             }
             new_entry.add_phrases(CONTEXT_WEIGHT, card.name);
             new_entry.add_phrases(CONTEXT_WEIGHT, other_names);
-            for concept in &all_concepts {
-                if concept.scenarios().any(|shown| shown == (card.id, scenario.id)) {
+            for (concept, shown) in all_concepts.iter().zip(&scenarios_by_concept) {
+                if shown.contains(&ids) {
                     new_entry.add_phrases(CONTEXT_WEIGHT, concept.name);
                     new_entry.add_phrases(CONTEXT_WEIGHT, concept.also);
                 }

@@ -1,6 +1,8 @@
 //! Search results, in groups, and the messages that open them.
 
-use crate::explore::{self, CommandNames, SearchHit, SearchTarget};
+use orrery_atlas::internal::listed_scenario;
+
+use crate::explore::{CommandNames, SearchHit, SearchTarget};
 use crate::history::counted;
 use crate::question::QuestionRef;
 use crate::session::commands::former::former_names;
@@ -159,7 +161,7 @@ impl Explore {
                 let name = catalog::find(algorithm).map_or(algorithm, |entry| entry.card.name);
                 let question =
                     shown.view.questions.of_scenario(algorithm, id).next().map(|question| question.ask.as_str());
-                let story = || explore::story(algorithm, id).map(|story| story.question);
+                let story = || listed_scenario(algorithm, id).map(|listed| listed.declared.headline.as_str());
                 format!("{name} · {}", question.or_else(story).unwrap_or(hit.about))
             }
             SearchTarget::Command(number) => commands().get(usize::from(number)).map_or_else(String::new, |command| {

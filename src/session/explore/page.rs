@@ -2,6 +2,8 @@
 
 use std::cell::OnceCell;
 
+use orrery_atlas::internal::listed_scenarios;
+
 use crate::catalog::{self, CatalogEntry};
 use crate::explore::{Answer, Concept, Finder, Glossary, GuideFiles, Guides, chapters};
 use crate::lesson::shipped_goals;
@@ -10,7 +12,7 @@ use crate::session::explore::found::command_names;
 use crate::session::message::{ExploreMessage, ExplorePage, Panel, SessionMessage};
 use crate::session::response::{Response, SessionChange};
 use crate::session::shown::Shown;
-use crate::sim::BuiltinScenario;
+use crate::sim::{BuiltinScenario, ExpectedOutcome};
 
 /// Longest text of a search, in characters.
 const MAX_QUERY_CHARS: usize = 200;
@@ -34,8 +36,9 @@ pub struct Explore {
     pub(super) lab_moves: Vec<(&'static str, SessionMessage)>,
     /// Search index, built on the first search.
     finder: OnceCell<Finder>,
-    /// All scenarios, by algorithm in the order of the course; built on first use.
-    all_scenarios: OnceCell<Vec<(&'static CatalogEntry, Vec<BuiltinScenario>)>>,
+    /// All scenarios, by algorithm in the order of the course. Building a list plays its scenarios, so each one
+    /// waits until it is needed.
+    all_scenarios: OnceCell<Vec<OnceCell<Vec<BuiltinScenario>>>>,
 }
 
 impl Default for Explore {
@@ -57,28 +60,26 @@ impl Default for Explore {
 }
 
 impl Explore {
-    fn all_scenarios(&self) -> &[(&'static CatalogEntry, Vec<BuiltinScenario>)] {
-        self.all_scenarios.get_or_init(|| {
-            let ids = chapters().flat_map(|chapter| chapter.algorithms);
-            ids.filter_map(|id| catalog::find(id)).map(|entry| (entry, (entry.scenarios)())).collect()
-        })
-    }
-
     /// The scenarios that do not keep this property.
     pub(in crate::session) fn scenarios_failing(
         &self,
         property: &str,
     ) -> Vec<(&'static CatalogEntry, &BuiltinScenario)> {
-        let all = self.all_scenarios().iter().flat_map(|(entry, all)| all.iter().map(|scenario| (*entry, scenario)));
-        all.filter(|(_, scenario)| scenario.expected.failed_property() == Some(property)).collect()
+        let fails = |expected: ExpectedOutcome| expected.failed_property() == Some(property);
+        let ids = chapters().flat_map(|chapter| chapter.algorithms);
+        let concerned = ids.filter(|id| listed_scenarios(id).iter().any(|listed| fails(listed.expected())));
+        let lists = concerned.filter_map(|id| self.scenarios(id));
+        let all = lists.flat_map(|(entry, all)| all.iter().map(move |scenario| (entry, scenario)));
+        all.filter(|(_, scenario)| fails(scenario.expected)).collect()
     }
 
     /// The scenarios of an algorithm, in the order in which to see them.
     pub(crate) fn scenarios(&self, algorithm: &str) -> Option<(&'static CatalogEntry, &[BuiltinScenario])> {
-        self.all_scenarios()
-            .iter()
-            .find(|(entry, _)| entry.card.id == algorithm)
-            .map(|(entry, scenarios)| (*entry, &scenarios[..]))
+        let ids = || chapters().flat_map(|chapter| chapter.algorithms);
+        let lists = self.all_scenarios.get_or_init(|| ids().map(|_| OnceCell::new()).collect());
+        let (_, list) = ids().zip(lists).find(|(id, _)| **id == algorithm)?;
+        let entry = catalog::find(algorithm)?;
+        Some((entry, list.get_or_init(entry.scenarios)))
     }
 
     /// Everything that fits a query.

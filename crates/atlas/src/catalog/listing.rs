@@ -74,8 +74,13 @@ pub fn listing(id: &str) -> Option<&'static Listing> {
     custom.iter().chain(LOADED_LISTINGS.get().iter().copied()).find(|listing| listing.entry.card.id == id)
 }
 
+/// The scenarios of the entry with this id. There are none unless it is loaded.
+pub fn listed_scenarios(algorithm: &str) -> &'static [ListedScenario] {
+    listing(algorithm).map_or(&[], |listing| &listing.scenarios().all)
+}
+
 pub fn listed_scenario(algorithm: &str, id: &str) -> Option<&'static ListedScenario> {
-    listing(algorithm)?.scenarios().all.iter().find(|scenario| scenario.declared.id == id)
+    listed_scenarios(algorithm).iter().find(|scenario| scenario.declared.id == id)
 }
 
 /// The program behind the entry with this id, if the entry is a program and is loaded.

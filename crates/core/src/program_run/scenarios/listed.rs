@@ -133,10 +133,11 @@ impl ListedScenario {
         self.declared.questions.iter().map(|question| question.to_json(self.opening()))
     }
 
-    pub fn builtin(&'static self) -> BuiltinScenario {
+    /// The outcome that the scenario declares.
+    pub fn expected(&'static self) -> ExpectedOutcome {
         let scenario = &self.declared;
         // The outcome describes the recorded events, which are only the beginning of a run that opens as charts.
-        let expected = match scenario.expected.as_ref().filter(|_| !scenario.opens_as_charts) {
+        match scenario.expected.as_ref().filter(|_| !scenario.opens_as_charts) {
             None => ExpectedOutcome::Holds { reached: &[] },
             Some((_, Expectation::Reaches(names))) => {
                 let reached = self.reached.get_or_init(|| names.iter().map(String::as_str).collect());
@@ -147,7 +148,12 @@ impl ListedScenario {
                 ExpectedOutcome::Unpromised(name)
             }
             Some((_, Expectation::Violates(name))) => ExpectedOutcome::Violates(name),
-        };
+        }
+    }
+
+    /// This may have to play the scenario to count its events, so a list of all scenarios reads `declared` instead.
+    pub fn builtin(&'static self) -> BuiltinScenario {
+        let scenario = &self.declared;
         let events = scenario.stated_events().unwrap_or_else(|| self.opening().events);
         BuiltinScenario {
             id: &scenario.id,
@@ -157,7 +163,7 @@ impl ListedScenario {
             plan: scenario.plan.clone(),
             open_at: scenario.open_at.min(events - 1),
             events,
-            expected,
+            expected: self.expected(),
         }
     }
 }
