@@ -67,8 +67,7 @@ pub struct Extent {
 impl Extent {
     pub(super) fn new(rules: &Rules, goal: Goal, explored: &[Explored]) -> Extent {
         let is_settled = |stage: &Stage| {
-            let bounds = stage.bounds(if *stage == Stage::AnyOrder { 2 } else { 1 }, rules);
-            let bounds = bounds.filter(|bounds| !rules.goals_within(bounds).is_empty());
+            let bounds = stage.required_bounds(rules);
             bounds.is_none_or(|bounds| explored.iter().any(|search| search.settles(rules, &bounds)))
         };
         let own = explored.iter().filter(|search| search.pace == rules.pace && search.stage == Stage::AnyOrder);

@@ -9,7 +9,7 @@ use super::coverage::{Explored, quoted_name};
 use super::notes::Remarks;
 use super::rules::Rules;
 use super::settle::FEW_STEPS;
-use super::stages::Stage;
+use super::stages::{Bounds, Stage};
 use super::subject::with_initial_draws;
 use super::system::{MAX_CRASH_POINTS, MAX_MESSAGES};
 use super::trace::messages;
@@ -156,6 +156,15 @@ fn in_loops(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<Str
     }
     if rules.goals.len() + liveness_count > MAX_PROPERTIES_IN_LOOPS {
         phrases.push("endless loops for the last of this many properties (check them one at a time)".to_owned());
+    }
+
+    // A value that keeps growing makes every state new. Then the search never ends, and it misses even a short loop.
+    let is_settled = |bounds: Bounds| searches.iter().any(|search| search.settles(rules, &bounds));
+    let has_begun = searches.iter().any(|search| search.stage == Stage::Loops);
+    if has_begun && !Stage::Loops.required_bounds(rules).is_none_or(is_settled) {
+        let phrase = "some endless loops that aren't on schedule (their search didn't finish, and it can't if a \
+                      condition reads a value that keeps growing)";
+        phrases.push(phrase.to_owned());
     }
     phrases
 }

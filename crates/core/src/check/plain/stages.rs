@@ -97,6 +97,12 @@ impl Stage {
         Stage::Everything,
     ];
 
+    /// The bounds that a required stage has to search completely, or `None` if it has nothing to search.
+    pub fn required_bounds(self, rules: &Rules) -> Option<Bounds> {
+        let level = if self == Stage::AnyOrder { 2 } else { 1 };
+        self.bounds(level, rules).filter(|bounds| !rules.goals_within(bounds).is_empty())
+    }
+
     /// Whether the verdict on a property is "holds" only if this stage has completed a search.
     pub fn is_required(self, is_safety: bool) -> bool {
         if self == Stage::Loops {
