@@ -14,11 +14,11 @@ export const POOL_FLAGS = [
   "--process-per-site",
   // A function is validated when it is first called. The tests of loading still validate the whole program.
   "--js-flags=--wasm-lazy-validation",
-  // Downloads pass through one process less. This flag replaces Playwright's, so it repeats the other two features.
+  // Downloads pass through one fewer process. This flag replaces Playwright's, so it repeats the other two features.
   "--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface,SkipListAccountsWithoutGaiaCookies",
 ];
 
-/** Makes the methods fail whose effect would reach the next test. A page's clock belongs to its whole context. */
+/** Disables the methods that would affect the next test. A page's clock belongs to its whole context. */
 function refuseLastingChanges(context) {
   const refuse = (owner, names) => {
     for (const name of names) {

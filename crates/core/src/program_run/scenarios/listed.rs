@@ -137,7 +137,10 @@ impl ListedScenario {
     pub fn expected(&'static self) -> ExpectedOutcome {
         let scenario = &self.declared;
         // The outcome describes the recorded events, which are only the beginning of a run that opens as charts.
-        match scenario.expected.as_ref().filter(|_| !scenario.opens_as_charts) {
+        if scenario.opens_as_charts {
+            return ExpectedOutcome::Holds { reached: &[] };
+        }
+        match &scenario.expected {
             None => ExpectedOutcome::Holds { reached: &[] },
             Some((_, Expectation::Reaches(names))) => {
                 let reached = self.reached.get_or_init(|| names.iter().map(String::as_str).collect());
