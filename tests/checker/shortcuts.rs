@@ -134,7 +134,7 @@ fn every_shortcut_is_named_and_prevents_holds() {
         ),
         (
             format!("{two}assumes partially synchronous\n{busy}{quiet}eventually \"p\": A.x < 3\n"),
-            "in which a timer is always set",
+            "in which a timer is set",
         ),
         (text_of("loop-out-of-turn", &[]), "reads a value that keeps growing"),
         (format!("{two}on recover: x = min(random(1, 1000000), 1)\n"), "draws that were partly explored"),

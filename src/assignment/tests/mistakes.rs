@@ -1,8 +1,7 @@
 //! Each assignment catches the mistakes that its algorithm's guide names, and the rules that the algorithm can disable.
 //!
 //! A row of `mistakes.tsv` replaces `old` with `new` in a correct solution. Its `source` is a rule's ID or `guide`. Its
-//! `result` is the property that fails in its stage, `harmless`, or `n/a` if the assignment has no such rule. It is
-//! `missed` for a real bug that the search is too shallow to find, and `docs/assignments.md` has to warn about those.
+//! `result` is the property that fails in its stage, `harmless`, or `n/a` if the assignment has no such rule.
 
 use super::{changed, data, grade, shipped};
 use crate::assignment::BUILT_IN;
@@ -16,7 +15,7 @@ fn rows(assignment: &str) -> Vec<[String; 8]> {
 
 fn catches_the_mistakes_of(assignment: &str) {
     let mut wrong = Vec::new();
-    let has_result = |row: &[String; 8]| !["n/a", "missed"].contains(&row[6].as_str());
+    let has_result = |row: &[String; 8]| row[6] != "n/a";
     for [_, _, file, old, new, stage, result, about] in rows(assignment).into_iter().filter(has_result) {
         let program = changed(&data(&format!("{assignment}/{file}")), &old, &new);
         let outcome = grade(shipped(assignment), &program, &stage);

@@ -3,4 +3,5 @@
 mod conformance;
 mod explanations;
 mod generated;
+mod omissions;
 mod search;

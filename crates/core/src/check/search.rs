@@ -118,6 +118,8 @@ pub struct Search<S: TransitionSystem> {
     pub(super) has_deeper_states: bool,
     /// Whether a liveness property is unmet in some state.
     pub(super) has_unmet_liveness: bool,
+    /// Whether the graph had a fair cycle that real steps didn't repeat.
+    pub(super) has_lost_cycle: bool,
     limit_reached: Option<StopReason>,
     pub(super) is_over: bool,
     /// For each property, where its violation or witness was found.
@@ -151,6 +153,7 @@ impl<S: TransitionSystem> Search<S> {
             depth: 1,
             has_deeper_states: false,
             has_unmet_liveness: false,
+            has_lost_cycle: false,
             limit_reached: None,
             is_over: false,
             found_at: found,
@@ -330,9 +333,9 @@ impl<S: TransitionSystem> Search<S> {
         for property in 0..self.found_at.len() {
             if self.found_at[property].is_none()
                 && let Some(cycle) = graph.fair_cycle(property, self.system.cycle_must_visit(property))
-                && let Some(found) = self.lasso_path(&cycle)
             {
-                self.found_at[property] = Some(FoundAt::Path(found));
+                self.found_at[property] = self.lasso_path(&cycle).map(FoundAt::Path);
+                self.has_lost_cycle |= self.found_at[property].is_none();
             }
         }
     }

@@ -5,7 +5,7 @@ use super::datum::Datum;
 use super::definition::Definition;
 use super::keywords::{DrawFunction, Operator};
 use super::syntax::{Expr, ExprKind, StatementKind};
-use super::walk::{Node, walk_expr};
+use super::walk::{Node, walk_code, walk_expr};
 use crate::model::SECOND;
 
 /// The random draws that stand in the delay of a timer or in a processing time.
@@ -15,7 +15,7 @@ pub enum DelayDraws {
     None,
     /// Each one only decides how long a delay is.
     Harmless,
-    /// One of them might also reach a variable, or make its line fail.
+    /// One of them might also reach a process's state, or make its line fail.
     Influential,
 }
 
@@ -30,6 +30,20 @@ impl DelayDraws {
                 worst = worst.max(if is_harmless { DelayDraws::Harmless } else { DelayDraws::Influential });
             }
         });
+        // A delay that waits behind a `busy for` is part of its process's state until then.
+        for code in program.handlers.iter().map(|it| &it.code).chain(program.functions.iter().map(|it| &it.code)) {
+            let mut is_busy = false;
+            walk_code(code, &mut |node| {
+                if let Node::Statement(kind @ (StatementKind::SetTimer { delay, .. } | StatementKind::Busy(delay))) =
+                    node
+                {
+                    if is_busy && has_draw(delay) {
+                        worst = DelayDraws::Influential;
+                    }
+                    is_busy |= matches!(kind, StatementKind::Busy(_));
+                }
+            });
+        }
         worst
     }
 }

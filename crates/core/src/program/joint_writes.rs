@@ -107,16 +107,31 @@ impl Flow<'_> {
     fn statement(&mut self, Statement { location, kind }: &Statement, mut unsaved: Unsaved) -> Unsaved {
         // The expressions come first, and they may call functions and change collections.
         let mut writes = false;
+        let mut nested_calls = Vec::new();
+        let mut sure_call = None;
         for expr in expressions(kind) {
             walk_expr(expr, &mut |node| match node {
-                Node::Expr(Expr { kind: ExprKind::Call(_, function, _), .. }) => {
-                    unsaved = self.call(*function, unsaved)
+                Node::Expr(call @ Expr { kind: ExprKind::Call(_, function, _), .. }) => {
+                    let is_sure = std::ptr::eq(call, expr)
+                        && expressions(kind).len() == 1
+                        && !matches!(kind, StatementKind::While(..));
+                    if is_sure { sure_call = Some(*function) } else { nested_calls.push(*function) }
                 }
                 Node::Expr(Expr { kind: ExprKind::MutatingMethod(target, ..), .. }) => {
                     writes |= self.is_durable(target)
                 }
                 _ => {}
             });
+        }
+
+        // A collection may change before a call, as in `finish(jobs.pop())`, or after it.
+        if writes {
+            self.possible_calls(&[&nested_calls, sure_call.as_slice()].concat(), Unsaved::Since(location.line));
+            self.write(location.line, unsaved);
+        }
+        unsaved = self.possible_calls(&nested_calls, unsaved);
+        if let Some(function) = sure_call {
+            unsaved = self.call(function, unsaved);
         }
 
         // One statement is one write, so `term, vote = t, q` says that the two belong together.
@@ -126,10 +141,7 @@ impl Flow<'_> {
             _ => false,
         };
         if writes {
-            if let Unsaved::Since(earlier) = unsaved {
-                self.found.get_or_insert([earlier, location.line]);
-            }
-            unsaved = Unsaved::Since(location.line);
+            unsaved = self.write(location.line, unsaved);
         }
 
         match kind {
@@ -146,6 +158,7 @@ impl Flow<'_> {
             // The second pass meets what the first one has left unsaved.
             StatementKind::For { body, .. } | StatementKind::While(_, body) => {
                 let after_one = self.pass(body, unsaved);
+                let after_one = self.possible_calls(&nested_calls, after_one);
                 if after_one == unsaved { unsaved } else { self.pass(body, after_one) }
             }
             StatementKind::Return(_) => {
@@ -158,6 +171,20 @@ impl Flow<'_> {
             }
             _ => unsaved,
         }
+    }
+
+    fn write(&mut self, line: u16, unsaved: Unsaved) -> Unsaved {
+        if let Unsaved::Since(earlier) = unsaved {
+            self.found.get_or_insert([earlier, line]);
+        }
+        Unsaved::Since(line)
+    }
+
+    /// Follows calls that may happen in any order and any number of times, such as those after `and` or in a comprehension.
+    fn possible_calls(&mut self, functions: &[u16], unsaved: Unsaved) -> Unsaved {
+        let mut pass = |first: Unsaved| functions.iter().fold(first, |worst, it| worst.max(self.call(*it, worst)));
+        let after_one = pass(unsaved);
+        if after_one == unsaved { unsaved } else { pass(after_one) }
     }
 
     fn call(&mut self, function: u16, unsaved: Unsaved) -> Unsaved {
@@ -210,7 +237,11 @@ mod tests {
             lines("    while True:\n        a = 1\n        if c: break\n        fsync\n    b = 1"),
             Some([7, 7])
         );
+        assert_eq!(lines("    c = [add() for i in range(2)]\ndef add(): a += 1"), Some([7, 7]));
+        assert_eq!(lines("    a = 1\n    c = c and save()\n    b = 1\ndef save(): fsync"), Some([6, 8]));
+        assert_eq!(lines("    keep(log.pop())\ndef keep(x):\n    a = x\n    fsync"), Some([6, 8]));
         for code in [
+            "    a = 1\n    save()\n    b = 1\ndef save(): fsync",
             "    a, b = 1, 2",
             "    a = 1\n    fsync\n    b = 1",
             "    a = 1\n    send M to others\n    b = 1",

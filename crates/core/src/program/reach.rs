@@ -115,6 +115,16 @@ pub fn is_frozen(program: &Definition, property: &PropertyDeclaration, pending: 
     !Footprint::of_condition(program, &property.condition).depends_on(&future)
 }
 
+/// Whether a process may give an indication while it starts.
+pub fn reports_at_start(program: &Definition) -> bool {
+    let mut footprint = Footprint::default();
+    for handler in program.handlers.iter().filter(|it| matches!(it.event, Event::Start | Event::Condition)) {
+        walk_code(&handler.code, &mut |node| footprint.add(node));
+    }
+    footprint.follow_calls(program);
+    footprint.reports
+}
+
 /// Whether every run ends once it gets no more requests, because no message or timer can lead back to itself.
 pub fn always_ends(program: &Definition) -> bool {
     // What each message and timer may cause. The `when` blocks can run after any of them.

@@ -28,7 +28,6 @@ use crate::program::setup::Setup;
 use crate::program::{Datum, TaggedValues};
 use crate::sim::client_monitor::ClientMonitor;
 use crate::sim::linearizable::with_linearizability;
-use crate::sim::property_subject::PropertySubject;
 use crate::sim::relevance::Relevance;
 use crate::sim::{
     AlgorithmFacts, ClientResponse, DynAlgorithm, DynGlobalState, DynValue, Effect, Evidence, ExecutedStep,
@@ -322,10 +321,6 @@ impl DynAlgorithm for ProgramAlgorithm {
             Some(payload) => self.names.fields(self.program(), payload, Datum::to_typed_value),
             None => self.fields(message),
         }
-    }
-
-    fn property_subject(&self, property: u8, global: &DynGlobalState<'_>) -> Option<PropertySubject> {
-        self.subject_of(property, global)
     }
 
     fn timer_key(&self, state: &dyn DynValue, timer: u32) -> Option<String> {

@@ -1,5 +1,7 @@
 //! Applies the analysis of `program/influence.rs` to the states and messages of a run.
 
+use std::cmp::Ordering;
+
 use super::algorithm::ProgramAlgorithm;
 use super::process::{ObserverState, ProcessState, StoredRecord};
 use crate::model::{Digest, Set, Synchrony, fingerprint_of};
@@ -11,8 +13,9 @@ use crate::program::joint_writes::joint_writes;
 use crate::program::output::{Input, Output, timer_index};
 use crate::program::reach::{always_ends, is_frozen};
 use crate::program::{Datum, TaggedValues};
+use crate::sim::property_subject::PropertySubject;
 use crate::sim::relevance::Relevance;
-use crate::sim::{DynValue, Pending, PendingEvent, World};
+use crate::sim::{DynGlobalState, DynValue, Pending, PendingEvent, World};
 
 /// What matters in one program.
 pub struct Matters {
@@ -161,11 +164,35 @@ impl Relevance for ProgramAlgorithm {
     }
 
     fn directions(&self, before: &dyn DynValue, after: &dyn DynValue) -> u64 {
-        let variables = |state| ProcessState::downcast(state).map_or(&[][..], |state| &state.variables);
         let mut digest = Digest::new();
-        for (old, new) in variables(before).iter().zip(variables(after)) {
+        for (old, new) in variables_of(before).iter().zip(variables_of(after)) {
             digest.mix(new.cmp(old) as u64);
         }
         digest.value()
     }
+
+    fn changed_variables(&self, before: &dyn DynValue, after: &dyn DynValue) -> Vec<(u16, Ordering)> {
+        let pairs = (0..).zip(variables_of(before).iter().zip(variables_of(after)));
+        pairs.map(|(slot, (old, new))| (slot, new.cmp(old))).filter(|(_, direction)| direction.is_ne()).collect()
+    }
+
+    fn rankings(&self, world: &World, slot: u16) -> [Vec<u64>; 2] {
+        let values = world.hosts().iter().map(|host| variables_of(host.state.as_deref()?).get(usize::from(slot)));
+        // A process at the end of a list is usually just a tiebreaker.
+        let last_items = values.clone().map(|value| match value? {
+            Datum::List(list) => list.items.last().filter(|item| !matches!(item, Datum::Process(_))),
+            _ => None,
+        });
+        [values.collect(), last_items.collect()].map(|all: Vec<Option<&Datum>>| {
+            all.iter().map(|own| all.iter().filter(|other| *other < own).count() as u64).collect()
+        })
+    }
+
+    fn property_subject(&self, property: u8, global: &DynGlobalState<'_>) -> Option<PropertySubject> {
+        self.subject_of(property, global)
+    }
+}
+
+fn variables_of(state: &dyn DynValue) -> &[Datum] {
+    ProcessState::downcast(state).map_or(&[], |state| &state.variables)
 }

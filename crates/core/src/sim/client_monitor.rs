@@ -24,6 +24,10 @@ pub trait ClientMonitor {
     fn verdict(&self) -> &ClientVerdict;
     /// A number that is equal for two monitors that accept the same futures, after renaming the processes.
     fn fingerprint(&self, renaming: Option<&[u64]>) -> u64;
+    /// Whether it has ignored an answer because no operation was waiting for one. The fingerprint doesn't include this.
+    fn has_stray_answer(&self) -> bool {
+        false
+    }
     /// A much faster monitor that follows only one explanation of the answers, and stops judging if that one fails.
     fn guessing(&self) -> Option<Rc<dyn ClientMonitor>> {
         None
@@ -98,6 +102,13 @@ impl World {
             ClientVerdict::Unknown(reason) => Some(reason),
             ClientVerdict::Holds | ClientVerdict::Violated(_) => None,
         }
+    }
+
+    /// Whether the monitor of this property has ignored an answer of a program. An algorithm in Rust may report a result
+    /// at every replica on purpose.
+    pub(crate) fn has_stray_answer(&self, property: u8) -> bool {
+        self.client_monitor.as_ref().is_some_and(|monitor| monitor.has_stray_answer() && monitor.property() == property)
+            && self.algorithm.relevance().is_some()
     }
 
     /// A copy of this world whose monitor guesses, if it can.

@@ -19,7 +19,6 @@ use super::narration::Narration;
 use super::parts::HandlerEnv;
 use super::plan::Plan;
 use super::property::{DynGlobalState, FirstViolation, LivenessProgress};
-use super::property_subject::PropertySubject;
 use super::recorded::Delivery;
 use super::relevance::Relevance;
 use super::search_hints::SearchHints;
@@ -313,11 +312,6 @@ pub trait DynAlgorithm {
     /// step keeps its own, and the violation goes on the second line.
     fn lists_values_at_violations(&self) -> bool {
         self.wrapped().is_some_and(|inner| inner.lists_values_at_violations())
-    }
-    /// The processes and variables that a false property is about.
-    #[doc(hidden)]
-    fn property_subject(&self, property: u8, global: &DynGlobalState<'_>) -> Option<PropertySubject> {
-        self.wrapped()?.property_subject(property, global)
     }
     /// Facts that help the model checker choose what to try.
     fn search_hints(&self) -> SearchHints {

@@ -43,11 +43,7 @@ pub fn with_linearizability(inner: Rc<dyn DynAlgorithm>) -> Rc<dyn DynAlgorithm>
     let (Some(object), Ok(property)) = (inner.clients_see(), u8::try_from(inner.properties().len())) else {
         return inner;
     };
-    let knows_every_call = (0..=u8::MAX).zip(inner.offers()).all(|(offer, kind)| {
-        let request = (offer, kind.argument.map_or(0, |argument| argument.default));
-        inner.call(offer, request.1).is_none() || requested_call(&*inner, object.spec, request).is_some()
-    });
-    if !knows_every_call || inner.client_monitor().is_some() {
+    if update_without_value(&*inner).is_some() || inner.client_monitor().is_some() {
         return inner;
     }
     let inner_with_facts = InnerWithFacts::new(inner, |inner| {
@@ -61,6 +57,16 @@ pub fn with_linearizability(inner: Rc<dyn DynAlgorithm>) -> Rc<dyn DynAlgorithm>
         facts
     });
     Rc::new(Judged { inner_with_facts, object, property })
+}
+
+/// The name of a request that updates the clients' object, but doesn't say which value it stores.
+pub(crate) fn update_without_value(algorithm: &dyn DynAlgorithm) -> Option<&str> {
+    let spec = algorithm.clients_see()?.spec;
+    (0..=u8::MAX).zip(algorithm.offers()).find_map(|(offer, kind)| {
+        let argument = kind.argument.map_or(0, |argument| argument.default);
+        let is_operation = algorithm.call(offer, argument).is_some();
+        (is_operation && requested_call(algorithm, spec, (offer, argument)).is_none()).then_some(kind.name)
+    })
 }
 
 /// The values of the arguments of a program's request.
@@ -112,6 +118,7 @@ struct Monitor {
     fingerprint: OnceCell<u64>,
     /// Whether `orders` only holds the most likely one.
     is_guessing: bool,
+    has_stray_answer: bool,
 }
 
 impl Monitor {
@@ -137,6 +144,7 @@ impl Monitor {
                         self.answer(caller, None)?;
                     }
                 }
+                Some(ClientResponse::Ends(_)) => self.has_stray_answer = true,
                 _ => {}
             }
         }
@@ -226,6 +234,10 @@ impl ClientMonitor for Monitor {
         }
     }
 
+    fn has_stray_answer(&self) -> bool {
+        self.has_stray_answer
+    }
+
     fn guessing(&self) -> Option<Rc<dyn ClientMonitor>> {
         Some(Rc::new(Monitor { is_guessing: true, ..self.clone() }))
     }
@@ -277,7 +289,15 @@ impl DynAlgorithm for Judged {
             _ => initial.filter(|_| spec.has_initial()),
         });
         let (verdict, fingerprint) = (ClientVerdict::Holds, OnceCell::new());
-        Some(Rc::new(Monitor { property: self.property, spec, orders, verdict, fingerprint, is_guessing: false }))
+        Some(Rc::new(Monitor {
+            property: self.property,
+            spec,
+            orders,
+            verdict,
+            fingerprint,
+            is_guessing: false,
+            has_stray_answer: false,
+        }))
     }
 
     fn progress(&self, property: u8, global: &DynGlobalState<'_>) -> Option<LivenessProgress> {

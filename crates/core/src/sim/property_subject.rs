@@ -14,5 +14,5 @@ pub struct PropertySubject {
 
 /// Returns `None` if the algorithm can't tell what the property reads.
 pub fn property_subject(world: &World, property: u8) -> Option<PropertySubject> {
-    world.algorithm().property_subject(property, &world.global_state(None))
+    world.algorithm().relevance()?.property_subject(property, &world.global_state(None))
 }

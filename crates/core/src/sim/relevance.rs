@@ -1,6 +1,10 @@
-//! What an interpreted algorithm tells the checker about its states, so that it can prove that a run never ends.
+//! What an interpreted algorithm tells the checker about its states: which values matter, and how they compare.
+
+use std::cmp::Ordering;
 
 use super::dyn_value::DynValue;
+use super::property::DynGlobalState;
+use super::property_subject::PropertySubject;
 use super::world::World;
 
 /// Tells the values that can influence an algorithm's progress from those that can't, such as a count of heartbeats.
@@ -19,4 +23,11 @@ pub trait Relevance {
     fn keeps_deciding_alike(&self, includes_delays: bool, play_round: &mut dyn FnMut()) -> bool;
     /// A number that says which variables rose and which fell between two states of a process.
     fn directions(&self, before: &dyn DynValue, after: &dyn DynValue) -> u64;
+    /// The slots of the variables that differ between two states of a process, and how the new values compare.
+    fn changed_variables(&self, before: &dyn DynValue, after: &dyn DynValue) -> Vec<(u16, Ordering)>;
+    /// For each process, the number of processes at which this variable is smaller. The second ranking only compares the
+    /// last item of a list, such as the value in `(ballot, value)`.
+    fn rankings(&self, world: &World, slot: u16) -> [Vec<u64>; 2];
+    /// The processes and variables that a false property is about.
+    fn property_subject(&self, property: u8, global: &DynGlobalState<'_>) -> Option<PropertySubject>;
 }

@@ -37,6 +37,8 @@ pub struct SearchHints {
     pub(crate) delay_draws_matter: bool,
     /// Whether no run of a program can go on forever without new requests.
     pub(crate) always_ends: bool,
+    /// Whether a process may report a client's operation while it starts.
+    pub(crate) reports_at_start: bool,
     /// The lines of two writes to durable variables that reach the disk together, if a program has any.
     pub(crate) joint_writes: Option<[u16; 2]>,
     /// The roles of a program. Its card only has the worst of their failures.

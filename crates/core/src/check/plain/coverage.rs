@@ -66,10 +66,7 @@ pub struct Extent {
 
 impl Extent {
     pub(super) fn new(rules: &Rules, goal: Goal, explored: &[Explored]) -> Extent {
-        let is_settled = |stage: &Stage| {
-            let bounds = stage.required_bounds(rules);
-            bounds.is_none_or(|bounds| explored.iter().any(|search| search.settles(rules, &bounds)))
-        };
+        let is_settled = |stage: &Stage| stage.is_settled(rules, explored.iter());
         let own = explored.iter().filter(|search| search.pace == rules.pace && search.stage == Stage::AnyOrder);
         let best = own.max_by_key(|search| (search.is_complete, search.states));
         Extent {

@@ -31,8 +31,6 @@ use crate::sim::World;
 const FIRST_ROUND_STATES: u64 = 1_000;
 /// Each round allows this many times the states of the previous one.
 const GROWTH: u64 = 4;
-/// The scouts of a round get as much work as this many searches.
-const SCOUT_SHARE: u64 = 2;
 /// A generous estimate of the memory that a search needs for each state.
 const BYTES_PER_STATE: u64 = 600;
 
@@ -118,6 +116,8 @@ impl PlainCheck {
         let tracks = Stage::ALL.into_iter().filter(|_| is_searchable).flat_map(tracks_of).collect();
         let notes = Notes::default();
         rules.iter().for_each(|rules| note_initial_skips(&starts[0], rules, &mut notes.remarks()));
+        let is_graded = starts[0].referee().is_some();
+        let random_share = if is_graded { RandomShare::for_assignment(limits.states) } else { RandomShare::default() };
         PlainCheck {
             workers,
             awaited: None,
@@ -135,7 +135,7 @@ impl PlainCheck {
             explored: Vec::new(),
             notes,
             random_runs: 0,
-            random_share: RandomShare::default(),
+            random_share,
             totals: (0, 0, 0, 0),
             finding: None,
             endless_run: None,
@@ -340,8 +340,7 @@ impl PlainCheck {
         let goal = trace.goal;
         let finding = trace.into_finding(&self.subject, rules);
         if finding.is_none() && goal.is_safety {
-            let reason = "the search reached a violation, but its steps don't lead there when they are replayed";
-            self.notes.remarks().keep_reason(goal.property, reason.to_owned());
+            self.notes.remarks().note_lost_violation(goal.property);
         }
         self.record(finding);
     }
@@ -533,7 +532,7 @@ impl PlainCheck {
         if self.round == 0 || self.scout_rules().is_none() {
             return Activity::Choosing;
         }
-        Activity::Scouting { until: self.work() + SCOUT_SHARE * self.round_states() }
+        Activity::Scouting { until: self.work() + self.random_share.before_round(self.round_states()) }
     }
 
     fn scout(&mut self, until: u64) -> Activity {
@@ -541,7 +540,6 @@ impl PlainCheck {
             self.turn_start = self.work();
             return Activity::Choosing;
         };
-        self.notes.add_steps(STEPS_PER_STATE as u32);
         let start = &self.starts[usize::from(rules.reorders)];
         if let Some(trace) = self.scouts.play(start, &rules, &self.notes) {
             self.record_trace(trace, &rules);

@@ -76,6 +76,10 @@ impl List<'_> {
         let clocks = if rules.reads_clock || is_timed { ", clock drift" } else { "" };
         self.add(true, format!("more processes, larger bounds{parameters}{clocks}"));
         self.add(plan.network.fifo && !rules.reorders, "messages that overtake each other (FIFO links are assumed)");
+        self.add(
+            algorithm.reads_clock() && !rules.reads_clock && !is_timed,
+            "times so late that a sum overflows (nothing else in the program depends on the time)",
+        );
         let network_faults = if rules.loses { "duplicated" } else { "lost or duplicated" };
         self.add(!rules.duplicates, format!("{network_faults} messages (reliable links are assumed)"));
         let longest = plan.network.delay.bounds().1;
@@ -106,6 +110,10 @@ impl List<'_> {
         self.add(
             can_crash && rules.recovers() && all_rules.iter().any(|rules| rules.restarts_when_quiet),
             "restarts while other events are pending",
+        );
+        self.add(
+            can_crash && !rules.loses && plan.processes > 2,
+            "a crash during a broadcast that skips a receiver and reaches a later one (messages leave in order)",
         );
         self.add(can_crash && !rules.recovers(), "restarts after a crash");
         self.add(
@@ -148,6 +156,10 @@ impl List<'_> {
             2 * stopping.min(usize::from(rules.max_crashes)) >= group.len()
         };
         self.add(rules.majorities.iter().any(can_lose_majority), "liveness without a majority");
+        self.add(
+            !rules.hints.always_ends,
+            "liveness in runs that never end, except in sample runs and within bounds that list endless loops",
+        );
         if rules.pace == SchedulingMode::Clock {
             return;
         }

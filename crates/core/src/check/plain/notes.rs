@@ -132,6 +132,11 @@ impl Remarks {
         self.keep_reason(property, reason.to_string());
     }
 
+    pub fn note_lost_violation(&mut self, property: u8) {
+        let reason = "the search reached a violation, but its steps don't lead there when they are replayed";
+        self.keep_reason(property, reason.to_owned());
+    }
+
     /// Keeps the first reason in alphabetical order, so that it doesn't matter which thread came first.
     pub fn keep_reason(&mut self, property: u8, reason: String) {
         if self.undecided.get(&property).is_none_or(|known| reason < *known) {
@@ -139,9 +144,13 @@ impl Remarks {
         }
     }
 
-    /// Notes whether the run up to this world has used up its budget, or passed a state that took too much work to judge.
+    /// Notes whether the run up to this world has used up its budget, or has passed something that couldn't be judged.
     pub fn note_limits(&mut self, world: &World, properties: impl Iterator<Item = u8>) {
         for property in properties {
+            if world.has_stray_answer(property) {
+                let clause = "for answers at a process where no operation is waiting (the program gives such answers)";
+                self.skipped.insert((property, clause.to_owned()));
+            }
             let skip = world.skipped_events(property).map(|skipped| &skipped.reason);
             match (world.cutoff(u32::MAX), skip) {
                 (Some(limit), _) => self.note_undecided(property, Undecided::CutShort(limit)),

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::coverage::Explored;
 use super::notes::{Notes, STEPS_PER_STATE};
 use super::rules::Rules;
+use super::shortcuts::Cap;
 use super::stages::{Bounds, Stage};
 use super::subject::Subject;
 use super::system::{Move, PlainSystem, SearchSpec};
@@ -93,6 +94,16 @@ impl StageSearch {
         let goal_count = self.spec.rules.goals_within(&self.spec.bounds).len();
         let shortest =
             (0..search.system.goals().len()).filter_map(|goal| Some((search.path_length(goal)?, goal))).min();
+        let found = shortest.and_then(|(_, goal)| Some((goal, search.found_path(goal)?)));
+
+        // The real steps may draw other numbers than the search did. What it has seen must not get lost silently.
+        let lost = shortest.filter(|_| found.is_none()).map(|(_, goal)| search.system.goals()[goal]);
+        if let Some(goal) = lost.filter(|goal| goal.is_safety) {
+            self.spec.notes.remarks().note_lost_violation(goal.property);
+        } else if lost.is_some() || search.has_lost_cycle {
+            self.spec.notes.remarks().caps.insert(Cap::LostLoop);
+        }
+
         SearchOutcome {
             bounds: self.spec.bounds,
             notes: Notes::clone(&self.spec.notes),
@@ -101,7 +112,7 @@ impl StageSearch {
             is_out_of_memory: shortest.is_none() && search.stop_reason() == Some(StopReason::Bytes),
             is_exhausted: shortest.is_none() && search.is_exhausted(),
             goal_count,
-            found: shortest.and_then(|(_, goal)| Some((goal, search.found_path(goal)?))),
+            found,
         }
     }
 }

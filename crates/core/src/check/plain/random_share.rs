@@ -5,6 +5,12 @@
 
 /// The random runs of a round get as much work as this many searches.
 const SEARCHES_PER_BATCH: u64 = 3;
+/// The scouts of a round get as much work as this many searches.
+const SEARCHES_FOR_SCOUTS: u64 = 2;
+/// An assignment has more scouts, so after its first round, this much of each batch goes to them.
+const SEARCHES_MOVED_TO_SCOUTS: u64 = 2;
+/// Their work takes several times as long as a search's, so they stop at this percentage of a stage's budget.
+const MAX_SCOUT_PERCENT: u64 = 40;
 /// The rounds before this one, counted from 0, are short. They keep their order, so a bug that is found quickly has the
 /// same counterexample under any limit.
 const FIRST_SPREAD_ROUND: u32 = 3;
@@ -17,9 +23,23 @@ pub(super) struct RandomShare {
     /// The work of the batches of all finished rounds.
     owed: u64,
     given: u64,
+    /// In an assignment, the work that the scouts can still get.
+    left_for_scouts: Option<u64>,
 }
 
 impl RandomShare {
+    pub fn for_assignment(budget: u64) -> RandomShare {
+        RandomShare { left_for_scouts: Some(budget / 100 * MAX_SCOUT_PERCENT), ..RandomShare::default() }
+    }
+
+    /// The work for the scouts at the start of a round.
+    pub fn before_round(&mut self, round_states: u64) -> u64 {
+        let Some(left) = &mut self.left_for_scouts else { return SEARCHES_FOR_SCOUTS * round_states };
+        let work = ((SEARCHES_FOR_SCOUTS + SEARCHES_MOVED_TO_SCOUTS) * round_states).min(*left);
+        *left -= work;
+        work
+    }
+
     fn spreads_in(&self, round: u32) -> bool {
         self.is_spread && round >= FIRST_SPREAD_ROUND
     }
@@ -33,7 +53,8 @@ impl RandomShare {
 
     /// The work for random runs at the end of a round. Half of a spread batch can wait, unless this round is the last.
     pub fn after_round(&mut self, round: u32, round_states: u64, is_last: bool) -> u64 {
-        let batch = SEARCHES_PER_BATCH * round_states;
+        let moved = if self.left_for_scouts.is_some() && round > 0 { SEARCHES_MOVED_TO_SCOUTS } else { 0 };
+        let batch = (SEARCHES_PER_BATCH - moved) * round_states;
         self.owed += batch;
         let postponed = if self.spreads_in(round) && !is_last { batch / 2 } else { 0 };
         let work = self.owed.saturating_sub(self.given + postponed);

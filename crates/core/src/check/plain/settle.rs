@@ -9,8 +9,8 @@
 
 use super::notes::Notes;
 use super::rules::Rules;
-use super::unending::Prover;
-use crate::check::ReplayStep;
+use super::unending::{Prover, pending_digest};
+use crate::check::{ReplayStep, SchedulingMode};
 use crate::model::{Map, Time};
 use crate::sim::directive::Directive;
 use crate::sim::verdict::Undecided;
@@ -146,6 +146,7 @@ impl Undisturbed<'_> {
                 Some(LivenessProgress::Reached) if true_for < patience.calm && !world.is_over() => true_for += 1,
                 Some(LivenessProgress::Blocked(reason)) if world.is_over() && rules.owes_progress(world) => {
                     notes.remarks().waits.get_or_insert_with(property, || reason);
+                    notes.remarks().note_skips(world, rules, std::iter::once(property));
                     return Ending::Fine;
                 }
                 Some(LivenessProgress::Blocked(_)) => {
@@ -176,13 +177,23 @@ impl Undisturbed<'_> {
     fn find_loop(&self, start: &World, max_steps: u32) -> Option<(Ending, World)> {
         let (mut world, mut step) = (start.clone(), Step::default());
         let mut seen: Map<u64, (u32, Time)> = Map::new();
+
+        // Two timers of a synchronous program may drift apart until they fire in another order. If no delay is random, a
+        // real loop repeats its timing too.
+        let (shortest, longest) = start.plan().network.delay.bounds();
+        let is_exactly_timed = self.rules.pace == SchedulingMode::Clock
+            && start.algorithm().relevance().is_some()
+            && !self.rules.hints.draws_delays
+            && longest == Some(shortest);
+
         for steps in 0..(max_steps / 2).min(MAX_STEPS_TO_LOOP) {
             if world.pending().len() > MAX_PENDING_IN_LOOP || world.is_out_of_time() {
                 break;
             }
             if world.next_entry().is_none() {
                 let latest_due = world.pending().front()?.due;
-                let (stem, horizon) = *seen.get_or_insert_with(world.untimed_fingerprint(), || (steps, latest_due));
+                let key = world.untimed_fingerprint() ^ if is_exactly_timed { pending_digest(&world, true) } else { 0 };
+                let (stem, horizon) = *seen.get_or_insert_with(key, || (steps, latest_due));
                 let is_back = stem < steps && world.pending().back()?.due > horizon;
                 if is_back && (self.rules.hints.is_open_ended || is_open(&world, self.property)) {
                     return Some((Ending::Loops { stem, period: steps - stem, is_exact: true }, world));

@@ -14,12 +14,13 @@ use super::subject::with_initial_draws;
 use super::system::{MAX_CRASH_POINTS, MAX_MESSAGES};
 use super::trace::messages;
 use super::values::{MAX_LARGE_RANGE, Width};
+use crate::check::SchedulingMode;
 use crate::check::cycles::MAX_PROPERTIES_IN_LOOPS;
-use crate::check::{SchedulingMode, UNLIMITED};
 use crate::model::ProcessId;
 use crate::sim::World;
 use crate::sim::directive::wait_text;
 use crate::sim::draw::watch_all_draws;
+use crate::sim::linearizable::update_without_value;
 
 /// A cap that a search has run into.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -29,6 +30,10 @@ pub(super) enum Cap {
     CrashInRecovery,
     /// An algorithm in Rust has drawn from a large range, which keeps the outcome that the seed gives.
     LargeDraw,
+    /// The search for loops has left a state out of its cycles, because a timer is set there.
+    TimerInLoop,
+    /// A run looked stuck in a search, but real steps didn't repeat it.
+    LostLoop,
 }
 
 /// Something that was left out.
@@ -55,20 +60,44 @@ impl Shortcut {
 /// The shortcuts that the searches under these rules have taken, given the first world.
 pub(super) fn shortcuts(world: &World, rules: &Rules, explored: &[Explored], remarks: &Remarks) -> Vec<Shortcut> {
     let searches: Vec<&Explored> = explored.iter().filter(|search| search.pace == rules.pace).collect();
-    let general = [in_values(&searches, remarks), in_time(rules), in_crashes(world, rules), in_caps(remarks)];
+    let general = [
+        in_values(rules, &searches, remarks),
+        in_time(rules),
+        in_crashes(world, rules),
+        in_caps(remarks),
+        in_clients(world),
+    ];
     let general = general.into_iter().flatten().map(|phrase| Shortcut { scope: Scope::All, phrase });
     let in_loops =
         in_loops(rules, &searches, remarks).into_iter().map(|phrase| Shortcut { scope: Scope::Liveness, phrase });
-    general.chain(in_loops).chain(in_judging(world, remarks)).collect()
+    let lost_loop = remarks.caps.contains(&Cap::LostLoop).then(|| Shortcut {
+        scope: Scope::Liveness,
+        phrase: "a run that got stuck in the search, but drew other random numbers when it was replayed".to_owned(),
+    });
+    general.chain(in_loops).chain(lost_loop).chain(in_judging(world, remarks)).collect()
 }
 
-fn in_values(searches: &[&Explored], remarks: &Remarks) -> Vec<String> {
+fn in_values(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<String> {
     let mut phrases = Vec::new();
     if searches.iter().any(|search| search.asked.width == Width::Every && search.wants_values) {
         let most = super::coverage::with_commas(MAX_LARGE_RANGE);
         phrases.push(format!("most request values and random draws where there are more than {most} combinations"));
     } else if remarks.draws.iter().any(|(_, (tried, count))| tried < count) {
         phrases.push("the other outcomes of the random draws that were partly explored".to_owned());
+    }
+
+    // The stages for single faults only try the usual values, so the stage for everything has to make up for that.
+    let sampled = || searches.iter().filter(|search| search.wants_values && search.asked.has_faults());
+    let with_every_value = Stage::Everything.bounds(1, rules).map(|bounds| Bounds { width: Width::Every, ..bounds });
+    let is_made_up = with_every_value.is_some_and(|bounds| searches.iter().any(|it| it.settles(rules, &bounds)));
+    if sampled().any(|search| !is_made_up || search.asked.width >= Width::All) {
+        phrases.push("some request values and random draws in runs with faults".to_owned());
+    }
+
+    if rules.hints.observer_reads_states && !remarks.draws.is_empty() {
+        phrases.push(
+            "bugs that depend on how often “after every event” runs (each chosen draw is an extra event)".to_owned(),
+        );
     }
     if remarks.caps.contains(&Cap::LargeDraw) {
         phrases.push("other outcomes of random draws from large ranges than the seed's".to_owned());
@@ -78,8 +107,8 @@ fn in_values(searches: &[&Explored], remarks: &Remarks) -> Vec<String> {
 
 fn in_time(rules: &Rules) -> Vec<String> {
     if rules.pace == SchedulingMode::Clock {
-        let phrase = "most moments at which a request or an early message could arrive, and other orders of timers that \
-                      expire together";
+        let phrase = "most moments at which a request, a fault, a restart, or an early message could come, and other \
+                      orders of timers that expire together";
         return vec![phrase.to_owned()];
     }
     let Some(longest) = rules.jumps.last() else { return Vec::new() };
@@ -100,7 +129,8 @@ fn in_crashes(world: &World, rules: &Rules) -> Vec<String> {
     // Every process has started before the first choice of a search. Another draw might have made it act.
     let draws = watch_all_draws(|| drop(with_initial_draws(world, &[])));
     let has_acted = |process: ProcessId| {
-        messages(world).any(|message| message.id.from == process)
+        rules.hints.reports_at_start
+            || messages(world).any(|message| message.id.from == process)
             || draws.iter().any(|(drawer, draw)| *drawer == process && !draw.is_only_a_delay)
             || world.host(process).is_some_and(|host| host.stable.is_some())
     };
@@ -110,6 +140,7 @@ fn in_crashes(world: &World, rules: &Rules) -> Vec<String> {
 
     if rules.hints.observer_reads_states {
         phrases.push("a crash at the very end of a handler, before the observer has seen its changes".to_owned());
+        phrases.push("changes that the observer misses because it stops at a variable of a crashed process".to_owned());
     }
     if let Some([first, second]) = rules.hints.joint_writes {
         let lines = if first == second { format!("line {first}") } else { format!("lines {first} and {second}") };
@@ -121,12 +152,20 @@ fn in_crashes(world: &World, rules: &Rules) -> Vec<String> {
     phrases
 }
 
+fn in_clients(world: &World) -> Vec<String> {
+    let algorithm = world.algorithm();
+    let Some(offer) = update_without_value(&**algorithm).filter(|_| algorithm.relevance().is_some()) else {
+        return Vec::new();
+    };
+    vec![format!("whether the answers are linearizable (give the request “{offer}” an argument for its value)")]
+}
+
 fn in_caps(remarks: &Remarks) -> Vec<String> {
     let phrase = |cap: &Cap| match cap {
         Cap::CrowdedState => Some(format!("states with more than {MAX_MESSAGES} messages in flight")),
         Cap::LateCrash => Some(format!("a crash after the first {MAX_CRASH_POINTS} effects of a handler")),
         Cap::CrashInRecovery => Some("a crash in the middle of a recovery handler".to_owned()),
-        Cap::LargeDraw => None,
+        Cap::LargeDraw | Cap::TimerInLoop | Cap::LostLoop => None,
     };
     remarks.caps.iter().filter_map(phrase).collect()
 }
@@ -146,23 +185,19 @@ fn in_loops(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<Str
     let mut phrases = Vec::new();
     let has_other_values = searches.iter().any(|search| search.stage == Stage::Loops && search.wants_values);
     if has_other_values || !remarks.draws.is_empty() {
-        phrases.push(
-            "endless loops that need other request values or random draws, unless they are on schedule".to_owned(),
-        );
+        phrases.push("endless loops that need other request values or random draws, except in sample runs".to_owned());
     }
-    let has_every_timeout = |search: &&Explored| search.stage == Stage::Loops && search.covered.timers == UNLIMITED;
-    if searches.iter().any(|search| search.wants_timers) && !searches.iter().any(has_every_timeout) {
-        phrases.push("some endless loops in which a timer is always set, unless they are on schedule".to_owned());
+    if remarks.caps.contains(&Cap::TimerInLoop) {
+        phrases.push("some endless loops in which a timer is set".to_owned());
     }
     if rules.goals.len() + liveness_count > MAX_PROPERTIES_IN_LOOPS {
         phrases.push("endless loops for the last of this many properties (check them one at a time)".to_owned());
     }
 
     // A value that keeps growing makes every state new. Then the search never ends, and it misses even a short loop.
-    let is_settled = |bounds: Bounds| searches.iter().any(|search| search.settles(rules, &bounds));
     let has_begun = searches.iter().any(|search| search.stage == Stage::Loops);
-    if has_begun && !Stage::Loops.required_bounds(rules).is_none_or(is_settled) {
-        let phrase = "some endless loops that aren't on schedule (their search didn't finish, and it can't if a \
+    if has_begun && !Stage::Loops.is_settled(rules, searches.iter().copied()) {
+        let phrase = "some endless loops (their search didn't finish, and it can't if a \
                       condition reads a value that keeps growing)";
         phrases.push(phrase.to_owned());
     }

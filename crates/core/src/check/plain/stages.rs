@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::coverage::Explored;
 use super::rules::Rules;
 use super::values::Width;
 use crate::check::{Budget, BudgetItem, SchedulingMode, UNLIMITED};
@@ -41,6 +42,10 @@ impl Bounds {
             && self.width >= other.width
             && (self.reorders || !other.reorders)
             && (self.loops || !other.loops)
+    }
+
+    pub fn has_faults(&self) -> bool {
+        [self.crashes, self.drops, self.duplicates, self.forgeries] != [0; 4]
     }
 
     /// The part of the bounds that `--budget` can express.
@@ -97,10 +102,11 @@ impl Stage {
         Stage::Everything,
     ];
 
-    /// The bounds that a required stage has to search completely, or `None` if it has nothing to search.
-    pub fn required_bounds(self, rules: &Rules) -> Option<Bounds> {
+    /// Whether these searches cover what the verdict "holds" needs from this stage.
+    pub fn is_settled<'a>(self, rules: &Rules, mut searches: impl Iterator<Item = &'a Explored>) -> bool {
         let level = if self == Stage::AnyOrder { 2 } else { 1 };
-        self.bounds(level, rules).filter(|bounds| !rules.goals_within(bounds).is_empty())
+        let required = self.bounds(level, rules).filter(|bounds| !rules.goals_within(bounds).is_empty());
+        required.is_none_or(|bounds| searches.any(|search| search.settles(rules, &bounds)))
     }
 
     /// Whether the verdict on a property is "holds" only if this stage has completed a search.
@@ -141,7 +147,7 @@ impl Stage {
 
     /// The bounds at this level, counted from 0. Returns `None` if the assumptions rule out this stage.
     pub fn bounds(self, level: u8, rules: &Rules) -> Option<Bounds> {
-        let has_faults_in_loops = level % 2;
+        let has_faults_in_loops = level % 2 == 1;
         let level = (LAST_LINEAR_LEVEL..level)
             .fold(level.min(LAST_LINEAR_LEVEL), |size, _| size.saturating_add(1).saturating_mul(2));
         let base = Bounds {
@@ -191,7 +197,7 @@ impl Stage {
                 let bounds = Bounds {
                     requests: (1 + level / 2).max(rules.awaited.len() as u8),
                     timers,
-                    ..with_faults(has_faults_in_loops)
+                    ..with_faults(if has_faults_in_loops { 1 + level / 4 } else { 0 })
                 };
                 Some(Bounds { loops: true, width: Width::Seeded, ..bounds })
             }

@@ -296,11 +296,13 @@ impl PlainSystem {
     }
 
     /// Notes whether one of these restarts has several effects. The simulator can't crash a process between them.
-    fn note_crashes_in_recovery(&self, state: &SearchState, choices: &[SearchChoice]) {
-        for choice in choices {
-            let SearchChoice::Recover(process) = *choice else { continue };
+    fn note_crashes_in_recovery(&mut self, state: &Rc<SearchState>, moves: &[Move]) {
+        for &next in moves.iter().filter(|it| matches!(it, Move::Choice { choice: SearchChoice::Recover(_), .. })) {
+            let mut world = state.world.clone();
             let mut step = Step::default();
-            ReplayStep::Act(Action::Fault(Fault::Recover { process })).apply(&mut state.world.clone(), &mut step);
+            for part in self.steps(state, next).unwrap_or_default() {
+                part.apply(&mut world, &mut step);
+            }
             if step.effects.list.iter().filter(|layered| layered.effect.outlasts_crash()).count() > 1 {
                 self.spec.notes.remarks().caps.insert(Cap::CrashInRecovery);
             }
@@ -420,10 +422,10 @@ impl TransitionSystem for PlainSystem {
         }
         self.inner.add_fault_choices(state, &mut choices);
         choices.retain(|choice| self.is_allowed_fault(state, *choice));
-        if state.budget.allows(BudgetItem::Crashes) && !self.spec.notes.remarks().caps.contains(&Cap::CrashInRecovery) {
-            self.note_crashes_in_recovery(state, &choices);
-        }
         self.add_moves(state, &mut choices, moves);
+        if state.budget.allows(BudgetItem::Crashes) && !self.spec.notes.remarks().caps.contains(&Cap::CrashInRecovery) {
+            self.note_crashes_in_recovery(state, moves);
+        }
         self.choice_buffer = choices;
         let rules = &self.spec.rules;
         if state.budget.allows(jump_item(rules.pace)) {

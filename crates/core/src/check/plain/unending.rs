@@ -224,7 +224,7 @@ fn has_had_a_round(earlier: &World, later: &World) -> bool {
 }
 
 /// The order of the pending events, without the contents of the messages. If `is_timed`, it includes when they are due.
-fn pending_digest(world: &World, is_timed: bool) -> u64 {
+pub(super) fn pending_digest(world: &World, is_timed: bool) -> u64 {
     let mut digest = Digest::new();
     for pending in world.pending() {
         digest.mix(if is_timed { pending.due.since(world.now()) } else { 0 });

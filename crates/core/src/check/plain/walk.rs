@@ -3,7 +3,9 @@
 //! Each run first draws its own temperament: how many requests and faults it has, how eager its timers are, and which
 //! of its messages and links are slow. Runs that are extreme in different ways find more bugs than average runs do.
 
+mod camps;
 mod outage;
+mod replica_scouts;
 mod scouts;
 mod turns;
 
@@ -31,6 +33,7 @@ const MAX_CANDIDATES: usize = 48;
 /// The weight of an ordinary message among the candidates. A slow one has the weight 1.
 const MESSAGE_WEIGHT: u64 = 64;
 const MAX_PICKS: usize = 12;
+const ATTEMPTS_AT_NEW_VALUES: u32 = 8;
 /// The most requests, and the most timeouts, in an ordinary random run.
 const MAX_REQUESTS: u8 = 40;
 /// One in this many runs is long, if the program mentions a number that ordinary runs can't count up to.
@@ -90,6 +93,7 @@ struct Walk<'a> {
     salt: u64,
     /// Whether the run goes in turns (`turns.rs`), as three in four runs of an assignment do.
     takes_turns: bool,
+    turns: turns::Turns,
     has_outage: bool,
     /// Whether a process's messages to itself arrive before anything else happens.
     hurries_own_messages: bool,
@@ -179,7 +183,7 @@ pub(super) fn walk(number: u64, starts: &[World; 2], rules: &Rules, notes: &Note
         follows_clock,
         timer_weight: dice.among([2, 16, 64, 128]),
         request_weight: dice.among([2, 16, 64, 256]),
-        fault_weight: if takes_turns { 0 } else { dice.among([2, 8, 32]) },
+        fault_weight: if takes_turns { dice.among(turns::FAULT_WEIGHTS) } else { dice.among([2, 8, 32]) },
         slow_messages: dice.among([2, 3, 6, u64::MAX]),
         slow_links: dice.among([2, 4, u64::MAX, u64::MAX]),
         takes_turns,
@@ -215,6 +219,7 @@ impl<'a> Walk<'a> {
             slow_links: u64::MAX,
             salt,
             takes_turns: false,
+            turns: turns::Turns::default(),
             has_outage: false,
             hurries_own_messages: false,
             is_saturated: false,
@@ -279,6 +284,13 @@ impl<'a> Walk<'a> {
                 && looks_stuck(&self.world, goal.property, calm, self.rules, notes)
         };
         violated(&self.world).or_else(|| goals.iter().copied().find(is_stuck))
+    }
+
+    /// The run so far, if it violates a safety property.
+    fn unsafe_trace(&self, start: &World, bounds: &Bounds) -> Option<Trace> {
+        let goal = *self.rules.goals.iter().find(|goal| self.world.has_violated(goal.property))?;
+        let budget = (bounds.budget(self.rules), false);
+        Some(Trace { start: start.clone(), moves: self.moves.clone(), goal, loop_start: None, budget })
     }
 
     fn make(&mut self, mut steps: Vec<ReplayStep>, step: &mut Step) {
@@ -432,6 +444,14 @@ impl<'a> Walk<'a> {
                     self.dice.one_of(self.arguments.get_or_insert_with(offer, list))?
                 }
             };
+            // Two operations can only be told apart if their values differ, so a run in turns tries new values first.
+            if self.takes_turns
+                && attempt < ATTEMPTS_AT_NEW_VALUES
+                && self.has_requested(offer, argument)
+                && kind.argument.is_some()
+            {
+                continue;
+            }
             let Err(place) = self.refused.binary_search(&(process, offer, argument)) else { continue };
             let request = Action::Request { process, offer, argument };
             if self.world.refusal(&request).is_none() {
@@ -443,6 +463,13 @@ impl<'a> Walk<'a> {
         self.requests_left -= u32::from(self.world.pending().is_empty());
         self.is_saturated = self.world.referee().is_some();
         None
+    }
+
+    fn has_requested(&self, kind: u8, value: u32) -> bool {
+        self.moves.iter().flatten().any(|step| match step {
+            ReplayStep::Act(Action::Request { offer, argument, .. }) => (*offer, *argument) == (kind, value),
+            _ => false,
+        })
     }
 
     fn message_fault(&mut self) -> Option<Fault> {

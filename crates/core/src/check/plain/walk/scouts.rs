@@ -5,30 +5,21 @@
 //! scouts sort the steps that they see into kinds, keep a few worlds from right after each kind, and set out again and
 //! again from the kinds that they have seen least.
 
-use super::{Dice, MAX_REQUESTS, Walk};
-use crate::check::ReplayStep;
-use crate::check::plain::notes::Notes;
+use super::camps::{Camp, CampLimits, Camps};
+use super::replica_scouts::ReplicaScouts;
+use super::{Dice, Walk};
+use crate::check::plain::notes::{Notes, STEPS_PER_STATE};
 use crate::check::plain::rules::Rules;
-use crate::check::plain::stages::Bounds;
 use crate::check::plain::trace::Trace;
-use crate::check::plain::values::Width;
-use crate::model::{Digest, Map, digest_of, splitmix64};
+use crate::model::{Digest, digest_of};
 use crate::sim::relevance::Relevance;
 use crate::sim::{Step, World, flags};
-
-/// A world that is more moves than this from the start isn't kept, because its counterexample would be hard to read.
-const MAX_MOVES: usize = 120;
-/// The requests and timeouts in one run, including those on the way to its camp.
-const REQUESTS: u32 = 6;
-const TIMEOUTS: u32 = 3;
 
 /// How a party of scouts works.
 struct Habits {
     /// Whether a step's kind includes its circumstances: what the observer knows, and how the processes compare.
     minds_circumstances: bool,
-    /// The most kinds that it tells apart, and the worlds that it keeps for each. Together they bound its memory.
-    max_kinds: usize,
-    max_camps: usize,
+    limits: CampLimits,
     steps: u32,
     /// One in this many of its runs starts from the beginning.
     fresh_runs: u64,
@@ -40,45 +31,24 @@ struct Habits {
 const PARTIES: [Habits; 2] = [
     Habits {
         minds_circumstances: false,
-        max_kinds: 500,
-        max_camps: 4,
+        limits: CampLimits { kinds: 500, camps_per_kind: 4, moves: 120 },
         steps: 40,
         fresh_runs: 4,
         timer_weights: [1, 4, 16],
     },
     Habits {
         minds_circumstances: true,
-        max_kinds: 2_000,
-        max_camps: 2,
+        limits: CampLimits { kinds: 2_000, camps_per_kind: 2, moves: 120 },
         steps: 25,
         fresh_runs: 10,
         timer_weights: [4, 16, 32],
     },
 ];
 
-/// A world from which a scout can set out, and how a run got there.
-#[derive(Clone)]
-struct Camp {
-    world: World,
-    moves: Vec<Vec<ReplayStep>>,
-    left: Bounds,
-    requests_left: u32,
-    timers_left: u32,
-}
-
-/// What is known about one kind of step.
-#[derive(Default)]
-struct Kind {
-    seen: u64,
-    /// How often it was seen, or a scout has set out from it.
-    uses: u64,
-    camps: Vec<Camp>,
-}
-
 /// What one party has seen.
 #[derive(Default)]
 struct Party {
-    kinds: Map<u64, Kind>,
+    camps: Camps,
     run_count: u64,
 }
 
@@ -86,17 +56,34 @@ struct Party {
 #[derive(Default)]
 pub(in crate::check::plain) struct Scouts {
     parties: [Party; PARTIES.len()],
+    /// These only work on assignments, where they get twice as many steps as the two parties together.
+    replica_scouts: ReplicaScouts,
+    party_steps: u64,
+    replica_steps: u64,
 }
 
 impl Scouts {
     pub fn run_count(&self) -> u64 {
+        self.party_runs() + self.replica_scouts.run_count
+    }
+
+    fn party_runs(&self) -> u64 {
         self.parties.iter().map(|party| party.run_count).sum()
     }
 
     /// Plays the next run. Returns it if it violates a safety property.
     pub fn play(&mut self, start: &World, rules: &Rules, notes: &Notes) -> Option<Trace> {
-        let turn = (self.run_count() % PARTIES.len() as u64) as usize;
-        self.parties[turn].play(&PARTIES[turn], start, rules, notes)
+        let steps_before = notes.steps();
+        notes.add_steps(STEPS_PER_STATE as u32);
+        if start.referee().is_some() && self.replica_steps < 2 * self.party_steps {
+            let trace = self.replica_scouts.play(start, rules, notes);
+            self.replica_steps += notes.steps() - steps_before;
+            return trace;
+        }
+        let turn = (self.party_runs() % PARTIES.len() as u64) as usize;
+        let trace = self.parties[turn].play(&PARTIES[turn], start, rules, notes);
+        self.party_steps += notes.steps() - steps_before;
+        trace
     }
 }
 
@@ -105,21 +92,20 @@ impl Party {
         self.run_count += 1;
         let relevance = start.algorithm().relevance()?;
         let mut dice = Dice(digest_of(&(self.run_count, habits.steps)));
-        let camp = if dice.below(habits.fresh_runs) == 0 { None } else { self.choose_camp(&mut dice) };
-        let camp = camp.unwrap_or_else(|| first_camp(start, rules, &mut dice));
+        let camp =
+            if dice.below(habits.fresh_runs) == 0 { None } else { self.camps.choose(false, self.run_count, &mut dice) };
+        let camp = camp.unwrap_or_else(|| Camp::at_start(start, rules, &mut dice));
+        let bounds = camp.left;
 
         // Every run has a new temperament, so that it leaves its camp in another direction.
         let mut walk = Walk {
-            moves: camp.moves,
-            requests_left: camp.requests_left,
-            timers_left: camp.timers_left,
             timer_weight: dice.among(habits.timer_weights),
             request_weight: dice.among([16, 64, 256]),
             fault_weight: dice.among([2, 8]),
             hurries_own_messages: dice.below(2) == 0,
             slow_messages: dice.among([2, 3, 4]),
             slow_links: dice.among([4, u64::MAX]),
-            ..Walk::new(rules, camp.world, camp.left, self.run_count, dice)
+            ..camp.set_out(rules, self.run_count, dice)
         };
 
         let mut step = Step::default();
@@ -130,9 +116,8 @@ impl Party {
             if !walk.step(&mut candidates, notes, &mut step) {
                 break;
             }
-            if let Some(&goal) = rules.goals.iter().find(|goal| walk.world.has_violated(goal.property)) {
-                let budget = (camp.left.budget(rules), false);
-                return Some(Trace { start: start.clone(), moves: walk.moves, goal, loop_start: None, budget });
+            if let Some(trace) = walk.unsafe_trace(start, &bounds) {
+                return Some(trace);
             }
             if walk.moves.len() == move_count || step.row.has(flags::IGNORED) {
                 continue;
@@ -144,66 +129,14 @@ impl Party {
             let directions = state_before.zip(state).map(|(before, after)| relevance.directions(before, after));
             let kind = kind_of(&step, directions);
             if habits.minds_circumstances {
-                self.note(habits, digest_of(&(kind, walk.world.surroundings_fingerprint())), &walk);
-                self.note(habits, digest_of(&(kind, standing(relevance, &step, &walk.world))), &walk);
+                let circumstances = [walk.world.surroundings_fingerprint(), standing(relevance, &step, &walk.world)];
+                self.camps.note(&habits.limits, &circumstances.map(|it| digest_of(&(kind, it))), &walk);
             } else {
-                self.note(habits, kind, &walk);
+                self.camps.note(&habits.limits, &[kind], &walk);
             }
         }
         None
     }
-
-    /// A world from after the least used kind of step, if there is any.
-    fn choose_camp(&mut self, dice: &mut Dice) -> Option<Camp> {
-        let with_camps = self.kinds.iter().filter(|(_, kind)| !kind.camps.is_empty());
-        let rarest = *with_camps.min_by_key(|(key, kind)| (kind.uses, splitmix64(**key ^ self.run_count)))?.0;
-        let kind = self.kinds.get_mut(&rarest)?;
-        kind.uses += 1;
-        kind.camps.get(dice.below(kind.camps.len() as u64) as usize).cloned()
-    }
-
-    /// Counts a step of this kind. The world after it may replace a random camp that is no closer to the start.
-    fn note(&mut self, habits: &Habits, key: u64, walk: &Walk<'_>) {
-        if self.kinds.len() >= habits.max_kinds && !self.kinds.contains_key(&key) {
-            return;
-        }
-        let kind = self.kinds.get_or_insert_with(key, Kind::default);
-        kind.seen += 1;
-        kind.uses += 1;
-        if walk.moves.len() > MAX_MOVES {
-            return;
-        }
-        let camp = || Camp {
-            world: walk.world.clone(),
-            moves: walk.moves.clone(),
-            left: walk.left,
-            requests_left: walk.requests_left,
-            timers_left: walk.timers_left,
-        };
-        let position = usize::try_from(splitmix64(key ^ kind.seen) % kind.seen).unwrap_or(usize::MAX);
-        if kind.camps.len() < habits.max_camps {
-            kind.camps.push(camp());
-        } else if let Some(kept) = kind.camps.get_mut(position).filter(|kept| walk.moves.len() <= kept.moves.len()) {
-            *kept = camp();
-        }
-    }
-}
-
-fn first_camp(start: &World, rules: &Rules, dice: &mut Dice) -> Camp {
-    let mut faults = |is_allowed: bool| if is_allowed { dice.among([0, 1, 2]) } else { 0 };
-    let left = Bounds {
-        reorders: rules.reorders,
-        requests: MAX_REQUESTS,
-        timers: MAX_REQUESTS,
-        width: Width::All,
-        jumps: faults(!rules.jumps.is_empty()),
-        crashes: faults(true).min(rules.max_crashes),
-        drops: faults(rules.loses),
-        duplicates: faults(rules.duplicates),
-        forgeries: 0,
-        loops: false,
-    };
-    Camp { world: start.clone(), moves: Vec::new(), left, requests_left: REQUESTS, timers_left: TIMEOUTS }
 }
 
 /// Sorts a step by the lines that it ran, by where a crash cut it short, and by the variables that it raised or lowered.

@@ -1,74 +1,168 @@
-//! Random runs in turns, for assignments. In each turn, one operation runs while one process hears nothing of it, and
-//! between two turns a process may crash and restart.
+//! Random runs in turns, for assignments. In a turn, one process works on one operation, and its messages travel in
+//! waves: its own, then the replies, then what those make it send. Only a part of each wave arrives, and the rest stays in
+//! flight. A crash with a restart is a turn of its own.
 //!
 //! A mistake in a quorum algorithm needs a few such turns in a row. That is too deep for a search, and events in a random
 //! order almost never line up that way.
 
 use super::{Candidate, Walk};
 use crate::check::plain::notes::Notes;
-use crate::model::ProcessId;
+use crate::check::plain::trace::messages;
+use crate::model::{ProcessId, Set};
 use crate::sim::{InFlight, PendingEvent, Step};
 
-const MAX_STEPS_IN_TURN: u32 = 40;
+const MAX_WAVES: u32 = 8;
+const MAX_ARRIVALS_IN_WAVE: usize = 12;
+/// A run in turns has one of these weights for a crash in the middle of a handler.
+pub(super) const FAULT_WEIGHTS: [u64; 2] = [0, 20];
 
-/// Which messages arrive in one turn. The others stay in flight.
-struct Turn {
-    /// The serial of the first message that is sent in this turn.
-    first_serial: u32,
-    isolated: Option<ProcessId>,
-    /// A kind of message that doesn't cross the network, so that the operation stops in that phase.
-    stalled_kind: Option<u16>,
-    /// Whether the messages of earlier turns arrive once no new one can.
-    has_latecomers: bool,
+/// What a run remembers from one turn to the next.
+#[derive(Clone, Default)]
+pub(super) struct Turns {
+    /// The serials of the messages in waves that reached too few processes for their operation to go on.
+    stalled: Vec<u32>,
+    /// Whether a later phase either reaches no process or a quorum. Otherwise it often reaches just one.
+    pub is_plain: bool,
+    pub has_crashed: bool,
+    /// Whether some process has given an answer or an indication.
+    pub has_result: bool,
+    /// The slots of the variables that have ever fallen at some process, as far as a scout has noticed.
+    pub fallen: Set<u16>,
 }
 
-impl Turn {
-    fn lets_through(&self, message: &InFlight) -> bool {
-        let (from, to) = (message.id.from, message.id.to);
-        let is_cut =
-            self.isolated == Some(from) || self.isolated == Some(to) || self.stalled_kind == Some(message.kind);
-        message.serial >= self.first_serial && (from == to || !is_cut)
-    }
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Wave {
+    /// The messages with which an operation begins.
+    First,
+    /// The replies to a first wave. Some of them are spare if that wave reached every process.
+    FirstReplies {
+        has_spare: bool,
+    },
+    Resumed,
+    Later,
+}
+
+/// The number of messages that make a bare quorum of a wave. A single message has to arrive.
+fn all_but_one(count: usize) -> usize {
+    (count - 1).max(1)
 }
 
 impl Walk<'_> {
     pub(super) fn play_turns(&mut self, notes: &Notes, step: &mut Step) {
-        for _ in 0..self.dice.among([3, 4, 6]) {
+        self.turns.is_plain = self.dice.below(2) == 0;
+        for _ in 0..self.dice.among([3, 5, 7]) {
+            self.play_turn(notes, step);
+        }
+    }
+
+    /// Begins an operation, resumes a stalled one, or crashes a process. Returns the process that has begun one.
+    pub(super) fn play_turn(&mut self, notes: &Notes, step: &mut Step) -> Option<ProcessId> {
+        // A stalled message does the most harm at a process that has forgotten something, or after a decision.
+        let Turns { ref stalled, is_plain, has_crashed, has_result, .. } = self.turns;
+        let turns_per_crash = if self.rules.recovers() && !stalled.is_empty() { 4 } else { 8 };
+        let turns_per_resumption = if has_crashed || (is_plain && has_result) { 2 } else { 5 };
+
+        if self.left.crashes > 0 && !self.moves.is_empty() && self.dice.below(turns_per_crash) == 0 {
+            self.take_in_turn(Candidate::Crash, notes, step);
+            return None;
+        }
+        let has_resumed = self.dice.below(turns_per_resumption) == 0 && self.resume(notes, step);
+        if has_resumed { None } else { self.begin(notes, step) }
+    }
+
+    /// Begins an operation with a request or a timeout, and returns its process.
+    fn begin(&mut self, notes: &Notes, step: &mut Step) -> Option<ProcessId> {
+        let first_serial = self.world.serials();
+        let timeout = self.pick(&|event| matches!(event, PendingEvent::Timer { .. })).filter(|_| self.timers_left > 0);
+        let request = (self.requests_left > 0).then_some(Candidate::Request);
+        let starts = self.dice.among([[timeout, request], [request, timeout]]);
+        if !starts.into_iter().flatten().any(|start| self.take_in_turn(start, notes, step)) {
+            return None;
+        }
+        let actor = step.row.at_process()?;
+        let serials = self.serials_of(&|message| message.serial >= first_serial);
+        self.play_waves(actor, Wave::First, serials, notes, step);
+        Some(actor)
+    }
+
+    /// Lets a stalled wave go on. Returns whether there was one.
+    fn resume(&mut self, notes: &Notes, step: &mut Step) -> bool {
+        let stalled = messages(&self.world).filter(|message| self.turns.stalled.contains(&message.serial));
+        let sources: Vec<(ProcessId, u16)> = stalled.map(|message| (message.id.from, message.kind)).collect();
+        let Some((actor, kind)) = self.dice.one_of(&sources) else { return false };
+        let serials = self.serials_of(&|message| message.id.from == actor && message.kind == kind);
+        self.play_waves(actor, Wave::Resumed, serials, notes, step);
+        true
+    }
+
+    fn play_waves(&mut self, actor: ProcessId, mut wave: Wave, mut serials: Vec<u32>, notes: &Notes, step: &mut Step) {
+        for _ in 0..MAX_WAVES {
+            let members = || messages(&self.world).filter(|message| serials.contains(&message.serial));
+            let Some(kind) = members().next().map(|message| message.kind) else { return };
+            let is_reply = members().all(|message| message.id.to == actor);
+
+            // Decide how much of the wave arrives.
+            let all = serials.len();
+            let mut count = self.draw_arrivals(wave, is_reply, all);
+            if count < all_but_one(all) {
+                self.turns.stalled.extend(&serials);
+            }
+            wave = if wave == Wave::First { Wave::FirstReplies { has_spare: count == all } } else { Wave::Later };
+
+            // Replies from earlier turns may arrive among the new ones.
+            if is_reply && count > 0 && self.dice.below(2) == 0 {
+                serials = self.serials_of(&|it| serials.contains(&it.serial) || it.id.to == actor && it.kind == kind);
+                count += serials.len() - all;
+            }
+
+            // Whatever the arrivals cause is the next wave.
             let first_serial = self.world.serials();
-            let has_begun = self.take(Candidate::Request, notes, step) || {
-                let timer = self.pick(&|event| matches!(event, PendingEvent::Timer { .. }));
-                timer.is_some_and(|timer| self.take(timer, notes, step))
-            };
-            let turn = self.draw_turn(first_serial, step.row.at_process().filter(|_| has_begun));
-            for _ in 0..MAX_STEPS_IN_TURN {
-                if !self.next_arrival(&turn).is_some_and(|arrival| self.take(arrival, notes, step)) {
-                    break;
-                }
+            let is_member =
+                |event: &PendingEvent| matches!(event, PendingEvent::Message(it) if serials.contains(&it.serial));
+            for _ in 0..count.min(MAX_ARRIVALS_IN_WAVE) {
+                let Some(arrival) = self.pick(&is_member) else { break };
+                self.take_in_turn(arrival, notes, step);
             }
-            if self.left.crashes > 0 && self.dice.below(2) == 0 {
-                self.take(Candidate::Crash, notes, step);
-                self.take(Candidate::Recover, notes, step);
-            }
+            serials = self.serials_of(&|message| message.serial >= first_serial);
         }
     }
 
-    fn draw_turn(&mut self, first_serial: u32, actor: Option<ProcessId>) -> Turn {
-        let process = ProcessId(self.dice.below(self.world.plan().processes.into()) as u16);
-        let kind = self.dice.below(self.world.algorithm().kinds().len() as u64) as u16;
-        let stalled_kind = self.dice.among([None, Some(kind)]);
-        Turn {
-            first_serial,
-            isolated: Some(process).filter(|process| Some(*process) != actor),
-            stalled_kind,
-            has_latecomers: self.dice.below(if stalled_kind.is_some() { 2 } else { 4 }) == 0,
+    /// An operation usually gets through its first phase with a bare quorum, and often stops in a later one. Once there is
+    /// a result, more operations finish, because only a second result can contradict it.
+    fn draw_arrivals(&mut self, wave: Wave, is_reply: bool, all: usize) -> usize {
+        let Turns { is_plain, has_result, .. } = self.turns;
+        let most = all_but_one(all);
+        match wave {
+            Wave::First if self.dice.below(8) == 0 => all,
+            Wave::First => most,
+            Wave::FirstReplies { has_spare: true } if is_reply => most,
+            Wave::FirstReplies { has_spare: false } if is_reply => all,
+            _ if is_reply && is_plain => all,
+            _ if is_reply => self.dice.among([0, all, all, all]),
+            Wave::Resumed => self.dice.among([1, most, all, all]),
+            _ if is_plain && has_result => all,
+            _ if is_plain => self.dice.among([0, 0, most, all]),
+            _ if has_result => self.dice.among([1, most, all, all]),
+            _ => self.dice.among([1, 1, 1, most]),
         }
     }
 
-    fn next_arrival(&mut self, turn: &Turn) -> Option<Candidate> {
-        let is_new = |event: &PendingEvent| matches!(event, PendingEvent::Message(it) if turn.lets_through(it));
-        let is_late =
-            |event: &PendingEvent| matches!(event, PendingEvent::Message(it) if it.serial < turn.first_serial);
-        self.pick(&is_new).or_else(|| self.pick(&is_late).filter(|_| turn.has_latecomers))
+    fn serials_of(&self, fits: &dyn Fn(&InFlight) -> bool) -> Vec<u32> {
+        messages(&self.world).filter(|message| fits(message)).map(|message| message.serial).collect()
+    }
+
+    /// Like [`Walk::take`], but a process that crashes restarts right away if it can.
+    fn take_in_turn(&mut self, candidate: Candidate, notes: &Notes, step: &mut Step) -> bool {
+        let crashes_left = self.left.crashes;
+        if !self.take(candidate, notes, step) {
+            return false;
+        }
+        self.turns.has_result |= !step.given_indications().is_empty();
+        if self.left.crashes < crashes_left {
+            self.turns.has_crashed = true;
+            self.take(Candidate::Recover, notes, step);
+        }
+        true
     }
 
     /// One of the pending events that fit, at random.

@@ -1,0 +1,117 @@
+//! Faulty programs that hide behind something harmless. A check has to find each bug, or else name what it left out.
+
+use crate::support::outcome::{Verdict, assert_verdict, text_of};
+
+const STATES: u64 = 30_000;
+const TOKEN: &str =
+    "role P:\n    on start: send TOKEN to Q\n    on TOKEN: send TOKEN to Q\nrole Q:\n    on TOKEN: send TOKEN to P\n";
+const RESTARTS: &str = "role T:\n    assumes crash-recovery\n    on recover: send UP to S\n";
+const PARTIAL_SYNCHRONY: (&str, &str) = ("language 2", "language 2\nassumes partially synchronous");
+
+#[track_caller]
+fn assert_admits(text: &str, phrase: &str) {
+    let outcome = assert_verdict(text, STATES, Verdict::Passes);
+    let not_explored = outcome.check.coverage().not.join("\n");
+    assert!(not_explored.contains(phrase), "“{phrase}” is missing from:\n{not_explored}");
+    assert!(!outcome.holds, "{text}");
+}
+
+#[test]
+fn processing_time_does_not_hide_a_loop() {
+    for change in [PARTIAL_SYNCHRONY, ("R.done", "not R.early")] {
+        assert_verdict(&text_of("overtaking-loop", &[change, ("pass", "busy for 1 ms")]), STATES, Verdict::Violated);
+    }
+}
+
+#[test]
+fn a_loop_after_several_faults_is_found() {
+    let start = ("on start: go()", "on UP when n < 2:\n        n += 1\n        if n == 2: go()");
+    let text = text_of("overtaking-loop", &[start, ("R.done", "S.n < 2 or R.done")]) + RESTARTS;
+    assert_verdict(&text, STATES, Verdict::Violated);
+}
+
+#[test]
+fn a_circling_token_does_not_hide_a_property_that_stays_false() {
+    let counter = "role S:\n    state: n = 0\n    on UP: n = min(n + 1, 4)\neventually \"p\": S.n < 4\n";
+    assert_verdict(&format!("language 2\n{TOKEN}{RESTARTS}{counter}"), STATES, Verdict::Violated);
+    assert_admits(&format!("language 2\nassumes synchronous\n{TOKEN}{RESTARTS}{counter}"), "runs that never end");
+}
+
+#[test]
+fn a_timer_that_keeps_a_loop_from_being_searched_is_named() {
+    let heartbeat = "role Heart:\n    on start: timer t in 1 s\n    on timer t: timer t in 1 s\n";
+    assert_admits(&(text_of("overtaking-loop", &[("R.done", "not R.early")]) + heartbeat), "a timer is set");
+
+    // Here the smallest searches see no timer at all.
+    let second_request = "on timer t: timer t in 1 s\n    on request poke when n < 2:\n        n += 1\n        \
+                          if n == 2:\n            timer t in 1 s\n            go()";
+    let changes = [PARTIAL_SYNCHRONY, ("on start: go()", second_request), ("R.done", "S.n < 2 or R.done")];
+    assert_admits(&text_of("overtaking-loop", &changes), "a timer is set");
+}
+
+#[test]
+fn answers_that_are_not_checked_for_linearizability_are_named() {
+    let register = "language 2\nclients see register = 0\nrun 2 processes\n";
+    assert!(assert_verdict(&format!("{register}on request read: answer 0\n"), STATES, Verdict::Passes).holds);
+    assert_admits(&format!("{register}on request write: answer\non request read: answer 7\n"), "“write” an argument");
+    assert_admits(&format!("{register}on request read:\n    answer 0\n    answer 7\n"), "no operation is waiting");
+}
+
+#[test]
+fn a_draw_that_is_only_sampled_after_faults_is_named() {
+    let server = "role S:\n    state: n = 0\n    def roll(): return random(0, 199)\n    on start: _x = roll()\n    \
+                  on UP when n < 4:\n        n += 1\n        if n == 4: assert roll() != 7 * 11\n";
+    assert_admits(&format!("language 2\n{RESTARTS}{server}"), "random draws in runs with faults");
+}
+
+#[test]
+fn a_time_that_overflows_is_found_even_if_nothing_reads_it() {
+    let text = "language 2\non request idle: pass\non request go: _x = now + 9223372036854000000\n";
+    assert_verdict(text, STATES, Verdict::Violated);
+}
+
+#[test]
+fn timers_that_slowly_drift_apart_are_no_loop() {
+    let text = "language 2\nassumes synchronous\nrun 2 processes\nstate: is_due = False, done = False\n\
+                on start:\n    timer fast in 1 s\n    timer slow in 1500 ms\n\
+                on timer fast:\n    done = done or is_due\n    is_due = True\n    timer fast in 1 s\n\
+                on timer slow:\n    is_due = False\n    timer slow in 1 s + DRIFT\n\
+                eventually \"p\": A.done\n";
+    assert_verdict(&text.replace("DRIFT", "0"), 4_000, Verdict::Violated);
+    assert_verdict(&text.replace("DRIFT", "10"), 4_000, Verdict::Undecided);
+}
+
+#[test]
+fn a_random_delay_behind_processing_time_does_not_lose_a_violation() {
+    let rest = "    on timer idle: pass\n    def work(): busy for 1 ms\nalways \"p\": Client.n < 12\n";
+    for (work, verdict) in [("busy for 1 ms", Verdict::Violated), ("work()", Verdict::Undecided)] {
+        let handler = format!("{work}\n        timer idle in random(1 s, 2 s)");
+        assert_verdict(&(text_of("rare-order", &[("pass", &handler)]) + rest), STATES, verdict);
+    }
+}
+
+#[test]
+fn a_lasting_crash_that_rarely_hides_a_liveness_property_leaves_it_undecided() {
+    let store = "role Store:\n    assumes crash-stop\n    durable: saved = False\n    on SET: saved = True\n\
+                 eventually \"p\": Client.n < 12 or Store.saved\n";
+    let text = text_of("rare-order", &[("role Server:", "            else: send SET to Store\nrole Server:")]) + store;
+    assert_verdict(&text, STATES, Verdict::Undecided);
+    assert_verdict(&(text + TOKEN), 2 * STATES, Verdict::Undecided);
+}
+
+#[test]
+fn crashes_that_the_simulator_cannot_make_are_named_wherever_they_could_matter() {
+    let recovery = "language 2\nassumes crash-recovery, at most 2 crashes\nrun 2 processes\ndurable: a = 0, b = 0\n\
+                    on recover:\n    if random(1, 20) == 7:\n        a = 1\n        fsync\n        b = 1\n";
+    assert_admits(recovery, "in the middle of a recovery handler");
+    let start = "language 2\nassumes crash-stop\nclients see causal kv\non start:\n    if me == A: indicate write(\"x\", 1)\n\
+                 on request look when me == A: indicate read(\"x\", 1)\n";
+    assert_admits(start, "finished starting");
+}
+
+#[test]
+fn an_observer_that_counts_the_choice_of_a_draw_is_named() {
+    let text = "language 2\nrun 2 processes\nstate: x = 0\non request go when x == 0: x = random(1, 3)\n\
+                observer: events = 0\nafter every event: events += 1\n";
+    assert_admits(text, "each chosen draw is an extra event");
+}
