@@ -1,9 +1,10 @@
 //! Finds the student IDs in a class list: one ID on each line, or a table from a spreadsheet or a course website.
 
 use csv_core::{ReadFieldResult, ReaderBuilder};
+use orrery_core::internal::listed;
 
 use super::sheet::SheetError;
-use crate::model::strip_bom;
+use crate::model::{escape_controls, strip_bom};
 
 /// The headings of a column of IDs, in the form of [`heading_key`]. If a table has several, the earliest one here
 /// wins. Moodle says “ID number,” Canvas says “SIS User ID,” and Gradescope says “SID.”
@@ -26,6 +27,24 @@ const ID_HEADINGS: [&str; 17] = [
     "emailaddress",
     "email",
 ];
+/// Headings that only stand above the IDs if the list has no other column.
+const NAME_HEADINGS: [&str; 7] = ["student", "students", "name", "names", "studentname", "studentnames", "fullname"];
+/// The labels of the rows that sum up a list, in the form of [`label`].
+const SUMMARIES: [&str; 11] = [
+    "total",
+    "totals",
+    "subtotal",
+    "grand total",
+    "average",
+    "averages",
+    "class average",
+    "overall average",
+    "median",
+    "count",
+    "standard deviation",
+];
+/// These could also be a student's name or initials, so they only count below one of the [`SUMMARIES`].
+const LATER_SUMMARIES: [&str; 8] = ["sum", "mean", "avg", "min", "max", "minimum", "maximum", "stdev"];
 /// Canvas ends its headings with a row that begins like this.
 const CANVAS_LAST_HEADING: &str = "pointspossible";
 const SEPARATORS: [u8; 3] = [b',', b';', b'\t'];
@@ -37,12 +56,17 @@ pub struct ClassList {
     pub ids: Vec<(usize, String)>,
     /// The heading of the column that they come from, if the list has headings.
     pub heading: Option<String>,
+    /// The line and the first text of every other row that isn't a student.
+    skipped: Vec<(usize, String)>,
 }
 
 /// A row that isn't empty.
+#[derive(Default)]
 struct Record {
     line: usize,
     cells: Vec<String>,
+    /// The columns that follow a comma and a space, as “Ann” does in “Lee, Ann.”
+    spaced: Vec<usize>,
 }
 
 impl Record {
@@ -52,6 +76,17 @@ impl Record {
 
     fn cell(&self, column: usize) -> &str {
         self.cells.get(column).map_or("", String::as_str)
+    }
+
+    fn first_text(&self) -> &str {
+        self.filled().next().map_or("", String::as_str)
+    }
+
+    /// Whether the row begins with one of these labels, and has at most a number where its ID would be.
+    fn is_summary(&self, labels: &[&str], id_columns: &[usize]) -> bool {
+        let first = label(self.first_text());
+        let has_no_id = |column: &usize| ["", "n/a", &first].contains(&label(self.cell(*column)).as_str());
+        labels.contains(&first.as_str()) && id_columns.iter().all(has_no_id)
     }
 
     /// The columns whose cells are headings for IDs, with the best one first.
@@ -88,45 +123,137 @@ impl ClassList {
         // Titles may come before the headings, but a row that is as wide as the headings would be a student.
         let start = table.iter().position(|record| !record.id_columns().is_empty());
         let Some((titles, [headings, rows @ ..])) = start.map(|start| table.split_at(start)) else {
-            return ClassList::without_headings(&table);
+            return ClassList::of_one_column(&table);
         };
         if titles.iter().any(|title| title.filled().count() >= headings.filled().count()) {
             return Err(SheetError::LateHeading(headings.line));
         }
-        let is_last_heading = |record: &Record| heading_key(record.cell(0)) == CANVAS_LAST_HEADING;
-        let rows = &rows[rows.iter().take(2).position(is_last_heading).map_or(0, |last| last + 1)..];
-        // The headings come again where the lists of two sections were joined.
-        let rows: Vec<&Record> = rows.iter().filter(|row| row.cells != headings.cells).collect();
+        let (students, others) = split_students(rows, Some(headings));
 
         // Course websites export a column even if the school doesn't use it.
-        let is_used = |column: &usize| rows.iter().any(|row| !row.cell(*column).is_empty());
-        let column = headings.id_columns().into_iter().find(is_used).ok_or(SheetError::Students)?;
-        let heading = headings.cell(column);
-        let id = |row: &&Record| match row.cell(column) {
+        let columns = headings.id_columns();
+        let is_used = |column: &usize| students.iter().any(|row| !row.cell(*column).is_empty());
+        let chosen = columns.iter().position(is_used).ok_or(SheetError::Students)?;
+        // A better column may only look unused because its cells have moved.
+        for column in &columns[..=chosen] {
+            check_alignment(headings, &students, *column)?;
+        }
+
+        let heading = headings.cell(columns[chosen]);
+        let id = |row: &&Record| match row.cell(columns[chosen]) {
             "" => Err(SheetError::MissingId(row.line, heading.to_owned())),
-            // A separator inside a cell would have moved the ID to another column.
-            _ if row.cells.iter().skip(headings.cells.len()).any(|cell| !cell.is_empty()) => {
-                Err(SheetError::ExtraCells(row.line))
-            }
             id => Ok((row.line, id.to_owned())),
         };
-        Ok(ClassList { ids: rows.iter().map(id).collect::<Result<_, _>>()?, heading: Some(heading.to_owned()) })
+        Ok(ClassList {
+            ids: students.iter().map(id).collect::<Result<_, _>>()?,
+            heading: Some(heading.to_owned()),
+            skipped: first_texts(titles.iter().chain(others)),
+        })
     }
 
-    fn without_headings(table: &[Record]) -> Result<ClassList, SheetError> {
-        let id = |record: &Record| match record.filled().collect::<Vec<_>>()[..] {
-            [id] => Ok((record.line, id.clone())),
-            _ => Err(SheetError::Columns(record.line)),
+    fn of_one_column(table: &[Record]) -> Result<ClassList, SheetError> {
+        let is_heading = |row: &&Record| {
+            row.filled().count() == 1 && NAME_HEADINGS.contains(&heading_key(row.first_text()).as_str())
         };
-        Ok(ClassList { ids: table.iter().map(id).collect::<Result<_, _>>()?, heading: None })
+        let heading = table.first().filter(is_heading);
+        let (students, others) = split_students(&table[usize::from(heading.is_some())..], heading);
+        if let Some(row) = students.iter().find(|row| row.filled().count() > 1) {
+            return Err(SheetError::Columns(row.line));
+        }
+        Ok(ClassList {
+            ids: first_texts(students),
+            heading: heading.map(|row| row.first_text().to_owned()),
+            skipped: first_texts(others),
+        })
     }
 
-    /// A sentence that says which part of the list was used, unless all of it was.
+    /// Sentences that say which part of the list was used, unless all of it was.
     pub fn remark(&self) -> Option<String> {
-        let heading = self.heading.as_ref()?;
-        let (line, _) = self.ids.first()?;
-        Some(format!("The IDs come from the column “{heading},” starting on line {line}."))
+        let mut sentences = Vec::new();
+        if let (Some(heading), Some((line, _))) = (&self.heading, self.ids.first()) {
+            sentences.push(format!("The IDs come from the column “{heading},” starting on line {line}."));
+        }
+        if !self.skipped.is_empty() {
+            let lines: Vec<String> =
+                self.skipped.iter().map(|(line, text)| format!("line {line} (“{}”)", escape_controls(text))).collect();
+            let reason =
+                if lines.len() == 1 { "it doesn't look like a student" } else { "they don't look like students" };
+            sentences.push(format!("Orrery skipped {} because {reason}.", listed(&lines)));
+        }
+        (!sentences.is_empty()).then(|| sentences.join(" "))
     }
+}
+
+fn first_texts<'a>(rows: impl IntoIterator<Item = &'a Record>) -> Vec<(usize, String)> {
+    rows.into_iter().map(|row| (row.line, row.first_text().to_owned())).collect()
+}
+
+/// Divides the rows below the headings into the students and the others.
+fn split_students<'a>(rows: &'a [Record], headings: Option<&Record>) -> (Vec<&'a Record>, Vec<&'a Record>) {
+    let id_columns = headings.map(Record::id_columns).unwrap_or_default();
+    let is_heading = |row: &Record| headings.is_some_and(|headings| row.cells == headings.cells);
+    let is_points = |row: &Record| heading_key(row.first_text()) == CANVAS_LAST_HEADING;
+    let is_summary = |row: &Record| row.is_summary(&SUMMARIES, &id_columns);
+    let may_follow_summary = |row: &Record| {
+        is_summary(row) || row.is_summary(&LATER_SUMMARIES, &id_columns) || is_points(row) || is_heading(row)
+    };
+    let is_anonymous = |row: &Record| {
+        !id_columns.is_empty() && id_columns.iter().chain(&[0]).all(|column| row.cell(*column).is_empty())
+    };
+
+    let mut students = Vec::new();
+    let mut others = Vec::new();
+    // The headings come again where the lists of two sections were joined.
+    for section in rows.split_inclusive(is_heading) {
+        let tail = section.iter().rposition(|row| !may_follow_summary(row)).map_or(0, |last| last + 1);
+        let end = section[tail..].iter().position(is_summary).map_or(section.len(), |first| tail + first);
+        for (index, row) in section.iter().enumerate() {
+            // Above the points, Canvas may say how the grades are posted.
+            let is_posting = is_anonymous(row) && section.get(index + 1).is_some_and(is_points);
+            if index >= end || is_heading(row) || is_points(row) || is_posting {
+                others.push(row);
+            } else {
+                students.push(row);
+            }
+        }
+    }
+    (students, others)
+}
+
+/// Refuses a row in which a separator inside a cell may have pushed the ID out of this column.
+fn check_alignment(headings: &Record, rows: &[&Record], column: usize) -> Result<(), SheetError> {
+    if column == 0 {
+        // Nothing can move the first cell. But under a lone heading, more cells may be more IDs or the rest of this one.
+        let split =
+            rows.iter().find(|row| headings.filled().count() == 1 && row.filled().count() > headings.cells.len());
+        return split.map_or(Ok(()), |row| Err(SheetError::ExtraCells(row.line)));
+    }
+
+    let short = rows.iter().find(|row| row.cells.len() < headings.cells.len());
+    for row in rows {
+        if row.cells.len() > headings.cells.len() {
+            return Err(SheetError::ExtraCells(row.line));
+        }
+        let Some(next) = (column + 1..row.cells.len()).find(|later| !row.cell(*later).is_empty()) else { continue };
+
+        // If rows may leave out their last cells, a row with a split cell isn't too wide.
+        if let Some(short) = short {
+            return Err(SheetError::UnevenRows { line: row.line, short: short.line });
+        }
+        // If every row has a split cell, only the space after its comma gives it away.
+        let is_split = |spaced: &usize| *spaced <= column && !headings.spaced.contains(spaced);
+        if row.spaced.iter().any(is_split) && !row.spaced.contains(&next) {
+            return Err(SheetError::SplitCell(row.line));
+        }
+    }
+    Ok(())
+}
+
+/// A cell in lowercase and without amounts, so that “Total: 25 students” becomes “total,” but “total7” stays as it is.
+fn label(cell: &str) -> String {
+    let cell = cell.to_lowercase().replace(':', " ");
+    let words = cell.split_whitespace().filter(|word| word.contains(char::is_alphabetic) && *word != "students");
+    words.collect::<Vec<_>>().join(" ")
 }
 
 /// A heading in lowercase, without spaces and punctuation.
@@ -140,7 +267,7 @@ fn records(text: &str, separator: u8) -> Vec<Record> {
     let mut buffer = vec![0; input.len() + 1];
     let mut length = 0;
     let mut records = Vec::new();
-    let mut record = Record { line: 0, cells: Vec::new() };
+    let mut record = Record::default();
     loop {
         // The reader passes over empty lines at the beginning of a record.
         if record.line == 0 {
@@ -159,8 +286,11 @@ fn records(text: &str, separator: u8) -> Vec<Record> {
         let cell = String::from_utf8_lossy(&buffer[..std::mem::take(&mut length)]);
         let is_padding = |letter: char| letter.is_whitespace() || "\",;".contains(letter);
         record.cells.push(cell.trim_matches(is_padding).to_owned());
+        if !record_end && separator == b',' && input.starts_with(b" ") {
+            record.spaced.push(record.cells.len());
+        }
         if record_end {
-            let finished = std::mem::replace(&mut record, Record { line: 0, cells: Vec::new() });
+            let finished = std::mem::take(&mut record);
             if finished.filled().next().is_some() {
                 records.push(finished);
             }

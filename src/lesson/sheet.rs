@@ -51,8 +51,21 @@ pub enum SheetError {
     Columns(usize),
     #[error("line {0}: the column “{1}” is empty, so this student would get no sheet; add an ID or remove the line")]
     MissingId(usize, String),
-    #[error("line {0}: this row has more cells than the headings; put quotes around any cell that contains a comma")]
+    #[error(
+        "line {0}: this row has more cells than the headings; put quotes around any cell that contains a comma, or \
+         remove the extra cells"
+    )]
     ExtraCells(usize),
+    #[error(
+        "line {line}: it's unclear which cell is the ID, because line {short} has fewer cells than the headings; put \
+         quotes around any cell that contains a comma, and give every row one cell for each heading"
+    )]
+    UnevenRows { line: usize, short: usize },
+    #[error(
+        "line {0}: it's unclear which cell is the ID, because a comma before it may be part of a name; put quotes \
+         around that name, or remove the space after the comma if it separates two cells"
+    )]
+    SplitCell(usize),
     #[error("line {0}: a quote is never closed; remove it, or add the closing one")]
     OpenQuote(usize),
     #[error("line {0}: this looks like a heading; remove it, or remove the lines before it")]

@@ -124,3 +124,59 @@ fn work_without_generated_problems_gets_no_new_columns() {
     let row = shell::json(&["mark", links, "--json"], 0).remove(0);
     assert_eq!((row.get("student_id"), row.get("mistakes")), (None, None));
 }
+
+/// The IDs that get a sheet, and what the command says about the list.
+fn read_list(name: &str, list: &str) -> (String, String) {
+    let output = shell::orrery(&["practice", "offset", "--students", &shell::file(name, list)]);
+    let pages = pages(str::from_utf8(&output.stdout).unwrap());
+    let ids: Vec<&str> = pages[..pages.len() / 2].iter().map(|page| between(page, "Student ID: ", "<")).collect();
+    (ids.join(" "), String::from_utf8(output.stderr).unwrap())
+}
+
+#[test]
+fn a_class_list_is_refused_if_a_comma_may_have_moved_an_id() {
+    for list in [
+        "Name,ID,Note\nLee, Ann,ann7,\nBo,bo12,",
+        "Name,ID,Note\nLee, Ann,ann7\nBo,bo12",
+        "Name,ID,Note\nLee,Ann,ann7\nBo,bo12",
+        "Name,ID,Note\nLee, Ann,ann7\nWu, Bo,bo12",
+        "Email,Name,Note,SID\na@example.org,Lee,Ann,,ann7",
+        "ID\nann7,bo12",
+    ] {
+        let (ids, said) = read_list("moved-ids.csv", list);
+        assert_eq!(ids, "", "{list}");
+        assert!(said.contains("line 2: ") && said.contains("put quotes around"), "{said}");
+    }
+}
+
+#[test]
+fn a_class_list_may_have_uneven_rows_if_its_ids_are_certain() {
+    for list in [
+        "ID,Name\nann7,Lee, Ann\nbo12",
+        "Name,ID,Note\nAnn,ann7,\nBo,bo12",
+        "Name,ID,Note\n\"Lee, Ann\",ann7,late\nBo, bo12, late",
+    ] {
+        assert_eq!(read_list("uneven-ids.csv", list).0, "ann7 bo12", "{list}");
+    }
+}
+
+#[test]
+fn headings_and_totals_in_a_class_list_are_named_and_get_no_sheet() {
+    for (list, remark) in [
+        ("ID,Score\nann7,1\nbo12,2\nTotal,3", "line 4 (“Total”)"),
+        ("Name,ID,Score\nAnn,ann7,1\nBo,bo12,3\nAverage,,2\nMax,,3", "line 4 (“Average”) and line 5 (“Max”)"),
+        ("Name,ID,Score\nAnn,ann7,1\nTotal,1\nName,ID,Score\nBo,bo12,3", "line 3 (“Total”) and line 4 (“Name”)"),
+        ("Student,ID\nAnn,ann7\nPoints Possible,\nBo,bo12", "line 3 (“Points Possible”)"),
+        ("ann7\nbo12\nTotal: 2 students", "line 3 (“Total: 2 students”)"),
+        ("Student\n  Points Possible\nann7\nbo12", "line 2 (“Points Possible”)"),
+        ("Name\nann7\nbo12", "the column “Name,” starting on line 2"),
+    ] {
+        let (ids, said) = read_list("total-ids.csv", list);
+        assert_eq!(ids, "ann7 bo12", "{list}");
+        assert!(said.contains(remark), "{said}");
+    }
+    for list in ["student 1\ntotal\nname\ntotal7", "ann\nmin\nmax", "101\n102"] {
+        assert_eq!(read_list("total-ids.csv", list), (list.replace('\n', " "), String::new()));
+    }
+    assert_eq!(read_list("total-ids.csv", "Name,ID\nAnn,ann7\nTotal,tt9").0, "ann7 tt9");
+}
