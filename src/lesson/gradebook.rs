@@ -13,6 +13,7 @@ use super::mail::{FoundLink, find_links};
 use super::mistakes::ProblemRecord;
 use super::packed::inflate_start;
 use super::report::{GradedBeat, SubmissionReport};
+use super::small_budgets::SmallBudgets;
 use super::submission::HandIn;
 use crate::assignment::AssignmentSource;
 use crate::model::digest_of;
@@ -32,6 +33,7 @@ pub struct Gradebook {
     pub rows: Vec<Row>,
     /// Number of links that have no row because they repeat an earlier one.
     pub repeats: usize,
+    pub small_budgets: SmallBudgets,
     /// The homework that the submissions carry.
     homework: Lessons,
 }
@@ -116,6 +118,11 @@ impl Row {
         }
         remarks.extend(self.warning.map(|warning| format!("Warning: {warning}.")));
         remarks
+    }
+
+    /// Whether the row stands for a student, instead of only naming a file such as a README.
+    pub fn is_submission(&self) -> bool {
+        !self.origin.as_ref().is_some_and(Origin::is_extra_file)
     }
 
     pub fn graded(&self) -> Option<&Graded> {

@@ -11,6 +11,7 @@ mod beat;
 mod challenge;
 mod check;
 pub(crate) mod class_list;
+pub(crate) mod small_budgets;
 pub(crate) mod download;
 mod error;
 mod blanks;

@@ -174,6 +174,7 @@ impl Gradebook {
         };
         let marks: Vec<(Grade, String)> = outcomes.iter().map(mark).collect();
         self.settle(work, &|name| work.graded_row(name, &assignment, &marks));
+        self.small_budgets.record(&work.assignment.label(&assignment.title), &assignment, outcomes);
     }
 
     fn settle(&mut self, work: &ProgramWork, state_for: &dyn Fn(&str) -> RowState) {
@@ -206,7 +207,7 @@ mod tests {
         let work = ProgramWork { assignment: AssignmentSource::of_text(BUILT_IN[0].source), source };
         let mut gradebook = Gradebook::read(&["Ada", "Bo"].map(|name| work.to_link(name).unwrap()).join("\n")).unwrap();
         assert_eq!(gradebook.waiting_programs(), std::slice::from_ref(&work));
-        let outcome = |failure| StageOutcome { states: 0, summary: String::new(), failure };
+        let outcome = |failure| StageOutcome { failure, ..StageOutcome::default() };
         gradebook.record_program(&work, &[None, Some(Default::default()), None].map(outcome));
         let report = &gradebook.rows[1].graded().unwrap().report;
         let marks: Vec<Grade> = report.beats.iter().map(|beat| beat.mark).collect();

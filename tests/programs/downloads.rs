@@ -232,3 +232,39 @@ fn odd_names_and_prose_hide_no_student() {
     assert_eq!(orrery(&["mark", "-o", &first, &second]).status.code(), Some(2));
     assert_eq!(fs::read_to_string(first).unwrap(), link("Ann", ECHO));
 }
+
+#[test]
+fn a_readme_is_named_but_only_a_students_file_fails_the_class() {
+    let teacher = file("readme-echo.orr", ECHO);
+    for program in ["Bo_2_assignsubmission_file/echo.orr", "bo.orr"] {
+        for (other, status) in [
+            ("README.md", 0),
+            ("LICENSE", 0),
+            ("Rubric.pdf", 0),
+            ("ann.pdf", 1),
+            ("readme.zip", 1),
+            ("ann/README.md", 1),
+            ("Ann_1_assignsubmission_file/README.md", 1),
+        ] {
+            let class = folder("readme", &[(program, RIGHT.as_bytes()), (other, b"Week 5")]);
+            let output = orrery(&["grade", &teacher, &class]);
+            assert_eq!(output.status.code(), Some(status), "{other}");
+            assert_says(&String::from_utf8_lossy(&output.stderr), &format!("skipped {other}"));
+            assert_says(&String::from_utf8_lossy(&output.stdout), other);
+        }
+    }
+}
+
+#[test]
+fn a_small_budget_is_reported_once_for_each_stage() {
+    let shipped = include_str!("../../src/assignment/shipped/reliable-broadcast.orr");
+    let teacher = file("small-budget.orr", &shipped.replace("100000", "5000").replace("50000", "5000"));
+    let right = include_str!("../data/submissions/reliable-broadcast/reference.orr");
+    let class = folder("budget", &[("ann.orr", right.as_bytes()), ("bo.orr", format!("{right}# Bo\n").as_bytes())]);
+    for submissions in [&class, &format!("{class}/ann.orr")] {
+        let output = orrery(&["grade", &teacher, submissions, "--json"]);
+        let said = String::from_utf8_lossy(&output.stderr);
+        assert_eq!((output.status.code(), said.matches("warning: ").count()), (Some(0), 1), "{said}");
+        assert_says(&said, "the budget of stage “crashes” is too small to cover crashes,");
+    }
+}

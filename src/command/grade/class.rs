@@ -6,6 +6,7 @@ use std::sync::mpsc;
 use std::thread;
 
 use super::GradeArguments;
+use super::report::warn_of_budgets;
 use crate::assignment::AssignmentSource;
 use crate::command::download::{OwnFiles, read_download, report_omissions};
 use crate::command::error::CommandError;
@@ -14,7 +15,6 @@ use crate::command::outcome::ExitOutcome;
 use crate::command::outputs::check_table;
 use crate::command::progress::Progress;
 use crate::command::threads::thread_count;
-use crate::lesson::download::Origin;
 use crate::lesson::{Gradebook, Row};
 
 const MAX_PROGRAMS: usize = 10_000;
@@ -40,12 +40,12 @@ pub fn grade_class(
     write_grades(&gradebook, options.json, options.out.as_deref(), out)?;
 
     let has_passed = |row: &Row| row.graded().is_some_and(|graded| graded.report.right == graded.report.beats.len());
-    let has_failed = |row: &Row| !has_passed(row) && !row.origin.as_ref().is_some_and(Origin::is_hidden_file);
+    let has_failed = |row: &Row| row.is_submission() && !has_passed(row);
     let is_failure = gradebook.rows.iter().any(has_failed) || !gradebook.rows.iter().any(has_passed);
     Ok(ExitOutcome::of(is_failure, false))
 }
 
-/// Grades the programs that wait in the gradebook, and reports the progress on standard error.
+/// Grades the programs that wait in the gradebook, and reports the progress and any small budgets on standard error.
 pub fn grade_programs(gradebook: &mut Gradebook) {
     let (programs, next) = (&gradebook.waiting_programs(), &AtomicUsize::new(0));
     let ((sender, receiver), mut progress) = (mpsc::channel(), Progress::begin());
@@ -68,4 +68,6 @@ pub fn grade_programs(gradebook: &mut Gradebook) {
             progress.report_if_due(|| format!("graded {done} of {} programs", programs.len()));
         }
     });
+    drop(progress);
+    warn_of_budgets(&gradebook.small_budgets);
 }

@@ -24,6 +24,7 @@ use crate::assignment::{
 };
 use crate::lesson::download::{MAX_PROGRAM_BYTES, has_links, is_zip};
 use crate::lesson::read_assignment_link;
+use crate::lesson::small_budgets::SmallBudgets;
 
 /// Grade programs against a programming assignment.
 #[derive(Debug, clap::Args)]
@@ -132,6 +133,9 @@ fn grade_one(
     } else {
         report.write_text(options.save.as_deref(), out)?;
     }
+    let mut budgets = SmallBudgets::default();
+    budgets.record(&assignment.title, assignment, &outcomes);
+    report::warn_of_budgets(&budgets);
     if options.open {
         serve::open_graded_run(document.as_ref(), path, options.port, out)?;
     }

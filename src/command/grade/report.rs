@@ -7,8 +7,10 @@ use serde_json::{Value, json};
 use crate::assignment::{Assignment, AssignmentError, StageFailure, StageOutcome};
 use crate::command::counterexample;
 use crate::command::error::CommandError;
+use crate::command::outcome::print_stderr;
 use crate::command::plain_check::write_list;
 use crate::document::Document;
+use crate::lesson::small_budgets::SmallBudgets;
 use crate::model::name_processes;
 use crate::program_run::algorithm_of;
 
@@ -74,6 +76,12 @@ impl Report<'_> {
             "events": events.transpose()?.unwrap_or_default(),
         });
         Ok(writeln!(out, "{report}")?)
+    }
+}
+
+pub fn warn_of_budgets(budgets: &SmallBudgets) {
+    for warning in budgets.warnings() {
+        print_stderr(&format!("orrery: warning: {warning}"));
     }
 }
 

@@ -12,6 +12,23 @@ use crate::lesson::gradebook::{Gradebook, TooManyLinks};
 use crate::lesson::mail::FoundLink;
 use crate::lesson::programs::ProgramWork;
 
+/// The names of files that come with a course or a repository, in lowercase and without an extension.
+const COURSE_FILES: [&str; 13] = [
+    "readme",
+    "license",
+    "licence",
+    "copying",
+    "changelog",
+    "makefile",
+    "index",
+    "instructions",
+    "handout",
+    "rubric",
+    "syllabus",
+    "roster",
+    "grades",
+];
+
 /// Where a row's work came from.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Origin {
@@ -53,10 +70,13 @@ impl Origin {
         self.skipped.iter().filter(|(path, _)| *path != self.file)
     }
 
-    /// Whether the row is only there to name a hidden file, such as `.git`, which is no student's work.
-    #[cfg(not(target_arch = "wasm32"))]
-    pub fn is_hidden_file(&self) -> bool {
-        matches!(&self.skipped[..], [(path, Skip::Hidden)] if *path == self.file)
+    /// Whether the row is only there to name a file that is no student's work, such as `.git` or `README.md`. A file
+    /// in a student's folder has no such row, and one with any other name may be named after its student.
+    pub fn is_extra_file(&self) -> bool {
+        let [(path, skip)] = &self.skipped[..] else { return false };
+        let name = split_ending(path.rsplit('/').next().unwrap_or(path)).0.to_lowercase();
+        let has_no_work = matches!(skip, Skip::Type | Skip::NoWork | Skip::NoLink | Skip::Assignment | Skip::Binary);
+        *path == self.file && (*skip == Skip::Hidden || has_no_work && COURSE_FILES.contains(&name.as_str()))
     }
 }
 

@@ -81,7 +81,8 @@ mod tests {
 
     fn finish(check: &mut Check, stage: usize, passes: bool) -> bool {
         let failure = StageFailure::default();
-        let outcome = StageOutcome { states: 0, summary: stage.to_string(), failure: (!passes).then_some(failure) };
+        let failure = (!passes).then_some(failure);
+        let outcome = StageOutcome { summary: stage.to_string(), failure, ..StageOutcome::default() };
         check.receive(&StageTask { work: check.work.clone(), stage }, &StageNews::Done(Box::new(outcome)))
     }
 

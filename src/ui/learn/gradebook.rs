@@ -36,6 +36,7 @@ pub fn page(gradebook: &Gradebook, dispatch: &Callback<Input>) -> Html {
                 <p role="status">{ "Grading the submissions …" }</p>
                 <label><progress max={count.to_string()} value={done.to_string()}></progress>{ format!(" {done} of {count} done") }</label>
             } else if let Some(graded) = only_submission {
+                { budget_warnings(gradebook) }
                 { one_submission(graded) }
             } else {
                 { class_table(gradebook) }
@@ -65,6 +66,11 @@ pub fn paste_form(gradebook: &Gradebook, dispatch: &Callback<Input>) -> Html {
             </p>
         </>
     }
+}
+
+fn budget_warnings(gradebook: &Gradebook) -> Html {
+    let paragraph = |warning: String| html! { <p><b>{ "Warning: " }</b>{ format!("{warning}.") }</p> };
+    gradebook.small_budgets.warnings().into_iter().map(paragraph).collect()
 }
 
 fn one_submission(graded: &Graded) -> Html {
@@ -131,7 +137,8 @@ fn grade_label(grade: Grade, is_stage: bool) -> Html {
 }
 
 fn class_table(gradebook: &Gradebook) -> Html {
-    let problem_count = gradebook.rows.iter().filter_map(Row::problem).count();
+    let submissions = || gradebook.rows.iter().filter(|row| row.is_submission());
+    let problem_count = submissions().filter_map(Row::problem).count();
     let has_files = gradebook.rows.iter().any(|row| row.origin.is_some());
     let is_programming =
         gradebook.rows.iter().filter_map(Row::graded).map(|graded| graded.program.is_some()).min().unwrap_or(has_files);
@@ -141,6 +148,7 @@ fn class_table(gradebook: &Gradebook) -> Html {
         false => ("link", &["Lesson", "Correct", "Correct on first try", "Tries"]),
     };
     let problems = match problem_count {
+        0 if submissions().next().is_none() => "No submissions were found.".to_owned(),
         0 => format!("Every {noun} was graded."),
         1 => format!("1 {noun} could not be graded."),
         count => format!("{count} {noun}s could not be graded."),
@@ -156,8 +164,8 @@ fn class_table(gradebook: &Gradebook) -> Html {
             html! { <StudentRow graded={graded.clone()} name={shown_name(row)} remarks={row.remarks()} has_tries={!is_programming} {extra_columns} /> }
         }
         RowState::Problem(problem) => html! {
-            <tr class="is-unread">
-                <th scope="row">{ icon(GlyphKind::IconClose) }{ shown_name(row) }</th>
+            <tr class={classes!(row.is_submission().then_some("is-unread"))}>
+                <th scope="row">if row.is_submission() { { icon(GlyphKind::IconClose) } }{ shown_name(row) }</th>
                 <td colspan={(columns.len() + extra_columns).to_string()}>{ format!("Not graded: {problem}.") }{ remark_lines(&row.remarks()) }</td>
             </tr>
         },
@@ -165,8 +173,9 @@ fn class_table(gradebook: &Gradebook) -> Html {
     };
     html! {
         <>
-            <h2>{ format!("{} submitted", gradebook.rows.len()) }</h2>
+            <h2>{ format!("{} submitted", submissions().count()) }</h2>
             <p role="status">{ problems }{ repeats }</p>
+            { budget_warnings(gradebook) }
             <table class="class">
                 <thead><tr>
                     for heading in ["Name"].iter().chain(columns) { <th scope="col">{ *heading }</th> }

@@ -15,13 +15,16 @@ pub struct StageProgress {
     pub percent: u8,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StageOutcome {
     /// The number of states that were searched, which is 0 for a fixed run.
     pub states: u64,
     /// A clause such as "no violation in 34,940 states".
     pub summary: String,
     pub failure: Option<StageFailure>,
+    /// What a passed search had no budget left to cover, such as "crashes".
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub uncovered: Vec<String>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -74,13 +77,13 @@ impl StageOutcome {
     }
 
     pub(super) fn passed(summary: String) -> StageOutcome {
-        StageOutcome { states: 0, summary, failure: None }
+        StageOutcome { summary, ..StageOutcome::default() }
     }
 
     /// A failure that no property is to blame for.
     pub(super) fn failed(summary: String, explanation: &str, run: Option<StageRun>) -> StageOutcome {
         let failure = StageFailure { explanation: as_sentence(explanation), run, ..StageFailure::default() };
-        StageOutcome { states: 0, summary, failure: Some(failure) }
+        StageOutcome { summary, failure: Some(failure), ..StageOutcome::default() }
     }
 
     pub(super) fn without_requests() -> StageOutcome {
@@ -125,6 +128,6 @@ impl StageOutcome {
             causes: Vec::new(),
             run: Some(run),
         };
-        StageOutcome { states: 0, summary, failure: Some(failure) }
+        StageOutcome { summary, failure: Some(failure), ..StageOutcome::default() }
     }
 }

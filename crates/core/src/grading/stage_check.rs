@@ -169,7 +169,7 @@ fn passed_search(check: &PlainCheck) -> StageOutcome {
         outcome.summary +=
             &format!(", but the stage's budget is too small to cover {}, even for one request", listed(&untried));
     }
-    outcome
+    StageOutcome { uncovered: untried, ..outcome }
 }
 
 fn outcome_of_finding(finding: &Finding) -> StageOutcome {

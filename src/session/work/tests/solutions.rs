@@ -61,7 +61,7 @@ impl Student {
     fn pass(&mut self, count: usize) {
         self.check(|stage| {
             let failure = (stage >= count).then(StageFailure::default);
-            StageNews::Done(Box::new(StageOutcome { states: 0, summary: String::new(), failure }))
+            StageNews::Done(Box::new(StageOutcome { failure, ..StageOutcome::default() }))
         });
     }
 
