@@ -61,7 +61,7 @@ fn headings_go_under_the_rows_that_they_are_not_about() {
     let texts = texts("", "3");
     let y = |wanted: &str| texts.iter().rfind(|(text, _)| text == wanted).unwrap().1;
     assert!(y("Client") < y("backlog") && y("backlog") < y("Shop"));
-    assert!(has(&texts, "last order"));
+    assert!(has(&texts, "last_order"));
 }
 
 #[test]

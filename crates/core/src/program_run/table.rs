@@ -114,7 +114,9 @@ impl ProgramAlgorithm {
             (Some(CellStyle::Queue), _) => StateCell::queue(items()),
             (Some(CellStyle::Log), _) => StateCell::log(items(), 0),
             (Some(CellStyle::Slots), _) => StateCell::Slots(items()),
-            (_, Datum::Nothing | Datum::Bool(_)) if self.is_own => StateCell::value(source(datum)),
+            (_, Datum::Nothing | Datum::Bool(_) | Datum::Set(_) | Datum::Map(_)) if self.is_own => {
+                StateCell::value(source(datum))
+            }
             (_, Datum::Nothing) if program.is_language_2 => StateCell::value("none"),
             (_, Datum::Set(_) | Datum::Map(_)) if program.is_language_2 => {
                 let text = source(datum);
@@ -123,7 +125,10 @@ impl ProgramAlgorithm {
             (Some(CellStyle::Text), _) => StateCell::value(source(datum)),
             _ => {
                 let value = datum.to_annotated_value(style == Some(CellStyle::Time), symbols);
-                StateCell::of_variable(&value, style_of(&value, self.setup.process_count))
+                match (style_of(&value, self.setup.process_count), datum) {
+                    (ColumnStyle::Text, Datum::List(_)) if self.is_own => StateCell::value(source(datum)),
+                    (style, _) => StateCell::of_variable(&value, style),
+                }
             }
         }
     }

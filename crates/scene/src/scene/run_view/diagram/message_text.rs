@@ -109,7 +109,8 @@ fn parts_of(recording: &Recording, kind: u16, fields: &[(&'static str, Value)]) 
     }
     let Some(label) = declared_label(recording, kind).filter(|label| !label.has_default_fields) else {
         let part = |(name, value): &(&str, Value)| {
-            vec![(name.replace('_', " ") + " ", false), (value_text(recording, value), true)]
+            let name = if recording.plan().program.is_some() { name.to_string() } else { name.replace('_', " ") };
+            vec![(name + " ", false), (value_text(recording, value), true)]
         };
         return fields.iter().take(DEFAULT_FIELD_COUNT).map(part).collect();
     };

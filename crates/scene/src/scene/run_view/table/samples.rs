@@ -205,9 +205,10 @@ impl Samples {
     }
 }
 
-/// A program's variable is headed by the words in its name.
+/// A built-in program's variable is headed by the words in its name. The user's own keeps the name that they typed.
 pub fn heading_of(world: &World, name: &'static str) -> &'static str {
-    if name.contains('_') && is_program(world) { interned(&name.replace('_', " ")) } else { name }
+    let is_built_in_program = is_program(world) && world.plan().program.is_none();
+    if name.contains('_') && is_built_in_program { interned(&name.replace('_', " ")) } else { name }
 }
 
 /// About how many characters the cell takes.
