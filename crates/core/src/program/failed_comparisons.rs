@@ -96,7 +96,8 @@ fn is_literal(expr: &Expr) -> bool {
 fn is_listed(expr: &Expr) -> bool {
     match &expr.kind {
         ExprKind::Variable(storage) => matches!(storage, Storage::Local(_)),
-        ExprKind::Field { symbol: None, .. } => true,
+        // In `p.leader.term`, the reader would first have to work out whose variable it is.
+        ExprKind::Field { symbol: None, object, .. } => !matches!(object.kind, ExprKind::Field { .. }),
         ExprKind::List(items) | ExprKind::Set(items) => items.iter().all(|item| is_literal(item) || is_listed(item)),
         _ => false,
     }

@@ -59,11 +59,27 @@ impl ProgramAlgorithm {
         Diagnosis { cases, named, read: log.take(), slots, comparisons }
     }
 
+    /// Moves a variable to the end if several of these processes have it and they all agree on its value.
+    fn put_differences_first(&self, slots: &mut [u16], processes: &[ProcessId], global: &DynGlobalState<'_>) {
+        let is_agreed = |slot: &u16| {
+            let hosts = (0..).map(ProcessId).zip(global.hosts()).filter(|(process, _)| processes.contains(process));
+            let value = |(process, host)| {
+                self.program().variable(self.setup.role_of(process), *slot)?;
+                ProcessState::of_host(Rc::as_ref(host))?.variables.get(usize::from(*slot))
+            };
+            let values: Vec<&Datum> = hosts.filter_map(value).collect();
+            values.len() > 1 && values.iter().all(|value| *value == values[0])
+        };
+        let (agreed, others): (Vec<u16>, Vec<u16>) = slots.iter().copied().partition(is_agreed);
+        slots.copy_from_slice(&[others, agreed].concat());
+    }
+
     /// The processes and the variables that the description of a false property is about.
     pub(super) fn subject_of(&self, property: u8, global: &DynGlobalState<'_>) -> Option<PropertySubject> {
         // The properties of an assignment only read the teacher's variables.
         let properties = self.program().specification.is_none().then_some(&self.program().properties)?;
-        let diagnosis = self.diagnose(properties.get(usize::from(property.checked_sub(1)?))?, global);
+        let mut diagnosis = self.diagnose(properties.get(usize::from(property.checked_sub(1)?))?, global);
+        self.put_differences_first(&mut diagnosis.slots, &diagnosis.read, global);
         let has_cases = diagnosis.cases.is_some();
         Some(PropertySubject {
             has_cases,
@@ -80,7 +96,9 @@ impl ProgramAlgorithm {
         global: &DynGlobalState<'_>,
         crashed_read: Option<ProcessId>,
     ) -> String {
-        let Diagnosis { cases, read, slots, comparisons, .. } = self.diagnose(declaration, global);
+        let Diagnosis { cases, read, mut slots, comparisons, .. } = self.diagnose(declaration, global);
+        // The variables that the property names stay in the order of its text.
+        self.put_differences_first(&mut slots[declaration.variables_read.len()..], &read, global);
         // A property that names no variable has left its details to a function, and its case says enough.
         let is_case_enough = cases.is_some() && declaration.variables_read.is_empty();
         let slots = if self.is_own && !is_case_enough { &slots } else { &declaration.variables_read };
