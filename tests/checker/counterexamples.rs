@@ -221,3 +221,49 @@ fn a_failed_assignment_says_who_is_still_waiting() {
     let dead_end = outcome.failure.and_then(|failure| failure.dead_end).expect("a dead end");
     assert!(dead_end.starts_with("C is still waiting for a response to lock. After step"), "{dead_end}");
 }
+
+/// The texts in the app's picture of a saved run at this size.
+fn texts_at(saved: &str, [width, height]: [&str; 2]) -> Vec<String> {
+    let svg = answer(&["render", saved, "--view", "watch", "--width", width, "--height", height]);
+    svg.split("</text>").filter_map(|part| Some(part.rsplit_once('>')?.1.to_owned())).collect()
+}
+
+#[test]
+fn a_crash_between_two_writes_is_labeled_and_explained_in_a_small_picture() {
+    let saved = checked(&program("vote-in-two-writes")).1;
+    for size in [["774", "440"], ["774", "480"], ["390", "600"]] {
+        let text = texts_at(&saved, size).join(" ");
+        for wanted in [
+            "stand, then crashes",
+            "recovers",
+            "it saves term = 2 and vote_term = 2 to disk, but not vote_for =",
+            "p.vote_for.term is 1, but p.vote_term is 2",
+            "“a stored vote names someone who stood in that term” is violated",
+        ] {
+            assert!(text.contains(wanted), "no “{wanted}” in {text}");
+        }
+    }
+}
+
+#[test]
+fn a_variable_on_which_the_processes_differ_comes_first() {
+    let (text, saved) = checked(&program("put-put-delete"));
+    assert!(text.contains("Replica 1: best = "), "{text}");
+    let texts = texts_at(&saved, ["774", "480"]);
+    assert!(texts.iter().any(|text| text == "best"), "{texts:?}");
+}
+
+#[test]
+fn a_phone_shows_the_step_that_the_headline_names() {
+    let text = texts_at(&checked(&program("cache-after-reconnect")).1, ["390", "520"]).join(" ");
+    assert!(text.contains("property turns false"), "{text}");
+}
+
+#[test]
+fn the_state_table_shows_names_and_values_as_they_were_typed() {
+    let text = "language 2\nstate: wait_list = [], seen = {}, flags = [True, None], peers = {A}\non request go: pass\n";
+    let texts = texts_at(&file("as-typed.orr", text), ["1400", "600"]);
+    for wanted in ["wait_list", "[]", "{}", "[True, None]", "{A}"] {
+        assert!(texts.iter().any(|text| text == wanted), "no “{wanted}” in {texts:?}");
+    }
+}

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use orrery_core::internal::{Definition, LineRole, RunVerdict, TracedLine, listed, program_warnings, with_commas};
-use orrery_scene::internal::violation_heading;
+use orrery_scene::internal::{last_crash, violation_heading};
 
 use crate::document::scenario_errors;
 use crate::model::ProcessId;
@@ -198,7 +198,9 @@ fn violation_sentence(shown: &Shown, program: &Definition) -> Option<String> {
         return Some(sentence::with_full_stop(format!("The program hit a runtime error: {reason}")));
     }
     let (headline, values) = violation_heading(name, &reason);
-    Some(format!("{headline} {values}").trim_end().to_owned())
+    let incident = shown.incident().filter(|incident| incident.end == violated.event);
+    let crash = incident.and_then(|incident| last_crash(shown.recording(), &incident)).unwrap_or_default();
+    Some(format!("{headline} {values}").trim_end().to_owned() + &crash)
 }
 
 /// Names the processes that share a value that they must not, if the property reads one variable whose values are

@@ -68,7 +68,7 @@ pub struct Incident {
     /// involve a process that the violation is about.
     pub idle: Vec<u32>,
     /// The handlers that a crash cuts off after they have changed a durable variable.
-    crashes: Vec<(u32, CrashWrites)>,
+    pub(in crate::scene) crashes: Vec<(u32, CrashWrites)>,
     /// The events that let time pass or mark a loop, each with its caption.
     directives: Vec<(u32, String)>,
     /// The fields of each message as "name=value", with its serial.

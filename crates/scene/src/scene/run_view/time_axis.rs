@@ -320,11 +320,13 @@ impl AxisPlanner<'_> {
         }
     }
 
-    /// The events that must stay in view: the last request and its reply, and whatever the options name.
+    /// The events that must stay in view: the last request and its reply, the step that a counterexample blames, and
+    /// whatever the options name.
     fn named_events(&self, now: u32) -> Set<u32> {
         let (recording, options) = (self.input.recording, self.options);
         let sender = |event: &u32| Some(arriving(recording, *event, recording.row(*event)?)?.sent);
         let mut named: Set<u32> = std::iter::successors(Some(now), sender).take(3).collect();
+        named.extend(self.input.incident().and_then(|incident| incident.focus(now)));
         named.extend(options.kept_in_view.iter().chain(&options.highlighted).chain(&options.figure_steps).copied());
         named.extend(options.notes.iter().filter(|(_, note)| !note.is_empty()).map(|(event, _)| *event));
         named.extend(options.question.as_ref().map(|question| question.stop));

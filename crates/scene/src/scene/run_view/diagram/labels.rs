@@ -53,6 +53,13 @@ pub enum Frame {
     Highlighted(Hue),
 }
 
+/// Whether the caption of a crash says what is on the disk.
+#[derive(Clone, Copy, PartialEq)]
+enum Length {
+    Full,
+    Short,
+}
+
 pub struct Label {
     pub target: HitTarget,
     pub area: Rect,
@@ -168,7 +175,7 @@ impl<'a> Labeler<'a> {
         let is_replaced = |mark: &Mark| callouts.iter().any(|it| it.event == mark.event) && !self.is_timestamp(mark);
         let (urgent, others): (Vec<&Mark>, Vec<&Mark>) =
             marks.iter().rev().filter(|mark| !is_replaced(mark)).partition(|mark| self.is_urgent(mark));
-        labels.extend(urgent.into_iter().filter_map(|mark| self.caption(mark, f32::MAX)));
+        labels.extend(self.urgent_captions(&urgent));
         let max_full_count = if self.is_watched() { 0 } else { MAX_FULL_LABELS };
         for arrow in by_importance().filter(|arrow| (Relevance::Story..Relevance::New).contains(&arrow.relevance)) {
             let can_wait = arrow.relevance == Relevance::Story
@@ -187,7 +194,7 @@ impl<'a> Labeler<'a> {
                 let count = labels.len() + callouts.len();
                 // Equal symbols can do with one caption, but a dot says nothing by itself.
                 if count < *limit && (count + 4 < *limit || mark.is_dot() || !self.is_repeated(mark, &labels)) {
-                    labels.extend(self.caption(mark, max_cost(mark)));
+                    labels.extend(self.caption(mark, max_cost(mark), Length::Full));
                 }
             }
         }
@@ -269,12 +276,32 @@ impl<'a> Labeler<'a> {
         let is_explained =
             self.options.notes.contains_key(&mark.event) || self.options.figure_steps.contains(&mark.event);
         let is_call = self.input.call_spans().any(|(_, start, end)| start == mark.event || end == Some(mark.event));
-        let is_cut_off = self.input.incident().is_some()
-            && self.input.recording.row(mark.event).is_some_and(|row| row.has(flags::CRASHED));
+        let is_cut_off = self.is_cut_off(mark);
         mark.is_highlighted || mark.is_violation() || is_cut_off || self.is_timestamp(mark) || is_explained || is_call
     }
 
-    fn caption(&mut self, mark: &Mark, max_cost: f32) -> Option<Label> {
+    /// Whether the event is a handler in a counterexample that ends in a crash.
+    fn is_cut_off(&self, mark: &Mark) -> bool {
+        self.input.incident().is_some()
+            && self.input.recording.row(mark.event).is_some_and(|row| row.has(flags::CRASHED))
+    }
+
+    /// A handler that ends in a crash comes first, because its cross doesn't show that any code ran.
+    fn urgent_captions(&mut self, marks: &[&Mark]) -> Vec<Label> {
+        let mut labels = Vec::new();
+        for is_cut_off in [true, false] {
+            for mark in marks {
+                if self.is_cut_off(mark) == is_cut_off {
+                    let full = self.caption(mark, f32::MAX, Length::Full);
+                    let needs_short = full.is_none() && is_cut_off;
+                    labels.extend(if needs_short { self.caption(mark, f32::MAX, Length::Short) } else { full });
+                }
+            }
+        }
+        labels
+    }
+
+    fn caption(&mut self, mark: &Mark, max_cost: f32, length: Length) -> Option<Label> {
         let sizes = self.geometry.sizes;
         let step = self.outline.step(mark.event);
         let of_incident = self.input.incident().and_then(|incident| {
@@ -293,6 +320,7 @@ impl<'a> Labeler<'a> {
         let is_turn = self.input.incident().is_some_and(|incident| incident.turning_point() == Some(mark.event));
         let kind = step.filter(|step| is_turn && !step.caption.is_empty() && step.key.is_empty());
         let disk = self.input.incident().and_then(|incident| incident.disk_caption(mark.event));
+        let disk = disk.filter(|_| length == Length::Full);
         let words = &match (own.zip(disk), kind) {
             (Some((own, disk)), _) if own == words => format!("{own} {disk}"),
             (Some((own, disk)), _) => format!("{own} {disk}: {words}"),
@@ -334,13 +362,19 @@ impl<'a> Labeler<'a> {
             let sides = sides.iter().filter(|_| is_current || self.is_timestamp(mark));
             self.placer.best(sides.zip(0..).map(|((x, y), order)| candidate((&(1.3 * x, 1.3 * y), order))), max_cost)
         };
-        let anywhere = || is_earlier_violation.then(|| self.placer.over_symbols(mark.at, (width, height))).flatten();
+        let is_blamed = mark.is_violation() && self.input.incident().is_some() && !self.is_cut_off(mark);
+        let must_stay = is_earlier_violation || is_blamed || length == Length::Short;
+        let anywhere = || must_stay.then(|| self.placer.over_symbols(mark.at, (width, height))).flatten();
         // A caption that has to stay covers the faintest arrows that it can.
         let avoided = if self.is_at_rest() && self.is_urgent(mark) { self.arrows } else { &[] };
         let extra_cost = |area| avoided.iter().map(|arrow| PLAIN_TEXT_SHARE * covering_cost(arrow, area)).sum();
         let nearest = self.placer.best_with(sides.iter().zip(0..).map(candidate), max_cost, &extra_cost);
         let area = nearest.or_else(farther).or_else(anywhere)?;
         self.placer.block(area);
+        if self.is_cut_off(mark) {
+            // Another text right next to the cross would read as its caption.
+            self.placer.block_circle(mark.at, 14.0 * sizes.scale);
+        }
         let frame = if is_current { Frame::Selected } else { Frame::None };
         Some(Label { target: HitTarget::Event(mark.event), area, text, frame, anchor: mark.at, pointer: None })
     }
