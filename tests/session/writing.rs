@@ -46,6 +46,24 @@ fn steps_that_miss_a_liveness_property_are_not_called_all_right() {
 }
 
 #[test]
+fn a_step_is_announced_without_a_role_if_the_process_has_none() {
+    let mut session = exclusion();
+    session.update(WriteMessage::SetText("language 2\non start when me == A: send GO to B\non GO: pass\n".to_owned()));
+    session.update(PlaybackMessage::Seek(0));
+    session.update(PlaybackMessage::Seek(1));
+    assert_eq!(session.feedback.spoken, "Step 1. B receives GO from A.");
+}
+
+#[test]
+fn a_found_bug_says_what_a_crash_left_on_disk() {
+    let mut session = exclusion();
+    session.update(WriteMessage::SetText(include_str!("../data/plain-check/vote-in-two-writes.orr").to_owned()));
+    search(&mut session);
+    let sentence = view(&session).heading.and_then(|heading| heading.sentence).unwrap_or_default();
+    assert!(sentence.contains("vote_term = 2 to disk, but not vote_for = "), "{sentence}");
+}
+
+#[test]
 fn a_found_bug_names_its_processes_and_counts_the_start_as_run() {
     let mut session = exclusion();
     session.update(WriteMessage::SetText(include_str!("../data/plain-check/ack-after-vote.orr").to_owned()));

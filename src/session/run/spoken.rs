@@ -3,14 +3,17 @@
 use crate::model::ProcessId;
 use crate::scene::words::{knowledge, sentence};
 use crate::session::shown::Shown;
-use crate::sim::World;
+use crate::sim::{ViewSpec, World};
 
 impl Shown {
     /// Sentence about the event at the playhead, for screen readers.
     pub(in crate::session) fn playhead_sentence(&self) -> String {
         let mut spoken =
             format!("Step {}. {}", self.playback.event, sentence::event(self.recording(), self.playback.event));
-        if let Some(process) = self.recording().row(self.playback.event).and_then(|row| row.at_process()) {
+        if let Some(process) = self.recording().row(self.playback.event).and_then(|row| row.at_process())
+// “B: process” would say nothing.
+&& (self.lens.viewpoint().is_some() || sentence::condition(&self.world(), process) != ViewSpec::new().plain_role)
+        {
             spoken.push_str(&sentence::with_full_stop(format!(" {}", self.process_sentence(&self.world(), process))));
         }
         spoken.extend(self.other_run_announcement());
