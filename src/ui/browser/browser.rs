@@ -135,18 +135,12 @@ pub fn scroll_into_sight(element: &Element) {
 
 /// Scrolls the first highlighted line of the docked pseudocode into sight, and moves nothing else.
 pub fn scroll_to_active_code() {
-    if let Some(viewport) = element("code-room") {
-        reveal_highlighted_line(&viewport, 1.0 / 3.0);
-    }
-}
-
-/// Scrolls the first highlighted line of a listing to this fraction of the height, unless it is in sight.
-pub fn reveal_highlighted_line(viewport: &Element, fraction: f64) {
-    if let Ok(Some(highlighted)) = viewport.query_selector(".is-lit") {
+    if let Some(viewport) = element("code-room")
+        && let Ok(Some(highlighted)) = viewport.query_selector(".is-lit")
+    {
         let (line, view) = (highlighted.get_bounding_client_rect(), viewport.get_bounding_client_rect());
         if line.top() < view.top() || line.bottom() > view.bottom() {
-            viewport
-                .set_scroll_top(viewport.scroll_top() + (line.top() - view.top() - fraction * view.height()) as i32);
+            viewport.set_scroll_top(viewport.scroll_top() + (line.top() - view.top() - view.height() / 3.0) as i32);
         }
     }
 }

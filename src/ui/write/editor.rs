@@ -5,8 +5,9 @@ use std::ops::Range;
 
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlTextAreaElement, KeyboardEvent};
+use wasm_bindgen::closure::Closure;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Element, HtmlTextAreaElement, KeyboardEvent, ResizeObserver};
 use yew::prelude::*;
 
 use crate::embedded::embedded_text;
@@ -14,11 +15,11 @@ use crate::session::write::indent::{INDENT, Shift, shift_lines};
 use crate::session::write::view::EditorView;
 use crate::session::{HighlightKind, LineMapping, LineTone, LineView, ProgramErrorView};
 use crate::ui::browser::{browser, sheets};
+use crate::ui::input::listeners::SizeObserver;
 use crate::ui::work;
 
-/// Number of columns that are surely visible. If a line and its value need more, the value is put after the line, so
-/// that it does not cover it.
-const VISIBLE_COLUMNS: usize = 60;
+/// On a page that scrolls, the playback buttons cover this many pixels at the bottom of the window.
+const FOOTER_HEIGHT: f64 = 64.0;
 
 /// Id of the editor's text area.
 pub const EDITOR_ID: &str = "program";
@@ -60,8 +61,9 @@ pub struct Editor {
     text: String,
     /// Debounce timer; `Some` while typed text has not been sent to the session.
     submit_timer: Option<Timeout>,
-    /// Line that was brought into sight last.
-    revealed_line: Option<u16>,
+    /// The lines that were brought into sight last.
+    revealed_lines: Vec<u16>,
+    size_observer: Option<SizeObserver>,
     _closing_listeners: Vec<EventListener>,
 }
 
@@ -72,6 +74,8 @@ pub enum Message {
     Submit,
     /// The page is about to close or reload.
     Closing,
+    /// The editor has a new size, for example because its tab was opened.
+    Resized,
 }
 
 impl Component for Editor {
@@ -86,7 +90,8 @@ impl Component for Editor {
             text_area: NodeRef::default(),
             text,
             submit_timer: None,
-            revealed_line: None,
+            revealed_lines: Vec::new(),
+            size_observer: None,
             _closing_listeners: work::on_closing(ctx.link().callback(|()| Message::Closing)),
         }
     }
@@ -125,6 +130,10 @@ impl Component for Editor {
                 }
                 false
             }
+            Message::Resized => {
+                self.reveal_highlighted_lines(ctx);
+                false
+            }
             Message::Key(event) => {
                 self.handle_key(ctx, &event);
                 false
@@ -133,21 +142,24 @@ impl Component for Editor {
     }
 
     fn destroy(&mut self, ctx: &Context<Self>) {
+        if let Some((observer, _)) = &self.size_observer {
+            observer.disconnect();
+        }
         if self.submit_timer.is_some() {
             ctx.props().on_action.emit(EditAction::Remove(self.text.clone()));
         }
     }
 
-    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
-        let first_highlighted =
-            ctx.props().view.lines.iter().find(|view| view.tone == LineTone::Highlighted).map(|view| view.line);
-        let Some(viewport) =
-            self.viewport.cast::<Element>().filter(|_| first_highlighted != self.revealed_line && !self.has_focus())
-        else {
-            return;
-        };
-        self.revealed_line = first_highlighted;
-        browser::reveal_highlighted_line(&viewport, 0.5);
+    fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
+        if is_first && let Some(viewport) = self.viewport.cast::<Element>() {
+            let link = ctx.link().clone();
+            let on_resize = Closure::<dyn FnMut(JsValue)>::new(move |_| link.send_message(Message::Resized));
+            if let Ok(observer) = ResizeObserver::new(on_resize.as_ref().unchecked_ref()) {
+                observer.observe(&viewport);
+                self.size_observer = Some((observer, on_resize));
+            }
+        }
+        self.reveal_highlighted_lines(ctx);
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -176,6 +188,23 @@ impl Component for Editor {
             </>
         }
     }
+}
+
+/// How far to scroll to center the highlighted lines, or to put the first one at the top if they don't all fit.
+/// Returns `None` if they are in sight.
+fn distance_to_highlighted_lines(viewport: &Element) -> Option<f64> {
+    let lines = viewport.query_selector_all(".is-lit").ok()?;
+    let area = |index: u32| Some(lines.get(index)?.dyn_ref::<Element>()?.get_bounding_client_rect());
+    let top = area(0)?.top();
+    let bottom = area(lines.length() - 1)?.bottom();
+
+    // On a phone, the editor reaches below the window.
+    let view = viewport.get_bounding_client_rect();
+    let window_height = web_sys::window()?.inner_height().ok()?.as_f64()?;
+    let view_bottom = view.bottom().min(window_height - FOOTER_HEIGHT);
+
+    let spare = (view_bottom - view.top() - (bottom - top)).max(0.0);
+    (top < view.top() || bottom > view_bottom).then_some(top - view.top() - 0.5 * spare)
 }
 
 impl Editor {
@@ -217,7 +246,7 @@ impl Editor {
         });
         let value = line_view.map(|line_view| {
             html! {
-                <output class={(text.chars().count() + line_view.value.chars().count() > VISIBLE_COLUMNS).then_some("is-behind")} title={line_view.value.clone()}>
+                <output title={line_view.value.clone()}>
                     <span>{ line_view.value.clone() }</span>
                     for letter in line_view.event_numbers.iter().filter_map(|number| ('a'..='z').nth(usize::from(*number).checked_sub(1)?)) { <em>{ letter }</em> }
                 </output>
@@ -228,8 +257,23 @@ impl Editor {
                 <button type="button" tabindex="-1" aria-label={format!("Events for line {line}")} title="Show the events that ran this line"
                     onclick={on_action.reform(move |_| EditAction::SelectLine(line))}>{ line.to_string() }</button>
                 <code aria-hidden="true">{ for view.coloured_names.highlight_line(text).into_iter().map(piece) }{ underline }</code>
-                { value }
+                if let Some(value) = value { <span class="line-rest">{ value }</span> }
             </li>
+        }
+    }
+
+    /// Scrolls to newly highlighted lines, but not while the user is typing or the editor is hidden.
+    fn reveal_highlighted_lines(&mut self, ctx: &Context<Self>) {
+        let highlighted = ctx.props().view.lines.iter().filter(|view| view.tone == LineTone::Highlighted);
+        let lines: Vec<u16> = highlighted.map(|view| view.line).collect();
+        if lines != self.revealed_lines
+            && !self.has_focus()
+            && let Some(viewport) = self.viewport.cast::<Element>().filter(|viewport| viewport.client_height() > 0)
+        {
+            self.revealed_lines = lines;
+            if let Some(distance) = distance_to_highlighted_lines(&viewport) {
+                viewport.set_scroll_top(viewport.scroll_top() + distance as i32);
+            }
         }
     }
 
