@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { button, check, headline, submission, write } from "./assignments.mjs";
-import { open, painted, start } from "./harness.mjs";
+import { axe, open, painted, start, until } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -32,8 +32,8 @@ role Participant:
         indicate decide(o)
 `;
 
-async function visit(t, id) {
-  const { page, context } = await open(site, { path: `/#assignment=${id}`, view: null });
+async function visit(t, id, screen = {}) {
+  const { page, context } = await open(site, { path: `/#assignment=${id}`, view: null, ...screen });
   t.after(() => context.close());
   return page;
 }
@@ -84,4 +84,53 @@ test("a run that comes to a halt says who never answers", async (t) => {
   const text = await story(await visit(t, "atomic-register"), submission("atomic-register/never-answers.orr"), 0);
   assert.match(text, /After step \d+, no more events can happen\./);
   assert.match(text, /is asked to .*, and never answers\./);
+});
+
+test("Variables lists every variable, and a value leads to the step that set it", async (t) => {
+  const page = await visit(t, "atomic-commit");
+  await story(page, COMMIT.replace("min(votes.values())", "0").replace("tries = 0", "tries = 0, a = 0, b = 0, wait_list = []"), 0);
+  await page.getByRole("checkbox", { name: "Variables" }).check();
+  const table = page.getByRole("table", { name: "Variables" });
+  assert.deepEqual(await table.getByRole("rowheader").allInnerTexts(), ["votes", "mine", "tries", "a", "b", "wait_list"]);
+  assert.deepEqual(await table.getByRole("row", { name: /^wait_list/ }).getByRole("cell").allTextContents(), ["", "[]", "[]"]);
+  await table.getByRole("row", { name: /^votes/ }).getByRole("button").click();
+  await page.getByText("It sets “votes” to").waitFor();
+  assert.match(await page.locator(".script .is-lit").first().textContent(), /on VOTE/);
+  assert.deepEqual(await axe(page), []);
+});
+
+test("Variables shows what a crashed process has kept and lost", async (t) => {
+  const page = await visit(t, "atomic-commit");
+  await story(page, COMMIT, 0);
+  await page.getByRole("checkbox", { name: "Variables" }).check();
+  const row = (name) => page.getByRole("table", { name: "Variables" }).getByRole("row", { name });
+  for (let step = 0; step < 8 && !(await page.getByText("but then crashes").isVisible()); step++) {
+    await button(page, "Back one step").click();
+    await painted(page);
+  }
+  assert.deepEqual(await row(/^mine/).locator(".is-new code").allInnerTexts(), ["0"]);
+  assert.deepEqual(await row(/^tries/).locator(".is-new code").allInnerTexts(), ["(lost)"]);
+});
+
+const COUNTS_TO_ITSELF = `language 2
+on request propose(x): send COUNT(0) to me including me
+${"\n".repeat(60)}
+on COUNT(n):
+    if n < 16: send COUNT(n + 1) to me including me
+    else: indicate decide(99)
+`;
+
+test("a long counterexample says that it leaves out self-messages, and a phone's editor opens at the handler", async (t) => {
+  const page = await visit(t, "consensus", { width: 390, height: 844 });
+  await button(page, "Program").click();
+  await story(page, COUNTS_TO_ITSELF, 0);
+  await button(page, "Counterexample").click();
+  assert.ok(await page.getByText("appear only at their own steps").isVisible());
+  await button(page, "Back one step").click();
+  await button(page, "Program").click();
+  await until(async () => {
+    const room = await page.locator(".script-room").boundingBox();
+    const line = await page.locator(".script .is-lit").last().boundingBox();
+    assert.ok(line.y >= room.y && line.y < room.y + room.height);
+  });
 });

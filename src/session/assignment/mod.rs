@@ -2,5 +2,7 @@
 
 pub(crate) mod check;
 pub(crate) mod desk;
+pub(crate) mod folding;
 pub(crate) mod steps;
+pub(crate) mod variables;
 pub(crate) mod view;

@@ -2,7 +2,6 @@
 
 use gloo_events::EventListener;
 use orrery_scene::internal::{RunOptions, Screen, run_view};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::assignment::StageRun;
@@ -11,7 +10,9 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::scene_input::Selection;
 use crate::session::assignment::desk::Desk;
+use crate::session::assignment::folding::folded_messages;
 use crate::session::assignment::steps::step_sentence;
+use crate::session::assignment::variables::{TracedValue, VariableRow, VariableTable, variable_table};
 use crate::session::combined::spoken_state::spoken_state;
 use crate::session::route::Page;
 use crate::session::run_page::picture::outline::outline;
@@ -56,8 +57,7 @@ pub fn pane(shared: &SharedSession, desk: &Desk, run: &StageRun, dispatch: &Call
                 <button type="button" class="pane-note" onclick={on_click_send(dispatch, Input::Go(Page::Run.into()))}>{ "Open in the full view" }</button>
             </div>
             <p class="run-step" aria-live="polite">{ with_names(session, &step_sentence(session, run)) }</p>
-            <Picture session={shared.clone()} captions={desk.captions.clone()} />
-            { hidden_table(&spoken_state(session)) }
+            <Picture session={shared.clone()} captions={desk.captions.clone()} dispatch={dispatch.clone()} />
             <ul class="run-accounts" tabindex="0" aria-label="What each process did in the whole run">
                 for account in &desk.accounts { <li>{ with_names(session, account) }</li> }
             </ul>
@@ -65,10 +65,48 @@ pub fn pane(shared: &SharedSession, desk: &Desk, run: &StageRun, dispatch: &Call
     }
 }
 
+/// Every variable of every process. A value is a button that goes to the step that last changed it.
+fn variables(table: &VariableTable, event: u32, dispatch: &Callback<Input>) -> Html {
+    let value = |TracedValue { text, since }: &TracedValue| {
+        let title = if *since == 0 { "Go to the start" } else { "Go to the step that set this value" };
+        html! {
+            <button type="button" class={(event > 0 && *since == event).then_some("is-new")} {title}
+                onclick={on_click_send(dispatch, PlaybackMessage::Seek(*since))}>
+                <code translate="no">{ text.clone() }</code>
+                if *since > 0 { <small>{ format!("step {since}") }</small> }
+            </button>
+        }
+    };
+    let row = |row: &VariableRow| {
+        html! {
+            <tr>
+                <th scope="row"><code translate="no">{ row.name }</code></th>
+                for cell in &row.values { <td>{ cell.as_ref().map(value) }</td> }
+            </tr>
+        }
+    };
+    html! {
+        <div class="run-values">
+            if table.rows.is_empty() {
+                <p class="run-note">{ "Your program has no variables." }</p>
+            } else {
+                <table aria-label="Variables">
+                    <thead><tr>
+                        <th scope="col">{ "Variable" }</th>
+                        for process in &table.processes { <th scope="col" translate="no">{ process.clone() }</th> }
+                    </tr></thead>
+                    <tbody>{ for table.rows.iter().map(row) }</tbody>
+                </table>
+            }
+        </div>
+    }
+}
+
 #[derive(Properties)]
 struct Props {
     session: SharedSession,
     captions: Map<u32, String>,
+    dispatch: Callback<Input>,
 }
 
 /// The session changes behind the same pointer.
@@ -80,28 +118,50 @@ impl PartialEq for Props {
 
 struct Picture {
     canvases: Canvases,
-    /// The checkbox that shows the state table, which leaves little room for the diagram.
-    table_switch: NodeRef,
+    shows_variables: bool,
     _resize_listener: Option<EventListener>,
 }
 
+enum Message {
+    Resized,
+    ToggleVariables,
+}
+
 impl Component for Picture {
-    /// The picture has to be drawn again.
-    type Message = ();
+    type Message = Message;
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Picture {
         let link = ctx.link().clone();
-        let listener =
-            web_sys::window().map(|window| EventListener::new(&window, "resize", move |_| link.send_message(())));
-        Picture { canvases: Canvases::new(1), table_switch: NodeRef::default(), _resize_listener: listener }
+        let listener = web_sys::window()
+            .map(|window| EventListener::new(&window, "resize", move |_| link.send_message(Message::Resized)));
+        Picture { canvases: Canvases::new(1), shows_variables: false, _resize_listener: listener }
+    }
+
+    fn update(&mut self, _: &Context<Self>, message: Message) -> bool {
+        if let Message::ToggleVariables = message {
+            self.shows_variables = !self.shows_variables;
+        }
+        true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
+        let session = &*ctx.props().session.borrow();
+        let onchange = ctx.link().callback(|_| Message::ToggleVariables);
         html! {
             <div class="run-room">
-                <label class="run-variables"><input ref={self.table_switch.clone()} type="checkbox" onchange={ctx.link().callback(|_| ())} />{ "Variables" }</label>
-                <canvas ref={self.canvases.nodes[0].clone()} role="img" aria-label="The run up to the current step" />
+                <label class="run-variables"><input type="checkbox" checked={self.shows_variables} {onchange} />{ "Variables" }</label>
+                <div class="run-diagram">
+                    <canvas ref={self.canvases.nodes[0].clone()} role="img" aria-label="The run up to the current step" />
+                </div>
+                if folded_messages(session).is_some() {
+                    <p class="run-note">{ "Self-messages and messages that change nothing appear only at their own steps." }</p>
+                }
+                if self.shows_variables {
+                    { variables(&variable_table(session), session.playback.event, &ctx.props().dispatch) }
+                } else {
+                    { hidden_table(&spoken_state(session)) }
+                }
             </div>
         }
     }
@@ -115,7 +175,8 @@ impl Component for Picture {
         let screen = if browser::matches_media(NARROW_WINDOW_QUERY) { Screen::Phone } else { Screen::Laptop };
         let options = RunOptions {
             notes: ctx.props().captions.clone(),
-            hides_table: !self.table_switch.cast::<HtmlInputElement>().is_some_and(|switch| switch.checked()),
+            hides_table: true,
+            hidden_messages: folded_messages(session).unwrap_or_default(),
             screen,
             hides_legend: true,
             has_tight_lanes: true,

@@ -1,0 +1,75 @@
+//! All the variables of a student's program at the current step, each with the step that its value comes from.
+
+use orrery_core::internal::{typed_stable_variables, typed_variables, with_process_names};
+
+use crate::model::{ProcessId, Variable};
+use crate::session::shown::Shown;
+use crate::sim::World;
+
+pub struct VariableTable {
+    pub processes: Vec<String>,
+    pub rows: Vec<VariableRow>,
+}
+
+pub struct VariableRow {
+    pub name: &'static str,
+    /// One for each process, or `None` if its role doesn't have the variable.
+    pub values: Vec<Option<TracedValue>>,
+}
+
+#[derive(Clone)]
+pub struct TracedValue {
+    pub text: String,
+    /// The step that last changed the value, or 0 if none has.
+    pub since: u32,
+}
+
+pub fn variable_table(shown: &Shown) -> VariableTable {
+    with_process_names(shown.recording().process_names(), || {
+        let count = shown.recording().plan().processes;
+        let mut rows: Vec<VariableRow> = Vec::new();
+        for process in ProcessId::all(count) {
+            for (name, value) in traced_values(shown, process) {
+                let index = rows.iter().position(|row| row.name == name).unwrap_or(rows.len());
+                if index == rows.len() {
+                    rows.push(VariableRow { name, values: vec![None; usize::from(count)] });
+                }
+                rows[index].values[process.index()] = Some(value);
+            }
+        }
+        VariableTable { processes: ProcessId::all(count).map(|process| process.to_string()).collect(), rows }
+    })
+}
+
+/// Follows the variables of a process from the start of the run to the current step.
+fn traced_values(shown: &Shown, process: ProcessId) -> Vec<(&'static str, TracedValue)> {
+    let recording = shown.recording();
+    let initial = surviving_variables(&recording.world_at(0), process);
+    let at_start = |variable: &Variable| (variable.name, TracedValue { text: variable.value.to_string(), since: 0 });
+    let mut values: Vec<_> = initial.iter().map(at_start).collect();
+
+    for (event, _) in recording.rows(0, shown.playback.event).filter(|(_, row)| row.process == process) {
+        let current = surviving_variables(&recording.world_at(event), process);
+        for (declared, (name, value)) in initial.iter().zip(&mut values) {
+            let text = match current.iter().find(|variable| variable.name == *name) {
+                Some(variable) => variable.value.to_string(),
+                // The process has crashed before its first write to disk.
+                None if declared.durable => declared.value.to_string(),
+                None => "(lost)".to_owned(),
+            };
+            if text != value.text {
+                *value = TracedValue { text, since: event };
+            }
+        }
+    }
+    values
+}
+
+/// A process that is down has only the variables on its disk.
+fn surviving_variables(world: &World, process: ProcessId) -> Vec<Variable> {
+    match world.host(process).map(|host| (host.state.as_deref(), host.stable.as_deref())) {
+        Some((Some(state), _)) => typed_variables(world, state),
+        Some((None, Some(stable))) => typed_stable_variables(world, stable),
+        _ => Vec::new(),
+    }
+}
