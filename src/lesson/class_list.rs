@@ -194,8 +194,13 @@ fn split_students<'a>(rows: &'a [Record], headings: Option<&Record>) -> (Vec<&'a
     let is_heading = |row: &Record| headings.is_some_and(|headings| row.cells == headings.cells);
     let is_points = |row: &Record| heading_key(row.first_text()) == CANVAS_LAST_HEADING;
     let is_summary = |row: &Record| row.is_summary(&SUMMARIES, &id_columns);
+    // “Max,Lee,1003” is a student, because the row has a second name.
+    let has_one_label = |row: &Record| row.filled().skip(1).all(|cell| ["", "n/a"].contains(&label(cell).as_str()));
     let may_follow_summary = |row: &Record| {
-        is_summary(row) || row.is_summary(&LATER_SUMMARIES, &id_columns) || is_points(row) || is_heading(row)
+        is_summary(row)
+            || (row.is_summary(&LATER_SUMMARIES, &id_columns) && has_one_label(row))
+            || is_points(row)
+            || is_heading(row)
     };
     let is_anonymous = |row: &Record| {
         !id_columns.is_empty() && id_columns.iter().chain(&[0]).all(|column| row.cell(*column).is_empty())

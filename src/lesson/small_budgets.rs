@@ -30,7 +30,7 @@ impl SmallBudgets {
             let uncovered = listed(&Vec::from_iter(uncovered.iter().cloned()));
             warnings.push(format!(
                 "in “{label},” the budget of stage “{stage}” is too small to cover {uncovered}, so a faulty program \
-                 may have passed; raise the number after “search” in that stage"
+                 may have passed; the assignment's author can raise the number after “search” in that stage"
             ));
         }
         warnings

@@ -190,7 +190,7 @@ fn the_verdict_has_three_parts_and_offers_to_keep_going() {
         "\nFully explored   4 processes, ",
         "1 duplicate",
         "\nPartly explored  ",
-        "\nNOT explored     more processes",
+        "\nNOT explored     other numbers of processes",
         "crashes (the algorithm assumes no failures)",
         "to keep going, raise --max-states",
     ] {

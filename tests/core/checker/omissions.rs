@@ -65,9 +65,9 @@ fn a_draw_that_is_only_sampled_after_faults_is_named() {
 }
 
 #[test]
-fn a_time_that_overflows_is_found_even_if_nothing_reads_it() {
+fn a_time_that_only_an_overflow_makes_matter_is_named() {
     let text = "language 2\non request idle: pass\non request go: _x = now + 9223372036854000000\n";
-    assert_verdict(text, STATES, Verdict::Violated);
+    assert_admits(text, "a sum overflows");
 }
 
 #[test]
@@ -113,5 +113,34 @@ fn crashes_that_the_simulator_cannot_make_are_named_wherever_they_could_matter()
 fn an_observer_that_counts_the_choice_of_a_draw_is_named() {
     let text = "language 2\nrun 2 processes\nstate: x = 0\non request go when x == 0: x = random(1, 3)\n\
                 observer: events = 0\nafter every event: events += 1\n";
-    assert_admits(text, "each chosen draw is an extra event");
+    assert_admits(text, "a chosen draw is an extra event");
+}
+
+#[test]
+fn values_that_are_only_sampled_are_named() {
+    let two = "language 2\nrun 2 processes\nstate: n = 0\n";
+    let coins = "on request go when me == A and n == 0: n = len([random(0, 1) for _ in range(12)])\n";
+    assert_admits(&format!("{two}{coins}"), "some combinations of the random draws");
+    let third = "on request step when me == A and n < 2: n += 1\non request put(x in 0..499) when n == 2: n = 3\n";
+    assert_admits(&format!("{two}{third}"), "large ranges in longer runs");
+}
+
+#[test]
+fn a_random_delay_is_searched_if_it_can_do_more_than_delay() {
+    let overflow = "language 2\nrun 2 processes\non timer t: pass\non request go(x in 0..99) when me == A:\n    \
+                    if x * 3 == 171: timer t in random(0, 9999) // 9999 * 4000000000 * 4000000000\n";
+    assert_verdict(overflow, STATES, Verdict::Violated);
+    let sends = "language 2\nrun 2 processes\nassumes crash-stop\ndef pick(n):\n    if n == 3: send M to others\n    return n\n\
+                 on start: timer t in pick(random(1, 20))\non timer t: pass\non M: pass\n";
+    assert_admits(sends, "finished starting");
+}
+
+#[test]
+fn two_histories_whose_values_have_the_same_digest_stay_apart() {
+    let text = "language 2\nclients see causal kv\nrecord P(a)\nrecord Q(a)\nrun 2 processes\nstate: n = 0\n\
+                on request step(k in 0..99) when me == A and n == 0: n = 1 if k * 3 == 171 else 9\n\
+                on request w(x in 0..999) when n == 1:\n    n = 2\n    \
+                indicate write(1, [Q(1), None] if x * 7 == 2219 else [[1], False])\n    send M to myself\n\
+                on M: indicate read(1, [[1], False])\n";
+    assert_verdict(text, 2 * STATES, Verdict::Violated);
 }

@@ -8,6 +8,9 @@ use super::syntax::{Expr, ExprKind, StatementKind};
 use super::walk::{Node, walk_code, walk_expr};
 use crate::model::SECOND;
 
+/// An exponential draw from 64 random bits is always shorter than this.
+const MAX_TIMES_THE_MEAN: i64 = 64;
+
 /// The random draws that stand in the delay of a timer or in a processing time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum DelayDraws {
@@ -26,7 +29,7 @@ impl DelayDraws {
             if let Node::Statement(StatementKind::SetTimer { delay, .. } | StatementKind::Busy(delay)) = node
                 && has_draw(delay)
             {
-                let is_harmless = is_safe_delay(program, delay);
+                let is_harmless = longest_delay(program, delay).is_some();
                 worst = worst.max(if is_harmless { DelayDraws::Harmless } else { DelayDraws::Influential });
             }
         });
@@ -54,31 +57,37 @@ fn has_draw(expr: &Expr) -> bool {
     has_draw
 }
 
-/// Whether this is a number of 0 or more for every outcome of its draws, and nothing else depends on those outcomes.
-fn is_safe_delay(program: &Definition, expr: &Expr) -> bool {
-    let is_safe = |expr: &Expr| is_safe_delay(program, expr);
+/// The greatest value of an expression, if it is a number of 0 or more for every outcome of its draws, it can't overflow,
+/// and nothing else depends on those outcomes.
+fn longest_delay(program: &Definition, expr: &Expr) -> Option<i64> {
+    let longest = |expr: &Expr| longest_delay(program, expr);
     match &expr.kind {
-        ExprKind::Constant(Datum::Number(number)) => *number >= 0,
-        ExprKind::Parameter(index) => program.parameters.get(usize::from(*index)).is_some_and(|it| it.min >= 0),
-        // A constant that names another one isn't followed, so that the work stays in proportion to the text.
-        ExprKind::NamedConstant(index) => program
-            .constants
-            .get(usize::from(*index))
-            .is_some_and(|constant| matches!(constant.value.kind, ExprKind::Constant(Datum::Number(0..)))),
-        ExprKind::Binary(first, rest) => {
-            let grows = |(operator, operand): &(Operator, Expr)| match operator {
-                Operator::Plus | Operator::Times => is_safe(operand),
-                Operator::Quotient => matches!(operand.kind, ExprKind::Constant(Datum::Number(1..))),
-                _ => false,
-            };
-            is_safe(first) && rest.iter().all(grows)
+        ExprKind::Constant(Datum::Number(number @ 0..)) => Some(*number),
+        ExprKind::Parameter(index) => {
+            program.parameters.get(usize::from(*index)).filter(|it| it.min >= 0).map(|it| it.max)
         }
-        ExprKind::Draw(draw) if !draw.arguments.iter().any(has_draw) => match draw.function {
-            DrawFunction::Random => draw.arguments.first().is_some_and(is_safe),
-            DrawFunction::Exponential => true,
-            DrawFunction::Choose => false,
+        // A constant that names another one isn't followed, so that the work stays in proportion to the text.
+        ExprKind::NamedConstant(index) => match program.constants.get(usize::from(*index))?.value.kind {
+            ExprKind::Constant(Datum::Number(number @ 0..)) => Some(number),
+            _ => None,
         },
-        _ => false,
+        ExprKind::Binary(first, rest) => {
+            rest.iter().try_fold(longest(first)?, |so_far, (operator, operand)| match (operator, &operand.kind) {
+                (Operator::Plus, _) => so_far.checked_add(longest(operand)?),
+                (Operator::Times, _) => so_far.checked_mul(longest(operand)?),
+                (Operator::Quotient, ExprKind::Constant(Datum::Number(divisor @ 1..))) => Some(so_far / divisor),
+                _ => None,
+            })
+        }
+        ExprKind::Draw(draw) if !draw.arguments.iter().any(has_draw) => {
+            let last = longest(draw.arguments.last()?).unwrap_or(i64::MAX);
+            match draw.function {
+                DrawFunction::Random => longest(draw.arguments.first()?).and(Some(last)),
+                DrawFunction::Exponential => Some(last.saturating_mul(MAX_TIMES_THE_MEAN)),
+                DrawFunction::Choose => None,
+            }
+        }
+        _ => None,
     }
 }
 

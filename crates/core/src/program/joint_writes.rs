@@ -104,19 +104,31 @@ impl Flow<'_> {
         self.found.get_or_insert([line, line]);
     }
 
-    fn statement(&mut self, Statement { location, kind }: &Statement, mut unsaved: Unsaved) -> Unsaved {
+    /// Follows a statement without the blocks inside it.
+    fn head(&mut self, Statement { location, kind }: &Statement, mut unsaved: Unsaved) -> Unsaved {
         // The expressions come first, and they may call functions and change collections.
         let mut writes = false;
-        let mut nested_calls = Vec::new();
-        let mut sure_call = None;
+        let mut calls = Vec::new();
+        let mut has_branches = matches!(
+            kind,
+            StatementKind::If { .. }
+                | StatementKind::While(..)
+                | StatementKind::Say { .. }
+                | StatementKind::Assert { .. }
+        );
         for expr in expressions(kind) {
             walk_expr(expr, &mut |node| match node {
-                Node::Expr(call @ Expr { kind: ExprKind::Call(_, function, _), .. }) => {
-                    let is_sure = std::ptr::eq(call, expr)
-                        && expressions(kind).len() == 1
-                        && !matches!(kind, StatementKind::While(..));
-                    if is_sure { sure_call = Some(*function) } else { nested_calls.push(*function) }
-                }
+                Node::Expr(Expr { kind: ExprKind::Call(_, function, _), .. }) => calls.push(*function),
+                Node::Expr(Expr {
+                    kind:
+                        ExprKind::And(_)
+                        | ExprKind::Or(_)
+                        | ExprKind::Compare(..)
+                        | ExprKind::Conditional(_)
+                        | ExprKind::Comprehension(_)
+                        | ExprKind::Ordered(_),
+                    ..
+                }) => has_branches = true,
                 Node::Expr(Expr { kind: ExprKind::MutatingMethod(target, ..), .. }) => {
                     writes |= self.is_durable(target)
                 }
@@ -126,13 +138,13 @@ impl Flow<'_> {
 
         // A collection may change before a call, as in `finish(jobs.pop())`, or after it.
         if writes {
-            self.possible_calls(&[&nested_calls, sure_call.as_slice()].concat(), Unsaved::Since(location.line));
+            self.possible_calls(&calls, Unsaved::Since(location.line));
             self.write(location.line, unsaved);
         }
-        unsaved = self.possible_calls(&nested_calls, unsaved);
-        if let Some(function) = sure_call {
-            unsaved = self.call(function, unsaved);
-        }
+        unsaved = match *calls.as_slice() {
+            [function] if !has_branches => self.call(function, unsaved),
+            _ => self.possible_calls(&calls, unsaved),
+        };
 
         // One statement is one write, so `term, vote = t, q` says that the two belong together.
         writes |= match kind {
@@ -140,11 +152,12 @@ impl Flow<'_> {
             StatementKind::CompoundAssign(target, ..) => self.is_durable(target),
             _ => false,
         };
-        if writes {
-            unsaved = self.write(location.line, unsaved);
-        }
+        if writes { self.write(location.line, unsaved) } else { unsaved }
+    }
 
-        match kind {
+    fn statement(&mut self, statement: &Statement, unsaved: Unsaved) -> Unsaved {
+        let unsaved = self.head(statement, unsaved);
+        match &statement.kind {
             // A message without a receiver saves nothing.
             StatementKind::Send { to, includes_me, .. } if *includes_me || has_receiver(to) => Unsaved::Nothing,
             StatementKind::Indicate { .. }
@@ -157,8 +170,10 @@ impl Flow<'_> {
             }
             // The second pass meets what the first one has left unsaved.
             StatementKind::For { body, .. } | StatementKind::While(_, body) => {
-                let after_one = self.pass(body, unsaved);
-                let after_one = self.possible_calls(&nested_calls, after_one);
+                let mut after_one = self.pass(body, unsaved);
+                if matches!(statement.kind, StatementKind::While(..)) {
+                    after_one = after_one.max(self.head(statement, after_one));
+                }
                 if after_one == unsaved { unsaved } else { self.pass(body, after_one) }
             }
             StatementKind::Return(_) => {
@@ -240,7 +255,9 @@ mod tests {
         assert_eq!(lines("    c = [add() for i in range(2)]\ndef add(): a += 1"), Some([7, 7]));
         assert_eq!(lines("    a = 1\n    c = c and save()\n    b = 1\ndef save(): fsync"), Some([6, 8]));
         assert_eq!(lines("    keep(log.pop())\ndef keep(x):\n    a = x\n    fsync"), Some([6, 8]));
+        assert_eq!(lines("    while log.pop():\n        fsync\n        a += 1"), Some([8, 6]));
         for code in [
+            "    c = add() + 1\ndef add(): a += 1",
             "    a = 1\n    save()\n    b = 1\ndef save(): fsync",
             "    a, b = 1, 2",
             "    a = 1\n    fsync\n    b = 1",

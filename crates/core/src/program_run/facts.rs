@@ -232,7 +232,6 @@ pub fn search_hints(program: &Definition, setup: &Setup, matters: &Matters) -> S
         failures: program.failures_of(Some(index)),
         is_stated: role.failures.is_some(),
     });
-    let has_huge_number = mentioned.iter().any(|(number, _)| number.unsigned_abs() > 1 << 60);
     let Assumptions { timing, failures, links } = program.assumptions;
     SearchHints {
         roles: roles.collect(),
@@ -246,8 +245,7 @@ pub fn search_hints(program: &Definition, setup: &Setup, matters: &Matters) -> S
         is_synchronous: timing == Some(Synchrony::Synchronous),
         // Only the assignment says when a submission may wait forever.
         majorities: matters.to_progress.iter().filter_map(group).filter(|_| program.specification.is_none()).collect(),
-        // Adding the time to a huge number can overflow, even if nothing reads the sum.
-        clock_matters: (matters.includes_clock || !has_huge_number).then_some(matters.includes_clock),
+        clock_matters: Some(matters.includes_clock),
         draws_delays: program.delay_draws != DelayDraws::None,
         delay_draws_matter: program.delay_draws == DelayDraws::Influential,
         always_ends: matters.always_ends,

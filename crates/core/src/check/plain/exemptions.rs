@@ -3,8 +3,9 @@
 
 use std::sync::Arc;
 
-use super::coverage::{Explored, counted, quoted_name};
+use super::coverage::{Explored, counted, quoted_name, with_commas};
 use super::notes::Remarks;
+use super::one_search::MAX_DEPTH;
 use super::rules::{Goal, Rules};
 use super::shortcuts::shortcuts;
 use super::stages::Stage;
@@ -29,6 +30,8 @@ pub(super) fn not_explored(
         list.add_liveness(rules, explored);
         list.add_stages(rules, explored);
     }
+    let longest = with_commas(MAX_DEPTH.into());
+    list.add(explored.iter().any(|search| search.depth >= MAX_DEPTH), format!("runs of more than {longest} steps"));
     for shortcut in all_rules.iter().flat_map(|rules| shortcuts(world, rules, explored, remarks)) {
         list.add(true, shortcut.phrase);
     }
@@ -74,12 +77,8 @@ impl List<'_> {
         let is_timed = all_rules.iter().any(|rules| rules.pace == SchedulingMode::Clock);
         let parameters = if algorithm.card().parameters.is_empty() { "" } else { ", other parameter values" };
         let clocks = if rules.reads_clock || is_timed { ", clock drift" } else { "" };
-        self.add(true, format!("more processes, larger bounds{parameters}{clocks}"));
+        self.add(true, format!("other numbers of processes, larger bounds{parameters}{clocks}"));
         self.add(plan.network.fifo && !rules.reorders, "messages that overtake each other (FIFO links are assumed)");
-        self.add(
-            algorithm.reads_clock() && !rules.reads_clock && !is_timed,
-            "times so late that a sum overflows (nothing else in the program depends on the time)",
-        );
         let network_faults = if rules.loses { "duplicated" } else { "lost or duplicated" };
         self.add(!rules.duplicates, format!("{network_faults} messages (reliable links are assumed)"));
         let longest = plan.network.delay.bounds().1;
@@ -158,7 +157,7 @@ impl List<'_> {
         self.add(rules.majorities.iter().any(can_lose_majority), "liveness without a majority");
         self.add(
             !rules.hints.always_ends,
-            "liveness in runs that never end, except in sample runs and within bounds that list endless loops",
+            "liveness in runs that never end, unless an explored line says “endless loops”",
         );
         if rules.pace == SchedulingMode::Clock {
             return;

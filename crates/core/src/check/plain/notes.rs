@@ -36,8 +36,8 @@ pub(super) struct Notes {
     pub wants_timers: Flag,
     /// Some values of a request or a draw weren't tried.
     pub wants_values: Flag,
-    /// Some states weren't expanded or judged, so the search can't count as complete.
-    pub has_gaps: Flag,
+    /// Some states weren't expanded or judged, so the search can't count as complete. Each gap needs a [`Cap`].
+    has_gaps: Flag,
     /// Some request was made.
     pub has_requests: Flag,
     /// The number of steps that were played to see whether a liveness property comes true.
@@ -98,6 +98,16 @@ impl Notes {
             self.has_requests.set();
         }
         self.remarks().extend(&other.remarks());
+    }
+
+    /// Notes that a cap has left out some runs within the bounds, so that the search can't count as complete.
+    pub fn note_gap(&self, cap: Cap) {
+        self.has_gaps.set();
+        self.remarks().caps.insert(cap);
+    }
+
+    pub fn has_gaps(&self) -> bool {
+        self.has_gaps.get()
     }
 
     pub fn add_steps(&self, steps: u32) {

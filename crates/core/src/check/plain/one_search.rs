@@ -101,7 +101,7 @@ impl StageSearch {
         if let Some(goal) = lost.filter(|goal| goal.is_safety) {
             self.spec.notes.remarks().note_lost_violation(goal.property);
         } else if lost.is_some() || search.has_lost_cycle {
-            self.spec.notes.remarks().caps.insert(Cap::LostLoop);
+            self.spec.notes.note_gap(Cap::LostLoop);
         }
 
         SearchOutcome {
@@ -137,7 +137,7 @@ impl SearchOutcome {
     /// What the search has covered, if it ran for this stage in this round.
     pub fn explored(&self, rules: &Rules, stage: Stage, round: u32) -> Explored {
         let SearchOutcome { bounds, notes, .. } = self;
-        let is_complete = self.is_exhausted && !notes.has_gaps.get();
+        let is_complete = self.is_exhausted && !notes.has_gaps();
         let unless_wanted = |is_wanted: bool, bound: u8| if is_wanted || !is_complete { bound } else { UNLIMITED };
         let covered = Bounds {
             requests: unless_wanted(notes.wants_requests.get(), bounds.requests),

@@ -7,9 +7,9 @@
 const SEARCHES_PER_BATCH: u64 = 3;
 /// The scouts of a round get as much work as this many searches.
 const SEARCHES_FOR_SCOUTS: u64 = 2;
-/// An assignment has more scouts, so after its first round, this much of each batch goes to them.
+/// An assignment has more scouts, so up to this much of each batch goes to them.
 const SEARCHES_MOVED_TO_SCOUTS: u64 = 2;
-/// Their work takes several times as long as a search's, so they stop at this percentage of a stage's budget.
+/// Scouting takes several times as long as searching, so it stops at this percentage of a stage's budget.
 const MAX_SCOUT_PERCENT: u64 = 40;
 /// The rounds before this one, counted from 0, are short. They keep their order, so a bug that is found quickly has the
 /// same counterexample under any limit.
@@ -25,6 +25,8 @@ pub(super) struct RandomShare {
     given: u64,
     /// In an assignment, the work that the scouts can still get.
     left_for_scouts: Option<u64>,
+    /// The work that they have taken from the current round's batch.
+    moved: u64,
 }
 
 impl RandomShare {
@@ -37,6 +39,7 @@ impl RandomShare {
         let Some(left) = &mut self.left_for_scouts else { return SEARCHES_FOR_SCOUTS * round_states };
         let work = ((SEARCHES_FOR_SCOUTS + SEARCHES_MOVED_TO_SCOUTS) * round_states).min(*left);
         *left -= work;
+        self.moved = work.saturating_sub(SEARCHES_FOR_SCOUTS * round_states);
         work
     }
 
@@ -53,8 +56,7 @@ impl RandomShare {
 
     /// The work for random runs at the end of a round. Half of a spread batch can wait, unless this round is the last.
     pub fn after_round(&mut self, round: u32, round_states: u64, is_last: bool) -> u64 {
-        let moved = if self.left_for_scouts.is_some() && round > 0 { SEARCHES_MOVED_TO_SCOUTS } else { 0 };
-        let batch = (SEARCHES_PER_BATCH - moved) * round_states;
+        let batch = SEARCHES_PER_BATCH * round_states - std::mem::take(&mut self.moved);
         self.owed += batch;
         let postponed = if self.spreads_in(round) && !is_last { batch / 2 } else { 0 };
         let work = self.owed.saturating_sub(self.given + postponed);
@@ -66,6 +68,16 @@ impl RandomShare {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_batch_only_loses_the_work_that_scouts_really_got() {
+        let mut share = RandomShare::for_assignment(1_000);
+        assert_eq!(share.after_round(1, 100, false), 300);
+        assert_eq!(
+            [2, 3].map(|round| (share.before_round(100), share.after_round(round, 100, false))),
+            [(400, 100), (0, 300)]
+        );
+    }
 
     #[test]
     fn a_check_that_ends_by_itself_gives_spread_runs_all_of_their_work() {

@@ -26,6 +26,8 @@ use crate::sim::linearizable::update_without_value;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) enum Cap {
     CrowdedState,
+    ManyRequests,
+    ManyDraws,
     LateCrash,
     CrashInRecovery,
     /// An algorithm in Rust has drawn from a large range, which keeps the outcome that the seed gives.
@@ -62,10 +64,10 @@ pub(super) fn shortcuts(world: &World, rules: &Rules, explored: &[Explored], rem
     let searches: Vec<&Explored> = explored.iter().filter(|search| search.pace == rules.pace).collect();
     let general = [
         in_values(rules, &searches, remarks),
-        in_time(rules),
+        in_time(world, rules),
         in_crashes(world, rules),
         in_caps(remarks),
-        in_clients(world),
+        in_clients(world, rules),
     ];
     let general = general.into_iter().flatten().map(|phrase| Shortcut { scope: Scope::All, phrase });
     let in_loops =
@@ -79,24 +81,31 @@ pub(super) fn shortcuts(world: &World, rules: &Rules, explored: &[Explored], rem
 
 fn in_values(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<String> {
     let mut phrases = Vec::new();
+    let is_settled_for_every_value =
+        |bounds: Bounds| searches.iter().any(|it| it.settles(rules, &Bounds { width: Width::Every, ..bounds }));
+    let is_only_sampled = |search: &&Explored| {
+        search.stage == Stage::AllValues && search.wants_values && !is_settled_for_every_value(search.asked)
+    };
     if searches.iter().any(|search| search.asked.width == Width::Every && search.wants_values) {
         let most = super::coverage::with_commas(MAX_LARGE_RANGE);
         phrases.push(format!("most request values and random draws where there are more than {most} combinations"));
     } else if remarks.draws.iter().any(|(_, (tried, count))| tried < count) {
         phrases.push("the other outcomes of the random draws that were partly explored".to_owned());
+    } else if searches.iter().any(is_only_sampled) {
+        phrases.push("most values of large ranges in longer runs".to_owned());
     }
 
     // The stages for single faults only try the usual values, so the stage for everything has to make up for that.
     let sampled = || searches.iter().filter(|search| search.wants_values && search.asked.has_faults());
-    let with_every_value = Stage::Everything.bounds(1, rules).map(|bounds| Bounds { width: Width::Every, ..bounds });
-    let is_made_up = with_every_value.is_some_and(|bounds| searches.iter().any(|it| it.settles(rules, &bounds)));
+    let is_made_up = Stage::Everything.bounds(1, rules).is_some_and(is_settled_for_every_value);
     if sampled().any(|search| !is_made_up || search.asked.width >= Width::All) {
         phrases.push("some request values and random draws in runs with faults".to_owned());
     }
 
-    if rules.hints.observer_reads_states && !remarks.draws.is_empty() {
+    if rules.hints.observer_reads_states && (rules.loses || !remarks.draws.is_empty()) {
         phrases.push(
-            "bugs that depend on how often “after every event” runs (each chosen draw is an extra event)".to_owned(),
+            "bugs that depend on how often “after every event” runs (a fault or a chosen draw is an extra event)"
+                .to_owned(),
         );
     }
     if remarks.caps.contains(&Cap::LargeDraw) {
@@ -105,11 +114,14 @@ fn in_values(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<St
     phrases
 }
 
-fn in_time(rules: &Rules) -> Vec<String> {
+fn in_time(world: &World, rules: &Rules) -> Vec<String> {
     if rules.pace == SchedulingMode::Clock {
         let phrase = "most moments at which a request, a fault, a restart, or an early message could come, and other \
                       orders of timers that expire together";
         return vec![phrase.to_owned()];
+    }
+    if world.algorithm().reads_clock() && !rules.reads_clock {
+        return vec!["times so late that a sum overflows (nothing else in the program depends on the time)".to_owned()];
     }
     let Some(longest) = rules.jumps.last() else { return Vec::new() };
     let count = rules.jumps.len();
@@ -131,7 +143,9 @@ fn in_crashes(world: &World, rules: &Rules) -> Vec<String> {
     let has_acted = |process: ProcessId| {
         rules.hints.reports_at_start
             || messages(world).any(|message| message.id.from == process)
-            || draws.iter().any(|(drawer, draw)| *drawer == process && !draw.is_only_a_delay)
+            || draws
+                .iter()
+                .any(|(drawer, draw)| *drawer == process && (!draw.is_only_a_delay || rules.hints.delay_draws_matter))
             || world.host(process).is_some_and(|host| host.stable.is_some())
     };
     if ProcessId::all(world.plan().processes).any(|process| rules.can_crash(process) && has_acted(process)) {
@@ -152,17 +166,25 @@ fn in_crashes(world: &World, rules: &Rules) -> Vec<String> {
     phrases
 }
 
-fn in_clients(world: &World) -> Vec<String> {
+fn in_clients(world: &World, rules: &Rules) -> Vec<String> {
+    let mut phrases = Vec::new();
     let algorithm = world.algorithm();
-    let Some(offer) = update_without_value(&**algorithm).filter(|_| algorithm.relevance().is_some()) else {
-        return Vec::new();
-    };
-    vec![format!("whether the answers are linearizable (give the request “{offer}” an argument for its value)")]
+    if let Some(offer) = update_without_value(&**algorithm).filter(|_| algorithm.relevance().is_some()) {
+        phrases.push(format!(
+            "whether the answers are linearizable (give the request “{offer}” an argument for its value)"
+        ));
+    }
+    if rules.hints.reports_at_start {
+        phrases.push("other orders of the operations that clients report while they start".to_owned());
+    }
+    phrases
 }
 
 fn in_caps(remarks: &Remarks) -> Vec<String> {
     let phrase = |cap: &Cap| match cap {
         Cap::CrowdedState => Some(format!("states with more than {MAX_MESSAGES} messages in flight")),
+        Cap::ManyRequests => Some("some requests (there are too many combinations of processes and values)".to_owned()),
+        Cap::ManyDraws => Some("some combinations of the random draws in one step (there are too many)".to_owned()),
         Cap::LateCrash => Some(format!("a crash after the first {MAX_CRASH_POINTS} effects of a handler")),
         Cap::CrashInRecovery => Some("a crash in the middle of a recovery handler".to_owned()),
         Cap::LargeDraw | Cap::TimerInLoop | Cap::LostLoop => None,

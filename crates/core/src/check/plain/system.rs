@@ -290,7 +290,7 @@ impl PlainSystem {
             let crash = |after| Move::Choice { choice: SearchChoice::CrashAmid { process, after, handler }, draws };
             moves.extend((1..count.min(MAX_CRASH_POINTS + 1) as u16).map(crash));
             if count > MAX_CRASH_POINTS + 1 {
-                self.note_cap(Cap::LateCrash);
+                self.spec.notes.note_gap(Cap::LateCrash);
             }
         }
     }
@@ -307,12 +307,6 @@ impl PlainSystem {
                 self.spec.notes.remarks().caps.insert(Cap::CrashInRecovery);
             }
         }
-    }
-
-    /// Notes that a cap has left out some runs within the bounds, so that the search can't count as complete.
-    fn note_cap(&self, cap: Cap) {
-        self.spec.notes.has_gaps.set();
-        self.spec.notes.remarks().caps.insert(cap);
     }
 
     /// Adds the early arrival of the message that is due next. The clock would deliver it next too, but later.
@@ -351,7 +345,7 @@ impl PlainSystem {
     /// piled up slowly, as the retries of a correct program do in a deep search.
     fn note_skipped(&self, state: &SearchState) {
         let (world, notes) = (&state.world, &self.spec.notes);
-        self.note_cap(Cap::CrowdedState);
+        notes.note_gap(Cap::CrowdedState);
         let is_sudden = state.messages.len() > 2 * world.hosts().len() * world.events() as usize;
         if let Some(goal) = self.goals.first().filter(|_| is_sudden && world.referee().is_some()) {
             notes.remarks().keep_reason(goal.property, format!("more than {MAX_MESSAGES} messages are in flight"));

@@ -125,7 +125,7 @@ pub(super) fn requests(world: &World, width: Width, rules: &Rules, notes: &Notes
     // A search numbers its requests with 16 bits.
     if requests.len() > usize::from(u16::MAX) {
         requests.truncate(usize::from(u16::MAX));
-        notes.has_gaps.set();
+        notes.note_gap(Cap::ManyRequests);
     }
     requests
 }
@@ -191,13 +191,13 @@ pub(super) fn combinations(
                 }
             }
             if !open.is_empty() {
-                notes.has_gaps.set();
+                notes.note_gap(Cap::ManyDraws);
                 found.append(&mut open);
             }
             break;
         }
         // The combinations of the wider values are left out, so the search can't claim to have tried them.
-        notes.has_gaps.set();
+        notes.note_gap(Cap::ManyDraws);
     }
     if found.is_empty() {
         found.push(Vec::new());

@@ -68,7 +68,7 @@ impl History {
     }
 
     fn fingerprint(&self, renaming: Option<&[u64]>) -> u64 {
-        let mut hasher = StateHasher::new(renaming);
+        let mut hasher = StateHasher::for_fingerprint(renaming);
         self.hash(&mut hasher);
         hasher.finish()
     }
