@@ -13,6 +13,7 @@ use crate::check::{Counterexample, ReplayStep};
 use crate::document::Document;
 use crate::model::Time;
 use crate::scene::words::sentence;
+use crate::session::assignment::folding::MAX_UNFOLDED_STEPS;
 use crate::sim::{Action, PropertyStatus, flags};
 use crate::trace::Recording;
 
@@ -22,8 +23,6 @@ const FIRST_STEPS: usize = 15;
 const LAST_STEPS: usize = 25;
 /// A long counterexample also shows this many steps before the one at which its property turns false.
 const STEPS_BEFORE_TURN: usize = 15;
-/// A longer counterexample is printed without the deliveries that change nothing.
-const MAX_UNFOLDED_STEPS: u32 = 15;
 /// The longest sentence that is printed in full, in characters.
 const MAX_SENTENCE_CHARS: usize = 600;
 

@@ -110,6 +110,7 @@ test("Variables shows what a crashed process has kept and lost", async (t) => {
   }
   assert.deepEqual(await row(/^mine/).locator(".is-new code").allInnerTexts(), ["0"]);
   assert.deepEqual(await row(/^tries/).locator(".is-new code").allInnerTexts(), ["(lost)"]);
+  assert.equal(await page.getByRole("columnheader", { name: "(down)" }).count(), 1);
 });
 
 const COUNTS_TO_ITSELF = `language 2
@@ -125,7 +126,7 @@ test("a long counterexample says that it leaves out self-messages, and a phone's
   await button(page, "Program").click();
   await story(page, COUNTS_TO_ITSELF, 0);
   await button(page, "Counterexample").click();
-  assert.ok(await page.getByText("appear only at their own steps").isVisible());
+  assert.ok(await page.getByText("appear only when sent or received").isVisible());
   await button(page, "Back one step").click();
   await button(page, "Program").click();
   await until(async () => {

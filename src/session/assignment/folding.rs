@@ -6,8 +6,8 @@ use crate::model::Set;
 use crate::session::shown::Shown;
 use crate::sim::{EventKind, flags};
 
-/// A counterexample with at most this many steps is drawn whole.
-const MAX_UNFOLDED_STEPS: u32 = 15;
+/// A counterexample with at most this many steps is drawn and printed whole.
+pub const MAX_UNFOLDED_STEPS: u32 = 15;
 
 /// The serials of the messages that a process sends to itself or that change nothing, except for those of the
 /// current step. Returns `None` if the run is drawn whole at every step.

@@ -7,7 +7,8 @@ use crate::session::shown::Shown;
 use crate::sim::World;
 
 pub struct VariableTable {
-    pub processes: Vec<String>,
+    /// The name of each process, and whether it is down.
+    pub processes: Vec<(String, bool)>,
     pub rows: Vec<VariableRow>,
 }
 
@@ -28,8 +29,8 @@ pub fn variable_table(shown: &Shown) -> VariableTable {
     with_process_names(shown.recording().process_names(), || {
         let count = shown.recording().plan().processes;
         let mut rows: Vec<VariableRow> = Vec::new();
-        for process in ProcessId::all(count) {
-            for (name, value) in traced_values(shown, process) {
+        for (process, values) in ProcessId::all(count).zip(traced_values(shown)) {
+            for (name, value) in values {
                 let index = rows.iter().position(|row| row.name == name).unwrap_or(rows.len());
                 if index == rows.len() {
                     rows.push(VariableRow { name, values: vec![None; usize::from(count)] });
@@ -37,20 +38,25 @@ pub fn variable_table(shown: &Shown) -> VariableTable {
                 rows[index].values[process.index()] = Some(value);
             }
         }
-        VariableTable { processes: ProcessId::all(count).map(|process| process.to_string()).collect(), rows }
+        let world = shown.world();
+        let columns =
+            ProcessId::all(count).zip(world.hosts()).map(|(process, host)| (process.to_string(), host.state.is_none()));
+        VariableTable { processes: columns.collect(), rows }
     })
 }
 
-/// Follows the variables of a process from the start of the run to the current step.
-fn traced_values(shown: &Shown, process: ProcessId) -> Vec<(&'static str, TracedValue)> {
+/// Follows the variables of every process from the start of the run to the current step.
+fn traced_values(shown: &Shown) -> Vec<Vec<(&'static str, TracedValue)>> {
     let recording = shown.recording();
-    let initial = surviving_variables(&recording.world_at(0), process);
+    let start = recording.world_at(0);
+    let initial: Vec<_> = ProcessId::all(start.plan().processes).map(|it| surviving_variables(&start, it)).collect();
     let at_start = |variable: &Variable| (variable.name, TracedValue { text: variable.value.to_string(), since: 0 });
-    let mut values: Vec<_> = initial.iter().map(at_start).collect();
+    let mut values: Vec<Vec<_>> = initial.iter().map(|own| own.iter().map(at_start).collect()).collect();
 
-    for (event, _) in recording.rows(0, shown.playback.event).filter(|(_, row)| row.process == process) {
+    for (event, row) in recording.rows(0, shown.playback.event) {
+        let Some(process) = row.at_process() else { continue };
         let current = surviving_variables(&recording.world_at(event), process);
-        for (declared, (name, value)) in initial.iter().zip(&mut values) {
+        for (declared, (name, value)) in initial[process.index()].iter().zip(&mut values[process.index()]) {
             let text = match current.iter().find(|variable| variable.name == *name) {
                 Some(variable) => variable.value.to_string(),
                 // The process has crashed before its first write to disk.

@@ -10,10 +10,13 @@ impl Shown {
     pub(in crate::session) fn playhead_sentence(&self) -> String {
         let mut spoken =
             format!("Step {}. {}", self.playback.event, sentence::event(self.recording(), self.playback.event));
-        if let Some(process) = self.recording().row(self.playback.event).and_then(|row| row.at_process())
-// “B: process” would say nothing.
-&& (self.lens.viewpoint().is_some() || sentence::condition(&self.world(), process) != ViewSpec::new().plain_role)
-        {
+        // “B: process” would say nothing.
+        let has_news = |process: &ProcessId| {
+            self.lens.viewpoint().is_some()
+                || sentence::condition(&self.world(), *process) != ViewSpec::new().plain_role
+        };
+        let process = self.recording().row(self.playback.event).and_then(|row| row.at_process());
+        if let Some(process) = process.filter(has_news) {
             spoken.push_str(&sentence::with_full_stop(format!(" {}", self.process_sentence(&self.world(), process))));
         }
         spoken.extend(self.other_run_announcement());

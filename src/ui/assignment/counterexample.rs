@@ -68,11 +68,12 @@ pub fn pane(shared: &SharedSession, desk: &Desk, run: &StageRun, dispatch: &Call
 /// Every variable of every process. A value is a button that goes to the step that last changed it.
 fn variables(table: &VariableTable, event: u32, dispatch: &Callback<Input>) -> Html {
     let value = |TracedValue { text, since }: &TracedValue| {
+        let is_new = event > 0 && *since == event;
         let title = if *since == 0 { "Go to the start" } else { "Go to the step that set this value" };
         html! {
-            <button type="button" class={(event > 0 && *since == event).then_some("is-new")} {title}
+            <button type="button" class={is_new.then_some("is-new")} aria-current={is_new.then_some("step")} {title}
                 onclick={on_click_send(dispatch, PlaybackMessage::Seek(*since))}>
-                <code translate="no">{ text.clone() }</code>
+                <code>{ text.clone() }</code>
                 if *since > 0 { <small>{ format!("step {since}") }</small> }
             </button>
         }
@@ -80,7 +81,7 @@ fn variables(table: &VariableTable, event: u32, dispatch: &Callback<Input>) -> H
     let row = |row: &VariableRow| {
         html! {
             <tr>
-                <th scope="row"><code translate="no">{ row.name }</code></th>
+                <th scope="row"><code>{ row.name }</code></th>
                 for cell in &row.values { <td>{ cell.as_ref().map(value) }</td> }
             </tr>
         }
@@ -93,7 +94,9 @@ fn variables(table: &VariableTable, event: u32, dispatch: &Callback<Input>) -> H
                 <table aria-label="Variables">
                     <thead><tr>
                         <th scope="col">{ "Variable" }</th>
-                        for process in &table.processes { <th scope="col" translate="no">{ process.clone() }</th> }
+                        for (name, is_down) in &table.processes {
+                            <th scope="col"><span translate="no">{ name.clone() }</span>if *is_down { { " (down)" } }</th>
+                        }
                     </tr></thead>
                     <tbody>{ for table.rows.iter().map(row) }</tbody>
                 </table>
@@ -155,7 +158,7 @@ impl Component for Picture {
                     <canvas ref={self.canvases.nodes[0].clone()} role="img" aria-label="The run up to the current step" />
                 </div>
                 if folded_messages(session).is_some() {
-                    <p class="run-note">{ "Self-messages and messages that change nothing appear only at their own steps." }</p>
+                    <p class="run-note">{ "Self-messages and messages that change nothing appear only when sent or received." }</p>
                 }
                 if self.shows_variables {
                     { variables(&variable_table(session), session.playback.event, &ctx.props().dispatch) }

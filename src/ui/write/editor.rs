@@ -266,7 +266,10 @@ impl Editor {
     fn reveal_highlighted_lines(&mut self, ctx: &Context<Self>) {
         let highlighted = ctx.props().view.lines.iter().filter(|view| view.tone == LineTone::Highlighted);
         let lines: Vec<u16> = highlighted.map(|view| view.line).collect();
-        if lines != self.revealed_lines
+        // An edit inside the highlighted handler must not make the editor jump once it loses the focus.
+        if self.has_focus() && lines.first() == self.revealed_lines.first() {
+            self.revealed_lines = lines;
+        } else if lines != self.revealed_lines
             && !self.has_focus()
             && let Some(viewport) = self.viewport.cast::<Element>().filter(|viewport| viewport.client_height() > 0)
         {
