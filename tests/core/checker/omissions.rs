@@ -68,6 +68,7 @@ fn a_draw_that_is_only_sampled_after_faults_is_named() {
 fn a_time_that_only_an_overflow_makes_matter_is_named() {
     let text = "language 2\non request idle: pass\non request go: _x = now + 9223372036854000000\n";
     assert_admits(text, "a sum overflows");
+    assert_admits("language 2\non request go: pass\ngauge g = now + 9223372036000000000\n", "a sum overflows");
 }
 
 #[test]
@@ -143,4 +144,30 @@ fn two_histories_whose_values_have_the_same_digest_stay_apart() {
                 indicate write(1, [Q(1), None] if x * 7 == 2219 else [[1], False])\n    send M to myself\n\
                 on M: indicate read(1, [[1], False])\n";
     assert_verdict(text, 2 * STATES, Verdict::Violated);
+}
+
+#[test]
+fn a_growing_history_does_not_hide_a_loop() {
+    let reports = ("pass", "indicate write(1, 1)\n        indicate read(1, 1)\n        n += 1");
+    let text = text_of("overtaking-loop", &[("language 2", "language 2\nclients see causal kv"), reports]);
+    assert_verdict(&text, STATES, Verdict::Violated);
+}
+
+#[test]
+fn a_loop_whose_marks_change_the_observer_is_no_pass() {
+    let text = "language 2\nrun 2 processes\nstate: x = 0\non start when me == A: send FLIP to B\n\
+                on FLIP from q:\n    x = 1 - x\n    send FLIP to q\nobserver: last = (0, 0), changed = False\n\
+                after every event:\n    changed = last != (A.x, B.x)\n    last = (A.x, B.x)\n\
+                eventually \"p\": not changed\n";
+    assert_verdict(text, 4_000, Verdict::Undecided);
+}
+
+#[test]
+fn a_draw_that_only_the_search_for_loops_reaches_is_named() {
+    let text = "language 2\nrun 2 processes\nstate: n = 0, bad = False\non start when me == A: timer t in 1 s\n\
+                on timer t:\n    n += 1\n    if n < 300: timer t in 1 s\n    else: bad = random(0, 999) * 7 == 2191\n\
+                eventually \"p\": not A.bad\n";
+    let fully = assert_verdict(text, 15_000, Verdict::Passes).check.coverage().fully;
+    let loops = fully.iter().find(|line| line.contains("endless loops")).expect("a complete search for loops");
+    assert!(loops.contains("the seed's random draws"), "{loops}");
 }

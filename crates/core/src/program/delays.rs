@@ -3,7 +3,7 @@
 
 use super::datum::Datum;
 use super::definition::Definition;
-use super::keywords::{DrawFunction, Operator};
+use super::keywords::{BuiltinName, DrawFunction, Operator};
 use super::syntax::{Expr, ExprKind, StatementKind};
 use super::walk::{Node, walk_code, walk_expr};
 use crate::model::SECOND;
@@ -49,6 +49,14 @@ impl DelayDraws {
         }
         worst
     }
+}
+
+pub fn mentions_clock(program: &Definition) -> bool {
+    let mut has_now = false;
+    program.walk(&mut |node| {
+        has_now |= matches!(node, Node::Expr(Expr { kind: ExprKind::BuiltinName(BuiltinName::Now), .. }))
+    });
+    has_now
 }
 
 fn has_draw(expr: &Expr) -> bool {

@@ -15,7 +15,7 @@ use crate::model::{
     PseudocodeLine, RoleStyle, Set, Synchrony, Variant,
 };
 use crate::program::definition::{Definition, MeasureKeyword};
-use crate::program::delays::DelayDraws;
+use crate::program::delays::{DelayDraws, mentions_clock};
 use crate::program::influence::Factor;
 use crate::program::keywords::ObjectKind;
 use crate::program::reach::reports_at_start;
@@ -246,6 +246,7 @@ pub fn search_hints(program: &Definition, setup: &Setup, matters: &Matters) -> S
         // Only the assignment says when a submission may wait forever.
         majorities: matters.to_progress.iter().filter_map(group).filter(|_| program.specification.is_none()).collect(),
         clock_matters: Some(matters.includes_clock),
+        mentions_clock: mentions_clock(program),
         draws_delays: program.delay_draws != DelayDraws::None,
         delay_draws_matter: program.delay_draws == DelayDraws::Influential,
         always_ends: matters.always_ends,

@@ -161,7 +161,8 @@ impl World {
             digest.mix(self.hash_process(process, hash, counts_draws));
         }
         let ghost = if self.referee().is_some() { ghost_fingerprint(&*self.ghost) } else { hash(&*self.ghost) };
-        digest.mix(self.hash_surroundings(ghost, self.client_monitor.as_deref()));
+        // The clients' history may keep growing, but it can't influence progress.
+        digest.mix(self.hash_surroundings(ghost, None));
 
         let mut messages: Vec<&InFlight> = self.in_flight().collect();
         messages.sort_unstable_by_key(|message| (message.id.from, message.id.to, message.serial));

@@ -31,6 +31,8 @@ pub struct SearchHints {
     /// Whether the time can influence a run or a property, if that is known. A program may read its clock only for
     /// latencies, or only in a property.
     pub(crate) clock_matters: Option<bool>,
+    /// Whether a program has `now` anywhere, even in a gauge or its observer.
+    pub(crate) mentions_clock: bool,
     /// Whether a program draws a random delay.
     pub(crate) draws_delays: bool,
     /// Whether such a draw may do more than set a delay, so that it has to be searched even where time doesn't matter.

@@ -167,7 +167,7 @@ impl Describer<'_> {
         } else if self.has_timers {
             parts.push(up_to(bounds.timers, "timeout", "timeouts"));
         }
-        if self.has_draws {
+        if self.has_draws || (rules.draws_in_program && bounds.width == Width::Seeded) {
             parts.push(
                 match bounds.width {
                     _ if !search.wants_values && bounds.width > Width::Seeded => "every random draw",

@@ -334,13 +334,12 @@ impl PlainCheck {
         }
     }
 
-    /// Records the violation in a run. If a violation of safety doesn't replay, the check must not pass as if it had
-    /// never seen it. A run that only looked stuck, on the other hand, may well recover when it is followed for longer.
+    /// Records the violation in a run. If it doesn't replay, the check must not pass as if it had never seen it.
     fn record_trace(&mut self, trace: Trace, rules: &Rules) {
         let goal = trace.goal;
         let finding = trace.into_finding(&self.subject, rules);
-        if finding.is_none() && goal.is_safety {
-            self.notes.remarks().note_lost_violation(goal.property);
+        if finding.is_none() {
+            self.notes.remarks().note_lost_violation(goal);
         }
         self.record(finding);
     }

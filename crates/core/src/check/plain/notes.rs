@@ -5,7 +5,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use serde::{Deserialize, Serialize};
 
-use super::rules::Rules;
+use super::rules::{Goal, Rules};
 use super::shortcuts::Cap;
 use crate::check::world_system::is_safety_property;
 use crate::model::{Map, Set};
@@ -142,7 +142,12 @@ impl Remarks {
         self.keep_reason(property, reason.to_string());
     }
 
-    pub fn note_lost_violation(&mut self, property: u8) {
+    /// Notes a violation that didn't replay. A run that only looked stuck may well have recovered, so that is just a cap.
+    pub fn note_lost_violation(&mut self, Goal { property, is_safety, .. }: Goal) {
+        if !is_safety {
+            self.caps.insert(Cap::LostLoop);
+            return;
+        }
         let reason = "the search reached a violation, but its steps don't lead there when they are replayed";
         self.keep_reason(property, reason.to_owned());
     }

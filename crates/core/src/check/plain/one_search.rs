@@ -97,10 +97,10 @@ impl StageSearch {
         let found = shortest.and_then(|(_, goal)| Some((goal, search.found_path(goal)?)));
 
         // The real steps may draw other numbers than the search did. What it has seen must not get lost silently.
-        let lost = shortest.filter(|_| found.is_none()).map(|(_, goal)| search.system.goals()[goal]);
-        if let Some(goal) = lost.filter(|goal| goal.is_safety) {
-            self.spec.notes.remarks().note_lost_violation(goal.property);
-        } else if lost.is_some() || search.has_lost_cycle {
+        if let Some((_, goal)) = shortest.filter(|_| found.is_none()) {
+            self.spec.notes.remarks().note_lost_violation(search.system.goals()[goal]);
+        }
+        if search.has_lost_cycle {
             self.spec.notes.note_gap(Cap::LostLoop);
         }
 

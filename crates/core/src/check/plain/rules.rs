@@ -50,6 +50,8 @@ pub(super) struct Rules {
     pub searches_delays: bool,
     /// Whether the outcome of any draw is searched.
     pub searches_draws: bool,
+    /// Whether a program's text has such a draw, even if no search has reached it.
+    pub draws_in_program: bool,
     /// The shortest time that a message takes, in microseconds.
     pub shortest_delay: u64,
     /// The processes that get requests and crash.
@@ -122,6 +124,7 @@ impl Rules {
         };
         let is_timed = pace == SchedulingMode::Clock || reads_clock;
         let searches_delays = hints.delay_draws_matter || (hints.draws_delays && is_timed);
+        let searches_draws = searches_delays || algorithm.random_reaches_state();
         Rules {
             pace,
             goals: subject.properties.iter().filter_map(goal).collect(),
@@ -136,7 +139,8 @@ impl Rules {
             ignores_values: algorithm.relevance().is_some_and(|relevance| relevance.ignores_values()),
             jumps: if is_timed { jumps(world, &hints) } else { Vec::new() },
             searches_delays,
-            searches_draws: searches_delays || algorithm.random_reaches_state(),
+            searches_draws,
+            draws_in_program: searches_draws && algorithm.relevance().is_some(),
             shortest_delay: if hints.has_minimum_delay {
                 plan.network.delay.bounds().0
             } else {

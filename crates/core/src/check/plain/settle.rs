@@ -118,6 +118,13 @@ pub(super) fn settle(start: &World, property: u8, patience: Patience, rules: &Ru
     for mark in [Directive::LoopStarts, Directive::LoopRepeats] {
         ReplayStep::Act(mark.action()).apply(&mut looping, &mut Step::default());
     }
+    // The marks are events, so an observer may react to them. Then the loop is real, but it can't be shown.
+    if rules.hints.observer_reads_states
+        && !rules.hints.is_open_ended
+        && matches!(looping.progress(property), Some(LivenessProgress::Reached))
+    {
+        return Ending::Unreached;
+    }
     if run.play(&mut looping, 1, Patience { steps: 1, calm: 0 }).is_violation() { found } else { Ending::Fine }
 }
 

@@ -64,7 +64,7 @@ pub(super) fn shortcuts(world: &World, rules: &Rules, explored: &[Explored], rem
     let searches: Vec<&Explored> = explored.iter().filter(|search| search.pace == rules.pace).collect();
     let general = [
         in_values(rules, &searches, remarks),
-        in_time(world, rules),
+        in_time(rules),
         in_crashes(world, rules),
         in_caps(remarks),
         in_clients(world, rules),
@@ -74,7 +74,7 @@ pub(super) fn shortcuts(world: &World, rules: &Rules, explored: &[Explored], rem
         in_loops(rules, &searches, remarks).into_iter().map(|phrase| Shortcut { scope: Scope::Liveness, phrase });
     let lost_loop = remarks.caps.contains(&Cap::LostLoop).then(|| Shortcut {
         scope: Scope::Liveness,
-        phrase: "a run that got stuck in the search, but drew other random numbers when it was replayed".to_owned(),
+        phrase: "a run that looked stuck in the search, but not when it was replayed".to_owned(),
     });
     general.chain(in_loops).chain(lost_loop).chain(in_judging(world, remarks)).collect()
 }
@@ -114,13 +114,13 @@ fn in_values(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<St
     phrases
 }
 
-fn in_time(world: &World, rules: &Rules) -> Vec<String> {
+fn in_time(rules: &Rules) -> Vec<String> {
     if rules.pace == SchedulingMode::Clock {
         let phrase = "most moments at which a request, a fault, a restart, or an early message could come, and other \
                       orders of timers that expire together";
         return vec![phrase.to_owned()];
     }
-    if world.algorithm().reads_clock() && !rules.reads_clock {
+    if rules.hints.mentions_clock && !rules.reads_clock {
         return vec!["times so late that a sum overflows (nothing else in the program depends on the time)".to_owned()];
     }
     let Some(longest) = rules.jumps.last() else { return Vec::new() };
@@ -206,7 +206,7 @@ fn in_loops(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<Str
     // The search for loops makes every request with its usual values, and leaves the draws to the seed.
     let mut phrases = Vec::new();
     let has_other_values = searches.iter().any(|search| search.stage == Stage::Loops && search.wants_values);
-    if has_other_values || !remarks.draws.is_empty() {
+    if has_other_values || rules.draws_in_program || !remarks.draws.is_empty() {
         phrases.push("endless loops that need other request values or random draws, except in sample runs".to_owned());
     }
     if remarks.caps.contains(&Cap::TimerInLoop) {

@@ -25,7 +25,8 @@ pub fn incident_heading(recording: &Recording, incident: &Incident) -> (String, 
     let (course, cause) = match incident.failure {
         Failure::Unsafe => {
             let (headline, rest) = violation_heading(&incident.name, &incident.sentence);
-            return (headline, if rest.is_empty() { step(incident.end) } else { rest } + &crash);
+            let detail = if rest.is_empty() { step(incident.end) } else { rest };
+            return (headline, detail + &crash);
         }
         Failure::NeverTrue => ("never becomes true".to_owned(), last_chance),
         Failure::StaysFalse => match incident.wrong_step {
