@@ -171,3 +171,26 @@ fn a_draw_that_only_the_search_for_loops_reaches_is_named() {
     let loops = fully.iter().find(|line| line.contains("endless loops")).expect("a complete search for loops");
     assert!(loops.contains("the seed's random draws"), "{loops}");
 }
+
+#[test]
+fn a_waiting_message_is_not_mistaken_for_a_held_one() {
+    assert_verdict(&text_of("held-or-waiting", &[]), STATES, Verdict::Violated);
+}
+
+#[test]
+fn a_value_that_only_grows_after_several_requests_is_named() {
+    let start = ("on start: go()", "on request poke when n < 3:\n        n += 1\n        if n == 3: go()");
+    let changes = [start, ("on AGAIN:", "on AGAIN when n > 0:"), ("pass", "n += 1"), ("R.done", "S.n < 3 or R.done")];
+    assert_admits(&text_of("overtaking-loop", &changes), "a value that keeps growing");
+}
+
+#[test]
+fn an_excuse_that_the_checker_has_only_inferred_prevents_holds() {
+    let election = "language 2\nstate: leader = None\non LEAD from q: leader = q\n\
+                    on request elect: send LEAD to {q for q in processes if q > me} including me\n\
+                    eventually \"p\": all(p.leader != None for p in processes)\n";
+    assert_admits(election, "omit a request it depends on (elect at A)");
+    let majority = "language 2\nassumes crash-stop\non request go when majority > 9: pass\n\
+                    eventually \"p\": len(processes) > 1\n";
+    assert_admits(majority, "liveness without a majority");
+}

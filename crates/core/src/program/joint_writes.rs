@@ -130,7 +130,11 @@ impl Flow<'_> {
                     ..
                 }) => has_branches = true,
                 Node::Expr(Expr { kind: ExprKind::MutatingMethod(target, ..), .. }) => {
-                    writes |= self.is_durable(target)
+                    // The conditions of `if` and `elif` are separate lines.
+                    if self.is_durable(target) && writes && matches!(kind, StatementKind::If { .. }) {
+                        self.found.get_or_insert([location.line, expr.location.line]);
+                    }
+                    writes |= self.is_durable(target);
                 }
                 _ => {}
             });
@@ -256,6 +260,7 @@ mod tests {
         assert_eq!(lines("    a = 1\n    c = c and save()\n    b = 1\ndef save(): fsync"), Some([6, 8]));
         assert_eq!(lines("    keep(log.pop())\ndef keep(x):\n    a = x\n    fsync"), Some([6, 8]));
         assert_eq!(lines("    while log.pop():\n        fsync\n        a += 1"), Some([8, 6]));
+        assert_eq!(lines("    if log.pop(): pass\n    elif log.pop(): pass"), Some([6, 7]));
         for code in [
             "    c = add() + 1\ndef add(): a += 1",
             "    a = 1\n    save()\n    b = 1\ndef save(): fsync",

@@ -95,20 +95,24 @@ impl Hasher<'_> {
         let mut digest = Digest::new();
         digest.mix(fingerprint_of(&(&state.error, state.is_busy)));
         digest.mix(self.values((0..).map(Factor::Variable), &state.variables));
+
+        // The tags keep an item of one list from passing for an item of the next.
         for (timer, (_, value)) in state.agenda.timers.iter() {
-            digest.mix(fingerprint_of(timer));
+            digest.mix(fingerprint_of(&("timer", timer)));
             digest.mix(self.values(std::iter::once(Factor::TimerValue(timer.0)), std::slice::from_ref(value)));
         }
         for input in state.agenda.waiting() {
             digest.mix(match input {
-                Input::Message { from, message } => fingerprint_of(&(from, self.message(message))),
-                other => fingerprint_of(other),
+                Input::Message { from, message } => fingerprint_of(&("received", from, self.message(message))),
+                other => fingerprint_of(&("waiting", other)),
             });
         }
         for output in &state.held {
             digest.mix(match output {
-                Output::Send { to, message, .. } => fingerprint_of(&(to, self.message(message))),
-                Output::Store(values) => self.record(self.algorithm.setup.role_of(state.me), values),
+                Output::Send { to, message, .. } => fingerprint_of(&("sent", to, self.message(message))),
+                Output::Store(values) => {
+                    fingerprint_of(&("stored", self.record(self.algorithm.setup.role_of(state.me), values)))
+                }
                 Output::Indicate(_) if program.specification.is_some() => fingerprint_of(output),
                 Output::Indicate(_) if program.client_store.is_some() => fingerprint_of(output),
                 Output::Indicate(_) | Output::Report(_) => continue,

@@ -79,6 +79,7 @@ impl List<'_> {
         let clocks = if rules.reads_clock || is_timed { ", clock drift" } else { "" };
         self.add(true, format!("other numbers of processes, larger bounds{parameters}{clocks}"));
         self.add(plan.network.fifo && !rules.reorders, "messages that overtake each other (FIFO links are assumed)");
+        self.add(rules.reads_clock && !is_timed, "timers that fire early (the algorithm reads the clock)");
         let network_faults = if rules.loses { "duplicated" } else { "lost or duplicated" };
         self.add(!rules.duplicates, format!("{network_faults} messages (reliable links are assumed)"));
         let longest = plan.network.delay.bounds().1;
@@ -140,21 +141,8 @@ impl List<'_> {
         if liveness.is_empty() {
             return;
         }
-        let awaited = rules.awaited.iter().filter_map(|(process, offer)| {
-            Some(format!("{} at {process}", self.world.algorithm().offers().get(usize::from(*offer))?.name))
-        });
-        let awaited: Vec<String> = awaited.collect();
-        self.add(
-            !awaited.is_empty(),
-            format!("liveness in runs that omit a request it depends on ({})", awaited.join(", ")),
-        );
         self.add(rules.max_crashes > 0 && rules.recovers(), "liveness while a crashed process stays down");
         self.add(rules.hints.is_open_ended, "liveness properties that become true and then false again");
-        let can_lose_majority = |group: &Vec<ProcessId>| {
-            let stopping = group.iter().filter(|it| rules.can_crash(**it) && !rules.can_restart(**it)).count();
-            2 * stopping.min(usize::from(rules.max_crashes)) >= group.len()
-        };
-        self.add(rules.majorities.iter().any(can_lose_majority), "liveness without a majority");
         self.add(
             !rules.hints.always_ends,
             "liveness in runs that never end, unless an explored line says “endless loops”",

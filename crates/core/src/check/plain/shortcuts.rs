@@ -70,35 +70,34 @@ pub(super) fn shortcuts(world: &World, rules: &Rules, explored: &[Explored], rem
         in_clients(world, rules),
     ];
     let general = general.into_iter().flatten().map(|phrase| Shortcut { scope: Scope::All, phrase });
-    let in_loops =
-        in_loops(rules, &searches, remarks).into_iter().map(|phrase| Shortcut { scope: Scope::Liveness, phrase });
+    let in_liveness = [in_progress(world, rules), in_loops(rules, &searches, remarks)]
+        .into_iter()
+        .flatten()
+        .map(|phrase| Shortcut { scope: Scope::Liveness, phrase });
     let lost_loop = remarks.caps.contains(&Cap::LostLoop).then(|| Shortcut {
         scope: Scope::Liveness,
         phrase: "a run that looked stuck in the search, but not when it was replayed".to_owned(),
     });
-    general.chain(in_loops).chain(lost_loop).chain(in_judging(world, remarks)).collect()
+    general.chain(in_liveness).chain(lost_loop).chain(in_judging(world, remarks)).collect()
 }
 
 fn in_values(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<String> {
     let mut phrases = Vec::new();
-    let is_settled_for_every_value =
-        |bounds: Bounds| searches.iter().any(|it| it.settles(rules, &Bounds { width: Width::Every, ..bounds }));
-    let is_only_sampled = |search: &&Explored| {
-        search.stage == Stage::AllValues && search.wants_values && !is_settled_for_every_value(search.asked)
+    let is_only_sampled = |search: &Explored| {
+        let with_every_value = Bounds { width: Width::Every, ..search.asked };
+        search.wants_values && !searches.iter().any(|other| other.settles(rules, &with_every_value))
     };
     if searches.iter().any(|search| search.asked.width == Width::Every && search.wants_values) {
         let most = super::coverage::with_commas(MAX_LARGE_RANGE);
         phrases.push(format!("most request values and random draws where there are more than {most} combinations"));
     } else if remarks.draws.iter().any(|(_, (tried, count))| tried < count) {
         phrases.push("the other outcomes of the random draws that were partly explored".to_owned());
-    } else if searches.iter().any(is_only_sampled) {
+    } else if searches.iter().any(|search| search.stage == Stage::AllValues && is_only_sampled(search)) {
         phrases.push("most values of large ranges in longer runs".to_owned());
     }
 
     // The stages for single faults only try the usual values, so the stage for everything has to make up for that.
-    let sampled = || searches.iter().filter(|search| search.wants_values && search.asked.has_faults());
-    let is_made_up = Stage::Everything.bounds(1, rules).is_some_and(is_settled_for_every_value);
-    if sampled().any(|search| !is_made_up || search.asked.width >= Width::All) {
+    if searches.iter().any(|search| search.asked.has_faults() && !search.asked.loops && is_only_sampled(search)) {
         phrases.push("some request values and random draws in runs with faults".to_owned());
     }
 
@@ -117,7 +116,7 @@ fn in_values(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<St
 fn in_time(rules: &Rules) -> Vec<String> {
     if rules.pace == SchedulingMode::Clock {
         let phrase = "most moments at which a request, a fault, a restart, or an early message could come, and other \
-                      orders of timers that expire together";
+                      orders of events that are due together";
         return vec![phrase.to_owned()];
     }
     if rules.hints.mentions_clock && !rules.reads_clock {
@@ -192,6 +191,27 @@ fn in_caps(remarks: &Remarks) -> Vec<String> {
     remarks.caps.iter().filter_map(phrase).collect()
 }
 
+/// The runs in which the checker expects no progress, although the author hasn't said so.
+fn in_progress(world: &World, rules: &Rules) -> Vec<String> {
+    let mut phrases = Vec::new();
+    let awaited = rules.awaited.iter().filter_map(|(process, offer)| {
+        Some(format!("{} at {process}", world.algorithm().offers().get(usize::from(*offer))?.name))
+    });
+    let awaited: Vec<String> = awaited.collect();
+    if !awaited.is_empty() {
+        phrases.push(format!("liveness in runs that omit a request it depends on ({})", awaited.join(", ")));
+    }
+
+    let can_lose_majority = |group: &Vec<ProcessId>| {
+        let stopping = group.iter().filter(|it| rules.can_crash(**it) && !rules.can_restart(**it)).count();
+        2 * stopping.min(usize::from(rules.max_crashes)) >= group.len()
+    };
+    if rules.goals.iter().any(|goal| !goal.is_safety) && rules.majorities.iter().any(can_lose_majority) {
+        phrases.push("liveness without a majority".to_owned());
+    }
+    phrases
+}
+
 fn in_loops(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<String> {
     let liveness_count = rules.goals.iter().filter(|goal| !goal.is_safety).count();
     if liveness_count == 0 || rules.hints.always_ends || rules.pace == SchedulingMode::Clock {
@@ -217,8 +237,8 @@ fn in_loops(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<Str
     }
 
     // A value that keeps growing makes every state new. Then the search never ends, and it misses even a short loop.
-    let has_begun = searches.iter().any(|search| search.stage == Stage::Loops);
-    if has_begun && !Stage::Loops.is_settled(rules, searches.iter().copied()) {
+    let is_unfinished = |search: &Explored| !searches.iter().any(|other| other.settles(rules, &search.asked));
+    if searches.iter().any(|search| search.stage == Stage::Loops && is_unfinished(search)) {
         let phrase = "some endless loops (their search didn't finish, and it can't if a \
                       condition reads a value that keeps growing)";
         phrases.push(phrase.to_owned());
