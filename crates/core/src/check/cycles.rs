@@ -68,6 +68,24 @@ impl TransitionGraph {
         })
     }
 
+    /// Whether there is any cycle at all, fair or not. If there is none, removing the states that nothing leads to
+    /// eventually removes every edge.
+    pub(super) fn has_cycle(&self) -> bool {
+        let mut incoming = vec![0u32; self.unmet_properties.len()];
+        self.edges.iter().for_each(|edge| incoming[edge.to as usize] += 1);
+        let mut free: Vec<u32> =
+            (0..).zip(&incoming).filter(|(_, count)| **count == 0).map(|(state, _)| state).collect();
+        while let Some(state) = free.pop() {
+            for edge in self.edges_of(state) {
+                incoming[edge.to as usize] -= 1;
+                if incoming[edge.to as usize] == 0 {
+                    free.push(edge.to);
+                }
+            }
+        }
+        incoming.iter().any(|count| *count > 0)
+    }
+
     fn edges_of(&self, state: u32) -> &[Edge] {
         let first_edge_of = |state: usize| self.first_edge.get(state).map_or(self.edges.len(), |&first| first as usize);
         &self.edges[first_edge_of(state as usize)..first_edge_of(state as usize + 1)]

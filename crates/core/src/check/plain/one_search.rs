@@ -104,9 +104,15 @@ impl StageSearch {
             self.spec.notes.note_gap(Cap::LostLoop);
         }
 
+        // No loop was left out because of a timer if every timer got to fire, and no state ever came back.
+        let notes = Notes::clone(&self.spec.notes);
+        if !search.has_cycle && !notes.wants_timers.get() {
+            notes.remarks().caps.remove(&Cap::TimerInLoop);
+        }
+
         SearchOutcome {
             bounds: self.spec.bounds,
-            notes: Notes::clone(&self.spec.notes),
+            notes,
             progress: search.progress(),
             is_final: shortest.is_none() && search.is_complete_to_depth(),
             is_out_of_memory: shortest.is_none() && search.stop_reason() == Some(StopReason::Bytes),

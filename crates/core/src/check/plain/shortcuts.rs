@@ -22,6 +22,9 @@ use crate::sim::directive::wait_text;
 use crate::sim::draw::watch_all_draws;
 use crate::sim::linearizable::update_without_value;
 
+/// A search for loops that is still unfinished at this depth has probably met a growing value, and not just large bounds.
+const SUSPICIOUS_DEPTH: u32 = 100;
+
 /// A cap that a search has run into.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) enum Cap {
@@ -237,8 +240,11 @@ fn in_loops(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<Str
     }
 
     // A value that keeps growing makes every state new. Then the search never ends, and it misses even a short loop.
-    let is_unfinished = |search: &Explored| !searches.iter().any(|other| other.settles(rules, &search.asked));
-    if searches.iter().any(|search| search.stage == Stage::Loops && is_unfinished(search)) {
+    let is_settled = Stage::Loops.is_settled(rules, searches.iter().copied());
+    let seems_endless = |search: &Explored| {
+        search.depth > SUSPICIOUS_DEPTH && !searches.iter().any(|other| other.settles(rules, &search.asked))
+    };
+    if searches.iter().any(|search| search.stage == Stage::Loops && (!is_settled || seems_endless(search))) {
         let phrase = "some endless loops (their search didn't finish, and it can't if a \
                       condition reads a value that keeps growing)";
         phrases.push(phrase.to_owned());
