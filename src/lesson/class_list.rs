@@ -215,7 +215,9 @@ fn split_students<'a>(rows: &'a [Record], headings: Option<&Record>) -> (Vec<&'a
         for (index, row) in section.iter().enumerate() {
             // Above the points, Canvas may say how the grades are posted.
             let is_posting = is_anonymous(row) && section.get(index + 1).is_some_and(is_points);
-            if index >= end || is_heading(row) || is_points(row) || is_posting {
+            // A late addition may follow a total, which then still has no text but its label.
+            let is_bare_total = is_summary(row) && has_one_label(row) && row.cells.iter().any(String::is_empty);
+            if index >= end || is_bare_total || is_heading(row) || is_points(row) || is_posting {
                 others.push(row);
             } else {
                 students.push(row);

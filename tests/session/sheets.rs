@@ -179,5 +179,5 @@ fn headings_and_totals_in_a_class_list_are_named_and_get_no_sheet() {
         assert_eq!(read_list("total-ids.csv", list), (list.replace('\n', " "), String::new()));
     }
     assert_eq!(read_list("total-ids.csv", "Name,ID\nAnn,ann7\nTotal,tt9").0, "ann7 tt9");
-    assert!(read_list("total-ids.csv", "First,Last,ID\nAnn,Ng,1001\nTotal,,1\nMax,Lee,1003").0.ends_with("1003"));
+    assert_eq!(read_list("total-ids.csv", "First,Last,ID\nAnn,Ng,1001\nTotal,,1\nMax,Lee,1003").0, "1001 1003");
 }

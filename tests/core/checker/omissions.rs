@@ -148,8 +148,11 @@ fn two_histories_whose_values_have_the_same_digest_stay_apart() {
 
 #[test]
 fn a_growing_history_does_not_hide_a_loop() {
-    let reports = ("pass", "indicate write(1, 1)\n        indicate read(1, 1)\n        n += 1");
-    let text = text_of("overtaking-loop", &[("language 2", "language 2\nclients see causal kv"), reports]);
+    let reports = ("pass", "indicate write(1, 1)\n        indicate read(1, 1)");
+    let text = text_of(
+        "overtaking-loop",
+        &[("language 2", "language 2\nclients see causal kv"), ("    state: n = 0\n", ""), reports],
+    );
     assert_verdict(&text, STATES, Verdict::Violated);
 }
 
@@ -193,4 +196,17 @@ fn an_excuse_that_the_checker_has_only_inferred_prevents_holds() {
     let majority = "language 2\nassumes crash-stop\non request go when majority > 9: pass\n\
                     eventually \"p\": len(processes) > 1\n";
     assert_admits(majority, "liveness without a majority");
+}
+
+#[test]
+fn a_recovery_handler_that_only_random_runs_reach_is_named() {
+    let text = "language 2\nrun 3 processes\nassumes crash-recovery\ndurable: n = 0, a = 0\non M: pass\n\
+                on request go:\n    n += 1\n    send M to others\n\
+                on recover:\n    if n >= 8:\n        a = 1\n        fsync\n        a = 2\n";
+    assert_admits(text, "in the middle of a recovery handler");
+}
+
+#[test]
+fn a_value_that_makes_a_liveness_property_fail_is_not_ignored() {
+    assert_verdict(&text_of("failing-liveness", &[]), STATES, Verdict::Violated);
 }

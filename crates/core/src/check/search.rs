@@ -121,7 +121,7 @@ pub struct Search<S: TransitionSystem> {
     /// Whether the graph had a fair cycle that real steps didn't repeat.
     pub(super) has_lost_cycle: bool,
     /// Whether the graph had any cycle when the search ended.
-    pub(super) has_cycle: bool,
+    had_cycle: bool,
     limit_reached: Option<StopReason>,
     pub(super) is_over: bool,
     /// For each property, where its violation or witness was found.
@@ -156,7 +156,7 @@ impl<S: TransitionSystem> Search<S> {
             has_deeper_states: false,
             has_unmet_liveness: false,
             has_lost_cycle: false,
-            has_cycle: false,
+            had_cycle: false,
             limit_reached: None,
             is_over: false,
             found_at: found,
@@ -331,9 +331,14 @@ impl<S: TransitionSystem> Search<S> {
         }
     }
 
+    /// Whether the states so far include a cycle, fair or not.
+    pub(super) fn has_cycle(&self) -> bool {
+        self.graph.as_ref().map_or(self.had_cycle, TransitionGraph::has_cycle)
+    }
+
     fn look_for_cycles(&mut self) {
         let Some(graph) = self.graph.take() else { return };
-        self.has_cycle = graph.has_cycle();
+        self.had_cycle = graph.has_cycle();
         for property in 0..self.found_at.len() {
             if self.found_at[property].is_none()
                 && let Some(cycle) = graph.fair_cycle(property, self.system.cycle_must_visit(property))

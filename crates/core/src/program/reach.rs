@@ -3,7 +3,9 @@
 //! A stuck system is often still busy, for example with heartbeats. If none of the handlers that those can lead to
 //! changes a variable that a property reads, the property keeps its value, whatever they count or draw.
 
+use super::TemporalOperator;
 use super::definition::{Definition, Event};
+use super::influence::Factor;
 use super::keywords::BuiltinName;
 use super::syntax::{Expr, ExprKind, PropertyDeclaration, StatementKind, Storage};
 use super::walk::{Node, walk_code, walk_expr};
@@ -15,6 +17,7 @@ struct Footprint {
     /// The variables of processes, by their slots.
     reads: Set<u16>,
     writes: Set<u16>,
+    observer_reads: Set<u16>,
     /// Whether it reads the clock, the observer, a timer, or the inbox.
     reads_more: bool,
     reports: bool,
@@ -41,11 +44,13 @@ impl Footprint {
                 ExprKind::Variable(Storage::Process(slot)) | ExprKind::Field { slot: Some(slot), .. } => {
                     self.reads.insert(*slot);
                 }
-                ExprKind::Variable(Storage::Observer(_))
-                | ExprKind::BuiltinName(BuiltinName::Now)
-                | ExprKind::Draw(_)
-                | ExprKind::Timers(_)
-                | ExprKind::Inbox => self.reads_more = true,
+                ExprKind::Variable(Storage::Observer(index)) => {
+                    self.observer_reads.insert(*index);
+                    self.reads_more = true;
+                }
+                ExprKind::BuiltinName(BuiltinName::Now) | ExprKind::Draw(_) | ExprKind::Timers(_) | ExprKind::Inbox => {
+                    self.reads_more = true
+                }
                 ExprKind::Call(_, function, _) if !self.calls.contains(function) => self.calls.push(*function),
                 _ => {}
             },
@@ -113,6 +118,18 @@ pub fn is_frozen(program: &Definition, property: &PropertyDeclaration, pending: 
         return !future.reports;
     }
     !Footprint::of_condition(program, &property.condition).depends_on(&future)
+}
+
+/// The variables that the `eventually` properties read, including in the functions that they call. Any of them may make
+/// a line fail, and then the property counts as false.
+pub fn read_by_liveness(program: &Definition) -> Vec<Factor> {
+    let mut footprint = Footprint::default();
+    for property in program.properties.iter().filter(|it| it.kind == TemporalOperator::Eventually) {
+        walk_expr(&property.condition, &mut |node| footprint.add(node));
+    }
+    footprint.follow_calls(program);
+    let observed = footprint.observer_reads.into_iter().map(Factor::ObserverVariable);
+    footprint.reads.into_iter().map(Factor::Variable).chain(observed).collect()
 }
 
 /// Whether a process may give an indication while it starts.

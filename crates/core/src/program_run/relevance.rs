@@ -11,7 +11,7 @@ use crate::program::delays::computed_durations;
 use crate::program::influence::{Factor, Influence, kept_values};
 use crate::program::joint_writes::joint_writes;
 use crate::program::output::{Input, Output, timer_index};
-use crate::program::reach::{always_ends, is_frozen};
+use crate::program::reach::{always_ends, is_frozen, read_by_liveness};
 use crate::program::{Datum, TaggedValues};
 use crate::sim::property_subject::PropertySubject;
 use crate::sim::relevance::Relevance;
@@ -38,10 +38,13 @@ impl Matters {
         // In an asynchronous system a timer can fire at any moment, so its delay decides nothing.
         let is_timed = program.assumptions.timing.is_some_and(|timing| timing != Synchrony::Asynchronous);
         let delays = is_timed.then_some(Factor::Delays);
-        let to_progress = influence.behind([Factor::Behavior, Factor::Liveness].into_iter().chain(delays));
+        let to_progress = influence
+            .behind([Factor::Behavior, Factor::Liveness].into_iter().chain(delays).chain(read_by_liveness(program)));
         let to_anything = influence.behind([Factor::Behavior, Factor::Liveness, Factor::Safety, Factor::Delays]);
         let draws = program.random_reaches_state.then_some(Factor::Draws);
-        let ignores_values = kept_values(program).chain(draws).any(|factor| !to_progress.contains(&factor));
+        // The history of a client store keeps growing, but it can't influence progress.
+        let ignores_values = program.client_store.is_some()
+            || kept_values(program).chain(draws).any(|factor| !to_progress.contains(&factor));
         Matters {
             to_progress,
             ignores_values,

@@ -145,7 +145,7 @@ impl List<'_> {
         self.add(rules.hints.is_open_ended, "liveness properties that become true and then false again");
         self.add(
             !rules.hints.always_ends,
-            "liveness in runs that never end, unless an explored line says “endless loops”",
+            "liveness in runs that never end, except within the bounds above that list “endless loops”",
         );
         if rules.pace == SchedulingMode::Clock {
             return;

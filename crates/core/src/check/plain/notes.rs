@@ -9,8 +9,8 @@ use super::rules::{Goal, Rules};
 use super::shortcuts::Cap;
 use crate::check::world_system::is_safety_property;
 use crate::model::{Map, Set};
-use crate::sim::World;
 use crate::sim::verdict::{RunVerdict, Skip, Undecided};
+use crate::sim::{Step, World};
 
 /// A step of a run takes about as long as this fraction of a state.
 pub(super) const STEPS_PER_STATE: u64 = 4;
@@ -104,6 +104,13 @@ impl Notes {
     pub fn note_gap(&self, cap: Cap) {
         self.has_gaps.set();
         self.remarks().caps.insert(cap);
+    }
+
+    /// Notes whether the step of a restart has several effects. The simulator can't crash a process between them.
+    pub fn note_restart(&self, step: &Step) {
+        if step.effects.list.iter().filter(|layered| layered.effect.outlasts_crash()).count() > 1 {
+            self.remarks().caps.insert(Cap::CrashInRecovery);
+        }
     }
 
     pub fn has_gaps(&self) -> bool {

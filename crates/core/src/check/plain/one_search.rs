@@ -106,7 +106,7 @@ impl StageSearch {
 
         // No loop was left out because of a timer if every timer got to fire, and no state ever came back.
         let notes = Notes::clone(&self.spec.notes);
-        if !search.has_cycle && !notes.wants_timers.get() {
+        if !notes.wants_timers.get() && !search.has_cycle() {
             notes.remarks().caps.remove(&Cap::TimerInLoop);
         }
 

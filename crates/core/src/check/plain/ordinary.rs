@@ -4,6 +4,7 @@ use super::freedoms::freedoms;
 use super::notes::Notes;
 use super::rules::Rules;
 use super::settle::{Ending, MAX_STEPS, Patience, is_open, max_steps_from, settle};
+use super::shortcuts::Cap;
 use super::subject::{Subject, script_so_far};
 use super::trace::{Finding, replays, with_ending};
 use crate::check::{
@@ -115,6 +116,8 @@ pub(super) fn play(
             let schedule = with_ending(clock_steps(steps), ending);
             if ending.is_violation() && replays(&schedule, &start, property) {
                 return Some(found(property, schedule));
+            } else if ending.is_violation() {
+                notes.remarks().caps.insert(Cap::LostLoop);
             } else if ending == Ending::Unreached && (!rules.hints.is_open_ended || scenario.is_none()) {
                 unreached.get_or_insert(OrdinaryViolation { is_violation: false, ..found(property, schedule) });
             }

@@ -295,7 +295,7 @@ impl PlainSystem {
         }
     }
 
-    /// Notes whether one of these restarts has several effects. The simulator can't crash a process between them.
+    /// Notes whether one of these moves is a restart with several effects.
     fn note_crashes_in_recovery(&mut self, state: &Rc<SearchState>, moves: &[Move]) {
         for &next in moves.iter().filter(|it| matches!(it, Move::Choice { choice: SearchChoice::Recover(_), .. })) {
             let mut world = state.world.clone();
@@ -303,9 +303,7 @@ impl PlainSystem {
             for part in self.steps(state, next).unwrap_or_default() {
                 part.apply(&mut world, &mut step);
             }
-            if step.effects.list.iter().filter(|layered| layered.effect.outlasts_crash()).count() > 1 {
-                self.spec.notes.remarks().caps.insert(Cap::CrashInRecovery);
-            }
+            self.spec.notes.note_restart(&step);
         }
     }
 

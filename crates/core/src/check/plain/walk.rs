@@ -240,6 +240,9 @@ impl<'a> Walk<'a> {
             candidates.iter().find(|(_, weight)| point.checked_sub(*weight).map(|rest| point = rest).is_none());
         if let Some(steps) = chosen.and_then(|(candidate, _)| self.steps_of(*candidate)) {
             self.make(steps, step);
+            if matches!(chosen, Some((Candidate::Recover, _))) && self.rules.max_crashes > 1 {
+                notes.note_restart(step);
+            }
         }
         true
     }
