@@ -215,8 +215,8 @@ fn split_students<'a>(rows: &'a [Record], headings: Option<&Record>) -> (Vec<&'a
         for (index, row) in section.iter().enumerate() {
             // Above the points, Canvas may say how the grades are posted.
             let is_posting = is_anonymous(row) && section.get(index + 1).is_some_and(is_points);
-            // A late addition may follow a total, which then still has no text but its label.
-            let is_bare_total = is_summary(row) && has_one_label(row) && row.cells.iter().any(String::is_empty);
+            // A late addition may follow a total, which is then known by the empty cell after its label.
+            let is_bare_total = is_summary(row) && has_one_label(row) && row.cells.get(1).is_some_and(String::is_empty);
             if index >= end || is_bare_total || is_heading(row) || is_points(row) || is_posting {
                 others.push(row);
             } else {

@@ -179,5 +179,6 @@ fn headings_and_totals_in_a_class_list_are_named_and_get_no_sheet() {
         assert_eq!(read_list("total-ids.csv", list), (list.replace('\n', " "), String::new()));
     }
     assert_eq!(read_list("total-ids.csv", "Name,ID\nAnn,ann7\nTotal,tt9").0, "ann7 tt9");
+    assert_eq!(read_list("total-ids.csv", "Name,ID,Email\nCount,1002,\nAnn,1001,").0, "1002 1001");
     assert_eq!(read_list("total-ids.csv", "First,Last,ID\nAnn,Ng,1001\nTotal,,1\nMax,Lee,1003").0, "1001 1003");
 }

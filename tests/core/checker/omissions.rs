@@ -148,11 +148,8 @@ fn two_histories_whose_values_have_the_same_digest_stay_apart() {
 
 #[test]
 fn a_growing_history_does_not_hide_a_loop() {
-    let reports = ("pass", "indicate write(1, 1)\n        indicate read(1, 1)");
-    let text = text_of(
-        "overtaking-loop",
-        &[("language 2", "language 2\nclients see causal kv"), ("    state: n = 0\n", ""), reports],
-    );
+    let reports = ("pass", "indicate write(1, 1)\n        indicate read(1, 1)\n        n += 1");
+    let text = text_of("overtaking-loop", &[("language 2", "language 2\nclients see causal kv"), reports]);
     assert_verdict(&text, STATES, Verdict::Violated);
 }
 
@@ -209,4 +206,12 @@ fn a_recovery_handler_that_only_random_runs_reach_is_named() {
 #[test]
 fn a_value_that_makes_a_liveness_property_fail_is_not_ignored() {
     assert_verdict(&text_of("failing-liveness", &[]), STATES, Verdict::Violated);
+}
+
+#[test]
+fn a_runtime_error_that_the_search_for_loops_could_overlook_is_named() {
+    let text = "language 2\nrun 2 processes\nstate: hops = 0, done = True\non start when me == A: send M to B\n\
+                on M from q:\n    hops += 1\n    _share = 1 // (hops - 900 * 900)\n    send M to q\n\
+                eventually \"p\": A.done\n";
+    assert_admits(text, "liveness after some runtime errors");
 }

@@ -42,9 +42,7 @@ impl Matters {
             .behind([Factor::Behavior, Factor::Liveness].into_iter().chain(delays).chain(read_by_liveness(program)));
         let to_anything = influence.behind([Factor::Behavior, Factor::Liveness, Factor::Safety, Factor::Delays]);
         let draws = program.random_reaches_state.then_some(Factor::Draws);
-        // The history of a client store keeps growing, but it can't influence progress.
-        let ignores_values = program.client_store.is_some()
-            || kept_values(program).chain(draws).any(|factor| !to_progress.contains(&factor));
+        let ignores_values = kept_values(program).chain(draws).any(|factor| !to_progress.contains(&factor));
         Matters {
             to_progress,
             ignores_values,

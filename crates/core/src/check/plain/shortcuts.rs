@@ -232,6 +232,12 @@ fn in_loops(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<Str
     if has_other_values || rules.draws_in_program || !remarks.draws.is_empty() {
         phrases.push("endless loops that need other request values or random draws, except in sample runs".to_owned());
     }
+    if rules.ignores_values {
+        phrases.push(
+            "liveness after some runtime errors (the search for loops ignores values that no condition reads)"
+                .to_owned(),
+        );
+    }
     if remarks.caps.contains(&Cap::TimerInLoop) {
         phrases.push("some endless loops in which a timer is set".to_owned());
     }
