@@ -164,10 +164,7 @@ fn a_loop_whose_marks_change_the_observer_is_no_pass() {
 
 #[test]
 fn a_draw_that_only_the_search_for_loops_reaches_is_named() {
-    let text = "language 2\nrun 2 processes\nstate: n = 0, bad = False\non start when me == A: timer t in 1 s\n\
-                on timer t:\n    n += 1\n    if n < 300: timer t in 1 s\n    else: bad = random(0, 999) * 7 == 2191\n\
-                eventually \"p\": not A.bad\n";
-    let fully = assert_verdict(text, 15_000, Verdict::Passes).check.coverage().fully;
+    let fully = assert_verdict(&text_of("deep-draw", &[]), STATES, Verdict::Passes).check.coverage().fully;
     let loops = fully.iter().find(|line| line.contains("endless loops")).expect("a complete search for loops");
     assert!(loops.contains("the seed's random draws"), "{loops}");
 }
