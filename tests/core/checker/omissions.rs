@@ -212,3 +212,33 @@ fn a_runtime_error_that_the_search_for_loops_could_overlook_is_named() {
                 eventually \"p\": A.done\n";
     assert_admits(text, "liveness after some runtime errors");
 }
+
+#[test]
+fn a_recovery_handler_that_only_a_search_with_one_crash_reaches_is_named() {
+    let text = "language 2\nrole S:\n    assumes crash-recovery\n    durable: n = 0, a = 0\n    \
+                on request l when n < 18: n = n + 1 if n * n % 7 < 2 else 0\n    \
+                on request r when n < 18: n = n + 1 if n * n % 7 >= 2 else 0\n    \
+                on recover:\n        if n == 18:\n            a = 1\n            fsync\n            a = 2\n\
+                role R:\n    state: _z = 0\n";
+    assert_admits(text, "in the middle of a recovery handler");
+}
+
+#[test]
+fn a_stray_answer_that_only_a_search_reaches_is_named() {
+    let text = "language 2\nclients see register = 0\nrun 2 processes\nstate: done = False, k = 0\n\
+                on request tune(x in 0..499) when me == A and not done and k == 0: k = 2 if x * 7 == 2219 else 1\n\
+                on request read when me == A and not done:\n    done = True\n    if k == 2: send M to B\n    \
+                else: answer 0\non M: answer 5\n";
+    assert_admits(text, "no operation is waiting");
+}
+
+#[test]
+fn an_unused_variable_does_not_hide_a_violation_from_the_search_for_loops() {
+    let text = "language 2\nrole S:\n    state: n = 0, k = 0, _unused = 0\n    on start: arm()\n    \
+                def arm():\n        timer a in 10 ms\n        timer b in 20 ms\n    \
+                def step(bit):\n        n = n + 1 if bit == (n * n % 7 < 2) else 0\n        k = (k + 1) % 11\n        \
+                if k < 11: arm()\n        assert n < 10 * 10\n    \
+                on timer a: step(True)\n    on timer b: step(False)\n\
+                role R:\n    on M: pass\neventually \"p\": S.n >= 0\n";
+    assert_verdict(text, 2 * STATES, Verdict::Violated);
+}

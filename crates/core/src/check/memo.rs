@@ -188,7 +188,7 @@ impl WorldSystem {
                 variants: RefCell::default(),
                 known: next.world.known_handler(&state.world, step).map(Rc::new),
             }),
-            effect_count: step.effects.list.iter().filter(|layered| layered.effect.outlasts_crash()).count(),
+            effect_count: step.effects.lasting_count(),
         }
     }
 

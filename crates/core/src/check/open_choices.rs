@@ -177,7 +177,7 @@ impl WorldSystem {
         let steps = self.trigger_steps(state, handler)?;
         let has_run = self.apply_steps(&mut state.world.clone(), &steps) && !self.last_step.row.kind.is_fault();
         let process = self.last_step.row.at_process().filter(|_| has_run)?;
-        Some((process, self.last_step.effects.list.iter().filter(|layered| layered.effect.outlasts_crash()).count()))
+        Some((process, self.last_step.effects.lasting_count()))
     }
 
     /// Adds crashes in the middle of the handlers that could run next.

@@ -7,7 +7,7 @@ use super::TemporalOperator;
 use super::definition::{Definition, Event};
 use super::influence::Factor;
 use super::keywords::BuiltinName;
-use super::syntax::{Expr, ExprKind, PropertyDeclaration, StatementKind, Storage};
+use super::syntax::{Expr, ExprKind, Handler, PropertyDeclaration, StatementKind, Storage};
 use super::walk::{Node, walk_code, walk_expr};
 use crate::model::Set;
 
@@ -140,6 +140,24 @@ pub fn reports_at_start(program: &Definition) -> bool {
     }
     footprint.follow_calls(program);
     footprint.reports
+}
+
+/// The kinds of requests that a process accepts or refuses whatever their arguments are.
+pub fn requests_with_blind_guards(program: &Definition) -> Set<u8> {
+    let reads_argument = |code: &Handler| {
+        let mut reads = false;
+        if let Some(condition) = &code.condition {
+            walk_expr(condition, &mut |node| {
+                reads |= matches!(node, Node::Expr(Expr { kind: ExprKind::Variable(Storage::Local(_)), .. }));
+            });
+        }
+        reads
+    };
+    let is_blind = |offer: &u8| {
+        let event = Event::Request(u16::from(*offer));
+        !program.handlers.iter().any(|handler| handler.event == event && reads_argument(&handler.code))
+    };
+    (0..=u8::MAX).take(program.requests.len()).filter(is_blind).collect()
 }
 
 /// Whether every run ends once it gets no more requests, because no message or timer can lead back to itself.

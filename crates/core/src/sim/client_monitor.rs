@@ -104,11 +104,9 @@ impl World {
         }
     }
 
-    /// Whether the monitor of this property has ignored an answer of a program. An algorithm in Rust may report a result
-    /// at every replica on purpose.
+    /// Whether the monitor of this property has ignored an answer of a program.
     pub(crate) fn has_stray_answer(&self, property: u8) -> bool {
         self.client_monitor.as_ref().is_some_and(|monitor| monitor.has_stray_answer() && monitor.property() == property)
-            && self.algorithm.relevance().is_some()
     }
 
     /// A copy of this world whose monitor guesses, if it can.

@@ -103,6 +103,11 @@ pub struct HandlerEffects {
 }
 
 impl HandlerEffects {
+    /// The number of effects that outlast a crash.
+    pub(crate) fn lasting_count(&self) -> usize {
+        self.list.iter().filter(|layered| layered.effect.outlasts_crash()).count()
+    }
+
     pub(super) fn clear(&mut self, draws: u32) {
         self.list.clear();
         self.steps.clear();

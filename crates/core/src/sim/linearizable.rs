@@ -144,7 +144,8 @@ impl Monitor {
                         self.answer(caller, None)?;
                     }
                 }
-                Some(ClientResponse::Ends(_)) => self.has_stray_answer = true,
+                // An algorithm in Rust may report a result at every replica on purpose.
+                Some(ClientResponse::Ends(_)) if algorithm.relevance().is_some() => self.has_stray_answer = true,
                 _ => {}
             }
         }
@@ -227,11 +228,12 @@ impl ClientMonitor for Monitor {
     }
 
     fn fingerprint(&self, renaming: Option<&[u64]>) -> u64 {
-        match (&self.verdict, renaming) {
+        let orders = match (&self.verdict, renaming) {
             (ClientVerdict::Holds, None) => *self.fingerprint.get_or_init(|| self.orders.fingerprint(None)),
             (ClientVerdict::Holds, renaming) => self.orders.fingerprint(renaming),
             _ => 0,
-        }
+        };
+        orders ^ u64::from(self.has_stray_answer)
     }
 
     fn has_stray_answer(&self) -> bool {

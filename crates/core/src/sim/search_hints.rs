@@ -1,6 +1,6 @@
 //! What an algorithm tells the model checker beyond its card.
 
-use crate::model::{FailureModel, ProcessId};
+use crate::model::{FailureModel, ProcessId, Set};
 
 /// Facts that help the model checker choose the values, times, and faults that it tries.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -41,6 +41,8 @@ pub struct SearchHints {
     pub(crate) always_ends: bool,
     /// Whether a process may report a client's operation while it starts.
     pub(crate) reports_at_start: bool,
+    /// The kinds of requests whose `when` conditions don't read their arguments.
+    pub(crate) blind_guards: Set<u8>,
     /// The lines of two writes to durable variables that reach the disk together, if a program has any.
     pub(crate) joint_writes: Option<[u16; 2]>,
     /// The roles of a program. Its card only has the worst of their failures.

@@ -535,10 +535,16 @@ impl PlainCheck {
     }
 
     fn scout(&mut self, until: u64) -> Activity {
-        let Some(rules) = self.scout_rules().filter(|_| self.work() < until) else {
-            self.turn_start = self.work();
+        self.turn_start = self.work();
+        let Some(rules) = self.scout_rules() else { return Activity::Choosing };
+        if self.work() >= until {
             return Activity::Choosing;
-        };
+        }
+
+        // The assistants begin the round's searches in the meantime.
+        if self.can_share_searches() {
+            self.share_out_jobs(None);
+        }
         let start = &self.starts[usize::from(rules.reorders)];
         if let Some(trace) = self.scouts.play(start, &rules, &self.notes) {
             self.record_trace(trace, &rules);

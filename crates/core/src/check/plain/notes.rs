@@ -107,8 +107,8 @@ impl Notes {
     }
 
     /// Notes whether the step of a restart has several effects. The simulator can't crash a process between them.
-    pub fn note_restart(&self, step: &Step) {
-        if step.effects.list.iter().filter(|layered| layered.effect.outlasts_crash()).count() > 1 {
+    pub fn note_restart(&self, step: &Step, rules: &Rules) {
+        if rules.max_crashes > 1 && step.effects.lasting_count() > 1 {
             self.remarks().caps.insert(Cap::CrashInRecovery);
         }
     }
@@ -166,12 +166,16 @@ impl Remarks {
         }
     }
 
+    pub fn note_stray_answer(&mut self, property: u8) {
+        let clause = "for answers at a process where no operation is waiting (the program gives such answers)";
+        self.skipped.insert((property, clause.to_owned()));
+    }
+
     /// Notes whether the run up to this world has used up its budget, or has passed something that couldn't be judged.
     pub fn note_limits(&mut self, world: &World, properties: impl Iterator<Item = u8>) {
         for property in properties {
             if world.has_stray_answer(property) {
-                let clause = "for answers at a process where no operation is waiting (the program gives such answers)";
-                self.skipped.insert((property, clause.to_owned()));
+                self.note_stray_answer(property);
             }
             let skip = world.skipped_events(property).map(|skipped| &skipped.reason);
             match (world.cutoff(u32::MAX), skip) {

@@ -97,7 +97,9 @@ impl StageSearch {
         let found = shortest.and_then(|(_, goal)| Some((goal, search.found_path(goal)?)));
 
         // The real steps may draw other numbers than the search did. What it has seen must not get lost silently.
-        if let Some((_, goal)) = shortest.filter(|_| found.is_none()) {
+        if found.is_none()
+            && let Some((_, goal)) = shortest
+        {
             self.spec.notes.remarks().note_lost_violation(search.system.goals()[goal]);
         }
         if search.has_lost_cycle {

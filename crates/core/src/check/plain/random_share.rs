@@ -5,9 +5,11 @@
 
 /// The random runs of a round get as much work as this many searches.
 const SEARCHES_PER_BATCH: u64 = 3;
-/// The scouts of a round get as much work as this many searches.
+/// Scouts are slow and can't be shared between cores, so they only get this percentage of the work of one search.
+const SCOUT_PERCENT_OF_SEARCH: u64 = 12;
+/// In an assignment, a missed bug costs more than a slow check, so they get as much as this many searches.
 const SEARCHES_FOR_SCOUTS: u64 = 2;
-/// An assignment has more scouts, so up to this much of each batch goes to them.
+/// Up to this much of each batch goes to them too.
 const SEARCHES_MOVED_TO_SCOUTS: u64 = 2;
 /// Scouting takes several times as long as searching, so it stops at this percentage of a stage's budget.
 const MAX_SCOUT_PERCENT: u64 = 40;
@@ -36,7 +38,7 @@ impl RandomShare {
 
     /// The work for the scouts at the start of a round.
     pub fn before_round(&mut self, round_states: u64) -> u64 {
-        let Some(left) = &mut self.left_for_scouts else { return SEARCHES_FOR_SCOUTS * round_states };
+        let Some(left) = &mut self.left_for_scouts else { return round_states / 100 * SCOUT_PERCENT_OF_SEARCH };
         let work = ((SEARCHES_FOR_SCOUTS + SEARCHES_MOVED_TO_SCOUTS) * round_states).min(*left);
         *left -= work;
         self.moved = work.saturating_sub(SEARCHES_FOR_SCOUTS * round_states);

@@ -4,8 +4,10 @@ use super::awaited::{MAX_AWAITED, needed_requests};
 use super::stages::Bounds;
 use super::subject::Subject;
 use crate::check::{ReplayStep, SchedulingMode};
+use crate::model::argument::Argument;
 use crate::model::{FailureModel, LinkGuarantee, MILLISECOND, ProcessId, SECOND, Synchrony};
 use crate::sim::act::Act;
+use crate::sim::arguments::arguments_of;
 use crate::sim::directive::{exact_waits, saved_wait};
 use crate::sim::draw::Draw;
 use crate::sim::{Action, InFlight, PropertyKind, ScriptEntry, SearchHints, World};
@@ -56,6 +58,10 @@ pub(super) struct Rules {
     pub shortest_delay: u64,
     /// The processes that get requests and crash.
     pub actors: Vec<ProcessId>,
+    /// The kinds of requests that each process can get.
+    pub offers_at: Vec<Vec<u8>>,
+    /// The arguments of each kind of request.
+    pub arguments: Vec<Vec<Argument>>,
     pub hints: SearchHints,
     /// The requests that some liveness property takes for granted (`awaited.rs`).
     pub awaited: Vec<(ProcessId, u8)>,
@@ -122,6 +128,7 @@ impl Rules {
             Act::Request { offer, argument, .. } => Some((offer, argument)),
             _ => None,
         };
+        let offers_at = |process: ProcessId| world.offers_at(process).map(|(offer, _)| offer).collect();
         let is_timed = pace == SchedulingMode::Clock || reads_clock;
         let searches_delays = hints.delay_draws_matter || (hints.draws_delays && is_timed);
         let searches_draws = searches_delays || algorithm.random_reaches_state();
@@ -147,6 +154,8 @@ impl Rules {
                 u64::from(pace == SchedulingMode::Clock)
             },
             actors: actors(world),
+            offers_at: ProcessId::all(plan.processes).map(offers_at).collect(),
+            arguments: (0..).zip(algorithm.offers()).map(|(offer, _)| arguments_of(&**algorithm, offer)).collect(),
             awaited: Vec::new(),
             restarts_when_quiet: hints.restarts_when_quiet && world.pending().is_empty(),
             hints,
@@ -172,7 +181,7 @@ impl Rules {
     }
 
     /// The properties that are guaranteed in spite of the faults that these bounds allow.
-    pub fn goals_within(&self, bounds: &Bounds) -> Vec<Goal> {
+    pub fn guaranteed_goals(&self, bounds: &Bounds) -> Vec<Goal> {
         let failures = match bounds.crashes {
             _ if bounds.forgeries > 0 => FailureModel::Byzantine,
             1.. if self.recovers() => FailureModel::CrashRecovery,
@@ -180,11 +189,19 @@ impl Rules {
             1.. => FailureModel::CrashStop,
             0 => FailureModel::None,
         };
-        let is_judged = |goal: &Goal| goal.failures >= failures && !(goal.is_safety && self.merges_states(bounds));
-        self.goals.iter().copied().filter(is_judged).collect()
+        self.goals.iter().copied().filter(|goal| goal.failures >= failures).collect()
     }
 
-    /// Whether a search within these bounds ignores some values, so that it says nothing about safety.
+    /// The properties that a complete search within these bounds decides.
+    pub fn goals_within(&self, bounds: &Bounds) -> Vec<Goal> {
+        let mut goals = self.guaranteed_goals(bounds);
+        if self.merges_states(bounds) {
+            goals.retain(|goal| !goal.is_safety);
+        }
+        goals
+    }
+
+    /// Whether a search within these bounds ignores some values, so that it may miss a violation of safety.
     pub fn merges_states(&self, bounds: &Bounds) -> bool {
         bounds.loops && self.ignores_values
     }

@@ -3,7 +3,7 @@
 mod fingerprint;
 mod liveness;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -76,6 +76,8 @@ pub(super) struct PlainSystem {
     /// The combinations of draws of each handler, by the handler and the state of its process.
     combinations: BTreeMap<u64, Rc<[Vec<Pick>]>>,
     cached_combinations: usize,
+    /// The restarts whose effects have been counted, by the move and the state of its process.
+    restarts: BTreeSet<u64>,
     choice_buffer: Vec<SearchChoice>,
 }
 
@@ -96,7 +98,8 @@ impl PlainSystem {
     pub fn new(spec: SearchSpec) -> PlainSystem {
         let SearchSpec { subject, rules, bounds, notes } = &spec;
         let world = subject.search_world(bounds.reorders);
-        let mut goals = rules.goals_within(bounds);
+        // Even where states are merged, each one that the search visits is real, and so is a violation in it.
+        let mut goals = rules.guaranteed_goals(bounds);
         let first_copy = goals.len();
         if bounds.loops && !rules.hints.is_open_ended {
             goals.extend(rules.goals_within(bounds).into_iter().filter(|goal| !goal.is_safety));
@@ -136,6 +139,7 @@ impl PlainSystem {
             starts,
             combinations: BTreeMap::new(),
             cached_combinations: 0,
+            restarts: BTreeSet::new(),
             choice_buffer: Vec::new(),
         }
     }
@@ -295,15 +299,20 @@ impl PlainSystem {
         }
     }
 
-    /// Notes whether one of these moves is a restart with several effects.
+    /// Notes whether one of these moves is a restart with several effects. Equal restarts are only played once.
     fn note_crashes_in_recovery(&mut self, state: &Rc<SearchState>, moves: &[Move]) {
-        for &next in moves.iter().filter(|it| matches!(it, Move::Choice { choice: SearchChoice::Recover(_), .. })) {
+        for &next in moves {
+            let Move::Choice { choice: SearchChoice::Recover(process), .. } = next else { continue };
+            if !self.restarts.insert(digest_of(&(state.process_digests[process.index()], next))) {
+                continue;
+            }
+            let state = self.inner.real(state);
             let mut world = state.world.clone();
             let mut step = Step::default();
-            for part in self.steps(state, next).unwrap_or_default() {
+            for part in self.steps(&state, next).unwrap_or_default() {
                 part.apply(&mut world, &mut step);
             }
-            self.spec.notes.note_restart(&step);
+            self.spec.notes.note_restart(&step, &self.spec.rules);
         }
     }
 
@@ -363,7 +372,7 @@ pub(super) fn count_effects(world: &World, steps: &[ReplayStep]) -> Option<(Proc
     let (mut world, mut step) = (world.clone(), Step::default());
     let has_run = steps.iter().all(|next| next.apply(&mut world, &mut step)) && !step.row.kind.is_fault();
     let process = step.row.at_process().filter(|_| has_run)?;
-    Some((process, step.effects.list.iter().filter(|layered| layered.effect.outlasts_crash()).count()))
+    Some((process, step.effects.lasting_count()))
 }
 
 /// The step that makes a process crash after this many effects of its next handler.
@@ -415,8 +424,9 @@ impl TransitionSystem for PlainSystem {
         self.inner.add_fault_choices(state, &mut choices);
         choices.retain(|choice| self.is_allowed_fault(state, *choice));
         self.add_moves(state, &mut choices, moves);
-        if state.budget.allows(BudgetItem::Crashes) && !self.spec.notes.remarks().caps.contains(&Cap::CrashInRecovery) {
-            self.note_crashes_in_recovery(state, moves);
+        self.note_crashes_in_recovery(state, moves);
+        for goal in self.goals.iter().filter(|goal| state.world.has_stray_answer(goal.property)) {
+            self.spec.notes.remarks().note_stray_answer(goal.property);
         }
         self.choice_buffer = choices;
         let rules = &self.spec.rules;

@@ -6,6 +6,7 @@
 mod camps;
 mod outage;
 mod replica_scouts;
+mod requests;
 mod scouts;
 mod turns;
 
@@ -23,7 +24,6 @@ use super::values::{self, Pick, Probe, Width};
 use crate::check::{ReplayStep, SchedulingMode, UNLIMITED};
 use crate::faults::Fault;
 use crate::model::{Map, ProcessId, digest_of, splitmix64};
-use crate::sim::arguments::arguments_of;
 use crate::sim::directive::Directive;
 use crate::sim::draw::{DrawKind, watch_all_draws};
 use crate::sim::{Action, LivenessProgress, PendingEvent, Plan, Refusal, Step, World};
@@ -33,7 +33,6 @@ const MAX_CANDIDATES: usize = 48;
 /// The weight of an ordinary message among the candidates. A slow one has the weight 1.
 const MESSAGE_WEIGHT: u64 = 64;
 const MAX_PICKS: usize = 12;
-const ATTEMPTS_AT_NEW_VALUES: u32 = 8;
 /// The most requests, and the most timeouts, in an ordinary random run.
 const MAX_REQUESTS: u8 = 40;
 /// One in this many runs is long, if the program mentions a number that ordinary runs can't count up to.
@@ -44,9 +43,13 @@ const PATIENT_RUNS: u64 = 4;
 struct Dice(u64);
 
 impl Dice {
+    fn skip(&mut self, throws: u64) {
+        self.0 = self.0.wrapping_add(throws.wrapping_mul(0x9E37_79B9_7F4A_7C15));
+    }
+
     fn below(&mut self, bound: u64) -> u64 {
-        self.0 = self.0.wrapping_add(0x9E37_79B9_7F4A_7C15);
-        splitmix64(self.0) % bound.max(1)
+        self.skip(1);
+        if bound > 1 { splitmix64(self.0) % bound } else { 0 }
     }
 
     fn one_of<T: Copy>(&mut self, options: &[T]) -> Option<T> {
@@ -102,7 +105,7 @@ struct Walk<'a> {
     /// The arguments to choose from for each kind of request, once they have been needed.
     arguments: Map<u8, Vec<u32>>,
     /// The requests that were refused since the last step of their process, sorted.
-    refused: Vec<(ProcessId, u8, u32)>,
+    refused: Vec<requests::Refused>,
 }
 
 fn random_bounds(dice: &mut Dice, rules: &Rules) -> Bounds {
@@ -239,10 +242,7 @@ impl<'a> Walk<'a> {
         let chosen =
             candidates.iter().find(|(_, weight)| point.checked_sub(*weight).map(|rest| point = rest).is_none());
         if let Some(steps) = chosen.and_then(|(candidate, _)| self.steps_of(*candidate)) {
-            self.make(steps, step);
-            if matches!(chosen, Some((Candidate::Recover, _))) && self.rules.max_crashes > 1 {
-                notes.note_restart(step);
-            }
+            self.make(steps, notes, step);
         }
         true
     }
@@ -277,7 +277,7 @@ impl<'a> Walk<'a> {
         while violated(&self.world).is_none()
             && let Some(steps) = self.steps_of(Candidate::Recover)
         {
-            self.make(steps, &mut step);
+            self.make(steps, notes, &mut step);
         }
         let missing = self.rules.missing_in(self.moves.iter().flatten());
         let calm = if self.salt.is_multiple_of(PATIENT_RUNS) { FEW_STEPS } else { Patience::SHORT_CALM };
@@ -296,7 +296,7 @@ impl<'a> Walk<'a> {
         Some(Trace { start: start.clone(), moves: self.moves.clone(), goal, loop_start: None, budget })
     }
 
-    fn make(&mut self, mut steps: Vec<ReplayStep>, step: &mut Step) {
+    fn make(&mut self, mut steps: Vec<ReplayStep>, notes: &Notes, step: &mut Step) {
         let wait = steps.last().map(|event| self.rules.wait_before(&self.world, event));
         steps.splice(..0, wait.into_iter().flatten());
         if self.rules.searches_draws {
@@ -313,6 +313,9 @@ impl<'a> Walk<'a> {
             steps.insert(steps.len() - 1, crash_after(process, 1 + self.dice.below(effects as u64 - 1) as u32));
         }
         steps.retain(|next| next.apply(&mut self.world, step));
+        if matches!(steps.last(), Some(ReplayStep::Act(Action::Fault(Fault::Recover { .. })))) {
+            notes.note_restart(step, self.rules);
+        }
         self.is_saturated = false;
         self.refused.retain(|(process, ..)| *process != step.row.process);
         self.moves.extend((!steps.is_empty()).then_some(steps));
@@ -429,50 +432,6 @@ impl<'a> Walk<'a> {
                 Some(vec![ReplayStep::Act(Action::Fire { process, timer })])
             }
         }
-    }
-
-    /// A request that some process accepts now. If there is none and nothing else can happen, the run has no more.
-    fn request(&mut self) -> Option<Action> {
-        for attempt in 0..24 {
-            let anyone = ProcessId(self.dice.below(u64::from(self.world.plan().processes)) as u16);
-            let process = if attempt % 2 == 0 { self.dice.one_of(&self.rules.actors)? } else { anyone };
-            let position = self.dice.below(self.world.offers_at(process).count() as u64) as usize;
-            let Some((offer, kind)) = self.world.offers_at(process).nth(position) else { continue };
-            let argument = match kind.argument.filter(|_| self.left.width == Width::All) {
-                Some(_) => arguments_of(&**self.world.algorithm(), offer)
-                    .iter()
-                    .fold(0, |number, it| it.set_in(number, it.min + self.dice.below(it.count()) as u32)),
-                None => {
-                    let list = || values::arguments(&self.world, offer, self.left.width, self.rules);
-                    self.dice.one_of(self.arguments.get_or_insert_with(offer, list))?
-                }
-            };
-            // Two operations can only be told apart if their values differ, so a run in turns tries new values first.
-            if self.takes_turns
-                && attempt < ATTEMPTS_AT_NEW_VALUES
-                && self.has_requested(offer, argument)
-                && kind.argument.is_some()
-            {
-                continue;
-            }
-            let Err(place) = self.refused.binary_search(&(process, offer, argument)) else { continue };
-            let request = Action::Request { process, offer, argument };
-            if self.world.refusal(&request).is_none() {
-                self.requests_left -= 1;
-                return Some(request);
-            }
-            self.refused.insert(place, (process, offer, argument));
-        }
-        self.requests_left -= u32::from(self.world.pending().is_empty());
-        self.is_saturated = self.world.referee().is_some();
-        None
-    }
-
-    fn has_requested(&self, kind: u8, value: u32) -> bool {
-        self.moves.iter().flatten().any(|step| match step {
-            ReplayStep::Act(Action::Request { offer, argument, .. }) => (*offer, *argument) == (kind, value),
-            _ => false,
-        })
     }
 
     fn message_fault(&mut self) -> Option<Fault> {

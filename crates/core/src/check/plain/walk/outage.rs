@@ -36,7 +36,7 @@ impl Walk<'_> {
             if let Some(message) = lost {
                 losses_left -= 1;
                 notes.add_step_in(&self.world);
-                self.make(vec![ReplayStep::Act(Action::Fault(Fault::Drop { message }))], step);
+                self.make(vec![ReplayStep::Act(Action::Fault(Fault::Drop { message }))], notes, step);
             } else if !self.take(Candidate::Clock, notes, step) {
                 break;
             }

@@ -180,7 +180,7 @@ impl Walk<'_> {
         }
         let Some(steps) = self.steps_of(candidate) else { return false };
         notes.add_step_in(&self.world);
-        self.make(steps, step);
+        self.make(steps, notes, step);
         true
     }
 }
