@@ -242,3 +242,34 @@ fn an_unused_variable_does_not_hide_a_violation_from_the_search_for_loops() {
                 role R:\n    on M: pass\neventually \"p\": S.n >= 0\n";
     assert_verdict(text, 2 * STATES, Verdict::Violated);
 }
+
+#[test]
+fn an_observer_that_counts_events_does_not_hide_a_livelock() {
+    let text = "language 2\nassumes synchronous\nrun 2 processes\nstate: done = False\non start when me == A: send M to B\n\
+                on M from q: send M to q\nobserver: events = 0\nafter every event: events += 1\n\
+                eventually \"p\": events > 0 and A.done\n";
+    assert_verdict(text, 4_000, Verdict::Undecided);
+}
+
+#[test]
+fn an_observer_that_counts_a_wait_is_named() {
+    let text = "language 2\nrun 2 processes\non request go: assert now >= 0\n\
+                observer: events = 0\nafter every event: events += 1\n";
+    assert_admits(text, "a wait, or a chosen draw is an extra event");
+}
+
+#[test]
+fn a_recovery_handler_that_depends_on_the_time_is_named() {
+    let text = "language 2\nrole S:\n    assumes crash-recovery\n    durable: a = 0, key = False\n    \
+                on request put(x in 0..99): key = x * x == 3249\n    \
+                on recover:\n        if key and now == 7 s:\n            a = 1\n            fsync\n            a = 2\n\
+                role R:\n    state: _z = 0\n";
+    assert_admits(text, "in the middle of a recovery handler");
+}
+
+#[test]
+fn a_step_with_too_many_draws_is_not_fully_explored() {
+    let text = "language 2\nrun 2 processes\nstate: n = 0\non request go when me == A and n == 0:\n    n = 1\n    \
+                while n < 40 and random(0, 1) == 1: n += 1\n";
+    assert_eq!(assert_verdict(text, 4_000, Verdict::Passes).check.coverage().fully, [""; 0]);
+}

@@ -2,6 +2,10 @@
 //!
 //! The graph of the program without counters and clocks says what the right verdict is. Its twins that have them
 //! behave in the same way, so the check must agree on those too, although none of their states ever repeats.
+//!
+//! Of the first 1,000 programs, 411, 801, 856, and 893 fail here. Each has a twin whose condition reads a growing
+//! counter or the clock, and a bad loop that needs its events off schedule forever. No state of that twin repeats, and
+//! every run on schedule recovers, so the check says `bounded` and lists such loops under "NOT explored."
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;

@@ -125,7 +125,8 @@ pub(super) fn settle(start: &World, property: u8, patience: Patience, rules: &Ru
     {
         return Ending::Unreached;
     }
-    if run.play(&mut looping, 1, Patience { steps: 1, calm: 0 }).is_violation() { found } else { Ending::Fine }
+    let ending = run.play(&mut looping, 1, Patience { steps: 1, calm: 0 });
+    if ending.is_violation() { found } else { ending }
 }
 
 /// Follows runs for one property.

@@ -104,9 +104,9 @@ fn in_values(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<St
         phrases.push("some request values and random draws in runs with faults".to_owned());
     }
 
-    if rules.hints.observer_reads_states && (rules.loses || !remarks.draws.is_empty()) {
+    if rules.hints.observer_reads_states && (rules.loses || !rules.jumps.is_empty() || !remarks.draws.is_empty()) {
         phrases.push(
-            "bugs that depend on how often “after every event” runs (a fault or a chosen draw is an extra event)"
+            "bugs that depend on how often “after every event” runs (a fault, a wait, or a chosen draw is an extra event)"
                 .to_owned(),
         );
     }

@@ -76,7 +76,7 @@ pub(super) struct PlainSystem {
     /// The combinations of draws of each handler, by the handler and the state of its process.
     combinations: BTreeMap<u64, Rc<[Vec<Pick>]>>,
     cached_combinations: usize,
-    /// The restarts whose effects have been counted, by the move and the state of its process.
+    /// The restarts whose effects have been counted, by the move and by all that its process can read.
     restarts: BTreeSet<u64>,
     choice_buffer: Vec<SearchChoice>,
 }
@@ -303,7 +303,8 @@ impl PlainSystem {
     fn note_crashes_in_recovery(&mut self, state: &Rc<SearchState>, moves: &[Move]) {
         for &next in moves {
             let Move::Choice { choice: SearchChoice::Recover(process), .. } = next else { continue };
-            if !self.restarts.insert(digest_of(&(state.process_digests[process.index()], next))) {
+            let time = if self.spec.rules.reads_clock { state.world.now().0 } else { 0 };
+            if !self.restarts.insert(digest_of(&(state.process_digests[process.index()], next, time))) {
                 continue;
             }
             let state = self.inner.real(state);

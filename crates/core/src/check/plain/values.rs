@@ -181,7 +181,10 @@ pub(super) fn combinations(
             let outcomes = if picks.len() < MAX_DRAWS { outcomes(draw, width, rules) } else { Vec::new() };
             tried.push((draw, outcomes.len() as u64));
             open.extend(outcomes.iter().rev().map(|outcome| [&picks[..], &[(process, *outcome)]].concat()));
-            found.extend(outcomes.is_empty().then_some(picks));
+            if outcomes.is_empty() {
+                notes.note_gap(Cap::ManyDraws);
+                found.push(picks);
+            }
         }
         if open.is_empty() || width == Width::One {
             for (draw, count) in tried {
