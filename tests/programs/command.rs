@@ -20,7 +20,11 @@ fn every_command_takes_a_program() {
     // A link says the same as the program.
     assert_eq!(answer(&["run", link.trim()]), run);
     let whole = json(&["check", &path, "--max-states", "30000", "--json"], 0);
-    assert_eq!(whole[0]["verdict"], "holds", "{}", whole[0]);
+    // The search for loops with three requests doesn't finish, which only concerns the liveness property.
+    let verdicts = [0, 1, 2].map(|index| whole[0]["properties"][index]["verdict"].clone());
+    assert_eq!(verdicts, ["holds", "holds", "bounded"], "{}", whole[0]);
+    let safety = json(&["check", &path, "--property", "mutual exclusion", "--max-states", "30000", "--json"], 0);
+    assert_eq!(safety[0]["verdict"], "holds", "{}", safety[0]);
     let hasty = file("hasty.orr", &example("mutual-exclusion").replace("phase == held or ", ""));
     let found = json(&["check", &hasty, "--property", "mutual exclusion", "--json"], 1);
     assert_eq!(found[0]["verdict"], "violated");

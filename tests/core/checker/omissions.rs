@@ -273,3 +273,27 @@ fn a_step_with_too_many_draws_is_not_fully_explored() {
                 while n < 40 and random(0, 1) == 1: n += 1\n";
     assert_eq!(assert_verdict(text, 4_000, Verdict::Passes).check.coverage().fully, [""; 0]);
 }
+
+#[test]
+fn a_growing_value_in_a_wide_search_for_loops_is_named() {
+    assert_admits(&text_of("dueling-clients", &[]), "a value that keeps growing");
+}
+
+#[test]
+fn a_loop_that_stops_the_clock_is_named() {
+    let text = "language 2\nassumes synchronous\nrun 2 processes\non start:\n    send POLL to myself\n    timer t in 5 ms\n\
+                on POLL: send POLL to myself\non timer t: assert False\n";
+    assert_admits(text, "a loop in which no time passes");
+}
+
+#[test]
+fn a_fixed_value_that_reads_the_clock_is_named() {
+    for declaration in ["durable: first = now", "const first = clock()\ndef clock(): return now"] {
+        assert_admits(&format!("language 2\n{declaration}\non request go: assert first >= 0\n"), "line 2 stays fixed");
+    }
+}
+
+#[test]
+fn a_draw_whose_highest_value_is_rounded_is_named() {
+    assert_admits("language 2\non request go: assert random(0, 4294967295) != 4294967295\n", "they are rounded");
+}

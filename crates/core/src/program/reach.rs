@@ -20,6 +20,7 @@ struct Footprint {
     observer_reads: Set<u16>,
     /// Whether it reads the clock, the observer, a timer, or the inbox.
     reads_more: bool,
+    reads_clock: bool,
     reports: bool,
     /// The messages that it sends and the timers that it sets.
     causes: Vec<Event>,
@@ -48,9 +49,11 @@ impl Footprint {
                     self.observer_reads.insert(*index);
                     self.reads_more = true;
                 }
-                ExprKind::BuiltinName(BuiltinName::Now) | ExprKind::Draw(_) | ExprKind::Timers(_) | ExprKind::Inbox => {
-                    self.reads_more = true
+                ExprKind::BuiltinName(BuiltinName::Now) => {
+                    self.reads_clock = true;
+                    self.reads_more = true;
                 }
+                ExprKind::Draw(_) | ExprKind::Timers(_) | ExprKind::Inbox => self.reads_more = true,
                 ExprKind::Call(_, function, _) if !self.calls.contains(function) => self.calls.push(*function),
                 _ => {}
             },
@@ -140,6 +143,14 @@ pub fn reports_at_start(program: &Definition) -> bool {
     }
     footprint.follow_calls(program);
     footprint.reports
+}
+
+/// The line of a value that looks fixed but reads the clock. A constant is computed at every use, and the initial value
+/// of a durable variable at every restart until something has been saved.
+pub fn drifting_value(program: &Definition) -> Option<u16> {
+    let durable = program.variables.iter().map(|variable| &variable.declaration).filter(|it| it.is_durable);
+    let mut values = program.constants.iter().map(|constant| &constant.value).chain(durable.map(|it| &it.initial));
+    values.find(|value| Footprint::of_condition(program, value).reads_clock).map(|value| value.location.line)
 }
 
 /// The kinds of requests that a process accepts or refuses whatever their arguments are.

@@ -18,7 +18,7 @@ use crate::program::definition::{Definition, MeasureKeyword};
 use crate::program::delays::{DelayDraws, mentions_clock};
 use crate::program::influence::Factor;
 use crate::program::keywords::ObjectKind;
-use crate::program::reach::{reports_at_start, requests_with_blind_guards};
+use crate::program::reach::{drifting_value, reports_at_start, requests_with_blind_guards};
 use crate::program::setup::Setup;
 use crate::program::syntax::Assumptions;
 use crate::program::{ClientObjectKind, TemporalOperator};
@@ -251,6 +251,7 @@ pub fn search_hints(program: &Definition, setup: &Setup, matters: &Matters) -> S
         delay_draws_matter: program.delay_draws == DelayDraws::Influential,
         always_ends: matters.always_ends,
         reports_at_start: program.client_store.is_some() && reports_at_start(program),
+        drifting_value: drifting_value(program),
         blind_guards: requests_with_blind_guards(program),
         joint_writes: matters.joint_writes,
         ..SearchHints::default()

@@ -112,6 +112,12 @@ impl Draw {
         numbers.map(outcome).filter(move |outcome| self.option_of(*outcome).is_some())
     }
 
+    /// Whether the lowest or the highest number of this range has too many digits to be saved.
+    pub(crate) fn has_rounded_end(self) -> bool {
+        let is_exact = |option: u64| self.outcomes_near(option).any(|outcome| self.option_of(outcome) == Some(option));
+        matches!(self.kind, DrawKind::Number { .. }) && !(is_exact(0) && is_exact(self.count - 1))
+    }
+
     /// The option that an outcome stands for. It is `None` if the program was edited so that the outcome doesn't fit.
     fn option_of(self, outcome: DrawOutcome) -> Option<u64> {
         let is_choice = self.kind == DrawKind::Choice;

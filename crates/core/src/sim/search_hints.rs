@@ -33,6 +33,8 @@ pub struct SearchHints {
     pub(crate) clock_matters: Option<bool>,
     /// Whether a program has `now` anywhere, even in a gauge or its observer.
     pub(crate) mentions_clock: bool,
+    /// The line of a constant, or of a durable variable's initial value, that reads the clock.
+    pub(crate) drifting_value: Option<u16>,
     /// Whether a program draws a random delay.
     pub(crate) draws_delays: bool,
     /// Whether such a draw may do more than set a delay, so that it has to be searched even where time doesn't matter.

@@ -22,9 +22,6 @@ use crate::sim::directive::wait_text;
 use crate::sim::draw::watch_all_draws;
 use crate::sim::linearizable::update_without_value;
 
-/// A search for loops that is still unfinished at this depth has probably met a growing value, and not just large bounds.
-const SUSPICIOUS_DEPTH: u32 = 100;
-
 /// A cap that a search has run into.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) enum Cap {
@@ -35,6 +32,10 @@ pub(super) enum Cap {
     CrashInRecovery,
     /// An algorithm in Rust has drawn from a large range, which keeps the outcome that the seed gives.
     LargeDraw,
+    /// The lowest or highest outcome of a draw can't be prescribed.
+    RoundedDraw,
+    /// A synchronous run took many steps in one instant, so later events may never have come due.
+    FrozenClock,
     /// The search for loops has left a state out of its cycles, because a timer is set there.
     TimerInLoop,
     /// A run looked stuck in a search, but real steps didn't repeat it.
@@ -109,6 +110,11 @@ fn in_values(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<St
             "bugs that depend on how often “after every event” runs (a fault, a wait, or a chosen draw is an extra event)"
                 .to_owned(),
         );
+    }
+    if let Some(line) = rules.hints.drifting_value {
+        phrases.push(format!(
+            "runs in which the value on line {line} stays fixed (it reads “now” again later; set a variable in “on start” instead)"
+        ));
     }
     if remarks.caps.contains(&Cap::LargeDraw) {
         phrases.push("other outcomes of random draws from large ranges than the seed's".to_owned());
@@ -189,6 +195,8 @@ fn in_caps(remarks: &Remarks) -> Vec<String> {
         Cap::ManyDraws => Some("some combinations of the random draws in one step (there are too many)".to_owned()),
         Cap::LateCrash => Some(format!("a crash after the first {MAX_CRASH_POINTS} effects of a handler")),
         Cap::CrashInRecovery => Some("a crash in the middle of a recovery handler".to_owned()),
+        Cap::RoundedDraw => Some("the exact ends of a random range with huge numbers (they are rounded)".to_owned()),
+        Cap::FrozenClock => Some("events that are due after a loop in which no time passes".to_owned()),
         Cap::LargeDraw | Cap::TimerInLoop | Cap::LostLoop => None,
     };
     remarks.caps.iter().filter_map(phrase).collect()
@@ -246,11 +254,9 @@ fn in_loops(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<Str
     }
 
     // A value that keeps growing makes every state new. Then the search never ends, and it misses even a short loop.
-    let is_settled = Stage::Loops.is_settled(rules, searches.iter().copied());
-    let seems_endless = |search: &Explored| {
-        search.depth > SUSPICIOUS_DEPTH && !searches.iter().any(|other| other.settles(rules, &search.asked))
-    };
-    if searches.iter().any(|search| search.stage == Stage::Loops && (!is_settled || seems_endless(search))) {
+    // From the outside, that looks just like a search that is merely large.
+    let is_unfinished = |search: &Explored| !searches.iter().any(|other| other.settles(rules, &search.asked));
+    if searches.iter().any(|search| search.stage == Stage::Loops && is_unfinished(search)) {
         let phrase = "some endless loops (their search didn't finish, and it can't if a \
                       condition reads a value that keeps growing)";
         phrases.push(phrase.to_owned());

@@ -192,6 +192,9 @@ pub(super) fn combinations(
                 if count < draw.count {
                     notes.wants_values.set();
                 }
+                if draw.has_rounded_end() {
+                    notes.remarks().caps.insert(Cap::RoundedDraw);
+                }
             }
             if !open.is_empty() {
                 notes.note_gap(Cap::ManyDraws);

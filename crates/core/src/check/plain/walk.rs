@@ -16,6 +16,7 @@ use super::notes::Notes;
 use super::one_search::MAX_DEPTH;
 use super::rules::{Goal, Rules};
 use super::settle::{FEW_STEPS, Patience, looks_stuck};
+use super::shortcuts::Cap;
 use super::stages::Bounds;
 use super::subject::{start_world, with_initial_draws};
 use super::system::{count_effects, crash_after};
@@ -39,6 +40,9 @@ const MAX_REQUESTS: u8 = 40;
 const LONG_RUNS: u64 = 64;
 /// One in this many runs waits for a long time to see whether a liveness property stays true.
 const PATIENT_RUNS: u64 = 4;
+
+/// A run that takes this many steps in one instant, plus one for each pair of processes, is probably in a loop.
+const MAX_STEPS_IN_INSTANT: usize = 200;
 
 struct Dice(u64);
 
@@ -259,10 +263,24 @@ impl<'a> Walk<'a> {
             self.play_outage(notes, &mut step);
             length = 0;
         }
+        let mut instant_start = 0;
         for _ in 0..length {
+            let before = self.world.now();
             if violated(&self.world).is_some() || !self.step(&mut candidates, notes, &mut step) {
                 break;
             }
+            if self.world.now() > before {
+                instant_start = self.moves.len();
+            }
+        }
+
+        // Note what this run couldn't reach or judge.
+        let clock_steps = self.moves[instant_start..].iter().flatten().filter(|it| matches!(it, ReplayStep::Clock));
+        if self.rules.pace == SchedulingMode::Clock
+            && length > 0
+            && clock_steps.count() > MAX_STEPS_IN_INSTANT + self.world.hosts().len().pow(2)
+        {
+            notes.remarks().caps.insert(Cap::FrozenClock);
         }
         notes.remarks().note_limits(&self.world, goals.iter().map(|goal| goal.property));
         if self.world.hosts().iter().any(|host| host.state.is_none()) {
@@ -274,6 +292,8 @@ impl<'a> Walk<'a> {
                 notes.remarks().note_skips(&self.world, self.rules, std::iter::once(goal.property));
             }
         }
+
+        // Restart the crashed processes, and see whether the run then makes progress.
         while violated(&self.world).is_none()
             && let Some(steps) = self.steps_of(Candidate::Recover)
         {
