@@ -113,7 +113,7 @@ fn in_values(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<St
     }
     if let Some(line) = rules.hints.drifting_value {
         phrases.push(format!(
-            "runs in which the value on line {line} stays fixed (it reads “now” again later; set a variable in “on start” instead)"
+            "runs in which the value on line {line} stays fixed (it reads “now,” so it changes each time it is computed)"
         ));
     }
     if remarks.caps.contains(&Cap::LargeDraw) {

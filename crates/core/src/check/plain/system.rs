@@ -66,7 +66,7 @@ pub(super) enum Stored {
 pub(super) struct PlainSystem {
     inner: WorldSystem,
     spec: SearchSpec,
-    /// In a search for loops, a liveness property that has to last comes a second time at the end. That copy stands for
+    /// In a search for loops, a liveness property that has to last comes a second time. That copy stands for
     /// the loops in which it is only false now and then.
     goals: Vec<Goal>,
     first_copy: usize,
@@ -98,11 +98,15 @@ impl PlainSystem {
     pub fn new(spec: SearchSpec) -> PlainSystem {
         let SearchSpec { subject, rules, bounds, notes } = &spec;
         let world = subject.search_world(bounds.reorders);
-        // Even where states are merged, each one that the search visits is real, and so is a violation in it.
-        let mut goals = rules.guaranteed_goals(bounds);
+        let mut goals = rules.goals_within(bounds);
         let first_copy = goals.len();
         if bounds.loops && !rules.hints.is_open_ended {
             goals.extend(rules.goals_within(bounds).into_iter().filter(|goal| !goal.is_safety));
+        }
+        // Even where states are merged, each one that the search visits is real, and so is a violation in it. These
+        // goals come last, because only the first few can have loops.
+        if rules.merges_states(bounds) {
+            goals.extend(rules.guaranteed_goals(bounds).into_iter().filter(|goal| goal.is_safety));
         }
         let safety = goals.iter().filter(|goal| goal.is_safety);
         let mut budget = bounds.budget(rules).set(jump_item(rules.pace), bounds.jumps);
