@@ -85,7 +85,10 @@ fn the_command_reports_the_same_counterexample_on_any_number_of_threads() {
 /// The limit is small enough that no single search is shared between threads, so even the totals must be equal.
 #[test]
 fn a_plain_check_gives_the_same_report_on_any_number_of_threads() {
-    for (subject, status) in [(&["paxos"][..], 0), (&["abd-register", "--variant", "write-without-query"], 1)] {
+    let program = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/programs/paxos.orr");
+    for (subject, status) in
+        [(&["paxos"][..], 0), (&[program], 0), (&["abd-register", "--variant", "write-without-query"], 1)]
+    {
         let report = |threads| {
             let options = ["--max-states", "20000", "--json", "--threads", threads];
             let mut report = json(&[&["check"], subject, &options].concat(), status).remove(0);

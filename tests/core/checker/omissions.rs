@@ -297,3 +297,18 @@ fn a_fixed_value_that_reads_the_clock_is_named() {
 fn a_draw_whose_highest_value_is_rounded_is_named() {
     assert_admits("language 2\non request go: assert random(0, 4294967295) != 4294967295\n", "they are rounded");
 }
+
+#[test]
+fn messages_that_take_no_time_in_a_search_are_named() {
+    let text = "language 2\nrun 2 processes\non request go(x in 0..999): send M(x, now) to others\n\
+                on M(x, stamp): assert x >= 0 and now >= stamp\n";
+    assert_admits(text, "the network's usual delay");
+    assert_admits(text, "random draws in runs with extra delays");
+}
+
+#[test]
+fn a_value_is_listed_with_its_request_if_another_request_uses_its_name() {
+    let text = "language 2\non request put(x in 0..1): pass\non request peek(x in 5..6): pass\n";
+    let fully = assert_verdict(text, 4_000, Verdict::Passes).check.coverage().fully;
+    assert!(fully.iter().any(|line| line.contains("(x 0..1 for put, x 5..6 for peek)")), "{fully:?}");
+}

@@ -10,6 +10,7 @@ use super::rules::{Goal, Rules};
 use super::stages::{Bounds, Stage};
 use super::values::{self, Width};
 use crate::check::{Budget, SchedulingMode, UNLIMITED};
+use crate::model::argument::Argument;
 use crate::sim::World;
 
 /// One search that has ended.
@@ -122,6 +123,18 @@ fn up_to(count: u8, one: &str, many: &str) -> String {
     format!("{prefix}{}", counted(count, one, many))
 }
 
+fn describe_values(argument: &Argument, tried: &[u32]) -> String {
+    let name = &argument.name;
+    let count = argument.count();
+    match *tried {
+        [one] => format!("{name}={}", argument.text(one)),
+        _ if tried.len() as u64 == count && argument.first_process.is_some() => format!("every {name}"),
+        _ if tried.len() as u64 == count => format!("{name} {}..{}", argument.min, argument.max),
+        [one, other] => format!("{name}={} or {}", argument.text(one), argument.text(other)),
+        _ => format!("{name}: {} of {} values", tried.len(), with_commas(count)),
+    }
+}
+
 /// What the verdict knows about the algorithm when it describes bounds.
 struct Describer<'a> {
     world: &'a World,
@@ -136,20 +149,21 @@ struct Describer<'a> {
 impl Describer<'_> {
     /// The values that a search tried, such as "amount 1..99".
     fn values(&self, width: Width) -> Vec<String> {
+        let mut arguments = Vec::new();
+        for (offer, kind) in (0..).zip(self.world.algorithm().offers()) {
+            for (argument, tried) in values::argument_values(self.world, offer, width, self.rules) {
+                arguments.push((kind.name, describe_values(&argument, &tried), argument.name));
+            }
+        }
+
+        // Two requests may use one name for different values.
         let mut phrases = Vec::new();
-        let offers = (0..).zip(self.world.algorithm().offers());
-        for (argument, tried) in
-            offers.flat_map(|(offer, _)| values::argument_values(self.world, offer, width, self.rules))
-        {
-            let (name, count) = (&argument.name, argument.count());
-            let phrase = match *tried.as_slice() {
-                [one] => format!("{name}={}", argument.text(one)),
-                _ if tried.len() as u64 == count && argument.first_process.is_some() => format!("every {name}"),
-                _ if tried.len() as u64 == count => format!("{name} {}..{}", argument.min, argument.max),
-                [one, other] => format!("{name}={} or {}", argument.text(one), argument.text(other)),
-                _ => format!("{name}: {} of {} values", tried.len(), with_commas(count)),
-            };
-            phrases.extend((!phrases.contains(&phrase)).then_some(phrase));
+        for (request, values, name) in &arguments {
+            let is_ambiguous = arguments.iter().any(|(_, others, other_name)| other_name == name && others != values);
+            let phrase = if is_ambiguous { format!("{values} for {request}") } else { values.clone() };
+            if !phrases.contains(&phrase) {
+                phrases.push(phrase);
+            }
         }
         phrases
     }

@@ -104,6 +104,9 @@ fn in_values(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<St
     if searches.iter().any(|search| search.asked.has_faults() && !search.asked.loops && is_only_sampled(search)) {
         phrases.push("some request values and random draws in runs with faults".to_owned());
     }
+    if searches.iter().any(|search| search.asked.jumps > 0 && is_only_sampled(search)) {
+        phrases.push("some request values and random draws in runs with extra delays".to_owned());
+    }
 
     if rules.hints.observer_reads_states && (rules.loses || !rules.jumps.is_empty() || !remarks.draws.is_empty()) {
         phrases.push(
@@ -133,7 +136,10 @@ fn in_time(rules: &Rules) -> Vec<String> {
     }
     let Some(longest) = rules.jumps.last() else { return Vec::new() };
     let count = rules.jumps.len();
-    vec![format!("extra delays of other lengths than the {count} that were tried (up to {})", wait_text(*longest))]
+    vec![
+        format!("extra delays of other lengths than the {count} that were tried (up to {})", wait_text(*longest)),
+        "the network's usual delay, except in sample runs (in a search, it counts as an extra delay)".to_owned(),
+    ]
 }
 
 fn in_crashes(world: &World, rules: &Rules) -> Vec<String> {
