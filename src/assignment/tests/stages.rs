@@ -62,6 +62,13 @@ fn a_search_fails_a_run_that_never_settles() {
 }
 
 #[test]
+fn a_violated_requirement_comes_with_the_values_that_it_reads() {
+    let program = "on request propose(x): indicate decide(x + 100)";
+    let explanation = failure(include_str!("../shipped/consensus.orr"), program, "first").explanation;
+    assert!(explanation.ends_with("isn't met, because proposed = {2}, decisions = {102}."), "{explanation}");
+}
+
+#[test]
 fn a_search_of_a_script_finds_a_dead_end_and_a_loop() {
     let assignment = own("len(told) == asked", "1 ms ask at A; search 1000 states");
     for program in ["on request ask: pass", "on request ask: send M to others\non M: send M to others"] {

@@ -29,6 +29,8 @@ const COURSE_FILES: [&str; 13] = [
     "grades",
 ];
 
+const SEVERAL_PROGRAMS: &str = "this student submitted several programs, and each one has its own row";
+
 /// Where a row's work came from.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Origin {
@@ -77,6 +79,14 @@ impl Origin {
         let name = split_ending(path.rsplit('/').next().unwrap_or(path)).0.to_lowercase();
         let has_no_work = matches!(skip, Skip::Type | Skip::NoWork | Skip::NoLink | Skip::Assignment | Skip::Binary);
         *path == self.file && (*skip == Skip::Hidden || has_no_work && COURSE_FILES.contains(&name.as_str()))
+    }
+}
+
+impl Submitted {
+    /// The course website's key for the student, if this is a program in a file of its own.
+    fn author_of_program(&self) -> Option<&str> {
+        let Work::Program(_) = self.work else { return None };
+        Some(owner_of(&self.origin.file)?.key)
     }
 }
 
@@ -243,8 +253,16 @@ impl Download {
 impl Gradebook {
     /// A gradebook for the submissions in a download.
     pub fn of_download(submissions: Vec<Submitted>) -> Result<Gradebook, TooManyLinks> {
+        // A course website's key tells two files of one student from two students with one name.
+        let mut program_counts: BTreeMap<String, usize> = BTreeMap::new();
+        for key in submissions.iter().filter_map(Submitted::author_of_program) {
+            *program_counts.entry(key.to_owned()).or_default() += 1;
+        }
+
         let mut gradebook = Gradebook::default();
-        for Submitted { mut origin, work } in submissions {
+        for submitted in submissions {
+            let is_one_of_several = submitted.author_of_program().is_some_and(|key| program_counts[key] > 1);
+            let Submitted { mut origin, work } = submitted;
             let first = gradebook.rows.len();
             match work {
                 Work::Program(work) => gradebook.add_program(&origin.name, work),
@@ -255,6 +273,9 @@ impl Gradebook {
             for row in &mut gradebook.rows[first..] {
                 row.origin = Some(origin.clone());
                 origin.skipped.clear();
+                if is_one_of_several {
+                    row.warning = Some(SEVERAL_PROGRAMS);
+                }
             }
         }
         Ok(gradebook)

@@ -177,6 +177,14 @@ fn loose_files_and_folders_without_work_get_rows_of_their_own() {
 }
 
 #[test]
+fn a_student_with_two_programs_gets_a_warning_but_a_namesake_does_not() {
+    let uploads = [(7001, "final"), (7001, "old"), (7002, "final")];
+    let files = uploads.map(|(id, name)| file(&format!("{}{name}.orr", student_prefix(0, id)), PROGRAM));
+    let is_warned = |row: &Row| row.remarks().iter().any(|remark| remark.contains("several programs"));
+    assert_eq!(rows(&files.into()).iter().map(is_warned).collect::<Vec<_>>(), [true, true, false]);
+}
+
+#[test]
 fn gradescopes_list_names_the_students_even_without_files() {
     let list = "---\nsubmission_1:\n  :submitters:\n  - :name: Ann Lee\n    :sid: '1'\n  - :sid: '2'\n    :name: \"Bo Wu\"\n  \
                 :results:\n    :name: A test\nsubmission_2:\n  :submitters:\n  - :name: Cy\n";

@@ -312,3 +312,20 @@ fn a_value_is_listed_with_its_request_if_another_request_uses_its_name() {
     let fully = assert_verdict(text, 4_000, Verdict::Passes).check.coverage().fully;
     assert!(fully.iter().any(|line| line.contains("(x 0..1 for put, x 5..6 for peek)")), "{fully:?}");
 }
+
+#[test]
+fn the_tail_of_an_exponential_draw_is_named_even_beside_a_draw_that_is_fully_tried() {
+    let text = "language 2\nrun 2 processes\nstate: n = 0\non request go when me == A and n < 2:\n    n += 1\n    \
+                assert (random(1, 100) if n == 1 else exponential(2)) >= 0\n";
+    assert_admits(text, "more than 10 times their mean");
+    let partly = assert_verdict(text, STATES, Verdict::Passes).check.coverage().partly;
+    assert!(partly.contains(&"the random draw on line 6 (21 of 75 values)".to_owned()), "{partly:?}");
+}
+
+#[test]
+fn an_object_that_never_answers_is_named() {
+    assert_admits(
+        "language 2\nclients see register = 0\nrun 2 processes\non request read: pass\n",
+        "no operation ends",
+    );
+}

@@ -126,7 +126,8 @@ impl Flow<'_> {
                         | ExprKind::Compare(..)
                         | ExprKind::Conditional(_)
                         | ExprKind::Comprehension(_)
-                        | ExprKind::Ordered(_),
+                        | ExprKind::Ordered(_)
+                        | ExprKind::ReadMethod(..),
                     ..
                 }) => has_branches = true,
                 Node::Expr(Expr { kind: ExprKind::MutatingMethod(target, ..), .. }) => {
@@ -140,7 +141,12 @@ impl Flow<'_> {
             });
         }
 
-        // A collection may change before a call, as in `finish(jobs.pop())`, or after it.
+        // A collection may change before a call, as in `finish(jobs.pop())`, or after it. So may the first of two targets.
+        if let StatementKind::Assign(targets, _) = kind
+            && targets.iter().skip(1).any(|it| !it.path.is_empty())
+        {
+            writes |= targets.iter().any(|target| self.is_durable(target));
+        }
         if writes {
             self.possible_calls(&calls, Unsaved::Since(location.line));
             self.write(location.line, unsaved);
@@ -261,6 +267,8 @@ mod tests {
         assert_eq!(lines("    keep(log.pop())\ndef keep(x):\n    a = x\n    fsync"), Some([6, 8]));
         assert_eq!(lines("    while log.pop():\n        fsync\n        a += 1"), Some([8, 6]));
         assert_eq!(lines("    if log.pop(): pass\n    elif log.pop(): pass"), Some([6, 7]));
+        assert_eq!(lines("    a = 1\n    c = c.get(1, save())\n    b = 1\ndef save(): fsync"), Some([6, 8]));
+        assert_eq!(lines("    a, c[set_b()] = 1, 2\ndef set_b():\n    b = 1\n    fsync"), Some([6, 8]));
         for code in [
             "    c = add() + 1\ndef add(): a += 1",
             "    a = 1\n    save()\n    b = 1\ndef save(): fsync",

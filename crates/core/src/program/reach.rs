@@ -135,6 +135,17 @@ pub fn read_by_liveness(program: &Definition) -> Vec<Factor> {
     footprint.reads.into_iter().map(Factor::Variable).chain(observed).collect()
 }
 
+/// The observer's variables that a property reads, including in the functions that it calls.
+pub fn observed_by(program: &Definition, property: &PropertyDeclaration) -> Set<u16> {
+    Footprint::of_condition(program, &property.condition).observer_reads
+}
+
+pub fn has_answers(program: &Definition) -> bool {
+    let mut found = false;
+    program.walk(&mut |node| found |= matches!(node, Node::Statement(StatementKind::Answer(_))));
+    found
+}
+
 /// Whether a process may give an indication while it starts.
 pub fn reports_at_start(program: &Definition) -> bool {
     let mut footprint = Footprint::default();

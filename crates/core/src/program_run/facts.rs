@@ -18,7 +18,7 @@ use crate::program::definition::{Definition, MeasureKeyword};
 use crate::program::delays::{DelayDraws, mentions_clock};
 use crate::program::influence::Factor;
 use crate::program::keywords::ObjectKind;
-use crate::program::reach::{drifting_value, reports_at_start, requests_with_blind_guards};
+use crate::program::reach::{drifting_value, has_answers, reports_at_start, requests_with_blind_guards};
 use crate::program::setup::Setup;
 use crate::program::syntax::Assumptions;
 use crate::program::{ClientObjectKind, TemporalOperator};
@@ -252,6 +252,7 @@ pub fn search_hints(program: &Definition, setup: &Setup, matters: &Matters) -> S
         always_ends: matters.always_ends,
         reports_at_start: program.client_store.is_some() && reports_at_start(program),
         drifting_value: drifting_value(program),
+        never_answers: program.client_object.is_some() && !has_answers(program),
         blind_guards: requests_with_blind_guards(program),
         joint_writes: matters.joint_writes,
         ..SearchHints::default()

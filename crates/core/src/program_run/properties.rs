@@ -6,6 +6,7 @@ use super::algorithm::{ProgramAlgorithm, add_fuel_used};
 use super::evaluations::{Evaluation, Reads};
 use super::process::{ObserverState, ProcessState, PropertySurroundings, env_at, read_only};
 use super::referee::Observation;
+use crate::model::id::with_process_names;
 use crate::model::{FailureModel, ProcessId, Time};
 use crate::program::definition::Definition;
 use crate::program::interpreter::{Interpreter, Memory};
@@ -160,7 +161,11 @@ impl ProgramAlgorithm {
             };
             for ((property, declaration), holds) in (NO_ERROR_INDEX + 1..).zip(&self.program().properties).zip(truths) {
                 if !holds && declaration.kind == TemporalOperator::Always {
-                    add_violation(property, global.touched, "", unmet_requirement(declaration));
+                    let index = usize::from(property - NO_ERROR_INDEX - 1);
+                    let values = with_process_names(self.process_names.clone(), || observation.values_read_by(index));
+                    let unmet = unmet_requirement(declaration);
+                    let sentence = if values.is_empty() { unmet } else { format!("{unmet}, because {values}") };
+                    add_violation(property, global.touched, "", sentence);
                 }
             }
             return;
@@ -257,7 +262,7 @@ impl ProgramAlgorithm {
     }
 }
 
-/// Says that a property of an assignment is false. The teacher's variables would mean nothing to a student.
+/// Says that a property of an assignment is false, in the teacher's words.
 fn unmet_requirement(declaration: &PropertyDeclaration) -> String {
     ["the requirement “", declaration.condition_text.trim_end_matches('.'), "” isn't met"].concat()
 }

@@ -19,6 +19,7 @@ use crate::program::assignment::{CRASHED, Occurrence, Specification};
 use crate::program::datum::RecordShape;
 use crate::program::interpreter::{DrawRange, Interpreter, Memory, Surroundings};
 use crate::program::output::Agenda;
+use crate::program::reach::observed_by;
 use crate::program::setup::Setup;
 use crate::program::syntax::DrawCall;
 use crate::program::{Datum, ErrorKind, EvalResult};
@@ -212,6 +213,20 @@ impl Rulebook {
 }
 
 impl Observation {
+    /// The variables that the teacher's property with this index reads, as in “decisions = {1, 2}”.
+    pub fn values_read_by(&self, property: usize) -> String {
+        let teacher = &self.rulebook.specification.definition;
+        let mut assignments = Vec::new();
+        for index in observed_by(teacher, &teacher.properties[property]).into_iter().map(usize::from) {
+            if let Some((variable, value)) =
+                teacher.observer_variables.get(index).zip(self.memories.variables.get(index))
+            {
+                assignments.push(format!("{} = {}", variable.name.name, value.to_short_source(&teacher.symbol_names)));
+            }
+        }
+        assignments.join(", ")
+    }
+
     fn new(rulebook: &Rc<Rulebook>, memories: Memories) -> Observation {
         // The text of an error can name processes, and their names aren't part of a run.
         let state = (&memories.variables, &memories.counts, &memories.down, memories.error.is_some());

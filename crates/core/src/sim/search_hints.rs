@@ -43,6 +43,8 @@ pub struct SearchHints {
     pub(crate) always_ends: bool,
     /// Whether a process may report a client's operation while it starts.
     pub(crate) reports_at_start: bool,
+    /// Whether a program implements an object for its clients, but has no `answer` statement.
+    pub(crate) never_answers: bool,
     /// The kinds of requests whose `when` conditions don't read their arguments.
     pub(crate) blind_guards: Set<u8>,
     /// The lines of two writes to durable variables that reach the disk together, if a program has any.

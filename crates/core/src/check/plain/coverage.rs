@@ -250,9 +250,9 @@ impl Coverage {
                 with_commas(remarks.most_requests.into())
             ));
         }
-        for (line, (tried, count)) in remarks.draws.iter().filter(|(_, (tried, count))| tried < count) {
-            let place = on_line(*line);
-            coverage.partly.push(format!("the random draw{place} ({tried} of {} values)", with_commas(*count)));
+        for (line, (tried, count)) in remarks.sampled_draws() {
+            let place = on_line(line);
+            coverage.partly.push(format!("the random draw{place} ({tried} of {} values)", with_commas(count)));
         }
         coverage.not = not_explored(world, all_rules, explored, remarks);
         coverage

@@ -129,8 +129,10 @@ fn describe(world: &World, message: &InFlight) -> String {
 
 /// Says which messages are still on their way, since any of them may be the one whose delay matters.
 fn delayed_messages(world: &World) -> Option<String> {
+    // A message to oneself is always due first, but it is the least likely to matter.
+    let (own, remote): (Vec<&InFlight>, Vec<&InFlight>) = messages(world).partition(|it| it.id.from == it.id.to);
     let mut names: Vec<String> =
-        messages(world).take(MAX_LISTED_MESSAGES).map(|message| describe(world, message)).collect();
+        remote.into_iter().chain(own).take(MAX_LISTED_MESSAGES).map(|message| describe(world, message)).collect();
     match messages(world).count() - names.len() {
         0 => {}
         1 => names.push("1 other message".to_owned()),

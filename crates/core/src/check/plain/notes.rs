@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::rules::{Goal, Rules};
 use super::shortcuts::Cap;
+use super::values::MAX_LARGE_RANGE;
 use crate::check::world_system::is_safety_property;
 use crate::model::{Map, Set};
 use crate::sim::verdict::{RunVerdict, Skip, Undecided};
@@ -48,8 +49,9 @@ pub(super) struct Notes {
 /// Observations that the verdict reports.
 #[derive(Clone, Default, Serialize, Deserialize)]
 pub(super) struct Remarks {
-    /// For each line with a draw: the most outcomes that were tried, and how many there are.
-    pub draws: Map<u16, (u64, u64)>,
+    /// For each line with a draw, and each size of its ranges: the most outcomes that were tried, and how many there are.
+    /// The ranges that no search can cover share one entry.
+    pub draws: Map<u16, Map<u16, (u64, u64)>>,
     /// For each liveness property that a run didn't reach: after how many steps that run was given up.
     pub unreached: Map<u8, u32>,
     /// For each liveness property: why the assumptions allow it to wait forever.
@@ -137,8 +139,17 @@ impl Notes {
 
 impl Remarks {
     pub fn note_draw(&mut self, line: u16, tried: u64, count: u64) {
-        let known = self.draws.get_or_insert_with(line, || (tried, count));
+        let size = count.min(MAX_LARGE_RANGE + 1) as u16;
+        let known = self.draws.get_or_insert_with(line, Map::new).get_or_insert_with(size, || (tried, count));
         *known = (known.0.max(tried), known.1.max(count));
+    }
+
+    /// The lines on which some range was only sampled, each with the entry of its largest such range.
+    pub fn sampled_draws(&self) -> impl Iterator<Item = (u16, (u64, u64))> {
+        self.draws.iter().filter_map(|(line, ranges)| {
+            let sampled = ranges.values().filter(|(tried, count)| tried < count);
+            Some((*line, *sampled.max_by_key(|(_, count)| *count)?))
+        })
     }
 
     pub fn note_requests(&mut self, count: u32) {
@@ -216,8 +227,10 @@ impl Remarks {
         for (property, reason) in &other.undecided {
             self.keep_reason(*property, reason.clone());
         }
-        for (&line, &(tried, count)) in &other.draws {
-            self.note_draw(line, tried, count);
+        for (&line, ranges) in &other.draws {
+            for &(tried, count) in ranges.values() {
+                self.note_draw(line, tried, count);
+            }
         }
         self.unreached.extend(other.unreached.iter().map(|(property, steps)| (*property, *steps)));
         for (property, reason) in &other.waits {

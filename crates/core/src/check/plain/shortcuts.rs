@@ -13,7 +13,7 @@ use super::stages::{Bounds, Stage};
 use super::subject::with_initial_draws;
 use super::system::{MAX_CRASH_POINTS, MAX_MESSAGES};
 use super::trace::messages;
-use super::values::{MAX_LARGE_RANGE, Width};
+use super::values::{MAX_LARGE_RANGE, MAX_TIMES_MEAN, Width};
 use crate::check::SchedulingMode;
 use crate::check::cycles::MAX_PROPERTIES_IN_LOOPS;
 use crate::model::ProcessId;
@@ -34,6 +34,8 @@ pub(super) enum Cap {
     LargeDraw,
     /// The lowest or highest outcome of a draw can't be prescribed.
     RoundedDraw,
+    /// An exponential draw is only tried up to a multiple of its mean.
+    LongTail,
     /// A synchronous run took many steps in one instant, so later events may never have come due.
     FrozenClock,
     /// The search for loops has left a state out of its cycles, because a timer is set there.
@@ -94,7 +96,7 @@ fn in_values(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<St
     if searches.iter().any(|search| search.asked.width == Width::Every && search.wants_values) {
         let most = super::coverage::with_commas(MAX_LARGE_RANGE);
         phrases.push(format!("most request values and random draws where there are more than {most} combinations"));
-    } else if remarks.draws.iter().any(|(_, (tried, count))| tried < count) {
+    } else if remarks.sampled_draws().next().is_some() {
         phrases.push("the other outcomes of the random draws that were partly explored".to_owned());
     } else if searches.iter().any(|search| search.stage == Stage::AllValues && is_only_sampled(search)) {
         phrases.push("most values of large ranges in longer runs".to_owned());
@@ -188,6 +190,9 @@ fn in_clients(world: &World, rules: &Rules) -> Vec<String> {
             "whether the answers are linearizable (give the request “{offer}” an argument for its value)"
         ));
     }
+    if rules.hints.never_answers {
+        phrases.push("what the clients see (the program has no “answer” statement, so no operation ends)".to_owned());
+    }
     if rules.hints.reports_at_start {
         phrases.push("other orders of the operations that clients report while they start".to_owned());
     }
@@ -202,6 +207,7 @@ fn in_caps(remarks: &Remarks) -> Vec<String> {
         Cap::LateCrash => Some(format!("a crash after the first {MAX_CRASH_POINTS} effects of a handler")),
         Cap::CrashInRecovery => Some("a crash in the middle of a recovery handler".to_owned()),
         Cap::RoundedDraw => Some("the exact ends of a random range with huge numbers (they are rounded)".to_owned()),
+        Cap::LongTail => Some(format!("exponential draws of more than {MAX_TIMES_MEAN} times their mean")),
         Cap::FrozenClock => Some("events that are due after a loop in which no time passes".to_owned()),
         Cap::LargeDraw | Cap::TimerInLoop | Cap::LostLoop => None,
     };

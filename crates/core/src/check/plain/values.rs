@@ -19,6 +19,8 @@ pub(super) const MAX_LARGE_RANGE: u64 = 10_000;
 const MAX_ARGUMENT_COMBINATIONS: u64 = 256;
 /// The greatest number of draws in one step whose outcomes are chosen. Any further draws come from the seed.
 const MAX_DRAWS: usize = 24;
+/// The highest outcome that is tried for an exponential draw is this many times its mean.
+pub(super) const MAX_TIMES_MEAN: u64 = 10;
 
 /// How many of the possible values a search tries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -133,7 +135,7 @@ pub(super) fn requests(world: &World, width: Width, rules: &Rules, notes: &Notes
 /// The outcomes to try for a draw.
 pub(super) fn outcomes(draw: Draw, width: Width, rules: &Rules) -> Vec<DrawOutcome> {
     let last = match draw.kind {
-        DrawKind::Exponential { mean } => (draw.count - 1).min(mean.saturating_mul(10)),
+        DrawKind::Exponential { mean } => (draw.count - 1).min(mean.saturating_mul(MAX_TIMES_MEAN)),
         DrawKind::Number { .. } | DrawKind::Choice => draw.count - 1,
     };
     let lowest = draw.lowest();
@@ -191,6 +193,9 @@ pub(super) fn combinations(
                 notes.remarks().note_draw(draw.line, count.max(1), draw.count);
                 if count < draw.count {
                     notes.wants_values.set();
+                }
+                if matches!(draw.kind, DrawKind::Exponential { .. }) {
+                    notes.remarks().caps.insert(Cap::LongTail);
                 }
                 if draw.has_rounded_end() {
                     notes.remarks().caps.insert(Cap::RoundedDraw);
