@@ -65,7 +65,7 @@ fn a_search_fails_a_run_that_never_settles() {
 fn a_violated_requirement_comes_with_the_values_that_it_reads() {
     let program = "on request propose(x): indicate decide(x + 100)";
     let explanation = failure(include_str!("../shipped/consensus.orr"), program, "first").explanation;
-    assert!(explanation.ends_with("isn't met, because proposed = {2}, decisions = {102}."), "{explanation}");
+    assert!(explanation.ends_with("isn't met, because proposed = {2} and decisions = {102}."), "{explanation}");
 }
 
 #[test]

@@ -49,7 +49,6 @@ pub fn grade_class(
 pub fn grade_programs(gradebook: &mut Gradebook) {
     let (programs, next) = (&gradebook.waiting_programs(), &AtomicUsize::new(0));
     let ((sender, receiver), mut progress) = (mpsc::channel(), Progress::begin());
-    let row_count = gradebook.rows.len();
     let work = move || {
         while let Some(program) = programs.get(next.fetch_add(1, Ordering::Relaxed)) {
             if sender.send((program, program.outcomes())).is_err() {
@@ -66,8 +65,7 @@ pub fn grade_programs(gradebook: &mut Gradebook) {
         drop(work);
         for (done, (program, outcomes)) in (1..).zip(receiver) {
             gradebook.record_program(program, &outcomes);
-            progress
-                .report_if_due(|| format!("ran {done} of {} distinct programs for {row_count} rows", programs.len()));
+            progress.report_if_due(|| format!("ran {done} of {} distinct valid programs", programs.len()));
         }
     });
     drop(progress);

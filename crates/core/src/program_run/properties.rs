@@ -160,7 +160,7 @@ impl ProgramAlgorithm {
                 Err(error) => return add_violation(NO_ERROR_INDEX, global.touched, "", error.clone()),
             };
             for ((property, declaration), holds) in (NO_ERROR_INDEX + 1..).zip(&self.program().properties).zip(truths) {
-                if !holds && declaration.kind == TemporalOperator::Always {
+                if !holds && declaration.kind == TemporalOperator::Always && !already_broken.contains(&property) {
                     let index = usize::from(property - NO_ERROR_INDEX - 1);
                     let values = with_process_names(self.process_names.clone(), || observation.values_read_by(index));
                     let unmet = unmet_requirement(declaration);

@@ -213,18 +213,19 @@ impl Rulebook {
 }
 
 impl Observation {
-    /// The variables that the teacher's property with this index reads, as in “decisions = {1, 2}”.
+    /// The variables that the teacher's property with this index reads, as in “decisions = {1, 2}”. Flags are left out,
+    /// because “wrong = True” explains nothing.
     pub fn values_read_by(&self, property: usize) -> String {
         let teacher = &self.rulebook.specification.definition;
+        let read = observed_by(teacher, &teacher.properties[property]);
         let mut assignments = Vec::new();
-        for index in observed_by(teacher, &teacher.properties[property]).into_iter().map(usize::from) {
-            if let Some((variable, value)) =
-                teacher.observer_variables.get(index).zip(self.memories.variables.get(index))
-            {
-                assignments.push(format!("{} = {}", variable.name.name, value.to_short_source(&teacher.symbol_names)));
+        for (index, (variable, value)) in (0..).zip(teacher.observer_variables.iter().zip(&self.memories.variables)) {
+            if read.contains(&index) && !matches!(value, Datum::Bool(_)) {
+                let text = value.to_shown_source(&teacher.symbol_names, false);
+                assignments.push(format!("{} = {text}", variable.name.name));
             }
         }
-        assignments.join(", ")
+        assignments.join(" and ")
     }
 
     fn new(rulebook: &Rc<Rulebook>, memories: Memories) -> Observation {

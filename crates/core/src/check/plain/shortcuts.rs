@@ -140,7 +140,7 @@ fn in_time(rules: &Rules) -> Vec<String> {
     let count = rules.jumps.len();
     vec![
         format!("extra delays of other lengths than the {count} that were tried (up to {})", wait_text(*longest)),
-        "the network's usual delay, except in sample runs (in a search, it counts as an extra delay)".to_owned(),
+        "the network's usual delay, except in sample runs (searched messages arrive instantly by default)".to_owned(),
     ]
 }
 
