@@ -289,7 +289,7 @@ fn a_loop_that_stops_the_clock_is_named() {
 #[test]
 fn a_fixed_value_that_reads_the_clock_is_named() {
     for declaration in ["durable: first = now", "const first = clock()\ndef clock(): return now"] {
-        assert_admits(&format!("language 2\n{declaration}\non request go: assert first >= 0\n"), "line 2 stays fixed");
+        assert_admits(&format!("language 2\n{declaration}\non request go: assert first >= 0\n"), "when line 2 reads");
     }
 }
 
@@ -328,4 +328,11 @@ fn an_object_that_never_answers_is_named() {
         "language 2\nclients see register = 0\nrun 2 processes\non request read: pass\n",
         "no operation ends",
     );
+}
+
+#[test]
+fn merged_states_are_named_even_if_every_run_ends() {
+    let text = "language 2\nrun 2 processes\nstate: h = 0, done = True\non request a: h = h * 3 % 100003 + 1\n\
+                on request b:\n    h = h * 7 % 100003 + 2\n    assert h > 0\neventually \"p\": A.done\n";
+    assert_admits(text, "liveness after some runtime errors");
 }

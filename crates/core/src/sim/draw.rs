@@ -112,10 +112,12 @@ impl Draw {
         numbers.map(outcome).filter(move |outcome| self.option_of(*outcome).is_some())
     }
 
-    /// Whether the lowest or the highest number of this range has too many digits to be saved.
-    pub(crate) fn has_rounded_end(self) -> bool {
+    /// Whether some numbers in this range have too many digits to be saved.
+    pub(crate) fn is_rounded(self) -> bool {
         let is_exact = |option: u64| self.outcomes_near(option).any(|outcome| self.option_of(outcome) == Some(option));
-        matches!(self.kind, DrawKind::Number { .. }) && !(is_exact(0) && is_exact(self.count - 1))
+        let last = self.count - 1;
+        let near_ends = [0, last.min(1), last.saturating_sub(1), last];
+        matches!(self.kind, DrawKind::Number { .. }) && !near_ends.into_iter().all(is_exact)
     }
 
     /// The option that an outcome stands for. It is `None` if the program was edited so that the outcome doesn't fit.

@@ -32,7 +32,7 @@ pub(super) enum Cap {
     CrashInRecovery,
     /// An algorithm in Rust has drawn from a large range, which keeps the outcome that the seed gives.
     LargeDraw,
-    /// The lowest or highest outcome of a draw can't be prescribed.
+    /// Some outcomes of a draw can't be prescribed.
     RoundedDraw,
     /// An exponential draw is only tried up to a multiple of its mean.
     LongTail,
@@ -76,7 +76,7 @@ pub(super) fn shortcuts(world: &World, rules: &Rules, explored: &[Explored], rem
         in_clients(world, rules),
     ];
     let general = general.into_iter().flatten().map(|phrase| Shortcut { scope: Scope::All, phrase });
-    let in_liveness = [in_progress(world, rules), in_loops(rules, &searches, remarks)]
+    let in_liveness = [in_progress(world, rules), in_merging(rules, &searches), in_loops(rules, &searches, remarks)]
         .into_iter()
         .flatten()
         .map(|phrase| Shortcut { scope: Scope::Liveness, phrase });
@@ -117,9 +117,8 @@ fn in_values(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<St
         );
     }
     if let Some(line) = rules.hints.drifting_value {
-        phrases.push(format!(
-            "runs in which the value on line {line} stays fixed (it reads “now,” so it changes each time it is computed)"
-        ));
+        phrases
+            .push(format!("bugs that depend on when line {line} reads “now” (to keep a time, assign it in a handler)"));
     }
     if remarks.caps.contains(&Cap::LargeDraw) {
         phrases.push("other outcomes of random draws from large ranges than the seed's".to_owned());
@@ -206,7 +205,7 @@ fn in_caps(remarks: &Remarks) -> Vec<String> {
         Cap::ManyDraws => Some("some combinations of the random draws in one step (there are too many)".to_owned()),
         Cap::LateCrash => Some(format!("a crash after the first {MAX_CRASH_POINTS} effects of a handler")),
         Cap::CrashInRecovery => Some("a crash in the middle of a recovery handler".to_owned()),
-        Cap::RoundedDraw => Some("the exact ends of a random range with huge numbers (they are rounded)".to_owned()),
+        Cap::RoundedDraw => Some("some outcomes of a random draw with huge numbers (they are rounded)".to_owned()),
         Cap::LongTail => Some(format!("exponential draws of more than {MAX_TIMES_MEAN} times their mean")),
         Cap::FrozenClock => Some("events that are due after a loop in which no time passes".to_owned()),
         Cap::LargeDraw | Cap::TimerInLoop | Cap::LostLoop => None,
@@ -235,6 +234,18 @@ fn in_progress(world: &World, rules: &Rules) -> Vec<String> {
     phrases
 }
 
+/// A value that the search for loops ignores can still stop a process with an error, unless another search rules that out.
+fn in_merging(rules: &Rules, searches: &[&Explored]) -> Vec<String> {
+    let is_only_merged = |search: &&Explored| {
+        let unmerged = Bounds { loops: false, ..search.covered };
+        rules.merges_states(&search.asked) && !searches.iter().any(|other| other.settles(rules, &unmerged))
+    };
+    if !searches.iter().any(is_only_merged) {
+        return Vec::new();
+    }
+    vec!["liveness after some runtime errors (the search for loops ignores values that no condition reads)".to_owned()]
+}
+
 fn in_loops(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<String> {
     let liveness_count = rules.goals.iter().filter(|goal| !goal.is_safety).count();
     if liveness_count == 0 || rules.hints.always_ends || rules.pace == SchedulingMode::Clock {
@@ -251,12 +262,6 @@ fn in_loops(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<Str
     let has_other_values = searches.iter().any(|search| search.stage == Stage::Loops && search.wants_values);
     if has_other_values || rules.draws_in_program || !remarks.draws.is_empty() {
         phrases.push("endless loops that need other request values or random draws, except in sample runs".to_owned());
-    }
-    if rules.ignores_values {
-        phrases.push(
-            "liveness after some runtime errors (the search for loops ignores values that no condition reads)"
-                .to_owned(),
-        );
     }
     if remarks.caps.contains(&Cap::TimerInLoop) {
         phrases.push("some endless loops in which a timer is set".to_owned());

@@ -197,7 +197,7 @@ pub(super) fn combinations(
                 if matches!(draw.kind, DrawKind::Exponential { .. }) {
                     notes.remarks().caps.insert(Cap::LongTail);
                 }
-                if draw.has_rounded_end() {
+                if draw.is_rounded() {
                     notes.remarks().caps.insert(Cap::RoundedDraw);
                 }
             }
