@@ -336,3 +336,17 @@ fn merged_states_are_named_even_if_every_run_ends() {
                 on request b:\n    h = h * 7 % 100003 + 2\n    assert h > 0\neventually \"p\": A.done\n";
     assert_admits(text, "liveness after some runtime errors");
 }
+
+#[test]
+fn narration_that_changes_a_collection_is_not_ignored() {
+    let text =
+        "language 2\non request go:\n    xs = [1]\n    say \"{xs.pop() if now > 1 s else 0}\"\n    assert xs == [1]\n";
+    assert_verdict(text, 4_000, Verdict::Violated);
+}
+
+#[test]
+fn the_order_of_a_broadcast_prevents_holds() {
+    let text = "language 2\nassumes crash-stop\nstate: sent = False\non M: pass\n\
+                on request go when me == A and not sent:\n    sent = True\n    send M to others\n";
+    assert_admits(text, "messages leave in order");
+}

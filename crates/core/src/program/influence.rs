@@ -14,6 +14,7 @@ use super::keywords::{BuiltinName, MutatingMethod, Operator};
 use super::syntax::{
     AssignTarget, Expr, ExprKind, Handler, Local, Statement, StatementKind, Storage, TemporalOperator,
 };
+use super::walk::changes_collection;
 use super::walk::operands;
 use crate::model::{Map, Set};
 
@@ -220,7 +221,10 @@ impl Builder<'_> {
             }
             StatementKind::Break | StatementKind::Continue => self.depends(Factor::Runs(self.scope), guard),
             StatementKind::Fsync => self.add_effect([], guard),
-            // The placeholders of a `say` can't change anything, and an error in one isn't reported.
+            // An error in a placeholder isn't reported, so a `say` only matters if it changes a local collection.
+            StatementKind::Say { values, .. } if values.iter().any(changes_collection) => {
+                self.add_effect(values, guard)
+            }
             StatementKind::Say { .. } | StatementKind::Draw(_) | StatementKind::Pass => {}
         }
     }

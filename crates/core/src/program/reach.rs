@@ -4,7 +4,7 @@
 //! changes a variable that a property reads, the property keeps its value, whatever they count or draw.
 
 use super::TemporalOperator;
-use super::definition::{Definition, Event};
+use super::definition::{Definition, Event, Owner, is_visible};
 use super::influence::Factor;
 use super::keywords::BuiltinName;
 use super::syntax::{Expr, ExprKind, Handler, PropertyDeclaration, StatementKind, Storage};
@@ -138,6 +138,15 @@ pub fn read_by_liveness(program: &Definition) -> Vec<Factor> {
 /// The observer's variables that a property reads, including in the functions that it calls.
 pub fn observed_by(program: &Definition, property: &PropertyDeclaration) -> Set<u16> {
     Footprint::of_condition(program, &property.condition).observer_reads
+}
+
+pub fn may_send(program: &Definition, role: Owner) -> bool {
+    let mut footprint = Footprint::default();
+    for handler in program.handlers.iter().filter(|handler| is_visible(handler.owner, role)) {
+        walk_code(&handler.code, &mut |node| footprint.add(node));
+    }
+    footprint.follow_calls(program);
+    footprint.causes.iter().any(|event| matches!(event, Event::Message(_)))
 }
 
 pub fn has_answers(program: &Definition) -> bool {

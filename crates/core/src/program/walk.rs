@@ -62,6 +62,13 @@ pub fn walk_expr<'p>(expr: &'p Expr, visit: &mut dyn FnMut(Node<'p>)) {
     }
 }
 
+/// Whether an expression calls a method such as `pop`, apart from in the functions that it calls.
+pub fn changes_collection(expr: &Expr) -> bool {
+    let mut found = false;
+    walk_expr(expr, &mut |node| found |= matches!(node, Node::Expr(Expr { kind: ExprKind::MutatingMethod(..), .. })));
+    found
+}
+
 /// The expressions that a statement evaluates itself, outside the blocks that it contains.
 pub fn expressions(kind: &StatementKind) -> Vec<&Expr> {
     match kind {

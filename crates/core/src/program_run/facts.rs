@@ -18,7 +18,7 @@ use crate::program::definition::{Definition, MeasureKeyword};
 use crate::program::delays::{DelayDraws, mentions_clock};
 use crate::program::influence::Factor;
 use crate::program::keywords::ObjectKind;
-use crate::program::reach::{drifting_value, has_answers, reports_at_start, requests_with_blind_guards};
+use crate::program::reach::{drifting_value, has_answers, may_send, reports_at_start, requests_with_blind_guards};
 use crate::program::setup::Setup;
 use crate::program::syntax::Assumptions;
 use crate::program::{ClientObjectKind, TemporalOperator};
@@ -231,6 +231,7 @@ pub fn search_hints(program: &Definition, setup: &Setup, matters: &Matters) -> S
         members: setup.members(index).collect(),
         failures: program.failures_of(Some(index)),
         is_stated: role.failures.is_some(),
+        sends: may_send(program, Some(index)),
     });
     let Assumptions { timing, failures, links } = program.assumptions;
     SearchHints {

@@ -64,6 +64,8 @@ pub(crate) struct RoleFailures {
     pub failures: FailureModel,
     /// Whether the role has an `assumes` line of its own.
     pub is_stated: bool,
+    /// Whether its code may send a message.
+    pub sends: bool,
 }
 
 /// The kinds of assumptions that a program states outside its roles. The others on its card are defaults.

@@ -111,10 +111,6 @@ impl List<'_> {
             can_crash && rules.recovers() && all_rules.iter().any(|rules| rules.restarts_when_quiet),
             "restarts while other events are pending",
         );
-        self.add(
-            can_crash && !rules.loses && plan.processes > 2,
-            "a crash during a broadcast that skips a receiver and reaches a later one (messages leave in order)",
-        );
         self.add(can_crash && !rules.recovers(), "restarts after a crash");
         self.add(
             rules.failures == FailureModel::Byzantine && !rules.forges,

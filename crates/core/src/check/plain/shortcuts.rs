@@ -153,6 +153,14 @@ fn in_crashes(world: &World, rules: &Rules) -> Vec<String> {
         return phrases;
     }
 
+    // Where messages can be lost, losing some has the same effect as sending them in another order.
+    let can_stop_sending = |it: ProcessId| rules.can_crash(it) && rules.hints.role_of(it).is_none_or(|role| role.sends);
+    if !rules.loses && world.hosts().len() > 2 && ProcessId::all(world.plan().processes).any(can_stop_sending) {
+        let phrase =
+            "a crash during a broadcast that skips a receiver and reaches a later one (messages leave in order)";
+        phrases.push(phrase.to_owned());
+    }
+
     // Every process has started before the first choice of a search. Another draw might have made it act.
     let draws = watch_all_draws(|| drop(with_initial_draws(world, &[])));
     let has_acted = |process: ProcessId| {
