@@ -323,11 +323,11 @@ fn the_tail_of_an_exponential_draw_is_named_even_beside_a_draw_that_is_fully_tri
 }
 
 #[test]
-fn an_object_that_never_answers_is_named() {
-    assert_admits(
-        "language 2\nclients see register = 0\nrun 2 processes\non request read: pass\n",
-        "no operation ends",
-    );
+fn an_operation_that_is_never_answered_is_named() {
+    let register = "language 2\nclients see register = 0\nrun 2 processes\nstate: asked = False\n";
+    assert_admits(&format!("{register}on request read: pass\n"), "the results of “read”");
+    let forgetful = "on request write(x in 1..2) when not asked: asked = True\non request read: answer 0\n";
+    assert_admits(&format!("{register}{forgetful}"), "the results of “write”");
 }
 
 #[test]
@@ -349,4 +349,9 @@ fn the_order_of_a_broadcast_prevents_holds() {
     let text = "language 2\nassumes crash-stop\nstate: sent = False\non M: pass\n\
                 on request go when me == A and not sent:\n    sent = True\n    send M to others\n";
     assert_admits(text, "messages leave in order");
+    assert_admits(&text.replace("crash-stop", "omission"), "messages leave in order");
+    assert_admits(&text.replace("others", "B including me"), "messages leave in order");
+    for receiver in ["B", "myself"] {
+        assert!(assert_verdict(&text.replace("others", receiver), STATES, Verdict::Passes).holds, "{receiver}");
+    }
 }

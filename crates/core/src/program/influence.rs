@@ -14,8 +14,7 @@ use super::keywords::{BuiltinName, MutatingMethod, Operator};
 use super::syntax::{
     AssignTarget, Expr, ExprKind, Handler, Local, Statement, StatementKind, Storage, TemporalOperator,
 };
-use super::walk::changes_collection;
-use super::walk::operands;
+use super::walk::{Node, changes_collection, operands};
 use crate::model::{Map, Set};
 
 /// A piece of code with its own local variables. The functions come first, so a function's scope is its index.
@@ -61,7 +60,13 @@ pub struct Influence {
 
 impl Influence {
     pub fn of(program: &Definition) -> Influence {
-        let mut builder = Builder { program, sources: Map::new(), scope: 0, expression_count: 0 };
+        let mut narration_matters = false;
+        program.walk(&mut |node| {
+            if let Node::Statement(StatementKind::Say { values, .. }) = node {
+                narration_matters |= values.iter().any(changes_collection);
+            }
+        });
+        let mut builder = Builder { program, narration_matters, sources: Map::new(), scope: 0, expression_count: 0 };
         builder.add_declarations();
         Influence { sources: builder.sources }
     }
@@ -80,6 +85,8 @@ impl Influence {
 
 struct Builder<'p> {
     program: &'p Definition,
+    /// Whether some `say` changes a local collection. Any other one can prevent that by using up their shared fuel.
+    narration_matters: bool,
     sources: Map<Factor, Vec<Factor>>,
     scope: Scope,
     expression_count: u32,
@@ -221,10 +228,8 @@ impl Builder<'_> {
             }
             StatementKind::Break | StatementKind::Continue => self.depends(Factor::Runs(self.scope), guard),
             StatementKind::Fsync => self.add_effect([], guard),
-            // An error in a placeholder isn't reported, so a `say` only matters if it changes a local collection.
-            StatementKind::Say { values, .. } if values.iter().any(changes_collection) => {
-                self.add_effect(values, guard)
-            }
+            // An error in a placeholder isn't reported, so narration only matters if it changes something.
+            StatementKind::Say { values, .. } if self.narration_matters => self.add_effect(values, guard),
             StatementKind::Say { .. } | StatementKind::Draw(_) | StatementKind::Pass => {}
         }
     }

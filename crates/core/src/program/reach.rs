@@ -3,13 +3,13 @@
 //! A stuck system is often still busy, for example with heartbeats. If none of the handlers that those can lead to
 //! changes a variable that a property reads, the property keeps its value, whatever they count or draw.
 
-use super::TemporalOperator;
-use super::definition::{Definition, Event, Owner, is_visible};
+use super::definition::{Definition, Event, Owner};
 use super::influence::Factor;
 use super::keywords::BuiltinName;
 use super::syntax::{Expr, ExprKind, Handler, PropertyDeclaration, StatementKind, Storage};
 use super::walk::{Node, walk_code, walk_expr};
-use crate::model::Set;
+use super::{Datum, TemporalOperator};
+use crate::model::{FailureModel, Set};
 
 /// What some code may do, including the functions that it calls.
 #[derive(Default)]
@@ -140,18 +140,27 @@ pub fn observed_by(program: &Definition, property: &PropertyDeclaration) -> Set<
     Footprint::of_condition(program, &property.condition).observer_reads
 }
 
-pub fn may_send(program: &Definition, role: Owner) -> bool {
-    let mut footprint = Footprint::default();
-    for handler in program.handlers.iter().filter(|handler| is_visible(handler.owner, role)) {
-        walk_code(&handler.code, &mut |node| footprint.add(node));
-    }
-    footprint.follow_calls(program);
-    footprint.causes.iter().any(|event| matches!(event, Event::Message(_)))
-}
+/// Whether a process that can crash may send one message to several receivers, counting itself.
+pub fn may_crash_in_broadcast(program: &Definition, process_count: u16) -> bool {
+    let is_single = |to: &Expr| match to.kind {
+        ExprKind::Constant(Datum::Process(_)) => true,
+        ExprKind::Role(role) => program.roles[usize::from(role)].count.is_none(),
+        _ => process_count <= 2,
+    };
+    let can_crash = |owner: Owner| owner.is_none() || program.failures_of(owner) != FailureModel::None;
+    let handlers = program.handlers.iter().map(|handler| (handler.owner, &handler.code));
+    let functions = program.functions.iter().map(|function| (function.owner, &function.code));
 
-pub fn has_answers(program: &Definition) -> bool {
     let mut found = false;
-    program.walk(&mut |node| found |= matches!(node, Node::Statement(StatementKind::Answer(_))));
+    for (_, code) in handlers.chain(functions).filter(|(owner, _)| can_crash(*owner)) {
+        walk_code(code, &mut |node| {
+            if let Node::Statement(StatementKind::Send { to, includes_me, .. }) = node
+                && !matches!(to.kind, ExprKind::BuiltinName(BuiltinName::Me))
+            {
+                found |= *includes_me || !is_single(to);
+            }
+        });
+    }
     found
 }
 

@@ -18,7 +18,7 @@ use crate::program::definition::{Definition, MeasureKeyword};
 use crate::program::delays::{DelayDraws, mentions_clock};
 use crate::program::influence::Factor;
 use crate::program::keywords::ObjectKind;
-use crate::program::reach::{drifting_value, has_answers, may_send, reports_at_start, requests_with_blind_guards};
+use crate::program::reach::{drifting_value, may_crash_in_broadcast, reports_at_start, requests_with_blind_guards};
 use crate::program::setup::Setup;
 use crate::program::syntax::Assumptions;
 use crate::program::{ClientObjectKind, TemporalOperator};
@@ -231,7 +231,6 @@ pub fn search_hints(program: &Definition, setup: &Setup, matters: &Matters) -> S
         members: setup.members(index).collect(),
         failures: program.failures_of(Some(index)),
         is_stated: role.failures.is_some(),
-        sends: may_send(program, Some(index)),
     });
     let Assumptions { timing, failures, links } = program.assumptions;
     SearchHints {
@@ -253,7 +252,7 @@ pub fn search_hints(program: &Definition, setup: &Setup, matters: &Matters) -> S
         always_ends: matters.always_ends,
         reports_at_start: program.client_store.is_some() && reports_at_start(program),
         drifting_value: drifting_value(program),
-        never_answers: program.client_object.is_some() && !has_answers(program),
+        has_whole_broadcasts: !may_crash_in_broadcast(program, setup.process_count),
         blind_guards: requests_with_blind_guards(program),
         joint_writes: matters.joint_writes,
         ..SearchHints::default()

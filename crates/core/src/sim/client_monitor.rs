@@ -13,7 +13,7 @@ use super::erased::DynAlgorithm;
 use super::property::{FirstViolation, Violation};
 use super::step::{Step, flags};
 use super::world::World;
-use crate::model::ProcessId;
+use crate::model::{Map, ProcessId};
 
 /// An immutable summary of the client operations so far, which judges one safety property.
 pub trait ClientMonitor {
@@ -24,9 +24,14 @@ pub trait ClientMonitor {
     fn verdict(&self) -> &ClientVerdict;
     /// A number that is equal for two monitors that accept the same futures, after renaming the processes.
     fn fingerprint(&self, renaming: Option<&[u64]>) -> u64;
-    /// Whether it has ignored an answer because no operation was waiting for one. The fingerprint doesn't include this.
+    /// Whether it has ignored an answer because no operation was waiting for one.
     fn has_stray_answer(&self) -> bool {
         false
+    }
+    /// For each kind of request that began an operation of a program: whether one has surely ended. The fingerprint
+    /// doesn't include this.
+    fn operations(&self) -> Option<&Map<u8, bool>> {
+        None
     }
     /// A much faster monitor that follows only one explanation of the answers, and stops judging if that one fails.
     fn guessing(&self) -> Option<Rc<dyn ClientMonitor>> {
@@ -107,6 +112,11 @@ impl World {
     /// Whether the monitor of this property has ignored an answer of a program.
     pub(crate) fn has_stray_answer(&self, property: u8) -> bool {
         self.client_monitor.as_ref().is_some_and(|monitor| monitor.has_stray_answer() && monitor.property() == property)
+    }
+
+    /// The [`ClientMonitor::operations`] of the monitor of this property.
+    pub(crate) fn operations(&self, property: u8) -> Option<&Map<u8, bool>> {
+        self.client_monitor.as_ref().filter(|monitor| monitor.property() == property)?.operations()
     }
 
     /// A copy of this world whose monitor guesses, if it can.

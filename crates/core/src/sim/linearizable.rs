@@ -22,7 +22,7 @@ use super::state_row::StateRow;
 use super::telling::ProcessStep;
 use crate::clocks::Timestamp;
 use crate::history::{OperationKind, SequentialSpec};
-use crate::model::{Badge, ProcessId, ProcessSummary, Role, Synchrony, Value, Variable};
+use crate::model::{Badge, Map, ProcessId, ProcessSummary, Role, Synchrony, Value, Variable};
 
 const NAME: &str = "linearizable";
 /// The property's name if the algorithm already has a property called [`NAME`].
@@ -119,6 +119,9 @@ struct Monitor {
     /// Whether `orders` only holds the most likely one.
     is_guessing: bool,
     has_stray_answer: bool,
+    operations: Map<u8, bool>,
+    /// An answer doesn't say which operation it ends, so that is only certain when this count falls to 0.
+    unanswered: u32,
 }
 
 impl Monitor {
@@ -130,6 +133,12 @@ impl Monitor {
             let number = event.indications.iter().find_map(|indication| algorithm.operation(&**indication));
             if number != Some(RETRY) {
                 self.orders.call((event.process, number), key, call);
+            }
+            if algorithm.relevance().is_some()
+                && let Some((offer, _)) = event.request
+            {
+                self.operations.get_or_insert_with(offer, || false);
+                self.unanswered += 1;
             }
         }
         for indication in event.indications {
@@ -156,6 +165,10 @@ impl Monitor {
     }
 
     fn answer(&mut self, caller: Caller, result: Item) -> Result<(), ClientVerdict> {
+        self.unanswered = self.unanswered.saturating_sub(1);
+        if self.unanswered == 0 {
+            self.operations = self.operations.keys().map(|offer| (*offer, true)).collect();
+        }
         if self.is_guessing {
             let wrong_guess = ClientVerdict::Unknown("the likeliest order doesn't explain the results");
             return if self.orders.guess_answer(caller, result) { Ok(()) } else { Err(wrong_guess) };
@@ -240,6 +253,10 @@ impl ClientMonitor for Monitor {
         self.has_stray_answer
     }
 
+    fn operations(&self) -> Option<&Map<u8, bool>> {
+        Some(&self.operations)
+    }
+
     fn guessing(&self) -> Option<Rc<dyn ClientMonitor>> {
         Some(Rc::new(Monitor { is_guessing: true, ..self.clone() }))
     }
@@ -299,6 +316,8 @@ impl DynAlgorithm for Judged {
             fingerprint,
             is_guessing: false,
             has_stray_answer: false,
+            operations: Map::new(),
+            unanswered: 0,
         }))
     }
 

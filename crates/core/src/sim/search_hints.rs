@@ -43,8 +43,8 @@ pub struct SearchHints {
     pub(crate) always_ends: bool,
     /// Whether a process may report a client's operation while it starts.
     pub(crate) reports_at_start: bool,
-    /// Whether a program implements an object for its clients, but has no `answer` statement.
-    pub(crate) never_answers: bool,
+    /// Whether it is known that no crash can fall between the receivers of one `send`.
+    pub(crate) has_whole_broadcasts: bool,
     /// The kinds of requests whose `when` conditions don't read their arguments.
     pub(crate) blind_guards: Set<u8>,
     /// The lines of two writes to durable variables that reach the disk together, if a program has any.
@@ -64,8 +64,6 @@ pub(crate) struct RoleFailures {
     pub failures: FailureModel,
     /// Whether the role has an `assumes` line of its own.
     pub is_stated: bool,
-    /// Whether its code may send a message.
-    pub sends: bool,
 }
 
 /// The kinds of assumptions that a program states outside its roles. The others on its card are defaults.

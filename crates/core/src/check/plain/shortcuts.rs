@@ -73,7 +73,7 @@ pub(super) fn shortcuts(world: &World, rules: &Rules, explored: &[Explored], rem
         in_time(rules),
         in_crashes(world, rules),
         in_caps(remarks),
-        in_clients(world, rules),
+        in_clients(world, rules, remarks),
     ];
     let general = general.into_iter().flatten().map(|phrase| Shortcut { scope: Scope::All, phrase });
     let in_liveness = [in_progress(world, rules), in_merging(rules, &searches), in_loops(rules, &searches, remarks)]
@@ -153,9 +153,7 @@ fn in_crashes(world: &World, rules: &Rules) -> Vec<String> {
         return phrases;
     }
 
-    // Where messages can be lost, losing some has the same effect as sending them in another order.
-    let can_stop_sending = |it: ProcessId| rules.can_crash(it) && rules.hints.role_of(it).is_none_or(|role| role.sends);
-    if !rules.loses && world.hosts().len() > 2 && ProcessId::all(world.plan().processes).any(can_stop_sending) {
+    if !rules.hints.has_whole_broadcasts {
         let phrase =
             "a crash during a broadcast that skips a receiver and reaches a later one (messages leave in order)";
         phrases.push(phrase.to_owned());
@@ -189,7 +187,7 @@ fn in_crashes(world: &World, rules: &Rules) -> Vec<String> {
     phrases
 }
 
-fn in_clients(world: &World, rules: &Rules) -> Vec<String> {
+fn in_clients(world: &World, rules: &Rules, remarks: &Remarks) -> Vec<String> {
     let mut phrases = Vec::new();
     let algorithm = world.algorithm();
     if let Some(offer) = update_without_value(&**algorithm).filter(|_| algorithm.relevance().is_some()) {
@@ -197,8 +195,13 @@ fn in_clients(world: &World, rules: &Rules) -> Vec<String> {
             "whether the answers are linearizable (give the request “{offer}” an argument for its value)"
         ));
     }
-    if rules.hints.never_answers {
-        phrases.push("what the clients see (the program has no “answer” statement, so no operation ends)".to_owned());
+    for (offer, kind) in (0..).zip(algorithm.offers()) {
+        if remarks.operations.get(&offer) == Some(&false) {
+            phrases.push(format!(
+                "the results of “{}” (no sample run with this request answered every request)",
+                kind.name
+            ));
+        }
     }
     if rules.hints.reports_at_start {
         phrases.push("other orders of the operations that clients report while they start".to_owned());
@@ -246,7 +249,8 @@ fn in_progress(world: &World, rules: &Rules) -> Vec<String> {
 fn in_merging(rules: &Rules, searches: &[&Explored]) -> Vec<String> {
     let is_only_merged = |search: &&Explored| {
         let unmerged = Bounds { loops: false, ..search.covered };
-        rules.merges_states(&search.asked) && !searches.iter().any(|other| other.settles(rules, &unmerged))
+        let is_covered = rules.hints.always_ends && searches.iter().any(|other| other.settles(rules, &unmerged));
+        rules.merges_states(&search.asked) && !is_covered
     };
     if !searches.iter().any(is_only_merged) {
         return Vec::new();
