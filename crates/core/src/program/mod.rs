@@ -70,6 +70,7 @@ mod scan;
 mod spares;
 pub(crate) mod scenario_text;
 pub(crate) mod setup;
+mod vacuous;
 pub(crate) mod warning;
 pub(crate) mod decisions;
 pub(crate) mod delays;

@@ -9,6 +9,7 @@ use super::definition::Definition;
 use super::lexer::{Token, tokenise};
 use super::limits::MAX_ERRORS;
 use super::mistake::{ErrorKind, SourceLocation};
+use super::vacuous::vacuous_properties;
 
 /// Warning about a program.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
@@ -65,6 +66,14 @@ pub enum Concern {
          “len(processes) // 2 + 1” if you mean all of them"
     )]
     MajorityOfAllRoles { role: String },
+    #[error("this only builds a collection and doesn't test its items; write all(… for …) or any(… for …)")]
+    CollectionAsCondition,
+    #[error(
+        "the observer isn't a process, so “me” and “others” act here as if it were the first one; use “processes” instead"
+    )]
+    ObserverAsProcess,
+    #[error("this value is computed as if there were no processes; add “language 2” so that the observer sees them")]
+    ObserverWithoutProcesses,
 }
 
 fn differing_character(name: &str, other: &str) -> String {
@@ -76,7 +85,7 @@ fn differing_character(name: &str, other: &str) -> String {
 pub fn program_warnings(program: &Definition) -> Vec<ProgramWarning> {
     let unused = program.unused.iter().map(|it| ProgramWarning::At(it.location, Concern::Unused(it.problem.clone())));
     let mut warnings = lookalike_names(&program.text);
-    warnings.extend(program.warnings.iter().cloned().chain(unused));
+    warnings.extend(program.warnings.iter().cloned().chain(unused).chain(vacuous_properties(program)));
     warnings.sort_by_key(ProgramWarning::location);
     warnings.dedup_by_key(|warning| warning.location());
     warnings.truncate(MAX_ERRORS);

@@ -65,8 +65,8 @@ pub(super) struct Remarks {
     /// Each property that wasn't judged in some state, with a clause that says when.
     pub skipped: Set<(u8, String)>,
     pub caps: Set<Cap>,
-    /// For each kind of request that began a client's operation in a sample run: whether one was ever seen to end.
-    pub operations: Map<u8, bool>,
+    /// The kinds of requests whose operation has ended in some sample run.
+    pub answered: Set<u8>,
     /// The most requests that a random run was allowed to make.
     pub most_requests: u32,
 }
@@ -179,12 +179,6 @@ impl Remarks {
         }
     }
 
-    fn note_operations(&mut self, operations: &Map<u8, bool>) {
-        for (&offer, &has_ended) in operations {
-            *self.operations.get_or_insert_with(offer, || false) |= has_ended;
-        }
-    }
-
     pub fn note_stray_answer(&mut self, property: u8) {
         let clause = "for answers at a process where no operation is waiting (the program gives such answers)";
         self.skipped.insert((property, clause.to_owned()));
@@ -194,7 +188,7 @@ impl Remarks {
     pub fn note_limits(&mut self, world: &World, properties: impl Iterator<Item = u8>) {
         for property in properties {
             if let Some(operations) = world.operations(property) {
-                self.note_operations(operations);
+                self.answered.extend(operations.iter().filter(|(_, has_ended)| **has_ended).map(|(offer, _)| *offer));
             }
             if world.has_stray_answer(property) {
                 self.note_stray_answer(property);
@@ -234,7 +228,7 @@ impl Remarks {
         self.excused.extend(other.excused.iter().copied());
         self.skipped.extend(other.skipped.iter().cloned());
         self.caps.extend(other.caps.iter().copied());
-        self.note_operations(&other.operations);
+        self.answered.extend(other.answered.iter().copied());
         self.note_requests(other.most_requests);
         for (property, reason) in &other.undecided {
             self.keep_reason(*property, reason.clone());

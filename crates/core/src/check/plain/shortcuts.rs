@@ -73,7 +73,7 @@ pub(super) fn shortcuts(world: &World, rules: &Rules, explored: &[Explored], rem
         in_time(rules),
         in_crashes(world, rules),
         in_caps(remarks),
-        in_clients(world, rules, remarks),
+        in_clients(world, rules),
     ];
     let general = general.into_iter().flatten().map(|phrase| Shortcut { scope: Scope::All, phrase });
     let in_liveness = [in_progress(world, rules), in_merging(rules, &searches), in_loops(rules, &searches, remarks)]
@@ -84,7 +84,12 @@ pub(super) fn shortcuts(world: &World, rules: &Rules, explored: &[Explored], rem
         scope: Scope::Liveness,
         phrase: "a run that looked stuck in the search, but not when it was replayed".to_owned(),
     });
-    general.chain(in_liveness).chain(lost_loop).chain(in_judging(world, remarks)).collect()
+    general
+        .chain(in_liveness)
+        .chain(lost_loop)
+        .chain(in_answers(world, rules, remarks))
+        .chain(in_judging(world, remarks))
+        .collect()
 }
 
 fn in_values(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<String> {
@@ -187,7 +192,7 @@ fn in_crashes(world: &World, rules: &Rules) -> Vec<String> {
     phrases
 }
 
-fn in_clients(world: &World, rules: &Rules, remarks: &Remarks) -> Vec<String> {
+fn in_clients(world: &World, rules: &Rules) -> Vec<String> {
     let mut phrases = Vec::new();
     let algorithm = world.algorithm();
     if let Some(offer) = update_without_value(&**algorithm).filter(|_| algorithm.relevance().is_some()) {
@@ -195,18 +200,30 @@ fn in_clients(world: &World, rules: &Rules, remarks: &Remarks) -> Vec<String> {
             "whether the answers are linearizable (give the request “{offer}” an argument for its value)"
         ));
     }
-    for (offer, kind) in (0..).zip(algorithm.offers()) {
-        if remarks.operations.get(&offer) == Some(&false) {
-            phrases.push(format!(
-                "the results of “{}” (no sample run with this request answered every request)",
-                kind.name
-            ));
-        }
-    }
     if rules.hints.reports_at_start {
         phrases.push("other orders of the operations that clients report while they start".to_owned());
     }
     phrases
+}
+
+/// An operation that never ends fits any history, so a forgotten `answer` would make a program linearizable.
+fn in_answers(world: &World, rules: &Rules, remarks: &Remarks) -> Vec<Shortcut> {
+    let algorithm = world.algorithm();
+    let mut shortcuts = Vec::new();
+    if algorithm.relevance().is_none() {
+        return shortcuts;
+    }
+    let Some(goal) = rules.goals.iter().find(|goal| world.operations(goal.property).is_some()) else {
+        return shortcuts;
+    };
+    for (offer, kind) in (0..).zip(algorithm.offers()) {
+        let is_operation = algorithm.call(offer, kind.argument.map_or(0, |argument| argument.default)).is_some();
+        if is_operation && !remarks.answered.contains(&offer) {
+            let phrase = format!("the results of “{}” (no sample run shows that it gets an answer)", kind.name);
+            shortcuts.push(Shortcut { scope: Scope::One(goal.property), phrase });
+        }
+    }
+    shortcuts
 }
 
 fn in_caps(remarks: &Remarks) -> Vec<String> {
