@@ -6,6 +6,13 @@ use super::syntax::{Expr, ExprKind};
 use super::walk::{Node, operands, walk_expr};
 use super::warning::{Concern, ProgramWarning};
 
+impl Definition {
+    /// In the first version of the language, the observer's initial values see no processes unless there are roles.
+    pub(crate) fn observer_starts_with_processes(&self) -> bool {
+        self.is_language_2 || !self.roles.is_empty()
+    }
+}
+
 pub fn vacuous_properties(program: &Definition) -> Vec<ProgramWarning> {
     // A submission's properties and observer are in the teacher's file.
     let mut warnings = Vec::new();
@@ -17,13 +24,14 @@ pub fn vacuous_properties(program: &Definition) -> Vec<ProgramWarning> {
         add_collections(&property.condition, &mut warnings);
     }
 
-    let sees_processes = program.is_language_2 || !program.roles.is_empty();
     for variable in &program.observer_variables {
         walk_expr(&variable.initial, &mut |node| {
             let Node::Expr(Expr { kind: ExprKind::BuiltinName(name), location }) = node else { return };
             let concern = match name {
                 BuiltinName::Me | BuiltinName::Others => Concern::ObserverAsProcess,
-                BuiltinName::Processes | BuiltinName::Majority if !sees_processes => Concern::ObserverWithoutProcesses,
+                BuiltinName::Processes | BuiltinName::Majority if !program.observer_starts_with_processes() => {
+                    Concern::ObserverWithoutProcesses
+                }
                 _ => return,
             };
             warnings.push(ProgramWarning::At(*location, concern));
@@ -32,13 +40,13 @@ pub fn vacuous_properties(program: &Definition) -> Vec<ProgramWarning> {
     warnings
 }
 
-/// Warns about each comprehension that stands for a truth value in this condition. One with an `if` may well be meant as
-/// a test for emptiness.
+/// Warns about each comprehension that stands for a truth value in this condition. One that only filters its items
+/// may well be meant as a test for emptiness.
 fn add_collections(condition: &Expr, warnings: &mut Vec<ProgramWarning>) {
     match &condition.kind {
         ExprKind::Comprehension(it) => {
             let is_unfiltered = it.loops.iter().all(|clause| clause.conditions.is_empty());
-            if is_unfiltered || matches!(it.value.kind, ExprKind::Compare(..) | ExprKind::Not(_)) {
+            if is_unfiltered || !matches!(it.value.kind, ExprKind::Variable(_) | ExprKind::List(_)) {
                 warnings.push(ProgramWarning::At(condition.location, Concern::CollectionAsCondition));
             }
         }
@@ -72,6 +80,7 @@ mod tests {
             ("(p.x == 0 for p in processes)", true),
             ("A.x == 1 and [p.x for p in processes]", true),
             ("all((p.x == q.x for q in processes if q != p) for p in processes)", true),
+            ("(p.x for p in processes if p != A)", true),
             ("all(p.x == 0 for p in processes)", false),
             ("not [p for p in processes if p.x > 1]", false),
         ] {

@@ -66,10 +66,10 @@ pub enum Concern {
          “len(processes) // 2 + 1” if you mean all of them"
     )]
     MajorityOfAllRoles { role: String },
-    #[error("this only builds a collection and doesn't test its items; write all(… for …) or any(… for …)")]
+    #[error("this expression only builds a collection and doesn't test its items; write all(… for …) or any(… for …)")]
     CollectionAsCondition,
     #[error(
-        "the observer isn't a process, so “me” and “others” act here as if it were the first one; use “processes” instead"
+        "the observer isn't a process, so “me” and “others” act here as if it were the first process; name the processes that you mean"
     )]
     ObserverAsProcess,
     #[error("this value is computed as if there were no processes; add “language 2” so that the observer sees them")]

@@ -25,9 +25,8 @@ const OBSERVER: u8 = NO_ERROR_INDEX;
 
 /// What the observer of a program knows before anything happens.
 pub fn initial_observer_state(program: &Definition, setup: &Setup) -> ObserverState {
-    // In the first version of the language, the observer's initial values see no processes.
     let without_processes = Setup::new(program, 0, setup.parameters.clone());
-    let setup = if program.is_language_2 || !program.roles.is_empty() { setup } else { &without_processes };
+    let setup = if program.observer_starts_with_processes() { setup } else { &without_processes };
     let (env, state) = (env_at(ProcessId(0), setup.process_count, Time::ZERO), ProcessState::default());
     match read_only(program, setup, &env, &state, |it| it.eval_initial_values(&program.observer_variables)) {
         Ok(variables) => ObserverState { variables, error: None },

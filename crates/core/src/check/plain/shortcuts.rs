@@ -210,7 +210,7 @@ fn in_clients(world: &World, rules: &Rules) -> Vec<String> {
 fn in_answers(world: &World, rules: &Rules, remarks: &Remarks) -> Vec<Shortcut> {
     let algorithm = world.algorithm();
     let mut shortcuts = Vec::new();
-    if algorithm.relevance().is_none() {
+    if algorithm.relevance().is_none() || update_without_value(&**algorithm).is_some() {
         return shortcuts;
     }
     let Some(goal) = rules.goals.iter().find(|goal| world.operations(goal.property).is_some()) else {
