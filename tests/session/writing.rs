@@ -344,10 +344,15 @@ fn what_a_program_does_not_have_is_said_when_a_run_goes_on_with_it() {
 fn a_verdict_names_its_bounds_and_ends_with_the_program_that_it_is_about() {
     let mut session = exclusion();
     search(&mut session);
-    assert!(matches!(view(&session).search, BugSearch::NotFound { is_exhaustive: true, .. }));
+    // The search for loops doesn't finish, so the check is only exhaustive without the liveness property.
+    assert!(matches!(view(&session).search, BugSearch::NotFound { is_exhaustive: false, .. }));
+    let mut only_safety = exclusion();
+    change(&mut only_safety, "eventually ", "# eventually ");
+    search(&mut only_safety);
+    assert!(matches!(view(&only_safety).search, BugSearch::NotFound { is_exhaustive: true, .. }));
     let bounds = view(&session).search_bounds;
     assert!(
-        bounds.starts_with("3 processes, up to 2 requests, any number of timeouts, messages in any order"),
+        bounds.starts_with("3 processes, up to 3 requests, any number of timeouts, messages in any order"),
         "{bounds}"
     );
     session.update(WriteMessage::FindBug("duplicates=0".to_owned()));
