@@ -65,7 +65,7 @@ pub fn grade_programs(gradebook: &mut Gradebook) {
         drop(work);
         for (done, (program, outcomes)) in (1..).zip(receiver) {
             gradebook.record_program(program, &outcomes);
-            progress.report_if_due(|| format!("ran {done} of {} distinct valid programs", programs.len()));
+            progress.report_if_due(|| format!("checked {done} of {} different programs", programs.len()));
         }
     });
     drop(progress);

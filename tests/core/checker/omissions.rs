@@ -256,6 +256,7 @@ fn an_observer_that_counts_a_wait_is_named() {
     let text = "language 2\nrun 2 processes\non request go: assert now >= 0\n\
                 observer: events = 0\nafter every event: events += 1\n";
     assert_admits(text, "a wait, or a chosen draw is an extra event");
+    assert_admits(&text.replace("assert now >= 0", "pass\nassumes crash-stop"), "is an extra event");
 }
 
 #[test]
@@ -284,6 +285,18 @@ fn a_loop_that_stops_the_clock_is_named() {
     let text = "language 2\nassumes synchronous\nrun 2 processes\non start:\n    send POLL to myself\n    timer t in 5 ms\n\
                 on POLL: send POLL to myself\non timer t: assert False\n";
     assert_admits(text, "a loop in which no time passes");
+
+    // Only a search finds the one value that starts this loop.
+    let rare = "state: used = False\non request go(x in 0..3000) when me == A and not used:\n    used = True\n    \
+                if x * 7 != 8638: return";
+    assert_admits(&text.replace("on start:", rare), "a loop in which no time passes");
+}
+
+#[test]
+fn a_role_that_never_answers_is_named_even_if_another_one_does() {
+    let text = "language 2\nclients see register\nrole Primary:\n    state: x = None\n    on request read: answer x\n    \
+                on request write(v in 1..2):\n        x = v\n        answer\nrole Backup:\n    on request read: pass\n";
+    assert_admits(text, "the results of “read” at Backup");
 }
 
 #[test]
@@ -335,6 +348,9 @@ fn merged_states_are_named_even_if_every_run_ends() {
     let text = "language 2\nrun 2 processes\nstate: h = 0, done = True\non request a: h = h * 3 % 100003 + 1\n\
                 on request b:\n    h = h * 7 % 100003 + 2\n    assert h > 0\neventually \"p\": A.done\n";
     assert_admits(text, "liveness after some runtime errors");
+
+    // A complete search without merging is no excuse, because it may have drawn other numbers.
+    assert_admits(&text.replace("100003", "2"), "liveness after some runtime errors");
 }
 
 #[test]

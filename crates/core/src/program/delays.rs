@@ -5,7 +5,7 @@ use super::datum::Datum;
 use super::definition::Definition;
 use super::keywords::{BuiltinName, DrawFunction, Operator};
 use super::syntax::{Expr, ExprKind, StatementKind};
-use super::walk::{Node, walk_code, walk_expr};
+use super::walk::{Node, has_part, walk_code};
 use crate::model::SECOND;
 
 /// An exponential draw from 64 random bits is always shorter than this.
@@ -60,9 +60,7 @@ pub fn mentions_clock(program: &Definition) -> bool {
 }
 
 fn has_draw(expr: &Expr) -> bool {
-    let mut has_draw = false;
-    walk_expr(expr, &mut |node| has_draw |= matches!(node, Node::Expr(Expr { kind: ExprKind::Draw(_), .. })));
-    has_draw
+    has_part(expr, |part| matches!(part, ExprKind::Draw(_)))
 }
 
 /// The greatest value of an expression, if it is a number of 0 or more for every outcome of its draws, it can't overflow,

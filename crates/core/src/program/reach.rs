@@ -7,7 +7,7 @@ use super::definition::{Definition, Event, Owner};
 use super::influence::Factor;
 use super::keywords::BuiltinName;
 use super::syntax::{Expr, ExprKind, Handler, PropertyDeclaration, StatementKind, Storage};
-use super::walk::{Node, walk_code, walk_expr};
+use super::walk::{Node, has_part, walk_code, walk_expr};
 use super::{Datum, TemporalOperator};
 use crate::model::{FailureModel, Set};
 
@@ -184,15 +184,8 @@ pub fn drifting_value(program: &Definition) -> Option<u16> {
 
 /// The kinds of requests that a process accepts or refuses whatever their arguments are.
 pub fn requests_with_blind_guards(program: &Definition) -> Set<u8> {
-    let reads_argument = |code: &Handler| {
-        let mut reads = false;
-        if let Some(condition) = &code.condition {
-            walk_expr(condition, &mut |node| {
-                reads |= matches!(node, Node::Expr(Expr { kind: ExprKind::Variable(Storage::Local(_)), .. }));
-            });
-        }
-        reads
-    };
+    let is_local = |part: &ExprKind| matches!(part, ExprKind::Variable(Storage::Local(_)));
+    let reads_argument = |code: &Handler| code.condition.as_ref().is_some_and(|guard| has_part(guard, is_local));
     let is_blind = |offer: &u8| {
         let event = Event::Request(u16::from(*offer));
         !program.handlers.iter().any(|handler| handler.event == event && reads_argument(&handler.code))

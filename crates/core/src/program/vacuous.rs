@@ -1,10 +1,12 @@
 //! Warns about properties that would pass every check, because they don't say what their author meant.
 
+use super::Datum;
 use super::definition::Definition;
 use super::keywords::{BuiltinFunction, BuiltinName};
-use super::syntax::{Expr, ExprKind};
-use super::walk::{Node, operands, walk_expr};
+use super::syntax::{Comprehension, Expr, ExprKind, Handler, StatementKind};
+use super::walk::{Node, operands, walk_code, walk_expr};
 use super::warning::{Concern, ProgramWarning};
+use crate::model::Set;
 
 impl Definition {
     /// In the first version of the language, the observer's initial values see no processes unless there are roles.
@@ -20,9 +22,20 @@ pub fn vacuous_properties(program: &Definition) -> Vec<ProgramWarning> {
         return warnings;
     }
 
-    for property in &program.properties {
-        add_collections(&property.condition, &mut warnings);
+    // Follow each property down to the expressions that give it its truth value, through each function only once.
+    let mut conditions: Vec<&Expr> = program.properties.iter().map(|property| &property.condition).collect();
+    let mut followed = Set::new();
+    while let Some(condition) = conditions.pop() {
+        warnings.extend(concern_of(condition).map(|concern| ProgramWarning::At(condition.location, concern)));
+        conditions.extend(inner_conditions(condition));
+        if let ExprKind::Call(_, function, _) = condition.kind
+            && followed.insert(function)
+            && let Some(function) = program.functions.get(usize::from(function))
+        {
+            conditions.extend(returned_conditions(&function.code));
+        }
     }
+    warnings.reverse();
 
     for variable in &program.observer_variables {
         walk_expr(&variable.initial, &mut |node| {
@@ -40,28 +53,60 @@ pub fn vacuous_properties(program: &Definition) -> Vec<ProgramWarning> {
     warnings
 }
 
-/// Warns about each comprehension that stands for a truth value in this condition. One that only filters its items
-/// may well be meant as a test for emptiness.
-fn add_collections(condition: &Expr, warnings: &mut Vec<ProgramWarning>) {
+/// What is wrong with using this expression as a truth value. A comprehension that only filters its items may well be
+/// meant as a test for emptiness.
+fn concern_of(condition: &Expr) -> Option<Concern> {
     match &condition.kind {
         ExprKind::Comprehension(it) => {
-            let is_unfiltered = it.loops.iter().all(|clause| clause.conditions.is_empty());
-            if is_unfiltered || !matches!(it.value.kind, ExprKind::Variable(_) | ExprKind::List(_)) {
-                warnings.push(ProgramWarning::At(condition.location, Concern::CollectionAsCondition));
-            }
+            let only_filters = is_filtered(it) && matches!(it.value.kind, ExprKind::Variable(_) | ExprKind::List(_));
+            if only_filters { None } else { Some(Concern::CollectionAsCondition) }
         }
-        ExprKind::And(_) | ExprKind::Or(_) | ExprKind::Not(_) => {
-            for operand in operands(&condition.kind) {
-                add_collections(operand, warnings);
-            }
-        }
-        ExprKind::BuiltinCall(BuiltinFunction::All | BuiltinFunction::Any, arguments) => {
-            if let [Expr { kind: ExprKind::Comprehension(it), .. }] = &arguments[..] {
-                add_collections(&it.value, warnings);
-            }
-        }
-        _ => {}
+        ExprKind::List(items) | ExprKind::Set(items) if !items.is_empty() => Some(Concern::AlwaysTrue),
+        ExprKind::Constant(Datum::Symbol(_)) => Some(Concern::AlwaysTrue),
+        _ => None,
     }
+}
+
+/// The parts of a condition that are used as truth values too.
+fn inner_conditions(condition: &Expr) -> Vec<&Expr> {
+    match &condition.kind {
+        ExprKind::Not(inner) => match &inner.kind {
+            ExprKind::Comprehension(it) if is_filtered(it) && !is_test(&it.value) => Vec::new(),
+            _ => vec![inner],
+        },
+        ExprKind::And(_) | ExprKind::Or(_) | ExprKind::Conditional(_) => operands(&condition.kind),
+        ExprKind::BuiltinCall(BuiltinFunction::All | BuiltinFunction::Any, arguments) => match &arguments[..] {
+            [Expr { kind: ExprKind::Comprehension(it), .. }] => vec![&it.value],
+            _ => Vec::new(),
+        },
+        _ => Vec::new(),
+    }
+}
+
+/// The results of a function that are made of tests. Any other result may be a collection that is sometimes empty.
+fn returned_conditions(function: &Handler) -> Vec<&Expr> {
+    let mut results = Vec::new();
+    walk_code(function, &mut |node| {
+        let Node::Statement(StatementKind::Return(Some(result))) = node else { return };
+        let is_condition = match &result.kind {
+            ExprKind::Comprehension(it) => is_test(&it.value),
+            ExprKind::List(items) => items.iter().any(is_test),
+            ExprKind::Call(..) | ExprKind::BuiltinCall(..) => true,
+            _ => is_test(result),
+        };
+        if is_condition {
+            results.push(result);
+        }
+    });
+    results
+}
+
+fn is_test(expr: &Expr) -> bool {
+    matches!(expr.kind, ExprKind::Compare(..) | ExprKind::And(_) | ExprKind::Or(_) | ExprKind::Not(_))
+}
+
+fn is_filtered(comprehension: &Comprehension) -> bool {
+    comprehension.loops.iter().any(|clause| !clause.conditions.is_empty())
 }
 
 #[cfg(test)]
@@ -81,10 +126,31 @@ mod tests {
             ("A.x == 1 and [p.x for p in processes]", true),
             ("all((p.x == q.x for q in processes if q != p) for p in processes)", true),
             ("(p.x for p in processes if p != A)", true),
+            ("not [p.x > 1 for p in processes if p != A]", true),
+            ("True if A.x == 0 else [p.x == 1 for p in processes]", true),
+            ("ok()\ndef ok(): return [p.x == 1 for p in processes]", true),
+            ("not late()\ndef late(): return [p.x for p in processes if p.x > 1]", false),
             ("all(p.x == 0 for p in processes)", false),
+            ("not [p.x for p in processes if p.x > 1]", false),
             ("not [p for p in processes if p.x > 1]", false),
         ] {
             assert_eq!(warns(&format!("language 2\nalways \"p\": {condition}"), "write all("), is_wrong, "{condition}");
+        }
+    }
+
+    #[test]
+    fn a_value_that_is_always_true_gets_a_warning() {
+        for (condition, is_wrong) in [
+            ("(A.x == 0, B.x == 0)", true),
+            ("\"A.x == 0\"", true),
+            ("A.x == \"idle\" or \"busy\"", true),
+            ("(A.x, B.x) == (0, 0)", false),
+        ] {
+            assert_eq!(
+                warns(&format!("language 2\nalways \"p\": {condition}"), "counts as true"),
+                is_wrong,
+                "{condition}"
+            );
         }
     }
 

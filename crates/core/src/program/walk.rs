@@ -62,11 +62,14 @@ pub fn walk_expr<'p>(expr: &'p Expr, visit: &mut dyn FnMut(Node<'p>)) {
     }
 }
 
-/// Whether an expression calls a method such as `pop`, apart from in the functions that it calls.
+/// Whether an expression or any part of it passes a test. The functions that it calls aren't included.
+pub fn has_part(expr: &Expr, is_wanted: fn(&ExprKind) -> bool) -> bool {
+    is_wanted(&expr.kind) || operands(&expr.kind).into_iter().any(|operand| has_part(operand, is_wanted))
+}
+
+/// Whether an expression calls a method such as `pop`.
 pub fn changes_collection(expr: &Expr) -> bool {
-    let mut found = false;
-    walk_expr(expr, &mut |node| found |= matches!(node, Node::Expr(Expr { kind: ExprKind::MutatingMethod(..), .. })));
-    found
+    has_part(expr, |part| matches!(part, ExprKind::MutatingMethod(..)))
 }
 
 /// The expressions that a statement evaluates itself, outside the blocks that it contains.

@@ -28,9 +28,9 @@ pub trait ClientMonitor {
     fn has_stray_answer(&self) -> bool {
         false
     }
-    /// For each kind of request that began an operation of a program: whether one has surely ended. The fingerprint
-    /// doesn't include this.
-    fn operations(&self) -> Option<&Map<u8, bool>> {
+    /// For each process and kind of request that began an operation of a program: whether one has surely ended. The
+    /// fingerprint doesn't include this.
+    fn operations(&self) -> Option<&Map<(ProcessId, u8), bool>> {
         None
     }
     /// A much faster monitor that follows only one explanation of the answers, and stops judging if that one fails.
@@ -115,7 +115,7 @@ impl World {
     }
 
     /// The [`ClientMonitor::operations`] of the monitor of this property.
-    pub(crate) fn operations(&self, property: u8) -> Option<&Map<u8, bool>> {
+    pub(crate) fn operations(&self, property: u8) -> Option<&Map<(ProcessId, u8), bool>> {
         self.client_monitor.as_ref().filter(|monitor| monitor.property() == property)?.operations()
     }
 

@@ -119,7 +119,7 @@ struct Monitor {
     /// Whether `orders` only holds the most likely one.
     is_guessing: bool,
     has_stray_answer: bool,
-    operations: Map<u8, bool>,
+    operations: Map<(ProcessId, u8), bool>,
     /// An answer doesn't say which operation it ends, so that is only certain when this count falls to 0.
     unanswered: u32,
 }
@@ -137,7 +137,7 @@ impl Monitor {
             if algorithm.relevance().is_some()
                 && let Some((offer, _)) = event.request
             {
-                self.operations.get_or_insert_with(offer, || false);
+                self.operations.get_or_insert_with((event.process, offer), || false);
                 self.unanswered += 1;
             }
         }
@@ -167,7 +167,7 @@ impl Monitor {
     fn answer(&mut self, caller: Caller, result: Item) -> Result<(), ClientVerdict> {
         self.unanswered = self.unanswered.saturating_sub(1);
         if self.unanswered == 0 {
-            self.operations = self.operations.keys().map(|offer| (*offer, true)).collect();
+            self.operations = self.operations.keys().map(|request| (*request, true)).collect();
         }
         if self.is_guessing {
             let wrong_guess = ClientVerdict::Unknown("the likeliest order doesn't explain the results");
@@ -253,7 +253,7 @@ impl ClientMonitor for Monitor {
         self.has_stray_answer
     }
 
-    fn operations(&self) -> Option<&Map<u8, bool>> {
+    fn operations(&self) -> Option<&Map<(ProcessId, u8), bool>> {
         Some(&self.operations)
     }
 

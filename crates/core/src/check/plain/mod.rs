@@ -19,6 +19,7 @@ mod driver;
 mod exemptions;
 mod fewer_crashes;
 mod freedoms;
+mod frozen_clock;
 mod job;
 mod notes;
 mod one_search;

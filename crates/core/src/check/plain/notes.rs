@@ -9,7 +9,7 @@ use super::rules::{Goal, Rules};
 use super::shortcuts::Cap;
 use super::values::MAX_LARGE_RANGE;
 use crate::check::world_system::is_safety_property;
-use crate::model::{Map, Set};
+use crate::model::{Map, ProcessId, Set};
 use crate::sim::verdict::{RunVerdict, Skip, Undecided};
 use crate::sim::{Step, World};
 
@@ -65,8 +65,8 @@ pub(super) struct Remarks {
     /// Each property that wasn't judged in some state, with a clause that says when.
     pub skipped: Set<(u8, String)>,
     pub caps: Set<Cap>,
-    /// The kinds of requests whose operation has ended in some sample run.
-    pub answered: Set<u8>,
+    /// The processes and kinds of requests whose operation has ended in some sample run.
+    pub answered: Set<(ProcessId, u8)>,
     /// The most requests that a random run was allowed to make.
     pub most_requests: u32,
 }
@@ -188,7 +188,7 @@ impl Remarks {
     pub fn note_limits(&mut self, world: &World, properties: impl Iterator<Item = u8>) {
         for property in properties {
             if let Some(operations) = world.operations(property) {
-                self.answered.extend(operations.iter().filter(|(_, has_ended)| **has_ended).map(|(offer, _)| *offer));
+                self.answered.extend(operations.iter().filter(|(_, has_ended)| **has_ended).map(|(it, _)| *it));
             }
             if world.has_stray_answer(property) {
                 self.note_stray_answer(property);

@@ -115,7 +115,8 @@ fn in_values(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<St
         phrases.push("some request values and random draws in runs with extra delays".to_owned());
     }
 
-    if rules.hints.observer_reads_states && (rules.loses || !rules.jumps.is_empty() || !remarks.draws.is_empty()) {
+    let has_extra_events = rules.loses || rules.max_crashes > 0 || !rules.jumps.is_empty() || !remarks.draws.is_empty();
+    if rules.hints.observer_reads_states && has_extra_events {
         phrases.push(
             "bugs that depend on how often “after every event” runs (a fault, a wait, or a chosen draw is an extra event)"
                 .to_owned(),
@@ -144,7 +145,7 @@ fn in_time(rules: &Rules) -> Vec<String> {
     let count = rules.jumps.len();
     vec![
         format!("extra delays of other lengths than the {count} that were tried (up to {})", wait_text(*longest)),
-        "the network's usual delay, except in sample runs (searched messages arrive instantly by default)".to_owned(),
+        "the network's usual delay, except in sample runs (in a search, only extra delays take time)".to_owned(),
     ]
 }
 
@@ -210,17 +211,31 @@ fn in_clients(world: &World, rules: &Rules) -> Vec<String> {
 fn in_answers(world: &World, rules: &Rules, remarks: &Remarks) -> Vec<Shortcut> {
     let algorithm = world.algorithm();
     let mut shortcuts = Vec::new();
-    if algorithm.relevance().is_none() || update_without_value(&**algorithm).is_some() {
+    if algorithm.relevance().is_none() {
         return shortcuts;
     }
     let Some(goal) = rules.goals.iter().find(|goal| world.operations(goal.property).is_some()) else {
         return shortcuts;
     };
     for (offer, kind) in (0..).zip(algorithm.offers()) {
-        let is_operation = algorithm.call(offer, kind.argument.map_or(0, |argument| argument.default)).is_some();
-        if is_operation && !remarks.answered.contains(&offer) {
-            let phrase = format!("the results of “{}” (no sample run shows that it gets an answer)", kind.name);
+        if algorithm.call(offer, kind.argument.map_or(0, |argument| argument.default)).is_none() {
+            continue;
+        }
+        let mut add = |place: &str| {
+            let phrase = format!("the results of “{}”{place} (no sample run shows that it gets an answer)", kind.name);
             shortcuts.push(Shortcut { scope: Scope::One(goal.property), phrase });
+        };
+        if remarks.answered.iter().all(|(_, answered)| *answered != offer) {
+            add("");
+            continue;
+        }
+
+        // Each role has its own handlers, so one role's answer says nothing about the others.
+        for role in &rules.hints.roles {
+            let is_offered = role.members.iter().any(|member| rules.offers_at[member.index()].contains(&offer));
+            if is_offered && !role.members.iter().any(|member| remarks.answered.contains(&(*member, offer))) {
+                add(&format!(" at {}", role.name));
+            }
         }
     }
     shortcuts
@@ -262,14 +277,9 @@ fn in_progress(world: &World, rules: &Rules) -> Vec<String> {
     phrases
 }
 
-/// A value that the search for loops ignores can still stop a process with an error, unless another search rules that out.
+/// A value that the search for loops ignores can still stop a process with an error, even if every run ends.
 fn in_merging(rules: &Rules, searches: &[&Explored]) -> Vec<String> {
-    let is_only_merged = |search: &&Explored| {
-        let unmerged = Bounds { loops: false, ..search.covered };
-        let is_covered = rules.hints.always_ends && searches.iter().any(|other| other.settles(rules, &unmerged));
-        rules.merges_states(&search.asked) && !is_covered
-    };
-    if !searches.iter().any(is_only_merged) {
+    if !searches.iter().any(|search| rules.merges_states(&search.asked)) {
         return Vec::new();
     }
     vec!["liveness after some runtime errors (the search for loops ignores values that no condition reads)".to_owned()]

@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use super::frozen_clock::note_frozen_clock;
 use super::notes::Notes;
 use super::rules::{Goal, Rules};
 use super::shortcuts::Cap;
@@ -305,6 +306,9 @@ impl PlainSystem {
 
     /// Notes whether one of these moves is a restart with several effects. Equal restarts are only played once.
     fn note_crashes_in_recovery(&mut self, state: &Rc<SearchState>, moves: &[Move]) {
+        if self.restarts.len() >= MAX_CACHED_HANDLERS {
+            self.restarts.clear();
+        }
         for &next in moves {
             let Move::Choice { choice: SearchChoice::Recover(process), .. } = next else { continue };
             let time = if self.spec.rules.reads_clock { state.world.now().0 } else { 0 };
@@ -416,6 +420,7 @@ impl TransitionSystem for PlainSystem {
         self.inner.add_handler_choices(state, &mut choices);
         if self.spec.rules.pace == SchedulingMode::Clock {
             self.add_early_next_message(state, &mut choices);
+            note_frozen_clock(&state.world, &self.spec.rules, &self.spec.notes);
         }
         self.look_past_bounds(state, &mut choices);
         let has_requests = &self.spec.notes.has_requests;
@@ -428,8 +433,9 @@ impl TransitionSystem for PlainSystem {
         }
         self.inner.add_fault_choices(state, &mut choices);
         choices.retain(|choice| self.is_allowed_fault(state, *choice));
+        let first_fault = moves.len();
         self.add_moves(state, &mut choices, moves);
-        self.note_crashes_in_recovery(state, moves);
+        self.note_crashes_in_recovery(state, &moves[first_fault..]);
         for goal in self.goals.iter().filter(|goal| state.world.has_stray_answer(goal.property)) {
             self.spec.notes.remarks().note_stray_answer(goal.property);
         }

@@ -12,11 +12,11 @@ mod turns;
 
 pub(super) use self::scouts::Scouts;
 
+use super::frozen_clock::note_frozen_clock;
 use super::notes::Notes;
 use super::one_search::MAX_DEPTH;
 use super::rules::{Goal, Rules};
 use super::settle::{FEW_STEPS, Patience, looks_stuck};
-use super::shortcuts::Cap;
 use super::stages::Bounds;
 use super::subject::{start_world, with_initial_draws};
 use super::system::{count_effects, crash_after};
@@ -24,7 +24,7 @@ use super::trace::{Trace, draws_of, messages, with_picks};
 use super::values::{self, Pick, Probe, Width};
 use crate::check::{ReplayStep, SchedulingMode, UNLIMITED};
 use crate::faults::Fault;
-use crate::model::{Map, ProcessId, digest_of, splitmix64};
+use crate::model::{Map, ProcessId, Set, digest_of, splitmix64};
 use crate::sim::directive::Directive;
 use crate::sim::draw::{DrawKind, watch_all_draws};
 use crate::sim::{Action, LivenessProgress, PendingEvent, Plan, Refusal, Step, World};
@@ -40,9 +40,6 @@ const MAX_REQUESTS: u8 = 40;
 const LONG_RUNS: u64 = 64;
 /// One in this many runs waits for a long time to see whether a liveness property stays true.
 const PATIENT_RUNS: u64 = 4;
-
-/// A run that takes this many steps in one instant, plus one for each pair of processes, is probably in a loop.
-const MAX_STEPS_IN_INSTANT: usize = 200;
 
 struct Dice(u64);
 
@@ -108,8 +105,8 @@ struct Walk<'a> {
     is_saturated: bool,
     /// The arguments to choose from for each kind of request, once they have been needed.
     arguments: Map<u8, Vec<u32>>,
-    /// The requests that were refused since the last step of their process, sorted.
-    refused: Vec<requests::Refused>,
+    /// For each process, the requests that it has refused since its last step.
+    refused: Vec<Set<requests::Refused>>,
 }
 
 fn random_bounds(dice: &mut Dice, rules: &Rules) -> Bounds {
@@ -231,7 +228,7 @@ impl<'a> Walk<'a> {
             hurries_own_messages: false,
             is_saturated: false,
             arguments: Map::new(),
-            refused: Vec::new(),
+            refused: vec![Set::new(); rules.offers_at.len()],
         }
     }
 
@@ -263,25 +260,14 @@ impl<'a> Walk<'a> {
             self.play_outage(notes, &mut step);
             length = 0;
         }
-        let mut instant_start = 0;
         for _ in 0..length {
-            let before = self.world.now();
             if violated(&self.world).is_some() || !self.step(&mut candidates, notes, &mut step) {
                 break;
-            }
-            if self.world.now() > before {
-                instant_start = self.moves.len();
             }
         }
 
         // Note what this run couldn't reach or judge.
-        let clock_steps = self.moves[instant_start..].iter().flatten().filter(|it| matches!(it, ReplayStep::Clock));
-        if self.rules.pace == SchedulingMode::Clock
-            && length > 0
-            && clock_steps.count() > MAX_STEPS_IN_INSTANT + self.world.hosts().len().pow(2)
-        {
-            notes.remarks().caps.insert(Cap::FrozenClock);
-        }
+        note_frozen_clock(&self.world, self.rules, notes);
         notes.remarks().note_limits(&self.world, goals.iter().map(|goal| goal.property));
         if self.world.hosts().iter().any(|host| host.state.is_none()) {
             notes.remarks().note_skips(&self.world, self.rules, goals.iter().map(|goal| goal.property));
@@ -337,7 +323,9 @@ impl<'a> Walk<'a> {
             notes.note_restart(step, self.rules);
         }
         self.is_saturated = false;
-        self.refused.retain(|(process, ..)| *process != step.row.process);
+        if let Some(refused) = self.refused.get_mut(step.row.process.index()) {
+            refused.clear();
+        }
         self.moves.extend((!steps.is_empty()).then_some(steps));
         if let Some(start) = self.exact_start.take_if(|_| self.world.has_monitor_given_up()) {
             self.world = start.clone();

@@ -9,8 +9,8 @@ use crate::sim::Action;
 const ATTEMPTS: u32 = 24;
 const ATTEMPTS_AT_NEW_VALUES: u32 = 8;
 
-/// A request that was refused: its process, its kind, and its argument unless any other would be refused too.
-pub(super) type Refused = (ProcessId, u8, Option<u32>);
+/// A request that was refused: its kind, and its argument unless any other would be refused too.
+pub(super) type Refused = (u8, Option<u32>);
 
 impl Walk<'_> {
     /// A request that some process accepts now. If there is none and nothing else can happen, the run has no more.
@@ -19,6 +19,7 @@ impl Walk<'_> {
         for attempt in 0..ATTEMPTS {
             // Every other attempt is at a process that the exhaustive searches use too.
             let process = if attempt % 2 == 0 {
+                // Skipping a throw keeps the runs that the assignments' budgets were measured with.
                 self.dice.skip(1);
                 self.dice.one_of(&self.rules.actors)?
             } else {
@@ -28,8 +29,11 @@ impl Walk<'_> {
             let ranges = &self.rules.arguments[usize::from(offer)];
             let draws_each_range = self.left.width == Width::All && !ranges.is_empty();
 
+            // An assignment may refuse a value that the program would accept.
+            let is_blind = !is_graded && self.rules.hints.blind_guards.contains(&offer);
+
             // The dice move on even if no argument can help, so that the run doesn't depend on what is known here.
-            if self.refused.binary_search(&(process, offer, None)).is_ok() {
+            if is_blind && self.refused[process.index()].contains(&(offer, None)) {
                 self.dice.skip(if draws_each_range { ranges.len() as u64 } else { 1 });
                 continue;
             }
@@ -46,16 +50,17 @@ impl Walk<'_> {
                 continue;
             }
 
-            // An assignment may refuse a value that the program would accept.
-            let is_blind = !is_graded && self.rules.hints.blind_guards.contains(&offer);
-            let refusal = (process, offer, if is_blind { None } else { Some(argument) });
-            let Err(place) = self.refused.binary_search(&refusal) else { continue };
+            // Only ask the process if it hasn't refused this request already.
+            let refusal = (offer, if is_blind { None } else { Some(argument) });
+            if self.refused[process.index()].contains(&refusal) {
+                continue;
+            }
             let request = Action::Request { process, offer, argument };
             if self.world.refusal(&request).is_none() {
                 self.requests_left -= 1;
                 return Some(request);
             }
-            self.refused.insert(place, refusal);
+            self.refused[process.index()].insert(refusal);
         }
         self.requests_left -= u32::from(self.world.pending().is_empty());
         self.is_saturated = is_graded;

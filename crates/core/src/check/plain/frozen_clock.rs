@@ -1,0 +1,40 @@
+//! Notices a synchronous run in which time stops, for example because a process keeps sending to itself. A search sees
+//! only a harmless cycle there, and never gets to the events that are due later.
+
+use super::notes::Notes;
+use super::rules::Rules;
+use super::shortcuts::Cap;
+use crate::check::{ReplayStep, SchedulingMode};
+use crate::sim::{PendingEvent, Step, World};
+
+/// A run that takes this many steps in one instant, plus one for each pair of processes, is probably in a loop.
+const MAX_STEPS_IN_INSTANT: usize = 200;
+/// Looking this few steps ahead is part of visiting a state, so it doesn't count as extra work.
+const FREE_STEPS: usize = 16;
+
+/// Lets the clock run from this world, and notes a cap if it doesn't get past the current instant.
+pub(super) fn note_frozen_clock(world: &World, rules: &Rules, notes: &Notes) {
+    let is_possible = rules.pace == SchedulingMode::Clock && !rules.hints.always_ends && may_be_instant(world);
+    if !is_possible || notes.remarks().caps.contains(&Cap::FrozenClock) {
+        return;
+    }
+
+    let mut world = world.clone();
+    let mut step = Step::default();
+    for count in 0..MAX_STEPS_IN_INSTANT + world.hosts().len().pow(2) {
+        let is_due = world.pending().back().is_some_and(|next| next.due <= world.now());
+        if !is_due || !ReplayStep::Clock.apply(&mut world, &mut step) {
+            return notes.add_steps(count.saturating_sub(FREE_STEPS) as u32);
+        }
+    }
+    notes.remarks().caps.insert(Cap::FrozenClock);
+}
+
+/// Whether the next event is due now, and may also have been caused in this instant.
+fn may_be_instant(world: &World) -> bool {
+    let next = world.pending().back().filter(|next| next.due <= world.now());
+    next.is_some_and(|next| match &next.what {
+        PendingEvent::Message(message) => message.sent_at == world.now(),
+        PendingEvent::Timer { .. } => true,
+    })
+}
