@@ -232,6 +232,7 @@ test("a teacher writes an assignment, and grades a link and a folder with an end
   const rows = await teacher.locator("tbody tr").allInnerTexts();
   const summary = (row) => [row.match(/\S+/)[0], row.match(/\d of 4|Not graded/)[0]];
   assert.deepEqual(rows.map(summary), [["README", "Not graded"], ["s1", "0 of 4"], ["s2/main", "4 of 4"], ["s3", "0 of 4"], ["task", "Not graded"]]);
+  assert.match(rows[3], /Rejected because of an error on line 1/);
   await teacher.getByRole("heading", { name: "4 submitted" }).waitFor();
   await teacher.getByText("1 submission could not be graded.").waitFor();
 });

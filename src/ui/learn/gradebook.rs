@@ -220,11 +220,16 @@ fn StudentRow(StudentProps { graded, name, remarks, has_tries, extra_columns }: 
         Some((right, tries)) => (format!("{right} of {}", report.beats.len()), tries.to_string()),
         None => ("unknown".to_owned(), "unknown".to_owned()),
     };
+    // A program without a single point may only have a typo, so its row gives the reason without being opened.
+    let first_failure = report.beats.first().filter(|_| graded.program.is_some() && report.right == 0);
     html! {
         <>
             <tr>
                 <th scope="row"><button type="button" aria-expanded={is_open.to_string()} {onclick}>{ icon(GlyphKind::IconNext) }{ name.clone() }</button></th>
-                <td>{ report.lesson.clone() }{ remark_lines(remarks) }</td>
+                <td>
+                    { report.lesson.clone() }{ remark_lines(remarks) }
+                    if let Some(stage) = first_failure { <small>{ stage.answer.clone() }</small> }
+                </td>
                 <td>{ format!("{} of {}", report.right, report.beats.len()) }</td>
                 if *has_tries { <td>{ right_at_first }</td><td>{ tries }</td> }
                 for text in problem_cells(graded).into_iter().take(*extra_columns) { <td class="wraps">{ text }</td> }
