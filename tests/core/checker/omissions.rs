@@ -297,6 +297,9 @@ fn a_role_that_never_answers_is_named_even_if_another_one_does() {
     let text = "language 2\nclients see register\nrole Primary:\n    state: x = None\n    on request read: answer x\n    \
                 on request write(v in 1..2):\n        x = v\n        answer\nrole Backup:\n    on request read: pass\n";
     assert_admits(text, "the results of “read” at Backup");
+
+    let without_handler = text.replace("on request read: pass", "on start: pass");
+    assert!(assert_verdict(&without_handler, STATES, Verdict::Passes).holds);
 }
 
 #[test]

@@ -35,7 +35,6 @@ pub fn vacuous_properties(program: &Definition) -> Vec<ProgramWarning> {
             conditions.extend(returned_conditions(&function.code));
         }
     }
-    warnings.reverse();
 
     for variable in &program.observer_variables {
         walk_expr(&variable.initial, &mut |node| {
@@ -74,31 +73,38 @@ fn inner_conditions(condition: &Expr) -> Vec<&Expr> {
             ExprKind::Comprehension(it) if is_filtered(it) && !is_test(&it.value) => Vec::new(),
             _ => vec![inner],
         },
-        ExprKind::And(_) | ExprKind::Or(_) | ExprKind::Conditional(_) => operands(&condition.kind),
+        ExprKind::And(_) | ExprKind::Or(_) => operands(&condition.kind),
+        ExprKind::Conditional(parts) => parts.iter().filter(|part| may_have_tests(part)).collect(),
         ExprKind::BuiltinCall(BuiltinFunction::All | BuiltinFunction::Any, arguments) => match &arguments[..] {
-            [Expr { kind: ExprKind::Comprehension(it), .. }] => vec![&it.value],
+            [Expr { kind: ExprKind::Comprehension(it), .. }] if !is_filtered(it) || may_have_tests(&it.value) => {
+                vec![&it.value]
+            }
             _ => Vec::new(),
         },
         _ => Vec::new(),
     }
 }
 
-/// The results of a function that are made of tests. Any other result may be a collection that is sometimes empty.
 fn returned_conditions(function: &Handler) -> Vec<&Expr> {
     let mut results = Vec::new();
     walk_code(function, &mut |node| {
-        let Node::Statement(StatementKind::Return(Some(result))) = node else { return };
-        let is_condition = match &result.kind {
-            ExprKind::Comprehension(it) => is_test(&it.value),
-            ExprKind::List(items) => items.iter().any(is_test),
-            ExprKind::Call(..) | ExprKind::BuiltinCall(..) => true,
-            _ => is_test(result),
-        };
-        if is_condition {
+        if let Node::Statement(StatementKind::Return(Some(result))) = node
+            && may_have_tests(result)
+        {
             results.push(result);
         }
     });
     results
+}
+
+/// Whether one of several possible results is worth following. Any other value may be meant as "something was found."
+fn may_have_tests(result: &Expr) -> bool {
+    match &result.kind {
+        ExprKind::Comprehension(it) => is_test(&it.value),
+        ExprKind::List(items) => items.iter().any(is_test),
+        ExprKind::Call(..) | ExprKind::BuiltinCall(..) | ExprKind::Conditional(_) => true,
+        _ => is_test(result),
+    }
 }
 
 fn is_test(expr: &Expr) -> bool {
@@ -145,6 +151,8 @@ mod tests {
             ("\"A.x == 0\"", true),
             ("A.x == \"idle\" or \"busy\"", true),
             ("(A.x, B.x) == (0, 0)", false),
+            ("any((p, A) for p in processes if p.x == A.x)", false),
+            ("not (\"bad\" if A.x > 1 else None)", false),
         ] {
             assert_eq!(
                 warns(&format!("language 2\nalways \"p\": {condition}"), "counts as true"),

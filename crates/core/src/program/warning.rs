@@ -68,7 +68,7 @@ pub enum Concern {
     MajorityOfAllRoles { role: String },
     #[error("this expression only builds a collection and doesn't test its items; write all(… for …) or any(… for …)")]
     CollectionAsCondition,
-    #[error("this value isn't a condition, so it always counts as true; write comparisons, joined with “and” or “or”")]
+    #[error("a string or a collection like this always counts as true; write comparisons, joined with “and” or “or”")]
     AlwaysTrue,
     #[error(
         "the observer isn't a process, so “me” and “others” act here as if it were the first process; name the processes that you mean"

@@ -13,21 +13,30 @@ const MAX_STEPS_IN_INSTANT: usize = 200;
 const FREE_STEPS: usize = 16;
 
 /// Lets the clock run from this world, and notes a cap if it doesn't get past the current instant.
+///
+/// It does so even if the cap is known, because threads learn that at different times and have to count the same work.
+/// A submission is spared that work, because its grade doesn't depend on this cap.
 pub(super) fn note_frozen_clock(world: &World, rules: &Rules, notes: &Notes) {
     let is_possible = rules.pace == SchedulingMode::Clock && !rules.hints.always_ends && may_be_instant(world);
-    if !is_possible || notes.remarks().caps.contains(&Cap::FrozenClock) {
+    if !is_possible || world.referee().is_some() {
         return;
     }
 
-    let mut world = world.clone();
+    let limit = MAX_STEPS_IN_INSTANT + world.hosts().len().pow(2);
+    let mut later = world.clone();
     let mut step = Step::default();
-    for count in 0..MAX_STEPS_IN_INSTANT + world.hosts().len().pow(2) {
-        let is_due = world.pending().back().is_some_and(|next| next.due <= world.now());
-        if !is_due || !ReplayStep::Clock.apply(&mut world, &mut step) {
-            return notes.add_steps(count.saturating_sub(FREE_STEPS) as u32);
-        }
+    let mut count = 0;
+    while count < limit
+        && later.next_event_time() == Some(world.now())
+        && ReplayStep::Clock.apply(&mut later, &mut step)
+    {
+        count += 1;
     }
-    notes.remarks().caps.insert(Cap::FrozenClock);
+
+    notes.add_steps(count.saturating_sub(FREE_STEPS) as u32);
+    if count == limit {
+        notes.remarks().caps.insert(Cap::FrozenClock);
+    }
 }
 
 /// Whether the next event is due now, and may also have been caused in this instant.

@@ -65,7 +65,8 @@ pub(super) struct Remarks {
     /// Each property that wasn't judged in some state, with a clause that says when.
     pub skipped: Set<(u8, String)>,
     pub caps: Set<Cap>,
-    /// The processes and kinds of requests whose operation has ended in some sample run.
+    /// The processes and kinds of requests whose operation has begun in some sample run, and those for which it has ended.
+    pub begun: Set<(ProcessId, u8)>,
     pub answered: Set<(ProcessId, u8)>,
     /// The most requests that a random run was allowed to make.
     pub most_requests: u32,
@@ -188,6 +189,7 @@ impl Remarks {
     pub fn note_limits(&mut self, world: &World, properties: impl Iterator<Item = u8>) {
         for property in properties {
             if let Some(operations) = world.operations(property) {
+                self.begun.extend(operations.keys().copied());
                 self.answered.extend(operations.iter().filter(|(_, has_ended)| **has_ended).map(|(it, _)| *it));
             }
             if world.has_stray_answer(property) {
@@ -228,6 +230,7 @@ impl Remarks {
         self.excused.extend(other.excused.iter().copied());
         self.skipped.extend(other.skipped.iter().cloned());
         self.caps.extend(other.caps.iter().copied());
+        self.begun.extend(other.begun.iter().copied());
         self.answered.extend(other.answered.iter().copied());
         self.note_requests(other.most_requests);
         for (property, reason) in &other.undecided {

@@ -232,8 +232,9 @@ fn in_answers(world: &World, rules: &Rules, remarks: &Remarks) -> Vec<Shortcut> 
 
         // Each role has its own handlers, so one role's answer says nothing about the others.
         for role in &rules.hints.roles {
-            let is_offered = role.members.iter().any(|member| rules.offers_at[member.index()].contains(&offer));
-            if is_offered && !role.members.iter().any(|member| remarks.answered.contains(&(*member, offer))) {
+            let requests = || role.members.iter().map(|member| (*member, offer));
+            if requests().any(|it| remarks.begun.contains(&it)) && !requests().any(|it| remarks.answered.contains(&it))
+            {
                 add(&format!(" at {}", role.name));
             }
         }
