@@ -164,8 +164,8 @@ fn a_loop_whose_marks_change_the_observer_is_no_pass() {
 
 #[test]
 fn a_draw_that_only_the_search_for_loops_reaches_is_named() {
-    let fully = assert_verdict(&text_of("deep-draw", &[]), STATES, Verdict::Passes).check.coverage().fully;
-    let loops = fully.iter().find(|line| line.contains("endless loops")).expect("a complete search for loops");
+    let partly = assert_verdict(&text_of("deep-draw", &[]), STATES, Verdict::Passes).check.coverage().partly;
+    let loops = partly.iter().find(|line| line.contains("endless loops")).expect("a complete search for loops");
     assert!(loops.contains("the seed's random draws"), "{loops}");
 }
 
@@ -257,6 +257,7 @@ fn an_observer_that_counts_a_wait_is_named() {
                 observer: events = 0\nafter every event: events += 1\n";
     assert_admits(text, "a wait, or a chosen draw is an extra event");
     assert_admits(&text.replace("assert now >= 0", "pass\nassumes crash-stop"), "is an extra event");
+    assert_admits(&text.replace("assert now >= 0", "pass"), "is an extra event");
 }
 
 #[test]

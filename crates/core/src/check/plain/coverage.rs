@@ -31,9 +31,11 @@ pub(super) struct Explored {
 }
 
 impl Explored {
-    /// Whether the search only tried a sample of the values in some range.
-    fn is_sampled(&self) -> bool {
-        self.wants_values && self.asked.width >= Width::Ends
+    /// Whether the search only tried a sample of the values in some range. The seed's draws are such a sample too,
+    /// because two states count as one even if the seed would give them different numbers next.
+    fn is_sampled(&self, rules: &Rules) -> bool {
+        let is_seeded = rules.draws_in_program && self.asked.width == Width::Seeded;
+        is_seeded || (self.wants_values && self.asked.width >= Width::Ends)
     }
 
     /// Whether this search makes one within these bounds unnecessary.
@@ -271,10 +273,10 @@ impl Coverage {
             let is_covered = |other: &&Explored| {
                 other.covered != search.covered
                     && other.settles(describer.rules, &search.covered)
-                    && (search.is_sampled() || !other.is_sampled())
+                    && (search.is_sampled(describer.rules) || !other.is_sampled(describer.rules))
             };
             let phrase = describer.describe(search);
-            let list = if search.is_sampled() { &mut self.partly } else { &mut self.fully };
+            let list = if search.is_sampled(describer.rules) { &mut self.partly } else { &mut self.fully };
             if !complete.iter().any(is_covered) && !list.contains(&phrase) {
                 list.push(phrase);
             }

@@ -76,7 +76,7 @@ impl List<'_> {
         let (algorithm, plan) = (self.world.algorithm(), self.world.plan());
         let is_timed = all_rules.iter().any(|rules| rules.pace == SchedulingMode::Clock);
         let parameters = if algorithm.card().parameters.is_empty() { "" } else { ", other parameter values" };
-        let clocks = if rules.reads_clock || is_timed { ", clock drift" } else { "" };
+        let clocks = if rules.reads_clock || is_timed { ", clocks that differ, drift, or jump" } else { "" };
         self.add(true, format!("other numbers of processes, larger bounds{parameters}{clocks}"));
         self.add(plan.network.fifo && !rules.reorders, "messages that overtake each other (FIFO links are assumed)");
         self.add(rules.reads_clock && !is_timed, "timers that fire early (the algorithm reads the clock)");

@@ -115,8 +115,7 @@ fn in_values(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<St
         phrases.push("some request values and random draws in runs with extra delays".to_owned());
     }
 
-    let has_extra_events = rules.loses || rules.max_crashes > 0 || !rules.jumps.is_empty() || !remarks.draws.is_empty();
-    if rules.hints.observer_reads_states && has_extra_events {
+    if rules.hints.observer_reads_states {
         phrases.push(
             "bugs that depend on how often “after every event” runs (a fault, a wait, or a chosen draw is an extra event)"
                 .to_owned(),
@@ -304,7 +303,9 @@ fn in_loops(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<Str
     let mut phrases = Vec::new();
     let has_other_values = searches.iter().any(|search| search.stage == Stage::Loops && search.wants_values);
     if has_other_values || rules.draws_in_program || !remarks.draws.is_empty() {
-        phrases.push("endless loops that need other request values or random draws, except in sample runs".to_owned());
+        phrases.push(
+            "endless loops that need other request values or depend on random draws, except in sample runs".to_owned(),
+        );
     }
     if remarks.caps.contains(&Cap::TimerInLoop) {
         phrases.push("some endless loops in which a timer is set".to_owned());
