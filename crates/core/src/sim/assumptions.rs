@@ -191,7 +191,7 @@ impl Plan {
     }
 
     /// Networks of the plan: the general one, then those of single links.
-    fn networks(&self) -> impl Iterator<Item = (AffectedLinks, &Network)> + '_ {
+    pub(crate) fn networks(&self) -> impl Iterator<Item = (AffectedLinks, &Network)> + '_ {
         let overrides = self.links.iter();
         let override_networks =
             overrides.filter_map(|rule| Some((AffectedLinks(Some((rule.from, rule.to))), rule.network.as_ref()?)));

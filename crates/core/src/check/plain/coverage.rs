@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::exemptions::not_explored;
 use super::notes::Remarks;
 use super::rules::{Goal, Rules};
+use super::settings::has_fifo_link;
 use super::stages::{Bounds, Stage};
 use super::values::{self, Width};
 use crate::check::{Budget, SchedulingMode, UNLIMITED};
@@ -206,7 +207,7 @@ impl Describer<'_> {
         parts.extend(
             freedoms.into_iter().filter(|(count, _)| *count > 0).map(|(count, (one, many))| up_to(count, one, many)),
         );
-        let is_fifo = self.world.plan().network.fifo && !bounds.reorders;
+        let is_fifo = has_fifo_link(self.world.plan()) && !bounds.reorders;
         parts.push(if is_fifo { "FIFO links" } else { "messages in any order" }.to_owned());
         parts.extend((rules.pace == SchedulingMode::Clock).then(|| "timers on schedule".to_owned()));
         parts.extend(bounds.loops.then(|| "endless loops".to_owned()));
@@ -276,7 +277,8 @@ impl Coverage {
                     && (search.is_sampled(describer.rules) || !other.is_sampled(describer.rules))
             };
             let phrase = describer.describe(search);
-            let list = if search.is_sampled(describer.rules) { &mut self.partly } else { &mut self.fully };
+            let is_partial = search.is_sampled(describer.rules) || !describer.rules.hidden_by_settings.is_empty();
+            let list = if is_partial { &mut self.partly } else { &mut self.fully };
             if !complete.iter().any(is_covered) && !list.contains(&phrase) {
                 list.push(phrase);
             }

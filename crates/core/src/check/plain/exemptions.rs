@@ -7,6 +7,7 @@ use super::coverage::{Explored, counted, quoted_name, with_commas};
 use super::notes::Remarks;
 use super::one_search::MAX_DEPTH;
 use super::rules::{Goal, Rules};
+use super::settings::has_fifo_link;
 use super::shortcuts::shortcuts;
 use super::stages::Stage;
 use crate::check::SchedulingMode;
@@ -78,7 +79,7 @@ impl List<'_> {
         let parameters = if algorithm.card().parameters.is_empty() { "" } else { ", other parameter values" };
         let clocks = if rules.reads_clock || is_timed { ", clocks that differ, drift, or jump" } else { "" };
         self.add(true, format!("other numbers of processes, larger bounds{parameters}{clocks}"));
-        self.add(plan.network.fifo && !rules.reorders, "messages that overtake each other (FIFO links are assumed)");
+        self.add(has_fifo_link(plan) && !rules.reorders, "messages that overtake each other (FIFO links are assumed)");
         self.add(rules.reads_clock && !is_timed, "timers that fire early (the algorithm reads the clock)");
         let network_faults = if rules.loses { "duplicated" } else { "lost or duplicated" };
         self.add(!rules.duplicates, format!("{network_faults} messages (reliable links are assumed)"));

@@ -26,6 +26,7 @@ mod one_search;
 mod ordinary;
 mod random_share;
 mod rules;
+mod settings;
 mod settle;
 mod shortcuts;
 mod stages;

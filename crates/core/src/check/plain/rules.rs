@@ -1,6 +1,7 @@
 //! The rules of a search: what an algorithm's assumptions allow a run to do.
 
 use super::awaited::{MAX_AWAITED, needed_requests};
+use super::settings::{has_fifo_link, hidden_by_settings};
 use super::stages::Bounds;
 use super::subject::Subject;
 use crate::check::{ReplayStep, SchedulingMode};
@@ -36,6 +37,8 @@ pub(super) struct Rules {
     pub pace: SchedulingMode,
     pub goals: Vec<Goal>,
     pub failures: FailureModel,
+    /// The runs that the settings keep every search from trying.
+    pub hidden_by_settings: Vec<&'static str>,
     pub reorders: bool,
     pub loses: bool,
     pub duplicates: bool,
@@ -136,7 +139,8 @@ impl Rules {
             pace,
             goals: subject.properties.iter().filter_map(goal).collect(),
             failures: card.failures,
-            reorders: card.links != LinkGuarantee::PerfectFifo && plan.network.fifo,
+            reorders: card.links != LinkGuarantee::PerfectFifo && has_fifo_link(plan),
+            hidden_by_settings: hidden_by_settings(world.plan(), pace),
             loses: is_fair_loss || card.failures == FailureModel::Omission,
             duplicates: is_fair_loss,
             forges: has_byzantine && !algorithm.forgeries().is_empty(),

@@ -71,6 +71,7 @@ pub(super) fn shortcuts(world: &World, rules: &Rules, explored: &[Explored], rem
     let general = [
         in_values(rules, &searches, remarks),
         in_time(rules),
+        rules.hidden_by_settings.iter().map(|phrase| (*phrase).to_owned()).collect(),
         in_crashes(world, rules),
         in_caps(remarks),
         in_clients(world, rules),

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
+use super::settings::with_reordering;
 use super::values::Pick;
 use crate::check::{SchedulingMode, apply_initial_faults};
 use crate::faults::{Fault, When};
@@ -74,7 +75,9 @@ impl Subject {
         let world = self.world(&self.plan);
         let mut plan = Plan { script: script_so_far(&world), ..self.plan.clone() };
         plan.script.retain(|entry| !is_checker_step(entry));
-        plan.network.fifo &= !reorders;
+        if reorders {
+            plan = with_reordering(plan);
+        }
         start_world(world.algorithm().clone(), plan)
     }
 }

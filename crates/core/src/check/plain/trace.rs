@@ -3,6 +3,7 @@
 use super::freedoms::{Freedom, freedoms};
 use super::notes::Notes;
 use super::rules::{Goal, Rules};
+use super::settings::{has_fifo_link, with_reordering};
 use super::settle::{Ending, FEW_STEPS, MAX_STEPS, Patience, settle};
 use super::subject::{Subject, is_checker_step, start_world};
 use super::values::Pick;
@@ -343,11 +344,10 @@ impl Trace {
     /// Whether some of these moves are only needed because the search kept messages in order, which the algorithm
     /// doesn't assume.
     fn is_shorter_when_reordered(&self, moves: &[NamedMove], rules: &Rules) -> bool {
-        if !rules.reorders || !self.start.plan().network.fifo {
+        if !rules.reorders || !has_fifo_link(self.start.plan()) {
             return false;
         }
-        let mut plan = Plan::clone(self.start.plan());
-        plan.network.fifo = false;
+        let plan = with_reordering(Plan::clone(self.start.plan()));
         let (start, goal) = (&start_world(self.start.algorithm().clone(), plan), self.goal);
         let shortener =
             Shortener { start, goal, rules, patience: MAX_STEPS, accepts_unreached: false, notes: Notes::default() };
@@ -396,7 +396,8 @@ impl Trace {
         let Shortened { schedule, is_violation, is_minimal } = self.shortened(rules)?;
         let property = self.goal.property;
         // The plan keeps its own network unless the counterexample needs messages to overtake each other.
-        let own_network = Plan { network: subject.plan.network, ..Plan::clone(self.start.plan()) };
+        let own_network =
+            Plan { network: subject.plan.network, links: subject.plan.links.clone(), ..Plan::clone(self.start.plan()) };
         // A random run may have another seed, on which the algorithm's options can depend, so it is built again.
         let starts = [&own_network, self.start.plan()].map(|plan| subject.world(plan));
         let can_start = |start: &World| {

@@ -1,0 +1,68 @@
+//! A run's settings must not hide a bug from the default search without a word.
+
+use orrery::faults::{Fault, When};
+use orrery::links::{LinkAbstraction, LinkOverride, Network, PRESETS};
+use orrery::model::{ProcessId, Time};
+use orrery::sim::{Action, Plan, ScriptEntry};
+
+use crate::support::outcome::{Verdict, outcome_of, plan_of};
+
+const STATES: u64 = 8_000;
+const PING: &str = "language 2\nrun 2 processes\non start when me == A: send PING to B\non PING: pass\n";
+
+fn preset(id: &str) -> Network {
+    PRESETS.iter().find(|preset| preset.id == id).unwrap().network
+}
+
+fn with_link(plan: &Plan, network: Network) -> Plan {
+    let link = LinkOverride { from: ProcessId(0), to: ProcessId(1), both: true, network: Some(network) };
+    Plan { links: vec![link], ..plan.clone() }
+}
+
+#[track_caller]
+fn assert_is_only_partly_explored(plan: Plan, phrase: &str) {
+    let outcome = outcome_of(plan, STATES);
+    let coverage = outcome.check.coverage();
+    assert_eq!(outcome.verdict, Verdict::Passes);
+    assert!(coverage.not.join("\n").contains(phrase), "“{phrase}” is missing from {coverage:#?}");
+    assert!(coverage.fully.is_empty() && !outcome.holds, "{coverage:#?}");
+}
+
+#[test]
+fn a_link_with_its_own_settings_reorders_messages_too() {
+    let text = "language 2\nrun 2 processes\nstate: last = 0\non start when me == A:\n    send PUT(1) to B\n    \
+                send PUT(2) to B\non PUT(n):\n    assert n > last\n    last = n\n";
+    for is_fifo_elsewhere in [true, false] {
+        let mut plan = with_link(&plan_of(text), preset("textbook"));
+        plan.network.fifo = is_fifo_elsewhere;
+        assert_eq!(outcome_of(plan, STATES).verdict, Verdict::Violated);
+    }
+}
+
+#[test]
+fn faults_that_the_settings_force_on_a_search_are_named() {
+    let plan = plan_of(PING);
+    assert!(outcome_of(plan.clone(), STATES).holds);
+    assert_is_only_partly_explored(Plan { network: preset("bad-wifi"), ..plan.clone() }, "this network adds");
+    assert_is_only_partly_explored(with_link(&plan, preset("bad-wifi")), "this network adds");
+
+    let act = Action::Fault(Fault::Omit { process: ProcessId(0), send: 500, receive: 0 });
+    let script = vec![ScriptEntry { when: When::At(Time::ZERO), act }];
+    assert_is_only_partly_explored(Plan { script, ..plan }, "the script sets up");
+}
+
+#[test]
+fn settings_that_need_time_to_pass_are_named() {
+    let mut plan = plan_of(PING);
+    assert_is_only_partly_explored(Plan { sync_every: 100_000, ..plan.clone() }, "could be synced");
+    plan.stack.kind = LinkAbstraction::Perfect;
+    assert_is_only_partly_explored(plan, "a retransmission");
+}
+
+#[test]
+fn random_delays_only_limit_a_synchronous_search() {
+    let network = preset("data-centre");
+    assert!(outcome_of(Plan { network, ..plan_of(PING) }, STATES).holds);
+    let synchronous = plan_of(&format!("{PING}assumes synchronous\n"));
+    assert_is_only_partly_explored(Plan { network, ..synchronous }, "longer than they do with this seed");
+}
