@@ -3,7 +3,7 @@
 use std::io::Write;
 use std::time::Duration;
 
-use orrery_core::internal::{SearchThreads, position_of_words, script_so_far};
+use orrery_core::internal::{SearchThreads, has_fifo_link, position_of_words, script_so_far, set_fifo};
 
 use crate::check::{
     BudgetItem as Budgeted, Counterexample, PropertyResult, SchedulingMode, SearchGoal, StagedCheck, Symmetry,
@@ -37,7 +37,7 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
     let preset = options.network.as_deref().filter(|_| links.is_none());
     let (mut document, _) = source::load_document(&options.plan, options.seed, preset)?;
     if let Some(links) = links {
-        document.plan.network.fifo = links == SearchedLinks::Ordered;
+        set_fifo(&mut document.plan, links == SearchedLinks::Ordered);
     }
     let replayed = source::replay_and_warn(&document, &options.plan.subject)?;
     let branch = document.view.branch;
@@ -122,7 +122,7 @@ fn write_scope(world: &World, out: &mut impl Write) -> Result<(), CommandError> 
     let algorithm = world.algorithm();
     let gaps = [
         (
-            world.plan().network.fifo && algorithm.card().links != LinkGuarantee::PerfectFifo,
+            has_fifo_link(world.plan()) && algorithm.card().links != LinkGuarantee::PerfectFifo,
             "messages that overtake each other",
         ),
         (algorithm.offers().iter().any(|kind| kind.argument.is_some()), "other request values"),

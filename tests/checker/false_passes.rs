@@ -48,6 +48,12 @@ fn a_counter_that_decides_something_is_not_ignored() {
 }
 
 #[test]
+fn a_scenario_with_a_distant_link_does_not_hide_reordering() {
+    fails(&program("distant-link"), &["--scenario", "far"]);
+    fails(&program("distant-link"), &["--scenario", "far", "--pace", "free", "--network", "unordered"]);
+}
+
+#[test]
 fn an_unused_variable_changes_no_verdict() {
     let name = "waits-for-backup";
     for subject in [program(name), variant(name, &[("state: quorum_size = majority", "")])] {

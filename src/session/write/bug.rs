@@ -1,6 +1,6 @@
 //! *Find a bug* on the page *Write*: the search with the requests of the run, and the run that it finds.
 
-use orrery_core::internal::Act;
+use orrery_core::internal::{Act, has_fifo_link};
 
 use crate::session::CheckJob;
 use crate::session::analysis::check_panel::CheckPanel;
@@ -70,7 +70,7 @@ impl WritingPanel {
                 }
             });
         let Some(coverage) = coverage else { return String::new() };
-        let is_fifo = coverage.free && shown.recording().plan().network.fifo;
+        let is_fifo = coverage.free && has_fifo_link(shown.recording().plan());
         let order = if is_fifo { "on FIFO channels" } else { describe_order(coverage.free) };
         match describe_budget(&coverage.budget).as_str() {
             "" => order.to_owned(),

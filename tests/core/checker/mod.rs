@@ -4,5 +4,5 @@ mod conformance;
 mod explanations;
 mod generated;
 mod omissions;
-mod settings;
 mod search;
+mod settings;

@@ -5,7 +5,7 @@ use orrery::links::{LinkAbstraction, LinkOverride, Network, PRESETS};
 use orrery::model::{ProcessId, Time};
 use orrery::sim::{Action, Plan, ScriptEntry};
 
-use crate::support::outcome::{Verdict, outcome_of, plan_of};
+use crate::support::outcome::{Verdict, outcome_of, plan_of, text_of};
 
 const STATES: u64 = 8_000;
 const PING: &str = "language 2\nrun 2 processes\non start when me == A: send PING to B\non PING: pass\n";
@@ -30,10 +30,9 @@ fn assert_is_only_partly_explored(plan: Plan, phrase: &str) {
 
 #[test]
 fn a_link_with_its_own_settings_reorders_messages_too() {
-    let text = "language 2\nrun 2 processes\nstate: last = 0\non start when me == A:\n    send PUT(1) to B\n    \
-                send PUT(2) to B\non PUT(n):\n    assert n > last\n    last = n\n";
+    let text = text_of("distant-link", &[]);
     for is_fifo_elsewhere in [true, false] {
-        let mut plan = with_link(&plan_of(text), preset("textbook"));
+        let mut plan = with_link(&plan_of(&text), preset("textbook"));
         plan.network.fifo = is_fifo_elsewhere;
         assert_eq!(outcome_of(plan, STATES).verdict, Verdict::Violated);
     }
@@ -48,13 +47,15 @@ fn faults_that_the_settings_force_on_a_search_are_named() {
 
     let act = Action::Fault(Fault::Omit { process: ProcessId(0), send: 500, receive: 0 });
     let script = vec![ScriptEntry { when: When::At(Time::ZERO), act }];
-    assert_is_only_partly_explored(Plan { script, ..plan }, "the script sets up");
+    assert_is_only_partly_explored(Plan { script, ..plan }, "the script's initial faults");
 }
 
 #[test]
 fn settings_that_need_time_to_pass_are_named() {
     let mut plan = plan_of(PING);
-    assert_is_only_partly_explored(Plan { sync_every: 100_000, ..plan.clone() }, "could be synced");
+    assert!(outcome_of(Plan { sync_every: 100_000, ..plan.clone() }, STATES).holds);
+    let restarting = plan_of(&format!("{PING}assumes crash-recovery\ndurable: n = 0\non recover: n = 1\n"));
+    assert_is_only_partly_explored(Plan { sync_every: 100_000, ..restarting }, "could be synced");
     plan.stack.kind = LinkAbstraction::Perfect;
     assert_is_only_partly_explored(plan, "a retransmission");
 }

@@ -14,6 +14,7 @@ use super::sketch::Sketches;
 use super::state::{NamedMessage, SearchState, StoredState, names_sum};
 use super::transition_system::{Foresight, Prediction, PropertyInState, TransitionSystem};
 use crate::model::{Digest, ProcessId};
+use crate::sim::assumptions::has_fifo_link;
 use crate::sim::{
     DeliveryStatus, Effect, LayeredEffect, LivenessProgress, PendingEvent, PropertyKind, PropertyStatus, Step, World,
 };
@@ -68,7 +69,7 @@ impl WorldSystem {
         world.stop_automatic_requests();
         world.keep_client_monitor_if(|monitored| query.goals.iter().any(|(property, _)| *property == monitored));
         let network = &world.plan().network;
-        let is_fifo = network.fifo || world.plan().links.iter().filter_map(|link| link.network).any(|link| link.fifo);
+        let is_fifo = has_fifo_link(world.plan());
         let shortest_delay = network.delay.bounds().0;
         let has_only_safety = query.goals.iter().all(|(property, _)| is_safety_property(&world, *property));
         // A skipped message stays in flight. That hides no violation of safety, because the message can wait forever,

@@ -215,7 +215,7 @@ impl Plan {
     }
 
     /// Shortest delay that a link of the plan can have, in microseconds.
-    pub(super) fn shortest_delay(&self) -> u64 {
+    pub(crate) fn shortest_delay(&self) -> u64 {
         self.networks().map(|(_, network)| network.delay.bounds().0).min().unwrap_or(0)
     }
 
@@ -374,6 +374,19 @@ impl Plan {
         if card.timing == Synchrony::Synchronous {
             unmet.extend(first_delay.map(|(entry, clause)| UnmetAssumption::Interference { entry, deed: clause }));
         }
+    }
+}
+
+/// Whether some link keeps its messages in order.
+pub fn has_fifo_link(plan: &Plan) -> bool {
+    plan.networks().any(|(_, network)| network.fifo)
+}
+
+/// Sets whether messages stay in order, also on the links that have their own settings.
+pub fn set_fifo(plan: &mut Plan, is_fifo: bool) {
+    plan.network.fifo = is_fifo;
+    for network in plan.links.iter_mut().filter_map(|link| link.network.as_mut()) {
+        network.fifo = is_fifo;
     }
 }
 

@@ -85,7 +85,6 @@ impl Claim {
                 }
                 (Some(_), "processes", _) => {}
                 (.., "FIFO links") => claim.is_fifo = true,
-                (.., "the seed's random draws") => claim.has_every_draw = false,
                 // Every draw of a generated program has two outcomes.
                 (.., "every random draw" | "the lowest and highest random draws" | "selected random draws") => {}
                 (.., "messages in any order" | "endless loops") => {}

@@ -7,12 +7,12 @@ use serde::{Deserialize, Serialize};
 use super::exemptions::not_explored;
 use super::notes::Remarks;
 use super::rules::{Goal, Rules};
-use super::settings::has_fifo_link;
 use super::stages::{Bounds, Stage};
 use super::values::{self, Width};
 use crate::check::{Budget, SchedulingMode, UNLIMITED};
 use crate::model::argument::Argument;
 use crate::sim::World;
+use crate::sim::assumptions::has_fifo_link;
 
 /// One search that has ended.
 #[derive(Clone)]

@@ -7,12 +7,12 @@ use super::coverage::{Explored, counted, quoted_name, with_commas};
 use super::notes::Remarks;
 use super::one_search::MAX_DEPTH;
 use super::rules::{Goal, Rules};
-use super::settings::has_fifo_link;
 use super::shortcuts::shortcuts;
 use super::stages::Stage;
 use crate::check::SchedulingMode;
 use crate::faults::Fault;
 use crate::model::{FailureModel, LinkGuarantee, ProcessId, Synchrony, Time};
+use crate::sim::assumptions::has_fifo_link;
 use crate::sim::{Action, Cause, LivenessProgress, Step, World};
 
 /// The phrases under "NOT explored".
@@ -83,8 +83,8 @@ impl List<'_> {
         self.add(rules.reads_clock && !is_timed, "timers that fire early (the algorithm reads the clock)");
         let network_faults = if rules.loses { "duplicated" } else { "lost or duplicated" };
         self.add(!rules.duplicates, format!("{network_faults} messages (reliable links are assumed)"));
-        let longest = plan.network.delay.bounds().1;
-        let longest = longest.map_or_else(|| "the normal network delay".to_owned(), |micros| Time(micros).to_string());
+        let longest = plan.network.delay.bounds().1.filter(|_| plan.networks().count() == 1);
+        let longest = longest.map_or_else(|| "their link's normal delay".to_owned(), |micros| Time(micros).to_string());
         self.add(is_timed, format!("messages that take longer than {longest} (a synchronous system is assumed)"));
         self.add(
             rules.hints.has_minimum_delay && rules.shortest_delay > 0 && (is_timed || rules.reads_clock),

@@ -65,8 +65,9 @@ pub(super) struct Remarks {
     /// Each property that wasn't judged in some state, with a clause that says when.
     pub skipped: Set<(u8, String)>,
     pub caps: Set<Cap>,
-    /// The processes and kinds of requests whose operation has begun in some sample run, and those for which it has ended.
+    /// The processes and kinds of requests whose operation has begun in some sample run.
     pub begun: Set<(ProcessId, u8)>,
+    /// Those whose operation has also ended.
     pub answered: Set<(ProcessId, u8)>,
     /// The most requests that a random run was allowed to make.
     pub most_requests: u32,

@@ -1,7 +1,7 @@
 //! The rules of a search: what an algorithm's assumptions allow a run to do.
 
 use super::awaited::{MAX_AWAITED, needed_requests};
-use super::settings::{has_fifo_link, hidden_by_settings};
+use super::settings::hidden_by_settings;
 use super::stages::Bounds;
 use super::subject::Subject;
 use crate::check::{ReplayStep, SchedulingMode};
@@ -9,6 +9,7 @@ use crate::model::argument::Argument;
 use crate::model::{FailureModel, LinkGuarantee, MILLISECOND, ProcessId, SECOND, Synchrony};
 use crate::sim::act::Act;
 use crate::sim::arguments::arguments_of;
+use crate::sim::assumptions::has_fifo_link;
 use crate::sim::directive::{exact_waits, saved_wait};
 use crate::sim::draw::Draw;
 use crate::sim::{Action, InFlight, PropertyKind, ScriptEntry, SearchHints, World};
@@ -140,7 +141,7 @@ impl Rules {
             goals: subject.properties.iter().filter_map(goal).collect(),
             failures: card.failures,
             reorders: card.links != LinkGuarantee::PerfectFifo && has_fifo_link(plan),
-            hidden_by_settings: hidden_by_settings(world.plan(), pace),
+            hidden_by_settings: hidden_by_settings(world.plan(), card.failures, pace),
             loses: is_fair_loss || card.failures == FailureModel::Omission,
             duplicates: is_fair_loss,
             forges: has_byzantine && !algorithm.forgeries().is_empty(),
@@ -153,7 +154,7 @@ impl Rules {
             searches_draws,
             draws_in_program: searches_draws && algorithm.relevance().is_some(),
             shortest_delay: if hints.has_minimum_delay {
-                plan.network.delay.bounds().0
+                plan.shortest_delay()
             } else {
                 u64::from(pace == SchedulingMode::Clock)
             },

@@ -268,7 +268,7 @@ fn in_progress(world: &World, rules: &Rules) -> Vec<String> {
         phrases.push(format!("liveness in runs that omit a request it depends on ({})", awaited.join(", ")));
     }
     if rules.max_crashes > 0 && rules.awaited.iter().any(|(process, _)| rules.can_crash(*process)) {
-        phrases.push("liveness if a process crashes before such a request has had any effect".to_owned());
+        phrases.push("liveness if a process crashes before a needed request has had any effect".to_owned());
     }
 
     let can_lose_majority = |group: &Vec<ProcessId>| {

@@ -3,12 +3,12 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
-use super::settings::with_reordering;
 use super::values::Pick;
 use crate::check::{SchedulingMode, apply_initial_faults};
 use crate::faults::{Fault, When};
 use crate::model::{ProcessId, Time};
 use crate::sim::act::Act;
+use crate::sim::assumptions::set_fifo;
 use crate::sim::directive::Directive;
 use crate::sim::{Action, DynAlgorithm, Plan, ScriptEntry, ScriptEntryStatus, SearchHints, Step, World};
 
@@ -76,7 +76,7 @@ impl Subject {
         let mut plan = Plan { script: script_so_far(&world), ..self.plan.clone() };
         plan.script.retain(|entry| !is_checker_step(entry));
         if reorders {
-            plan = with_reordering(plan);
+            set_fifo(&mut plan, false);
         }
         start_world(world.algorithm().clone(), plan)
     }

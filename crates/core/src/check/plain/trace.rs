@@ -3,7 +3,6 @@
 use super::freedoms::{Freedom, freedoms};
 use super::notes::Notes;
 use super::rules::{Goal, Rules};
-use super::settings::{has_fifo_link, with_reordering};
 use super::settle::{Ending, FEW_STEPS, MAX_STEPS, Patience, settle};
 use super::subject::{Subject, is_checker_step, start_world};
 use super::values::Pick;
@@ -12,6 +11,7 @@ use crate::faults::Fault;
 use crate::model::id::with_process_names;
 use crate::model::{MessageId, ProcessId};
 use crate::sim::act::Act;
+use crate::sim::assumptions::{has_fifo_link, set_fifo};
 use crate::sim::directive::Directive;
 use crate::sim::draw::{Draw, watch_all_draws};
 use crate::sim::{Action, EventKind, InFlight, PendingEvent, Plan, PropertyStatus, ScriptEntry, Step, World, flags};
@@ -347,7 +347,8 @@ impl Trace {
         if !rules.reorders || !has_fifo_link(self.start.plan()) {
             return false;
         }
-        let plan = with_reordering(Plan::clone(self.start.plan()));
+        let mut plan = Plan::clone(self.start.plan());
+        set_fifo(&mut plan, false);
         let (start, goal) = (&start_world(self.start.algorithm().clone(), plan), self.goal);
         let shortener =
             Shortener { start, goal, rules, patience: MAX_STEPS, accepts_unreached: false, notes: Notes::default() };
