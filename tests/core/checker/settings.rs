@@ -4,6 +4,7 @@ use orrery::faults::{Fault, When};
 use orrery::links::{LinkAbstraction, LinkOverride, Network, PRESETS};
 use orrery::model::{ProcessId, Time};
 use orrery::sim::{Action, Plan, ScriptEntry};
+use serde_json::json;
 
 use crate::support::outcome::{Verdict, outcome_of, plan_of, text_of};
 
@@ -66,4 +67,21 @@ fn random_delays_only_limit_a_synchronous_search() {
     assert!(outcome_of(Plan { network, ..plan_of(PING) }, STATES).holds);
     let synchronous = plan_of(&format!("{PING}assumes synchronous\n"));
     assert_is_only_partly_explored(Plan { network, ..synchronous }, "longer than they do with this seed");
+}
+
+#[test]
+fn a_system_that_rules_out_some_runs_is_named() {
+    let silent = json!({"fault": {"byzantine": {"processes": [0], "strategy": "silent"}}});
+    for (line, field, value, phrase) in [
+        ("", "links", json!([{"from": 0, "to": 1}]), "have no link"),
+        ("eventually \"p\": False", "links", json!([{"from": 0, "to": 1}]), "“p” in runs that lose more messages"),
+        ("assumes synchronous", "clocks", json!([{"process": 1, "offset": 50_000}]), "perfect clocks"),
+        ("", "script", json!([{"when": {"at": 0}, "act": silent}]), "Byzantine processes are correct"),
+    ] {
+        let mut plan = json!(plan_of(&format!("{PING}{line}\n")));
+        plan[field] = value;
+        let outcome = outcome_of(serde_json::from_value(plan).unwrap(), STATES);
+        let not_explored = outcome.check.coverage().not.join("\n");
+        assert!(not_explored.contains(phrase) && !outcome.holds, "“{phrase}” in:\n{not_explored}");
+    }
 }

@@ -292,7 +292,10 @@ impl Coverage {
                 // The deepest level of a breadth-first search that was stopped is incomplete.
                 let steps = search.depth.saturating_sub(2);
                 let unit = if steps == 1 { "step" } else { "steps" };
-                self.partly.push(format!("{} (to {steps} {unit})", describer.describe(search)));
+                let phrase = format!("{} (to {steps} {unit})", describer.describe(search));
+                if !self.partly.contains(&phrase) {
+                    self.partly.push(phrase);
+                }
             }
         }
     }

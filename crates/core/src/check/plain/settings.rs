@@ -5,7 +5,7 @@ use crate::check::SchedulingMode;
 use crate::faults::Fault;
 use crate::links::{Network, TimingModel};
 use crate::model::FailureModel;
-use crate::sim::{Action, Plan};
+use crate::sim::{Action, Plan, ScriptEntry};
 
 /// The runs that no search with this plan gets to. If there are any, no search counts as fully explored.
 pub(super) fn hidden_by_settings(plan: &Plan, failures: FailureModel, pace: SchedulingMode) -> Vec<&'static str> {
@@ -21,7 +21,7 @@ pub(super) fn hidden_by_settings(plan: &Plan, failures: FailureModel, pace: Sche
     }
 
     // A search's script only has the entries that set up the system.
-    if plan.script.iter().any(|entry| !matches!(entry.act, Action::Fault(Fault::Byzantine { .. }))) {
+    if !plan.script.iter().all(is_byzantine) {
         phrases.push("runs in which the script's initial faults affect other events");
     }
 
@@ -32,6 +32,25 @@ pub(super) fn hidden_by_settings(plan: &Plan, failures: FailureModel, pace: Sche
         phrases.push("messages that take longer than they do with this seed (use a constant delay to try the longest)");
     }
     phrases
+}
+
+/// The runs that only another system could have. The searches can still be complete for the one in this plan.
+pub(super) fn ruled_out_by_settings(plan: &Plan, is_timed: bool) -> Vec<&'static str> {
+    let mut phrases = Vec::new();
+    if plan.links.iter().any(|link| link.network.is_none()) {
+        phrases.push("messages between processes that have no link in this run");
+    }
+    if is_timed && !plan.clocks.is_empty() {
+        phrases.push("runs with perfect clocks (this run sets its own)");
+    }
+    if plan.script.iter().any(is_byzantine) {
+        phrases.push("runs in which the script's Byzantine processes are correct or follow another strategy");
+    }
+    phrases
+}
+
+fn is_byzantine(entry: &ScriptEntry) -> bool {
+    matches!(entry.act, Action::Fault(Fault::Byzantine { .. }))
 }
 
 fn has_own_faults(network: &Network) -> bool {

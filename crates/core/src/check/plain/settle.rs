@@ -142,7 +142,7 @@ impl Undisturbed<'_> {
     /// after each of the first `dense_steps` steps.
     fn play(&self, world: &mut World, dense_steps: u32, patience: Patience) -> Ending {
         let (Undisturbed { property, rules, notes }, mut step) = (*self, Step::default());
-        let is_owed = |world: &World| rules.owes_progress(world) && world.liveness_excuse().is_none();
+        let is_owed = |world: &World| rules.owes_progress(world) && !self.note_excuse(world);
         let (mut steps, mut true_for) = (0, 0);
         while steps < patience.steps || true_for > 0 {
             // Describing a false property can take much longer than a step, so a long run only does it now and then.
@@ -178,6 +178,16 @@ impl Undisturbed<'_> {
             steps += 1;
         }
         if is_owed(world) && !world.has_obstacles() { Ending::Unreached } else { Ending::Fine }
+    }
+
+    /// Whether the run has lost messages that the algorithm relies on. If so, the report will say that it wasn't judged.
+    fn note_excuse(&self, world: &World) -> bool {
+        let is_excused = world.liveness_excuse().is_some();
+        if is_excused {
+            let clause = "in runs that lose more messages than the assumptions allow";
+            self.notes.remarks().skipped.insert((self.property, clause.to_owned()));
+        }
+        is_excused
     }
 
     /// Finds two equal states, between which everything that was pending in the first one has had its turn. If the

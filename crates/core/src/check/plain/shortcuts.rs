@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::coverage::{Explored, quoted_name};
 use super::notes::Remarks;
 use super::rules::Rules;
+use super::settings::ruled_out_by_settings;
 use super::settle::FEW_STEPS;
 use super::stages::{Bounds, Stage};
 use super::subject::with_initial_draws;
@@ -71,7 +72,7 @@ pub(super) fn shortcuts(world: &World, rules: &Rules, explored: &[Explored], rem
     let general = [
         in_values(rules, &searches, remarks),
         in_time(rules),
-        rules.hidden_by_settings.iter().map(|phrase| (*phrase).to_owned()).collect(),
+        in_settings(world, rules),
         in_crashes(world, rules),
         in_caps(remarks),
         in_clients(world, rules),
@@ -139,7 +140,10 @@ fn in_time(rules: &Rules) -> Vec<String> {
         return vec![phrase.to_owned()];
     }
     if rules.hints.mentions_clock && !rules.reads_clock {
-        return vec!["times so late that a sum overflows (nothing else in the program depends on the time)".to_owned()];
+        return vec![
+            "times at which a sum overflows or an event exceeds its limits (nothing else depends on the time)"
+                .to_owned(),
+        ];
     }
     let Some(longest) = rules.jumps.last() else { return Vec::new() };
     let count = rules.jumps.len();
@@ -147,6 +151,11 @@ fn in_time(rules: &Rules) -> Vec<String> {
         format!("extra delays of other lengths than the {count} that were tried (up to {})", wait_text(*longest)),
         "the network's usual delay, except in sample runs (in a search, only extra delays take time)".to_owned(),
     ]
+}
+
+fn in_settings(world: &World, rules: &Rules) -> Vec<String> {
+    let ruled_out = ruled_out_by_settings(world.plan(), rules.reads_clock || rules.pace == SchedulingMode::Clock);
+    rules.hidden_by_settings.iter().copied().chain(ruled_out).map(str::to_owned).collect()
 }
 
 fn in_crashes(world: &World, rules: &Rules) -> Vec<String> {
