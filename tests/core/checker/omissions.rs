@@ -381,4 +381,5 @@ fn a_crash_that_swallows_a_needed_request_is_named() {
     let text = "language 2\nrole Client:\n    assumes crash-recovery\n    on request submit: send JOB to Server\n\
                 role Server:\n    state: got = False\n    on JOB: got = True\neventually \"arrives\": Server.got\n";
     assert_admits(text, "crashes before a needed request has had any effect");
+    assert_admits(text, "(submit at Client)");
 }

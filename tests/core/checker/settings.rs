@@ -55,8 +55,10 @@ fn faults_that_the_settings_force_on_a_search_are_named() {
 fn settings_that_need_time_to_pass_are_named() {
     let mut plan = plan_of(PING);
     assert!(outcome_of(Plan { sync_every: 100_000, ..plan.clone() }, STATES).holds);
-    let restarting = plan_of(&format!("{PING}assumes crash-recovery\ndurable: n = 0\non recover: n = 1\n"));
-    assert_is_only_partly_explored(Plan { sync_every: 100_000, ..restarting }, "could be synced");
+    for failures in ["crash-stop", "omission", "crash-recovery"] {
+        let crashing = plan_of(&format!("{PING}assumes {failures}\ndurable: n = 0\non request go: n = 1\n"));
+        assert_is_only_partly_explored(Plan { sync_every: 100_000, ..crashing }, "could be synced");
+    }
     plan.stack.kind = LinkAbstraction::Perfect;
     assert_is_only_partly_explored(plan, "a retransmission");
 }

@@ -8,6 +8,7 @@ use super::exemptions::not_explored;
 use super::notes::Remarks;
 use super::rules::{Goal, Rules};
 use super::stages::{Bounds, Stage};
+use super::subject::with_names_of;
 use super::values::{self, Width};
 use crate::check::{Budget, SchedulingMode, UNLIMITED};
 use crate::model::argument::Argument;
@@ -257,7 +258,7 @@ impl Coverage {
             let place = on_line(line);
             coverage.partly.push(format!("the random draw{place} ({tried} of {} values)", with_commas(count)));
         }
-        coverage.not = not_explored(world, all_rules, explored, remarks);
+        coverage.not = with_names_of(world, || not_explored(world, all_rules, explored, remarks));
         coverage
     }
 

@@ -5,7 +5,7 @@ use super::notes::Notes;
 use super::rules::Rules;
 use super::settle::{Ending, MAX_STEPS, Patience, is_open, max_steps_from, settle};
 use super::shortcuts::Cap;
-use super::subject::{Subject, script_so_far};
+use super::subject::{Subject, script_so_far, with_names_of};
 use super::trace::{Finding, replays, with_ending};
 use crate::check::{
     Budget, CheckRequest, Counterexample, PropertyResult, ReplayStep, Schedule, SchedulingMode, SearchGoal,
@@ -157,7 +157,7 @@ impl OrdinaryViolation {
         let plan = Plan::clone(start.plan());
         let script =
             if counterexample.pace == SchedulingMode::Free { script_so_far(&start) } else { plan.script.clone() };
-        let freedoms = freedoms(&start, &counterexample.schedule, rules);
+        let freedoms = with_names_of(&start, || freedoms(&start, &counterexample.schedule, rules));
         Finding { property, is_violation, plan, script, start, counterexample, freedoms, scenario }
     }
 }

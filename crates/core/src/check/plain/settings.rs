@@ -16,7 +16,9 @@ pub(super) fn hidden_by_settings(plan: &Plan, failures: FailureModel, pace: Sche
     if !plan.stack.is_none() {
         phrases.push("some runs of the link layer, such as those with a retransmission");
     }
-    if plan.sync_every > 0 && failures >= FailureModel::CrashRecovery {
+
+    // A property can read the disk of a crashed process, even if that process never restarts.
+    if plan.sync_every > 0 && failures != FailureModel::None {
         phrases.push("most moments at which a disk could be synced");
     }
 

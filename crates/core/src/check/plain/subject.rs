@@ -6,6 +6,7 @@ use std::sync::Arc;
 use super::values::Pick;
 use crate::check::{SchedulingMode, apply_initial_faults};
 use crate::faults::{Fault, When};
+use crate::model::id::with_process_names;
 use crate::model::{ProcessId, Time};
 use crate::sim::act::Act;
 use crate::sim::assumptions::set_fifo;
@@ -101,6 +102,12 @@ pub(super) fn with_initial_draws(start: &World, picks: &[Pick]) -> World {
     };
     let script = picks.iter().map(entry).chain(start.plan().script.iter().cloned()).collect();
     start_world(start.algorithm().clone(), Plan { script, ..Plan::clone(start.plan()) })
+}
+
+/// Writes a report with the names of this world's processes. A worker in the page has shown no run, so it doesn't know
+/// them otherwise.
+pub(super) fn with_names_of<T>(world: &World, write: impl FnOnce() -> T) -> T {
+    with_process_names(world.algorithm().process_names().unwrap_or_else(|| world.plan().process_names()), write)
 }
 
 /// The entries of the script that have already had their turn in this world.

@@ -4,11 +4,10 @@ use super::freedoms::{Freedom, freedoms};
 use super::notes::Notes;
 use super::rules::{Goal, Rules};
 use super::settle::{Ending, FEW_STEPS, MAX_STEPS, Patience, settle};
-use super::subject::{Subject, is_checker_step, start_world};
+use super::subject::{Subject, is_checker_step, start_world, with_names_of};
 use super::values::Pick;
 use crate::check::{Budget, Counterexample, ReplayStep, Schedule, SchedulingMode, SearchGoal};
 use crate::faults::Fault;
-use crate::model::id::with_process_names;
 use crate::model::{MessageId, ProcessId};
 use crate::sim::act::Act;
 use crate::sim::assumptions::{has_fifo_link, set_fifo};
@@ -410,9 +409,7 @@ impl Trace {
         let own_script = subject.plan.script.iter().filter(|entry| !is_directive(entry));
         let full_script = script.iter().filter(is_directive).chain(own_script).cloned().collect();
         let plan = Plan { script: full_script, ..Plan::clone(start.plan()) };
-        // A worker in the page has shown no run, so it doesn't know the names of the processes yet.
-        let names = start.algorithm().process_names().unwrap_or_else(|| plan.process_names());
-        let freedoms = with_process_names(names, || freedoms(&start, &schedule, rules));
+        let freedoms = with_names_of(&start, || freedoms(&start, &schedule, rules));
         let (used, is_shortest) = self.budget;
         let shortest = (is_shortest && schedule.choices.len() <= self.moves.len()).then_some(used);
         let counterexample = Counterexample { schedule, pace: rules.pace, used, shortest, minimal: is_minimal };
