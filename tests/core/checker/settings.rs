@@ -77,7 +77,7 @@ fn a_system_that_rules_out_some_runs_is_named() {
     for (line, field, value, phrase) in [
         ("", "links", json!([{"from": 0, "to": 1}]), "have no link"),
         ("eventually \"p\": False", "links", json!([{"from": 0, "to": 1}]), "“p” in runs that lose more messages"),
-        ("assumes synchronous", "clocks", json!([{"process": 1, "offset": 50_000}]), "perfect clocks"),
+        ("assumes synchronous", "clocks", json!([{"process": 1, "offset": 50_000}]), "offsets and drift"),
         ("", "script", json!([{"when": {"at": 0}, "act": silent}]), "Byzantine processes are correct"),
     ] {
         let mut plan = json!(plan_of(&format!("{PING}{line}\n")));

@@ -68,9 +68,8 @@ impl WorldSystem {
     pub fn new(mut world: World, query: SearchQuery) -> WorldSystem {
         world.stop_automatic_requests();
         world.keep_client_monitor_if(|monitored| query.goals.iter().any(|(property, _)| *property == monitored));
-        let network = &world.plan().network;
         let is_fifo = has_fifo_link(world.plan());
-        let shortest_delay = network.delay.bounds().0;
+        let shortest_delay = world.plan().shortest_delay();
         let has_only_safety = query.goals.iter().all(|(property, _)| is_safety_property(&world, *property));
         // A skipped message stays in flight. That hides no violation of safety, because the message can wait forever,
         // unless it blocks a FIFO link. But liveness assumes that every message arrives, so the search would be forced

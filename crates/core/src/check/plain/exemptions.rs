@@ -77,7 +77,8 @@ impl List<'_> {
         let (algorithm, plan) = (self.world.algorithm(), self.world.plan());
         let is_timed = all_rules.iter().any(|rules| rules.pace == SchedulingMode::Clock);
         let parameters = if algorithm.card().parameters.is_empty() { "" } else { ", other parameter values" };
-        let clocks = if rules.reads_clock || is_timed { ", clocks that differ, drift, or jump" } else { "" };
+        let assumes_perfect_clocks = (rules.reads_clock || is_timed) && plan.clocks.is_empty();
+        let clocks = if assumes_perfect_clocks { ", clocks that differ, drift, or jump" } else { "" };
         self.add(true, format!("other numbers of processes, larger bounds{parameters}{clocks}"));
         self.add(has_fifo_link(plan) && !rules.reorders, "messages that overtake each other (FIFO links are assumed)");
         self.add(rules.reads_clock && !is_timed, "timers that fire early (the algorithm reads the clock)");

@@ -24,7 +24,7 @@ pub(super) fn hidden_by_settings(plan: &Plan, failures: FailureModel, pace: Sche
 
     // A search's script only has the entries that set up the system.
     if !plan.script.iter().all(is_byzantine) {
-        phrases.push("runs in which the script's initial faults affect other events");
+        phrases.push("runs in which the script's initial faults affect different events");
     }
 
     // By the clock, a message can arrive before it is due, but never later.
@@ -43,7 +43,7 @@ pub(super) fn ruled_out_by_settings(plan: &Plan, is_timed: bool) -> Vec<&'static
         phrases.push("messages between processes that have no link in this run");
     }
     if is_timed && !plan.clocks.is_empty() {
-        phrases.push("runs with perfect clocks (this run sets its own)");
+        phrases.push("clocks that jump, or whose offsets and drift differ from this run's");
     }
     if plan.script.iter().any(is_byzantine) {
         phrases.push("runs in which the script's Byzantine processes are correct or follow another strategy");

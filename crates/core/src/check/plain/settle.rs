@@ -180,7 +180,7 @@ impl Undisturbed<'_> {
         if is_owed(world) && !world.has_obstacles() { Ending::Unreached } else { Ending::Fine }
     }
 
-    /// Whether the run has lost messages that the algorithm relies on. If so, the report will say that it wasn't judged.
+    /// Whether the run has lost messages that the algorithm relies on. If so, the report will say so.
     fn note_excuse(&self, world: &World) -> bool {
         let is_excused = world.liveness_excuse().is_some();
         if is_excused {
