@@ -383,3 +383,9 @@ fn a_crash_that_swallows_a_needed_request_is_named() {
     assert_admits(text, "crashes before a needed request has had any effect");
     assert_admits(text, "(submit at Client)");
 }
+
+#[test]
+fn equal_messages_with_different_deadlines_are_named() {
+    let text = "language 2\nassumes synchronous\nrun 2 processes\non request go: send M to others\non M: pass\n";
+    assert_admits(text, "the later of two equal messages");
+}

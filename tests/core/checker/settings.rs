@@ -87,3 +87,13 @@ fn a_system_that_rules_out_some_runs_is_named() {
         assert!(not_explored.contains(phrase) && !outcome.holds, "“{phrase}” in:\n{not_explored}");
     }
 }
+
+#[test]
+fn the_order_on_a_single_fifo_link_keeps_states_apart() {
+    let mut plan = plan_of(&text_of("order-decides-loop", &[]));
+    plan.links.push(LinkOverride { from: ProcessId(2), to: ProcessId(3), both: false, network: Some(plan.network) });
+    plan.network.fifo = false;
+    let outcome = outcome_of(plan, STATES);
+    let fully = outcome.check.coverage().fully.join("\n");
+    assert!(outcome.verdict == Verdict::Violated || !fully.contains("endless loops"), "{fully}");
+}

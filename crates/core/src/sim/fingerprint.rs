@@ -4,6 +4,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use super::assumptions::has_fifo_link;
 use super::client_monitor::ClientMonitor;
 use super::dyn_value::DynValue;
 use super::parts::{Host, InFlight, PendingEvent};
@@ -133,6 +134,16 @@ impl World {
     /// influence progress. A run that comes back to it is in a loop.
     pub(crate) fn untimed_fingerprint(&self) -> u64 {
         self.hash_untimed(&|value| self.relevant_digest(value), self.plan.network.fifo, self.draws_influence_progress())
+    }
+
+    /// [`World::untimed_fingerprint`] with the order of messages even if only some links keep it. The loops in saved
+    /// runs were closed without that order, but a search must not merge such states.
+    pub(crate) fn merging_fingerprint(&self) -> u64 {
+        self.hash_untimed(
+            &|value| self.relevant_digest(value),
+            has_fifo_link(&self.plan),
+            self.draws_influence_progress(),
+        )
     }
 
     /// Whether a random draw can influence whether a liveness property comes true.

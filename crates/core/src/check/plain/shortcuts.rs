@@ -137,7 +137,10 @@ fn in_time(rules: &Rules) -> Vec<String> {
     if rules.pace == SchedulingMode::Clock {
         let phrase = "most moments at which a request, a fault, a restart, or an early message could come, and other \
                       orders of events that are due together";
-        return vec![phrase.to_owned()];
+        return vec![
+            phrase.to_owned(),
+            "delivering, losing, or duplicating the later of two equal messages first".to_owned(),
+        ];
     }
     if rules.hints.mentions_clock && !rules.reads_clock {
         return vec![
@@ -329,7 +332,7 @@ fn in_loops(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<Str
     let is_unfinished = |search: &Explored| !searches.iter().any(|other| other.settles(rules, &search.asked));
     if searches.iter().any(|search| search.stage == Stage::Loops && is_unfinished(search)) {
         let phrase = "some endless loops (their search didn't finish, and it can't if a \
-                      condition reads a value that keeps growing)";
+                      condition reads a value that keeps growing or a link has its own settings)";
         phrases.push(phrase.to_owned());
     }
     phrases

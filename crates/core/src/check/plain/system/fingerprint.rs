@@ -12,7 +12,7 @@ impl PlainSystem {
     pub(super) fn hash_state(&self, state: &Rc<SearchState>) -> u64 {
         let (rules, world) = (&self.spec.rules, &state.world);
         if rules.merges_states(&self.spec.bounds) {
-            return digest_of(&(world.untimed_fingerprint(), state.budget));
+            return digest_of(&(world.merging_fingerprint(), state.budget));
         }
         if rules.pace == SchedulingMode::Free && !rules.reads_clock {
             return self.inner.fingerprint(state);
