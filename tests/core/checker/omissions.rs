@@ -186,7 +186,7 @@ fn an_excuse_that_the_checker_has_only_inferred_prevents_holds() {
     let election = "language 2\nstate: leader = None\non LEAD from q: leader = q\n\
                     on request elect: send LEAD to {q for q in processes if q > me} including me\n\
                     eventually \"p\": all(p.leader != None for p in processes)\n";
-    assert_admits(election, "omit a request it depends on (elect at A)");
+    assert_admits(election, "omit a request it seems to need (elect at A)");
     let majority = "language 2\nassumes crash-stop\non request go when majority > 9: pass\n\
                     eventually \"p\": len(processes) > 1\n";
     assert_admits(majority, "liveness without a majority");
@@ -388,4 +388,9 @@ fn a_crash_that_swallows_a_needed_request_is_named() {
 fn equal_messages_with_different_deadlines_are_named() {
     let text = "language 2\nassumes synchronous\nrun 2 processes\non request go: send M to others\non M: pass\n";
     assert_admits(text, "the later of two equal messages");
+}
+
+#[test]
+fn a_slow_property_does_not_wait_for_a_request_that_only_speeds_it_up() {
+    assert_verdict(&text_of("slow-without-request", &[]), STATES, Verdict::Violated);
 }

@@ -97,3 +97,15 @@ fn the_order_on_a_single_fifo_link_keeps_states_apart() {
     let fully = outcome.check.coverage().fully.join("\n");
     assert!(outcome.verdict == Verdict::Violated || !fully.contains("endless loops"), "{fully}");
 }
+
+#[test]
+fn each_property_waits_for_its_own_number_of_a_scripted_request() {
+    let go = Action::Request { process: ProcessId(0), offer: 0, argument: 0 };
+    let script = [1_000, 50_000].map(|micros| ScriptEntry { when: When::At(Time(micros)), act: go.clone() });
+    let verdict = |text: &str| outcome_of(Plan { script: script.to_vec(), ..plan_of(text) }, STATES).verdict;
+    assert_eq!(verdict(&text_of("second-request-repairs", &[])), Verdict::Violated);
+
+    let twice = "eventually \"twice\": S.n == 2\n";
+    let fixed = text_of("second-request-repairs", &[(" when opened", ""), (twice, "")]) + twice;
+    assert_eq!(verdict(&fixed), Verdict::Passes);
+}

@@ -68,7 +68,7 @@ fn check(program: &Generated, property: &str, visit: &mut dyn FnMut(&str, &World
 /// The processes whose requests a verdict takes for granted, according to its "NOT explored" lines. Asserts that the
 /// manual allows this: the script makes these requests, and the liveness property doesn't come true without requests.
 fn awaited_requests(program: &Generated, property: &str, not_explored: &[String]) -> Vec<ProcessId> {
-    let prefix = "liveness in runs that omit a request it depends on (";
+    let prefix = "liveness in runs that omit a request it seems to need (";
     let Some(listed) = not_explored.iter().find_map(|line| line.strip_prefix(prefix)) else { return Vec::new() };
     let (plan, context) = (plan_of(program, property), format!("{}\n{property}", program.text));
     let mut world = first_world(Plan { script: Vec::new(), ..plan.clone() });

@@ -13,7 +13,7 @@ use crate::sim::act::Act;
 use crate::sim::{Action, Plan, ScriptEntry, World};
 
 /// The greatest number of awaited requests, which a search keeps track of in the bits of one byte.
-pub(super) const MAX_AWAITED: usize = 7;
+const MAX_AWAITED: usize = 7;
 /// Of a script with more requests than this, only the first ones are considered.
 const MAX_SCRIPTED: usize = 16;
 
@@ -27,7 +27,11 @@ pub(super) fn needed_requests(
     let comes_true = |requests: &[&ScriptEntry]| {
         let script = start.plan().script.iter().chain(requests.iter().copied()).cloned().collect();
         let world = start_world(start.algorithm().clone(), Plan { script, ..Plan::clone(start.plan()) });
-        settle(&world, property, Patience::of(4 * FEW_STEPS), rules, &Notes::default()) == Ending::Fine
+        let ending = |patience: Patience| settle(&world, property, patience, rules, &Notes::default());
+        match ending(Patience::of(4 * FEW_STEPS)) {
+            Ending::Unreached if !rules.hints.is_open_ended => ending(Patience::FULL) == Ending::Fine,
+            quick => quick == Ending::Fine,
+        }
     };
     let mut requests: Vec<&ScriptEntry> =
         script.iter().filter(|entry| request_of(&entry.act).is_some()).take(MAX_SCRIPTED).collect();
@@ -52,6 +56,23 @@ fn request_of(action: &Action) -> Option<(ProcessId, u8)> {
 }
 
 impl Rules {
+    /// Adds the requests that one property needs, and returns their bits. Properties share the first copies of a
+    /// request, so one that needs it once doesn't wait for the second copy of another.
+    pub(super) fn await_requests(&mut self, needed: &[(ProcessId, u8)]) -> u8 {
+        let mut bits: u8 = 0;
+        for request in needed {
+            let unclaimed =
+                (0..self.awaited.len()).find(|index| self.awaited[*index] == *request && bits >> index & 1 == 0);
+            if let Some(index) = unclaimed {
+                bits |= 1 << index;
+            } else if self.awaited.len() < MAX_AWAITED {
+                bits |= 1 << self.awaited.len();
+                self.awaited.push(*request);
+            }
+        }
+        bits
+    }
+
     /// The awaited requests that are still missing after this request, as bits. `missing` holds those from before.
     pub fn missing_after(&self, missing: u8, request: (ProcessId, u8)) -> u8 {
         let mut matching = self.awaited.iter().enumerate().filter(|(_, awaited)| **awaited == request);

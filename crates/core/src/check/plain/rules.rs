@@ -1,6 +1,6 @@
 //! The rules of a search: what an algorithm's assumptions allow a run to do.
 
-use super::awaited::{MAX_AWAITED, needed_requests};
+use super::awaited::needed_requests;
 use super::settings::hidden_by_settings;
 use super::stages::Bounds;
 use super::subject::Subject;
@@ -89,11 +89,7 @@ impl Rules {
             let Goal { property, is_safety, .. } = self.goals[index];
             if !is_safety && !self.forges {
                 let needed = needed_requests(start, script, property, &self);
-                let new: Vec<_> = needed.iter().filter(|request| !self.awaited.contains(request)).copied().collect();
-                self.awaited.extend(new);
-                self.awaited.truncate(MAX_AWAITED);
-                let own = self.awaited.iter().enumerate().filter(|(_, request)| needed.contains(request));
-                self.goals[index].awaited = own.map(|(position, _)| 1u8 << position).sum();
+                self.goals[index].awaited = self.await_requests(&needed);
             }
         }
         self
