@@ -210,7 +210,7 @@ fn a_runtime_error_that_the_search_for_loops_could_overlook_is_named() {
     let text = "language 2\nrun 2 processes\nstate: hops = 0, done = True\non start when me == A: send M to B\n\
                 on M from q:\n    hops += 1\n    _share = 1 // (hops - 900 * 900)\n    send M to q\n\
                 eventually \"p\": A.done\n";
-    assert_admits(text, "liveness after some runtime errors");
+    assert_admits(text, "a value that the search for loops ignores");
 }
 
 #[test]
@@ -351,10 +351,10 @@ fn an_operation_that_is_never_answered_is_named() {
 fn merged_states_are_named_even_if_every_run_ends() {
     let text = "language 2\nrun 2 processes\nstate: h = 0, done = True\non request a: h = h * 3 % 100003 + 1\n\
                 on request b:\n    h = h * 7 % 100003 + 2\n    assert h > 0\neventually \"p\": A.done\n";
-    assert_admits(text, "liveness after some runtime errors");
+    assert_admits(text, "a value that the search for loops ignores");
 
     // A complete search without merging is no excuse, because it may have drawn other numbers.
-    assert_admits(&text.replace("100003", "2"), "liveness after some runtime errors");
+    assert_admits(&text.replace("100003", "2"), "a value that the search for loops ignores");
 }
 
 #[test]

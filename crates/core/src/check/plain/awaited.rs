@@ -16,6 +16,8 @@ use crate::sim::{Action, Plan, ScriptEntry, World};
 const MAX_AWAITED: usize = 7;
 /// Of a script with more requests than this, only the first ones are considered.
 const MAX_SCRIPTED: usize = 16;
+/// After this many execution steps, slow runs get no second try, because the time limit can't interrupt this work.
+const MAX_FUEL_FOR_RETRIES: u64 = 2_000_000;
 
 /// The scripted requests without which the property doesn't come true, each as a process and a kind of request.
 pub(super) fn needed_requests(
@@ -24,12 +26,14 @@ pub(super) fn needed_requests(
     property: u8,
     rules: &Rules,
 ) -> Vec<(ProcessId, u8)> {
+    let fuel_before = start.algorithm().fuel_used();
+    let has_fuel = || start.algorithm().fuel_used().wrapping_sub(fuel_before) < MAX_FUEL_FOR_RETRIES;
     let comes_true = |requests: &[&ScriptEntry]| {
         let script = start.plan().script.iter().chain(requests.iter().copied()).cloned().collect();
         let world = start_world(start.algorithm().clone(), Plan { script, ..Plan::clone(start.plan()) });
         let ending = |patience: Patience| settle(&world, property, patience, rules, &Notes::default());
         match ending(Patience::of(4 * FEW_STEPS)) {
-            Ending::Unreached if !rules.hints.is_open_ended => ending(Patience::FULL) == Ending::Fine,
+            Ending::Unreached if !rules.hints.is_open_ended && has_fuel() => ending(Patience::FULL) == Ending::Fine,
             quick => quick == Ending::Fine,
         }
     };

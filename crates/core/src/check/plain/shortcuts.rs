@@ -293,12 +293,15 @@ fn in_progress(world: &World, rules: &Rules) -> Vec<String> {
     phrases
 }
 
-/// A value that the search for loops ignores can still stop a process with an error, even if every run ends.
+/// A value that the search for loops ignores can still stop a process with an error, even if every run ends. It can
+/// also decide whether an indication saves to disk. Counting such values would keep the loops in saved runs from closing.
 fn in_merging(rules: &Rules, searches: &[&Explored]) -> Vec<String> {
     if !searches.iter().any(|search| rules.merges_states(&search.asked)) {
         return Vec::new();
     }
-    vec!["liveness after some runtime errors (the search for loops ignores values that no condition reads)".to_owned()]
+    let phrase = "liveness bugs that depend on a value that the search for loops ignores (for example, one that only \
+                  decides whether a line fails or when the disk is written)";
+    vec![phrase.to_owned()]
 }
 
 fn in_loops(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<String> {
