@@ -1,5 +1,5 @@
 //! What the model checker needs to know about a program's times: which random delays it can leave to the seed, and
-//! which durations the program computes from constants.
+//! which durations and counts the program computes from constants.
 
 use super::datum::Datum;
 use super::definition::Definition;
@@ -103,12 +103,7 @@ type Known = (i64, bool);
 /// The durations that a program computes from constants and parameters, such as `3 * LEASE` or `24 * 60 min`. A
 /// plain number counts too if it is large enough to be a second or more.
 pub fn computed_durations(program: &Definition, parameters: &[i64]) -> Vec<i64> {
-    let mut folder = Folder { program, parameters, constants: Vec::new() };
-    for constant in &program.constants {
-        let value = folder.fold(&constant.value);
-        folder.constants.push(value);
-    }
-
+    let folder = Folder::new(program, parameters);
     let mut durations = Vec::new();
     program.walk(&mut |node| {
         if let Node::Expr(expr @ Expr { kind: ExprKind::Binary(..), .. }) = node
@@ -121,6 +116,28 @@ pub fn computed_durations(program: &Definition, parameters: &[i64]) -> Vec<i64> 
     durations
 }
 
+/// The greatest computed number at which a counter might wrap around: one without a unit, such as `2 ** 16`, or any modulus.
+pub fn greatest_computed_count(program: &Definition, parameters: &[i64]) -> i64 {
+    let folder = Folder::new(program, parameters);
+    let mut greatest = 0;
+    program.walk(&mut |node| {
+        let mut add = |known: Option<Known>| greatest = greatest.max(known.map_or(0, |(number, _)| number));
+        match node {
+            Node::Statement(StatementKind::CompoundAssign(_, Operator::Remainder, modulus)) => {
+                add(folder.fold(modulus))
+            }
+            Node::Expr(expr @ Expr { kind: ExprKind::Binary(_, rest), .. }) => {
+                add(folder.fold(expr).filter(|(_, has_unit)| !has_unit));
+                for (_, modulus) in rest.iter().filter(|(operator, _)| *operator == Operator::Remainder) {
+                    add(folder.fold(modulus));
+                }
+            }
+            _ => {}
+        }
+    });
+    greatest
+}
+
 struct Folder<'p> {
     program: &'p Definition,
     parameters: &'p [i64],
@@ -128,7 +145,16 @@ struct Folder<'p> {
     constants: Vec<Option<Known>>,
 }
 
-impl Folder<'_> {
+impl<'p> Folder<'p> {
+    fn new(program: &'p Definition, parameters: &'p [i64]) -> Folder<'p> {
+        let mut folder = Folder { program, parameters, constants: Vec::new() };
+        for constant in &program.constants {
+            let value = folder.fold(&constant.value);
+            folder.constants.push(value);
+        }
+        folder
+    }
+
     fn fold(&self, expr: &Expr) -> Option<Known> {
         match &expr.kind {
             ExprKind::Constant(Datum::Number(number)) => {

@@ -7,7 +7,7 @@ use super::process::{ObserverState, ProcessState, StoredRecord};
 use crate::model::{Digest, Set, Synchrony, fingerprint_of};
 use crate::program::decisions::Round;
 use crate::program::definition::{Definition, Event, Owner};
-use crate::program::delays::computed_durations;
+use crate::program::delays::{computed_durations, greatest_computed_count};
 use crate::program::influence::{Factor, Influence, kept_values};
 use crate::program::joint_writes::joint_writes;
 use crate::program::output::{Input, Output, timer_index};
@@ -30,6 +30,7 @@ pub struct Matters {
     pub joint_writes: Option<[u16; 2]>,
     /// The durations that the program computes from its constants and parameters.
     pub computed_durations: Vec<i64>,
+    pub greatest_computed_count: i64,
 }
 
 impl Matters {
@@ -50,6 +51,7 @@ impl Matters {
             always_ends: always_ends(program),
             joint_writes: joint_writes(program),
             computed_durations: computed_durations(program, parameters),
+            greatest_computed_count: greatest_computed_count(program, parameters),
         }
     }
 }

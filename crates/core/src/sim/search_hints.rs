@@ -47,6 +47,8 @@ pub struct SearchHints {
     pub(crate) has_whole_broadcasts: bool,
     /// The kinds of requests whose `when` conditions don't read their arguments.
     pub(crate) blind_guards: Set<u8>,
+    /// The greatest number that a program computes from constants and that a counter might reach, or 0.
+    pub(crate) greatest_computed_count: i64,
     /// The lines of two writes to durable variables that reach the disk together, if a program has any.
     pub(crate) joint_writes: Option<[u16; 2]>,
     /// The roles of a program. Its card only has the worst of their failures.

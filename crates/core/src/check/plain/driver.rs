@@ -276,7 +276,7 @@ impl PlainCheck {
     /// The length with which this round plays the run as it is set up again, if that can show anything new.
     fn longer_run(&self) -> Option<u32> {
         let steps = self.round_states().saturating_mul(STEPS_PER_STATE);
-        ordinary::longer_run(&self.rules[0], steps / GROWTH, steps)
+        ordinary::longer_run(&self.rules[0], self.subject.plan.processes, steps / GROWTH, steps)
             .filter(|_| self.round > 0 && self.endless_run.is_none())
     }
 

@@ -32,7 +32,9 @@ pub(super) fn not_explored(
         list.add_stages(rules, explored);
     }
     let longest = with_commas(MAX_DEPTH.into());
-    list.add(explored.iter().any(|search| search.depth >= MAX_DEPTH), format!("runs of more than {longest} steps"));
+    let may_go_on = all_rules.iter().any(|rules| !rules.hints.always_ends) && explored.iter().any(|it| !it.is_complete);
+    let has_longer_runs = may_go_on || explored.iter().any(|search| search.depth >= MAX_DEPTH);
+    list.add(has_longer_runs, format!("runs of more than {longest} steps"));
     for shortcut in all_rules.iter().flat_map(|rules| shortcuts(world, rules, explored, remarks)) {
         list.add(true, shortcut.phrase);
     }

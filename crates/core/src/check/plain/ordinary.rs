@@ -31,8 +31,9 @@ pub(super) struct OrdinaryViolation {
     scenario: Option<String>,
 }
 
-/// A run is long enough once it has this many steps for each unit of the greatest number in the program.
-const STEPS_PER_COUNT: u64 = 8;
+/// A counter is assumed to rise at least once in this many steps for each pair of processes, as it does if every process
+/// sends heartbeats and gets replies.
+const STEPS_PER_COUNT_AND_PAIR: u64 = 2;
 /// The length of the longest run, which is enough for a 16-bit counter to wrap around.
 const MAX_LONG_STEPS: u64 = 300_000;
 /// A longer run ends after this many execution steps of the program, because the time limit can't interrupt it.
@@ -40,8 +41,9 @@ const MAX_LONG_FUEL: u64 = 20_000_000;
 
 /// The length of the run that a later round plays, given the steps that it and the previous round may spend. There is
 /// none once a counter has had the time to pass every number in the program.
-pub(super) fn longer_run(rules: &Rules, previous_steps: u64, steps: u64) -> Option<u32> {
-    let enough = u64::try_from(*rules.hints.numbers.last()?).ok()?.saturating_mul(STEPS_PER_COUNT).min(MAX_LONG_STEPS);
+pub(super) fn longer_run(rules: &Rules, processes: u16, previous_steps: u64, steps: u64) -> Option<u32> {
+    let steps_per_count = STEPS_PER_COUNT_AND_PAIR * u64::from(processes.max(2)).pow(2);
+    let enough = rules.greatest_count().saturating_mul(steps_per_count).min(MAX_LONG_STEPS);
     let length = steps.min(enough);
     (length > previous_steps.max(MAX_STEPS.into())).then_some(length as u32)
 }

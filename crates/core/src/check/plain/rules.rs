@@ -164,6 +164,12 @@ impl Rules {
         }
     }
 
+    /// The greatest number that a counter of the program might have to pass to show a bug.
+    pub fn greatest_count(&self) -> u64 {
+        let written = self.hints.numbers.last().copied().unwrap_or(0);
+        u64::try_from(written.max(self.hints.greatest_computed_count)).unwrap_or(0)
+    }
+
     pub fn recovers(&self) -> bool {
         self.failures == FailureModel::CrashRecovery
     }

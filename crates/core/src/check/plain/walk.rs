@@ -128,7 +128,7 @@ fn random_bounds(dice: &mut Dice, rules: &Rules) -> Bounds {
 /// The number of requests and timeouts in the run with this number, if it is a long one. Runs that are twice as long are
 /// half as frequent, and the longest count well past the greatest number in the program.
 fn long_run_size(number: u64, rules: &Rules) -> Option<u32> {
-    let greatest = u64::try_from(*rules.hints.numbers.last()?).ok()?;
+    let greatest = rules.greatest_count();
     let is_long = number.is_multiple_of(LONG_RUNS) && greatest > u64::from(MAX_REQUESTS / 2);
     let size = (2 << number.trailing_zeros().min(16)).min(greatest.saturating_mul(4)).min(u64::from(MAX_DEPTH));
     is_long.then_some(size as u32)
