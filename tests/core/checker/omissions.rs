@@ -399,8 +399,10 @@ fn a_slow_property_does_not_wait_for_a_request_that_only_speeds_it_up() {
 fn a_counter_that_wraps_around_is_found_however_its_modulus_is_written() {
     let text = "language 2\nstate: seq = 0\non start: timer t in 50 ms\non BEAT: pass\non timer t:\n    old = seq\n    \
                 seq = NEXT\n    assert seq > old\n    send BEAT to others\n    timer t in 50 ms\n";
-    for next in ["(seq + 1) % 1024", "(seq + 1) % 2 ** 10", "(seq + 1 ms) % 1 s"] {
-        assert_verdict(&text.replace("NEXT", next), STATES, Verdict::Violated);
+    for next in
+        ["(seq + 1) % 1024", "(seq + 1) % 2 ** 10", "(seq + 1 ms) % 1 s", "seq + 1 if seq < 1000 * 4 else -1 ms"]
+    {
+        assert_verdict(&text.replace("NEXT", next), 4 * STATES, Verdict::Violated);
     }
     let unending = assert_verdict(&text.replace("NEXT", "seq + 1"), STATES, Verdict::Passes).check.coverage();
     assert!(unending.not.iter().any(|line| line == "runs of more than 4,000 steps"), "{unending:#?}");

@@ -3,6 +3,7 @@
 use orrery::faults::{Fault, When};
 use orrery::links::{LinkAbstraction, LinkOverride, Network, PRESETS};
 use orrery::model::{ProcessId, Time};
+use orrery::program_run::algorithm_of;
 use orrery::sim::{Action, Plan, ScriptEntry};
 use serde_json::json;
 
@@ -108,4 +109,15 @@ fn each_property_waits_for_its_own_number_of_a_scripted_request() {
     let twice = "eventually \"twice\": S.n == 2\n";
     let fixed = text_of("second-request-repairs", &[(" when opened", ""), (twice, "")]) + twice;
     assert_eq!(verdict(&fixed), Verdict::Passes);
+}
+
+/// The checker doesn't try omissions under these assumptions, so a run must not present one as allowed.
+#[test]
+fn crash_recovery_only_allows_omissions_on_lossy_links() {
+    let act = Action::Fault(Fault::Omit { process: ProcessId(0), send: 1_000, receive: 0 });
+    for (assumptions, unmet) in [("crash-recovery", 1), ("crash-recovery, fair-loss links", 0), ("omission", 0)] {
+        let mut plan = plan_of(&format!("{PING}assumes {assumptions}\n"));
+        plan.script.push(ScriptEntry { when: When::At(Time::ZERO), act: act.clone() });
+        assert_eq!(plan.all_unmet_assumptions(&*algorithm_of(&plan)).len(), unmet, "{assumptions}");
+    }
 }

@@ -103,7 +103,7 @@ type Known = (i64, bool);
 /// The durations that a program computes from constants and parameters, such as `3 * LEASE` or `24 * 60 min`. A
 /// plain number counts too if it is large enough to be a second or more.
 pub fn computed_durations(program: &Definition, parameters: &[i64]) -> Vec<i64> {
-    let folder = Folder::new(program, parameters);
+    let folder = Folder::new(program, parameters, true);
     let mut durations = Vec::new();
     program.walk(&mut |node| {
         if let Node::Expr(expr @ Expr { kind: ExprKind::Binary(..), .. }) = node
@@ -118,7 +118,7 @@ pub fn computed_durations(program: &Definition, parameters: &[i64]) -> Vec<i64> 
 
 /// The greatest computed number at which a counter might wrap around: one without a unit, such as `2 ** 16`, or any modulus.
 pub fn greatest_computed_count(program: &Definition, parameters: &[i64]) -> i64 {
-    let folder = Folder::new(program, parameters);
+    let folder = Folder::new(program, parameters, false);
     let mut greatest = 0;
     program.walk(&mut |node| {
         let mut add = |known: Option<Known>| greatest = greatest.max(known.map_or(0, |(number, _)| number));
@@ -141,13 +141,15 @@ pub fn greatest_computed_count(program: &Definition, parameters: &[i64]) -> i64 
 struct Folder<'p> {
     program: &'p Definition,
     parameters: &'p [i64],
+    /// How to read a number that is written both with and without a unit, such as `1 ms` and `1000`.
+    prefers_units: bool,
     /// The values of the constants so far.
     constants: Vec<Option<Known>>,
 }
 
 impl<'p> Folder<'p> {
-    fn new(program: &'p Definition, parameters: &'p [i64]) -> Folder<'p> {
-        let mut folder = Folder { program, parameters, constants: Vec::new() };
+    fn new(program: &'p Definition, parameters: &'p [i64], prefers_units: bool) -> Folder<'p> {
+        let mut folder = Folder { program, parameters, prefers_units, constants: Vec::new() };
         for constant in &program.constants {
             let value = folder.fold(&constant.value);
             folder.constants.push(value);
@@ -158,7 +160,8 @@ impl<'p> Folder<'p> {
     fn fold(&self, expr: &Expr) -> Option<Known> {
         match &expr.kind {
             ExprKind::Constant(Datum::Number(number)) => {
-                Some((*number, self.program.numbers.contains(&(*number, true))))
+                let is_written = |has_unit: bool| self.program.numbers.contains(&(*number, has_unit));
+                Some((*number, is_written(true) && (self.prefers_units || !is_written(false))))
             }
             ExprKind::Parameter(index) => {
                 let index = usize::from(*index);

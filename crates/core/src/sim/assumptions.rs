@@ -366,7 +366,9 @@ impl Plan {
         let first = |clause: fn(Act<'_>) -> Option<&'static str>| {
             (1..).zip(script).find_map(|(entry, action)| Some((entry, clause(Act::of(action))?)))
         };
-        let first_loss = first(loss_clause);
+        // Crash-recovery ranks above omission, but it doesn't let a running process lose messages on a reliable link.
+        let first_omission = first(omission_clause).filter(|_| card.failures == FailureModel::CrashRecovery);
+        let first_loss = first(loss_clause).or(first_omission);
         if card.links >= LinkGuarantee::Perfect && self.stack.is_none() {
             unmet.extend(first_loss.map(|(entry, clause)| UnmetAssumption::LossByHand { entry, deed: clause }));
         }
@@ -407,6 +409,15 @@ fn loss_clause(act: Act<'_>) -> Option<&'static str> {
         Fault::Cut { .. } | Fault::Isolate { .. } | Fault::Partition { .. } => Some("cuts links"),
         Fault::Drop { .. } => Some("drops a message"),
         Fault::Corrupt { .. } => Some("corrupts a message"),
+        _ => None,
+    }
+}
+
+fn omission_clause(act: Act<'_>) -> Option<&'static str> {
+    match act {
+        Act::Fault(Fault::Omit { send, receive, .. }) if *send > 0 || *receive > 0 => {
+            Some("makes a process omit messages")
+        }
         _ => None,
     }
 }

@@ -34,7 +34,7 @@ pub(super) struct OrdinaryViolation {
 /// A counter is assumed to rise at least once in this many steps for each pair of processes, as it does if every process
 /// sends heartbeats and gets replies.
 const STEPS_PER_COUNT_AND_PAIR: u64 = 2;
-/// The length of the longest run, which is enough for a 16-bit counter to wrap around.
+/// The length of the longest run, which is enough for a 16-bit counter that rises every few steps to wrap around.
 const MAX_LONG_STEPS: u64 = 300_000;
 /// A longer run ends after this many execution steps of the program, because the time limit can't interrupt it.
 const MAX_LONG_FUEL: u64 = 20_000_000;
