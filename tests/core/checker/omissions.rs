@@ -68,6 +68,7 @@ fn a_draw_that_is_only_sampled_after_faults_is_named() {
 fn a_time_that_only_an_overflow_makes_matter_is_named() {
     let text = "language 2\non request idle: pass\non request go: _x = now + 9223372036854000000\n";
     assert_admits(text, "a sum overflows");
+    assert_admits("language 2\nassumes synchronous\non start: indicate lease(now + 1 s)\n", "a sum overflows");
     assert_admits("language 2\non request go: pass\ngauge g = now + 9223372036000000000\n", "a sum overflows");
 }
 
@@ -399,9 +400,13 @@ fn a_slow_property_does_not_wait_for_a_request_that_only_speeds_it_up() {
 fn a_counter_that_wraps_around_is_found_however_its_modulus_is_written() {
     let text = "language 2\nstate: seq = 0\non start: timer t in 50 ms\non BEAT: pass\non timer t:\n    old = seq\n    \
                 seq = NEXT\n    assert seq > old\n    send BEAT to others\n    timer t in 50 ms\n";
-    for next in
-        ["(seq + 1) % 1024", "(seq + 1) % 2 ** 10", "(seq + 1 ms) % 1 s", "seq + 1 if seq < 1000 * 4 else -1 ms"]
-    {
+    for next in [
+        "(seq + 1) % 1024",
+        "(seq + 1) % 2 ** 10",
+        "(seq + 1 ms) % 1 s",
+        "seq + 1 if seq < 1000 * 4 else -1 ms",
+        "seq + 1 if seq < 2 s // 2 ms else 0",
+    ] {
         assert_verdict(&text.replace("NEXT", next), 4 * STATES, Verdict::Violated);
     }
     let unending = assert_verdict(&text.replace("NEXT", "seq + 1"), STATES, Verdict::Passes).check.coverage();

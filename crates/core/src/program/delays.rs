@@ -141,7 +141,7 @@ pub fn greatest_computed_count(program: &Definition, parameters: &[i64]) -> i64 
 struct Folder<'p> {
     program: &'p Definition,
     parameters: &'p [i64],
-    /// How to read a number that is written both with and without a unit, such as `1 ms` and `1000`.
+    /// How to read a number that may or may not have a unit: a quotient, or one written as both `1 ms` and `1000`.
     prefers_units: bool,
     /// The values of the constants so far.
     constants: Vec<Option<Known>>,
@@ -172,7 +172,8 @@ impl<'p> Folder<'p> {
                 let (mut value, mut is_duration) = self.fold(first)?;
                 for (operator, operand) in rest {
                     let (other, has_unit) = self.fold(operand)?;
-                    is_duration |= has_unit;
+                    let is_count = has_unit && *operator == Operator::Quotient && !self.prefers_units;
+                    is_duration = (is_duration || has_unit) && !is_count;
                     value = match operator {
                         Operator::Plus => value.checked_add(other),
                         Operator::Minus => value.checked_sub(other),

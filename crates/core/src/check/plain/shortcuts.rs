@@ -123,6 +123,10 @@ fn in_values(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<St
                 .to_owned(),
         );
     }
+    if rules.hints.mentions_clock && !rules.reads_clock {
+        let phrase = "times at which a sum overflows or an event exceeds its limits (nothing else depends on “now”)";
+        phrases.push(phrase.to_owned());
+    }
     if let Some(line) = rules.hints.drifting_value {
         phrases
             .push(format!("bugs that depend on when line {line} reads “now” (to keep a time, assign it in a handler)"));
@@ -140,12 +144,6 @@ fn in_time(rules: &Rules) -> Vec<String> {
         return vec![
             phrase.to_owned(),
             "delivering, losing, or duplicating the later of two equal messages first".to_owned(),
-        ];
-    }
-    if rules.hints.mentions_clock && !rules.reads_clock {
-        return vec![
-            "times at which a sum overflows or an event exceeds its limits (nothing else depends on the time)"
-                .to_owned(),
         ];
     }
     let Some(longest) = rules.jumps.last() else { return Vec::new() };
