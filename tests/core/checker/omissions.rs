@@ -412,3 +412,16 @@ fn a_counter_that_wraps_around_is_found_however_its_modulus_is_written() {
     let unending = assert_verdict(&text.replace("NEXT", "seq + 1"), STATES, Verdict::Passes).check.coverage();
     assert!(unending.not.iter().any(|line| line == "runs of more than 4,000 steps"), "{unending:#?}");
 }
+
+#[test]
+fn a_large_range_is_named_even_if_the_sampled_values_end_the_run_at_once() {
+    assert_admits(&text_of("rare-value-retries", &[]), "most values of large ranges in longer runs");
+}
+
+#[test]
+fn the_ends_of_an_unsorted_list_are_not_called_its_lowest_and_highest_values() {
+    let text = "language 2\nrun 2 processes\nstate: log = []\n\
+                on request add when me == A and len(log) < 8: log.append(choose([5, 1, 2, 3, 9, 6, 7, 8, 4]))\n";
+    let fully = assert_verdict(text, STATES, Verdict::Passes).check.coverage().fully.join("\n");
+    assert!(fully.contains("the first and last outcomes"), "{fully}");
+}

@@ -86,7 +86,10 @@ impl Claim {
                 (Some(_), "processes", _) => {}
                 (.., "FIFO links") => claim.is_fifo = true,
                 // Every draw of a generated program has two outcomes.
-                (.., "every random draw" | "the lowest and highest random draws" | "selected random draws") => {}
+                (
+                    ..,
+                    "every random draw" | "the first and last outcomes of each random draw" | "selected random draws",
+                ) => {}
                 (.., "messages in any order" | "endless loops") => {}
                 _ => panic!("unknown part “{part}” in “{phrase}”"),
             }

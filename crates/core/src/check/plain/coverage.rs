@@ -190,7 +190,7 @@ impl Describer<'_> {
                 match bounds.width {
                     _ if !search.wants_values && bounds.width > Width::Seeded => "every random draw",
                     Width::Seeded => "the seed's random draws",
-                    Width::One | Width::Ends => "the lowest and highest random draws",
+                    Width::One | Width::Ends => "the first and last outcomes of each random draw",
                     Width::Edges | Width::All | Width::Every => "selected random draws",
                 }
                 .to_owned(),

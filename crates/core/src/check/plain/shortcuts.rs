@@ -97,15 +97,17 @@ pub(super) fn shortcuts(world: &World, rules: &Rules, explored: &[Explored], rem
 fn in_values(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<String> {
     let mut phrases = Vec::new();
     let is_only_sampled = |search: &Explored| {
-        let with_every_value = Bounds { width: Width::Every, ..search.asked };
+        // A bound that the sampled values never reached may still hold back a run with another value.
+        let with_every_value = Bounds { width: Width::Every, ..search.covered };
         search.wants_values && !searches.iter().any(|other| other.settles(rules, &with_every_value))
     };
+    let is_about_values = |bounds: &Bounds| bounds.width == Width::All && !bounds.has_faults() && bounds.jumps == 0;
     if searches.iter().any(|search| search.asked.width == Width::Every && search.wants_values) {
         let most = super::coverage::with_commas(MAX_LARGE_RANGE);
         phrases.push(format!("most request values and random draws where there are more than {most} combinations"));
     } else if remarks.sampled_draws().next().is_some() {
         phrases.push("the other outcomes of the random draws that were partly explored".to_owned());
-    } else if searches.iter().any(|search| search.stage == Stage::AllValues && is_only_sampled(search)) {
+    } else if searches.iter().any(|search| is_about_values(&search.asked) && is_only_sampled(search)) {
         phrases.push("most values of large ranges in longer runs".to_owned());
     }
 
