@@ -221,7 +221,7 @@ fn StudentRow(StudentProps { graded, name, remarks, has_tries, extra_columns }: 
         None => ("unknown".to_owned(), "unknown".to_owned()),
     };
     // A program without a single point may only have a typo, so its row gives the reason without being opened.
-    let first_failure = report.beats.first().filter(|_| graded.program.is_some() && report.right == 0);
+    let first_failure = if graded.program.is_some() && report.right == 0 { report.beats.first() } else { None };
     html! {
         <>
             <tr>

@@ -168,6 +168,7 @@ fn a_draw_that_only_the_search_for_loops_reaches_is_named() {
     let partly = assert_verdict(&text_of("deep-draw", &[]), STATES, Verdict::Passes).check.coverage().partly;
     let loops = partly.iter().find(|line| line.contains("endless loops")).expect("a complete search for loops");
     assert!(loops.contains("the seed's random draws"), "{loops}");
+    assert!(!loops.contains(" (to "), "the search was stopped early: {loops}");
 }
 
 #[test]

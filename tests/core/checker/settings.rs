@@ -1,7 +1,7 @@
 //! A run's settings must not hide a bug from the default search without a word.
 
 use orrery::faults::{Fault, When};
-use orrery::links::{LinkAbstraction, LinkOverride, Network, PRESETS};
+use orrery::links::{LinkAbstraction, LinkOverride, Network};
 use orrery::model::{ProcessId, Time};
 use orrery::program_run::algorithm_of;
 use orrery::sim::{Action, Plan, ScriptEntry};
@@ -13,7 +13,7 @@ const STATES: u64 = 8_000;
 const PING: &str = "language 2\nrun 2 processes\non start when me == A: send PING to B\non PING: pass\n";
 
 fn preset(id: &str) -> Network {
-    PRESETS.iter().find(|preset| preset.id == id).unwrap().network
+    Network::preset(id).unwrap()
 }
 
 fn with_link(plan: &Plan, network: Network) -> Plan {

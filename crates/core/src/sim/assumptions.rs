@@ -367,7 +367,7 @@ impl Plan {
             (1..).zip(script).find_map(|(entry, action)| Some((entry, clause(Act::of(action))?)))
         };
         // Crash-recovery ranks above omission, but it doesn't let a running process lose messages on a reliable link.
-        let first_omission = first(omission_clause).filter(|_| card.failures == FailureModel::CrashRecovery);
+        let first_omission = if card.failures == FailureModel::CrashRecovery { first(omission_clause) } else { None };
         let first_loss = first(loss_clause).or(first_omission);
         if card.links >= LinkGuarantee::Perfect && self.stack.is_none() {
             unmet.extend(first_loss.map(|(entry, clause)| UnmetAssumption::LossByHand { entry, deed: clause }));

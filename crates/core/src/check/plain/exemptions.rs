@@ -86,7 +86,8 @@ impl List<'_> {
         self.add(rules.reads_clock && !is_timed, "timers that fire early (the algorithm reads the clock)");
         let network_faults = if rules.loses { "duplicated" } else { "lost or duplicated" };
         self.add(!rules.duplicates, format!("{network_faults} messages (reliable links are assumed)"));
-        let longest = plan.network.delay.bounds().1.filter(|_| plan.networks().count() == 1);
+        let has_one_network = plan.networks().count() == 1;
+        let longest = if has_one_network { plan.network.delay.bounds().1 } else { None };
         let longest = longest.map_or_else(|| "their link's normal delay".to_owned(), |micros| Time(micros).to_string());
         self.add(is_timed, format!("messages that take longer than {longest} (a synchronous system is assumed)"));
         self.add(
