@@ -2,6 +2,7 @@
 // A test still gets new tabs, empty storage, and no permissions. A context is never lent to two callers at once.
 
 import { beforeEach } from "node:test";
+import { holdProgram } from "./held-program.mjs";
 
 /** For each context that is on loan, the function that gives it back. */
 const loans = new Set();
@@ -10,10 +11,8 @@ const loans = new Set();
 if (process.env.NODE_TEST_CONTEXT) beforeEach(() => Promise.all([...loans].map((close) => close())));
 
 export const POOL_FLAGS = [
-  // Tabs only share compiled code within a process.
+  // Workers and tabs that download the program themselves only share compiled code within a process.
   "--process-per-site",
-  // A function is validated when it is first called. The tests of loading still validate the whole program.
-  "--js-flags=--wasm-lazy-validation",
   // Downloads pass through one fewer process. This flag replaces Playwright's, so it repeats the other two features.
   "--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface,SkipListAccountsWithoutGaiaCookies",
 ];
@@ -29,17 +28,11 @@ function refuseLastingChanges(context) {
   refuse(context.clock, ["fastForward", "install", "pauseAt", "resume", "runFor", "setFixedTime", "setSystemTime"]);
 }
 
-/** Runs in a tab. As long as it holds these modules, other tabs of its process reuse their compiled code. */
-async function holdModules(files) {
-  const compile = async (file) => WebAssembly.compile(await (await fetch(file)).arrayBuffer());
-  globalThis.modules = await Promise.all(files.map(compile));
-}
-
 /**
  * Returns a function that lends a context for a screen, which is `{ viewport, colorScheme, reducedMotion }`. `newContext` makes
- * another context when all are in use, and `programFiles` are the paths of the decompressed WebAssembly at `origin`.
+ * another context when all are in use, and `program` describes the decompressed WebAssembly at `origin`.
  */
-export function contextPool({ newContext, origin, programFiles }) {
+export function contextPool({ newContext, origin, program }) {
   const idle = [];
 
   /** The keeper is a tab that keeps the context's process alive. It doesn't run the app, so it can't react to a test. */
@@ -48,7 +41,7 @@ export function contextPool({ newContext, origin, programFiles }) {
     refuseLastingChanges(context);
     const keeper = await context.newPage();
     await keeper.goto(`${origin}/version.txt`);
-    await keeper.evaluate(holdModules, programFiles);
+    await keeper.evaluate(holdProgram, program);
     return { context, keeper, session: await context.newCDPSession(keeper) };
   }
 
@@ -68,7 +61,8 @@ export function contextPool({ newContext, origin, programFiles }) {
     loans.add(close);
 
     async function newPage() {
-      const page = await context.newPage();
+      // A tab can only reach the modules of its opener. It starts on a page, as any new tab does, so that its history is as long.
+      const [page] = await Promise.all([keeper.waitForEvent("popup"), keeper.evaluate(() => void open("?new-tab"))]);
       await Promise.all([page.setViewportSize(viewport), page.emulateMedia({ colorScheme, reducedMotion })]);
       return page;
     }

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { open, start } from "./harness.mjs";
+import { open, orrery, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -48,4 +48,22 @@ test("pages that are open at once share no storage, and neither may change its c
   await assert.rejects(one.page.context().setOffline(true), /hasOwnContext/);
   await assert.rejects(one.page.clock.install(), /hasOwnContext/);
   await Promise.all([one.context.close(), other.context.close()]);
+});
+
+test("a borrowed tab runs the program without downloading its parts, unless its test intercepts requests", async () => {
+  async function downloadedParts(more) {
+    const addresses = [];
+    const prepare = async (page) => {
+      page.on("request", (request) => addresses.push(request.url()));
+      await more?.(page);
+    };
+    const { page, context, faults } = await open(site, { prepare });
+    await orrery(page, "load", { algorithm: "paxos" });
+    assert.ok((await orrery(page, "summary")).events > 0);
+    assert.deepEqual(await faults(), []);
+    await context.close();
+    return addresses.filter((address) => address.includes("/parts/"));
+  }
+  assert.deepEqual(await downloadedParts(), []);
+  assert.notDeepEqual(await downloadedParts((page) => page.route("**/nothing", (route) => route.abort())), []);
 });

@@ -4,7 +4,7 @@ import { execFileSync } from "node:child_process";
 import { randomInt } from "node:crypto";
 import { createServer } from "node:http";
 import { readFile } from "node:fs/promises";
-import { existsSync, readFileSync, readdirSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, extname, join, normalize } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
@@ -13,6 +13,7 @@ import { gzipSync } from "node:zlib";
 import { chromium } from "playwright-core";
 import { POOL_FLAGS, contextPool } from "./context-pool.mjs";
 import { decompressedCopy } from "./decompressed.mjs";
+import { programIn, useHeldProgram } from "./held-program.mjs";
 
 export const TOP = join(dirname(fileURLToPath(import.meta.url)), "../..");
 export const DIST = join(TOP, "dist");
@@ -195,15 +196,8 @@ async function startSite({ testsLoading }) {
   if (!server) return { ...onDisk(browser), close };
   const { origin } = server;
   const site = { origin, base: `${origin}/`, browser, close };
-  if (hasPool) site.lendContext = contextPool({ newContext: () => newContext(site, {}), origin, programFiles: programFiles() });
+  if (hasPool) site.lendContext = contextPool({ newContext: () => newContext(site, {}), origin, program: programIn(DIST) });
   return site;
-}
-
-/** The files of the program that every page runs, whatever its algorithm. */
-function programFiles() {
-  const parts = existsSync(join(DIST, "parts")) ? readdirSync(join(DIST, "parts")) : [];
-  const common = parts.filter((name) => !/^(algorithm|everything)-/.test(name)).map((name) => `parts/${name}`);
-  return [...readdirSync(DIST), ...common].filter((name) => /\.wasm(\.xz)?$/.test(name));
 }
 
 /** What a page can find out about the screen that the options of `open` describe. */
@@ -263,6 +257,7 @@ export async function open(site, options = {}) {
     });
   });
   await prepare?.(page);
+  if (borrows && !intercepted.has(page)) await page.addInitScript(useHeldProgram);
   const address = new URL(path.replace(/^\/(?=[?#]|$)/, ""), base);
   await page.goto((view === "tools" ? withSteps(address, base) : address).href);
   if (wait) await ready(page);
