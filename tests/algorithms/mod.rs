@@ -3,6 +3,9 @@
 // The support code is shared with the tests of the app, so it names everything by its path in `orrery`.
 extern crate orrery_algorithm_tests as orrery;
 
+#[path = "../support/allocator.rs"]
+mod allocator;
+
 #[path = "../support/runs.rs"]
 mod support;
 

@@ -3,6 +3,8 @@
 // The derives and the shared support code name everything by its path in `orrery`.
 extern crate orrery_core as orrery;
 
+#[path = "../support/allocator.rs"]
+mod allocator;
 mod support;
 
 mod checker;
