@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::outcome::StageOutcome;
 use super::run::StageRun;
 use super::stage::Stage;
-use super::words::counted;
+use super::words::counted_with_commas;
 use crate::check::ReplayStep;
 use crate::program_run::algorithm_of;
 use crate::sim::verdict::RunVerdict;
@@ -107,7 +107,7 @@ impl FixedRun {
             };
             return StageOutcome::failed(format!("“{entry}” never happens"), &why, Some(run));
         }
-        let sent = counted(self.messages, "message");
+        let sent = counted_with_commas(self.messages, "message");
         match self.stage.max_messages {
             Some(most) if self.messages > most.into() => {
                 let sent = if world.is_over() { sent } else { format!("at least {sent}") };

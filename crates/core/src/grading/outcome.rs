@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::run::StageRun;
-use super::words::{as_sentence, counted};
+use super::words::{as_sentence, counted_with_commas};
 use crate::check::plain::{Freedom, FreedomKind};
 use crate::faults::Fault;
 use crate::program_run::process::ProcessState;
@@ -103,7 +103,7 @@ impl StageOutcome {
         let info = &world.algorithm().properties()[usize::from(property)];
         let summary = match steps {
             Some(0) => format!("“{}” is violated from the start", info.name),
-            Some(steps) => format!("“{}” is violated in {}", info.name, counted(steps.into(), "step")),
+            Some(steps) => format!("“{}” is violated in {}", info.name, counted_with_commas(steps.into(), "step")),
             None => format!("“{}” stays unsatisfied in a run that never settles", info.name),
         };
         let explanation = match world.property_status(property) {

@@ -4,7 +4,7 @@ use super::assignment::Assignment;
 use super::fixed_run::FixedRun;
 use super::outcome::StageFailure;
 use super::run::{StageRun, names_in};
-use super::words::counted;
+use super::words::counted_with_commas;
 use crate::check::ReplayStep;
 use crate::faults::Fault;
 use crate::model::id::with_process_names;
@@ -93,7 +93,8 @@ impl Replay {
             None => "This run no longer fails, but other runs might. Check all stages to find out.".to_owned(),
         };
         if skipped > 0 {
-            sentence += &format!(" The replay skipped {} that no longer applied.", counted(skipped.into(), "step"));
+            sentence +=
+                &format!(" The replay skipped {} that no longer applied.", counted_with_commas(skipped.into(), "step"));
         }
         Replay { run: run.shown_run(), failure: outcome.failure, skipped, sentence }
     }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
-use super::words::counted;
+use super::words::counted_with_commas;
 use crate::check::{ReplayStep, Schedule};
 use crate::model::ProcessId;
 use crate::model::id::with_process_names;
@@ -202,7 +202,7 @@ impl StageRun {
             let mut phrases: Vec<String> =
                 own.iter().take(MAX_LISTED_EVENTS).map(|event| event.phrase.clone()).collect();
             if let more @ 1.. = own.len() - phrases.len() {
-                phrases.push(format!("does {}", counted(more as u64, "more thing")));
+                phrases.push(format!("does {}", counted_with_commas(more as u64, "more thing")));
             }
             let must_answer = specification.definition.client_object.is_some();
             let missing = omission(&own, &declared(false), must_answer, end.is_over())

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::words::{counted, describe_assumptions};
+use super::words::{counted_with_commas, describe_assumptions};
 use crate::model::Synchrony;
 use crate::program::assignment::error::{AssignmentError, AssignmentProblem, SourceFile, start_of_line};
 use crate::program::assignment::{Specification, StageDeclaration};
@@ -75,7 +75,7 @@ fn read_stage(teacher: &Definition, declaration: &StageDeclaration) -> Result<St
     let (plan, entries) = read_script(teacher, declaration, &script)?;
     let line = declaration.id.location.line;
     let is_fault = |it: &Statement<'_>| matches!(it.text.split_whitespace().next(), Some("loss" | "duplication"));
-    let description = match max_states.map(|states| counted(states.into(), "state")) {
+    let description = match max_states.map(|states| counted_with_commas(states.into(), "state")) {
         Some(_) if max_messages.is_some() => {
             let advice = "a stage can't have both";
             return Err(expected(line, "either “search” or “expect”", Some(advice)));
@@ -104,7 +104,8 @@ fn read_stage(teacher: &Definition, declaration: &StageDeclaration) -> Result<St
         }
         None => {
             let script = if entries.is_empty() { String::new() } else { format!(": {}", entries.join("; ")) };
-            let limit = max_messages.map(|most: u32| format!(" It allows {}.", counted(most.into(), "message")));
+            let limit =
+                max_messages.map(|most: u32| format!(" It allows {}.", counted_with_commas(most.into(), "message")));
             format!("Plays one run{script}.{}", limit.unwrap_or_default())
         }
     };

@@ -9,7 +9,7 @@ use super::outcome::{StageOutcome, StageProgress};
 use super::run::{StageRun, first_world};
 use super::sampled_orders::SampledOrders;
 use super::stage::Stage;
-use super::words::counted;
+use super::words::counted_with_commas;
 use crate::check::plain::{Finding, PlainCheck, PlainLimits, Subject, with_loop};
 use crate::check::{
     Budget, BudgetItem, CheckRequest, SchedulingMode, SearchGoal, SearchLimits, StagedCheck, UNLIMITED,
@@ -145,7 +145,7 @@ fn search_orders(plan: Plan, stage: &Stage, algorithm: &dyn DynAlgorithm, proper
 }
 
 fn no_violation(states: u64) -> StageOutcome {
-    StageOutcome::passed(format!("no violation in {}", counted(states, "state")))
+    StageOutcome::passed(format!("no violation in {}", counted_with_commas(states, "state")))
 }
 
 fn advance_search(check: &mut PlainCheck, needs_requests: bool) -> Option<StageOutcome> {

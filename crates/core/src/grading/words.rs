@@ -12,7 +12,7 @@ pub fn as_sentence(clause: &str) -> String {
 }
 
 /// "1 step" or "1,200 steps".
-pub fn counted(count: u64, noun: &str) -> String {
+pub fn counted_with_commas(count: u64, noun: &str) -> String {
     format!("{} {noun}{}", with_commas(count), if count == 1 { "" } else { "s" })
 }
 

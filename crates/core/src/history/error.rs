@@ -1,7 +1,7 @@
 //! Errors of histories that cannot be read or checked, one sentence each. Lines count from 1; a history that does not
 //! come from a file has line 0.
 
-use super::words::counted;
+use crate::model::words::counted;
 use thiserror::Error;
 
 #[derive(Clone, Debug, PartialEq, Eq, Error)]

@@ -46,4 +46,6 @@ pub(crate) use read::strip_ansi;
 pub use read::{HistoryFormat, MAX_TEXT, parse_value, read};
 pub use session_guarantees::SessionGuarantees;
 pub use spec::{OperationKind, SequentialSpec};
-pub use words::{counted, left_out};
+pub use words::left_out;
+
+pub use crate::model::words::counted;

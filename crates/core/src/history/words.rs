@@ -1,9 +1,6 @@
 //! Counts in words, for errors and reports.
 
-/// Count with its noun: “1 entry”, “2 entries”.
-pub fn counted(count: usize, one: &str, many: &str) -> String {
-    format!("{count} {}", if count == 1 { one } else { many })
-}
+use crate::model::words::counted;
 
 /// Number of entries that were left out of the history, in words.
 pub fn left_out(entries: u32) -> String {
