@@ -12,6 +12,7 @@ use super::subject::with_names_of;
 use super::values::{self, Width};
 use crate::check::{Budget, SchedulingMode, UNLIMITED};
 use crate::model::argument::Argument;
+use crate::model::words::counted;
 use crate::sim::World;
 use crate::sim::assumptions::has_fifo_link;
 
@@ -103,12 +104,12 @@ pub fn with_commas(number: u64) -> String {
     }
 }
 
-pub(super) fn counted(count: u8, one: &str, many: &str) -> String {
+/// "no crashes", "1 crash", or "any number of crashes".
+pub(super) fn bound_text(count: u8, one: &str, many: &str) -> String {
     match count {
         0 => format!("no {many}"),
-        1 => format!("1 {one}"),
         UNLIMITED => format!("any number of {many}"),
-        _ => format!("{count} {many}"),
+        _ => counted(count.into(), one, many),
     }
 }
 
@@ -124,7 +125,7 @@ pub(super) fn on_line(line: u16) -> String {
 /// A bound in words. A run doesn't have to reach it, and the program may not let it.
 fn up_to(count: u8, one: &str, many: &str) -> String {
     let prefix = if (2..UNLIMITED).contains(&count) { "up to " } else { "" };
-    format!("{prefix}{}", counted(count, one, many))
+    format!("{prefix}{}", bound_text(count, one, many))
 }
 
 fn describe_values(argument: &Argument, tried: &[u32]) -> String {

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use super::coverage::{Explored, counted, quoted_name, with_commas};
+use super::coverage::{Explored, bound_text, quoted_name, with_commas};
 use super::notes::Remarks;
 use super::one_search::MAX_DEPTH;
 use super::rules::{Goal, Rules};
@@ -94,7 +94,7 @@ impl List<'_> {
             rules.hints.has_minimum_delay && rules.shortest_delay > 0 && (is_timed || rules.reads_clock),
             format!("messages that take less than {} (a minimum delay is assumed)", Time(rules.shortest_delay)),
         );
-        let crashes = counted(rules.max_crashes, "crash", "crashes");
+        let crashes = bound_text(rules.max_crashes, "crash", "crashes");
         match rules.failures {
             FailureModel::None => self.add(true, "crashes (the algorithm assumes no failures)"),
             _ if rules.max_crashes == 0 => self.add(true, "crashes"),
