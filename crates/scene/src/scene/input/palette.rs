@@ -3,7 +3,7 @@
 use crate::model::{MessageFamily, MessageKind, ReplyVerdict};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::scene_input::SceneInput;
-use crate::sim::{DeliveryStatus, EventKind};
+use crate::sim::EventKind;
 use crate::trace::{MessageRow, Recording};
 
 /// Magenta is kept for rejections, and red for faults.
@@ -162,12 +162,12 @@ impl<'a> Palette<'a> {
         Tone::Hue(self.hue(row))
     }
 
-    /// Whether `reply` goes back to the sender of `request` and answers it, possibly after other steps.
-    pub(crate) fn answers(&self, reply: &MessageRow, request: &MessageRow) -> bool {
-        reply.id.to == request.id.from
-            && request.fate == DeliveryStatus::Delivered
-            && self.is_reply(reply)
-            && self.request_of(reply).is_some_and(|own| (own.id, own.ended) == (request.id, request.ended))
+    /// The request that this message answers, possibly after other steps, if it goes back to that request's sender.
+    pub(crate) fn answered_by(&self, reply: &MessageRow) -> Option<&'a MessageRow> {
+        if !self.is_reply(reply) {
+            return None;
+        }
+        self.request_of(reply).filter(|request| request.id.from == reply.id.to)
     }
 
     /// The message that a reply answers: the one just handled, or else the latest one in the other direction.

@@ -147,12 +147,13 @@ pub fn lay_out(
         return Vec::new();
     }
     let first = geometry.axis.events().first().map_or(input.event, |(event, _)| *event);
+    let step = CurrentStep::of(input, options, palette);
     let arrow = |serial: u32| {
         let row = input.recording.message(serial)?;
         let is_in_figure =
             !options.hidden_messages.contains(&serial) && options.first_event.is_none_or(|first| row.sent >= first);
         let fate = known_fate(input, row);
-        let relevance = relevance(input, options, geometry, palette, story, (serial, row), fate);
+        let relevance = relevance(input, options, geometry, palette, (story, &step), (serial, row), fate);
         let is_omitted = match fate {
             Fate::Arrived(event) if geometry.lane(row.id.to).is_some() => geometry.axis.is_omitted(event),
             Fate::InFlight if relevance == Relevance::Story => false,
@@ -190,30 +191,51 @@ pub fn most_relevant(mut arrows: Vec<Arrow>) -> Vec<Arrow> {
     arrows.split_off(arrows.len().saturating_sub(MAX_ARROWS))
 }
 
+/// The step that the arrows' relevance is measured against.
+struct CurrentStep<'a> {
+    event: Option<u32>,
+    /// The serial of the message that the step is about.
+    message: Option<u32>,
+    /// The requests whose replies the step sends or handles.
+    answered: Vec<&'a MessageRow>,
+}
+
+impl<'a> CurrentStep<'a> {
+    fn of(input: &SceneInput<'_>, options: &RunOptions, palette: &Palette<'a>) -> CurrentStep<'a> {
+        let recording = input.recording;
+        // Between two events, a playground has no current step, whose label would only flash by.
+        let is_at_event = options.clock.is_none_or(|clock| clock.now == input.world.now());
+        let event = if is_at_event { input.focus() } else { None };
+        let message = event.and_then(|event| recording.row(event)).map(|row| row.message);
+        let serials = event.map_or(0..0, |event| recording.sent_between(event, event)).chain(message);
+        let answered = serials.filter_map(|serial| palette.answered_by(recording.message(serial)?)).collect();
+        CurrentStep { event, message, answered }
+    }
+
+    fn answers(&self, request: &MessageRow) -> bool {
+        request.fate == DeliveryStatus::Delivered
+            && self.answered.iter().any(|answered| answered.id == request.id && answered.ended == request.ended)
+    }
+}
+
 fn relevance(
     input: &SceneInput<'_>,
     options: &RunOptions,
     geometry: &Geometry,
     palette: &Palette<'_>,
-    story: &[u32],
+    (story, step): (&[u32], &CurrentStep<'_>),
     (serial, row): (u32, &MessageRow),
     fate: Fate,
 ) -> Relevance {
     let (recording, target) = (input.recording, HitTarget::Message(serial));
-    // Between two events, a playground has no current step, whose label would only flash by.
-    let focus = input.focus().filter(|_| options.clock.is_none_or(|clock| clock.now == input.world.now()));
-    let current = focus.and_then(|event| recording.row(event)).map(|row| row.message);
+    let focus = step.event;
+    let current = step.message;
     // The last reply of an earlier exchange may have caused the current message, but it doesn't explain it.
     let led_to_current = current.and_then(|current| recording.message(current)).is_some_and(|current| {
         let is_cause =
             recording.row(current.sent).is_some_and(|row| row.kind == EventKind::Deliver && row.message == serial);
         is_cause && (!palette.is_reply(row) || row.id.from == current.id.to)
     });
-    let is_answered_now = || {
-        let serials = focus.map_or(0..0, |event| recording.sent_between(event, event)).chain(current);
-        serials.filter_map(|serial| recording.message(serial)).any(|reply| palette.answers(reply, row))
-            && !palette.is_heartbeat(row)
-    };
     let is_asked_about = options.open_question().is_some() && fate == Fate::InFlight && !palette.is_heartbeat(row);
     // A landmark at which a timer has a result is about that result, and not about the next round of heartbeats.
     let is_incidental = || {
@@ -244,7 +266,9 @@ fn relevance(
         Fate::Arrived(_) if led_to_current => Relevance::Related,
         _ if options.landmarks.has_message(input, serial) => Relevance::Landmark,
         _ if input.incident().is_some() => Relevance::Recent,
-        Fate::Arrived(_) if options.first_event.is_none() && is_answered_now() => Relevance::Related,
+        Fate::Arrived(_) if options.first_event.is_none() && step.answers(row) && !palette.is_heartbeat(row) => {
+            Relevance::Related
+        }
         _ if story.contains(&serial) => Relevance::Story,
         _ if palette.is_heartbeat(row) => Relevance::Idle,
         Fate::Arrived(_) if row.fate != DeliveryStatus::Delivered => Relevance::Idle,
