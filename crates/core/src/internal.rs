@@ -68,7 +68,7 @@ pub use crate::sim::settings_assumption::Premise;
 pub use crate::sim::state_row::QuorumGoal;
 pub use crate::sim::stored::{StoredItem, versions_value};
 pub use crate::sim::verdict::{CutShort, OpenQuestions, PropertyRemark, RunVerdict, Undecided};
-pub use crate::sim::view_spec::{holder_label, view_with_holder_label};
+pub use crate::sim::view_spec::{branch_label, holder_label, view_with_branch_label, view_with_holder_label};
 pub use crate::trace::chosen::chosen_element;
 pub use crate::trace::picture::state_picture;
 pub use crate::trace::sent::sent_serials;

@@ -41,6 +41,8 @@ pub struct ViewSpec {
     pub badges_form_cut: bool,
     /// The legend's words for a thick lane, if several roles have one. Otherwise, the legend names the role.
     pub(crate) holder_label: Option<&'static str>,
+    /// The legend's words for a link of the tree that is used in both directions.
+    pub(crate) branch_label: &'static str,
 }
 
 /// A view that declares only the legend's words for a thick lane.
@@ -50,6 +52,15 @@ pub const fn view_with_holder_label(label: &'static str) -> ViewSpec {
 
 pub fn holder_label(view: &ViewSpec) -> Option<&'static str> {
     view.holder_label
+}
+
+/// A view that declares only the legend's words for a link of the tree.
+pub const fn view_with_branch_label(label: &'static str) -> ViewSpec {
+    ViewSpec { branch_label: label, ..ViewSpec::new() }
+}
+
+pub fn branch_label(view: &ViewSpec) -> &'static str {
+    view.branch_label
 }
 
 impl ViewSpec {
@@ -73,6 +84,7 @@ impl ViewSpec {
             settings: "",
             badges_form_cut: false,
             holder_label: None,
+            branch_label: "tree link",
         }
     }
 

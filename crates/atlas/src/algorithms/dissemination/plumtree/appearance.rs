@@ -1,12 +1,15 @@
 //! How the pictures and the inspector show a process.
 
+use orrery_core::internal::view_with_branch_label;
+
 use super::*;
 
 impl Appearance for Plumtree {
     const TAKEAWAY: &'static str =
         "Eager push along a spanning tree is cheap, and lazy push on the other links repairs it.";
     const NEXT: &'static str = "hyparview";
-    const VIEW: ViewSpec = ViewSpec::new()
+    // Eager links aren't called a tree, because they have cycles until they are pruned.
+    const VIEW: ViewSpec = view_with_branch_label("eager link")
         .settings(include_str!("settings.tsv"))
         .plain_role("node")
         .columns(&[

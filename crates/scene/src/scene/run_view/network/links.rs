@@ -1,5 +1,7 @@
 //! Draws the links, with a mark on each one that is cut, slow, or lossy.
 
+use orrery_core::internal::branch_label;
+
 use super::Network;
 use super::flights::Flight;
 use super::labels::Beside;
@@ -51,7 +53,8 @@ impl Network<'_> {
                     Stroke::new(Tone::Hue(Hue::Amber), 1.5).dash(Dash::Flight)
                 }
                 TreeLinkKind::Branch if matches!(self.shape, Some(Shape::Tree(_))) => {
-                    self.explained(Stroke::new(Tone::Ink2, 2.0), self.branch_name())
+                    let label = branch_label(self.input.world.algorithm().view_spec());
+                    self.explained(Stroke::new(Tone::Ink2, 2.0), label)
                 }
                 TreeLinkKind::Parent | TreeLinkKind::Branch => Stroke::new(Tone::Ink2, 2.0),
                 TreeLinkKind::Lazy => {
@@ -99,12 +102,6 @@ impl Network<'_> {
     fn explained(&mut self, stroke: Stroke, meaning: &'static str) -> Stroke {
         self.explain(Symbol::Line(stroke, meaning));
         stroke
-    }
-
-    /// Eager links aren't called a tree, because they have cycles until they are pruned.
-    fn branch_name(&self) -> &'static str {
-        let columns = self.input.world.algorithm().view_spec().columns;
-        if columns.iter().any(|column| column.name == "eager") { "eager link" } else { "tree link" }
     }
 
     /// What the arrowheads on links mean. In a tree, that is `parent` or a column in which one end names the other.
