@@ -15,6 +15,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Path, Point, Rect, pt, zigzag};
 use crate::scene::draw::text::FontWeight;
 use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::words::narration::VIOLATION_CAPTION;
 use crate::sim::StateCell;
 
 /// Something on screen that the legend explains.
@@ -226,8 +227,8 @@ pub fn table_symbols(table: &StateTable, plan: &TablePlan, screen: Screen) -> Ve
 /// A caption explains most symbols, but that of a violation usually says only what the process did.
 fn unexplained_violation(list: &DisplayList) -> Option<Symbol> {
     let is_drawn = list.items.iter().any(|item| matches!(item, DrawItem::Glyph(it) if it.kind == GlyphKind::Violation));
-    let is_named = list.items.iter().any(|item| matches!(item, DrawItem::Text(it) if it.text == "violation"));
-    (is_drawn && !is_named).then_some(Symbol::Event(GlyphKind::Violation, Tone::Hue(Hue::Red), "violation"))
+    let is_named = list.items.iter().any(|item| matches!(item, DrawItem::Text(it) if it.text == VIOLATION_CAPTION));
+    (is_drawn && !is_named).then_some(Symbol::Event(GlyphKind::Violation, Tone::Hue(Hue::Red), VIOLATION_CAPTION))
 }
 
 /// Adds the symbols that a legend doesn't have yet. One example of a log's numbers is enough.

@@ -10,6 +10,8 @@ use crate::trace::{Recording, ReplayedEvent};
 
 /// A second line of this length still fits on every screen.
 pub(in crate::scene) const MAX_REASON_CHARS: usize = 220;
+/// The meaning of a violation's symbol, which is also the caption of a violating step that has none of its own.
+pub(in crate::scene) const VIOLATION_CAPTION: &str = "violation";
 
 /// What happened in this event, and why.
 pub fn narration(recording: &Recording, event: u32) -> Narration {
@@ -150,7 +152,7 @@ fn with_violation(
         let caption = match narration.key.as_str() {
             _ if is_stuck && is_move => "stuck",
             _ if is_stuck => "run ends",
-            "" => "violation",
+            "" => VIOLATION_CAPTION,
             // The lane already names the process.
             key => key.strip_prefix(&format!("{} ", replayed.step.row.process)).unwrap_or(key),
         };

@@ -19,6 +19,7 @@ use crate::scene::run_view::legend::Symbol;
 use crate::scene::run_view::options::{RunOptions, Screen};
 use crate::scene::run_view::outline::Outline;
 use crate::scene::symbols::mark::fault_icon;
+use crate::scene::words::narration::VIOLATION_CAPTION;
 use crate::sim::{EventKind, EventRow, NO_PROCESS, World, flags};
 
 const DOT_RADIUS: f32 = 3.75;
@@ -72,7 +73,7 @@ fn shape_of(input: &SceneInput<'_>, event: u32, row: &EventRow) -> (Shape, Optio
     let is_turning_point = input.incident().is_some_and(|incident| incident.turning_point() == Some(event));
     let glyph = |kind: GlyphKind, meaning: &'static str, hue: Hue| (Shape::Glyph(kind, meaning), Some(Tone::Hue(hue)));
     match (row.kind, row.mark) {
-        _ if row.has(flags::VIOLATION) || is_turning_point => glyph(GlyphKind::Violation, "violation", Hue::Red),
+        _ if row.has(flags::VIOLATION) || is_turning_point => glyph(GlyphKind::Violation, VIOLATION_CAPTION, Hue::Red),
         (kind, _) if kind == EventKind::Crash || row.has(flags::CRASHED) => glyph(GlyphKind::Crash, "crash", Hue::Red),
         (EventKind::Recover, _) => glyph(GlyphKind::Recover, "recovery", Hue::Green),
         (EventKind::Pause, _) => glyph(GlyphKind::Pause, "pause", Hue::Amber),
