@@ -17,7 +17,7 @@ use super::table::samples::Samples;
 use crate::model::{IndicationKind, Map, ProcessId, ReplyVerdict, RoleStyle, Set, Value, interned};
 use crate::scene::input::timestamps::{TimestampCache, own_stamp};
 use crate::scene::words::moves::is_wait;
-use crate::scene::words::narration::{is_program, narrate_replayed};
+use crate::scene::words::narration::{ChosenNarration, is_program, narrate_replayed};
 use crate::scene::words::sentence;
 use crate::sim::{EventKind, EventRow, MessageLabel, Narration, StateCell, StateColumn, flags};
 use crate::trace::{Recording, ReplayedEvent};
@@ -213,7 +213,7 @@ impl Outline {
 
     fn read(&mut self, recording: &Recording, event: u32, row: &EventRow) {
         let replayed = recording.replayed(event);
-        let narration = narrate_replayed(recording, event, &replayed);
+        let ChosenNarration { narration, has_generic_headline } = narrate_replayed(recording, event, row, &replayed);
         let is_routine = narration.is_routine;
         let earlier = self.steps.last().map(|step| step.phases.clone());
         let first_sequence = recording.algorithm().view_spec().phases.first().copied().unwrap_or_default();
@@ -264,7 +264,16 @@ impl Outline {
         }
         let (before, after) = (before.as_ref(), after.as_ref());
         let key = news_of(recording, row, &step).map(|(_, label)| label);
-        let read = ReadStep { recording, event, replayed: &replayed, narration: &narration, before, after, key };
+        let read = ReadStep {
+            recording,
+            event,
+            replayed: &replayed,
+            narration: &narration,
+            has_generic_headline,
+            before,
+            after,
+            key,
+        };
         step.news = self.reporter.read(&read, &self.choice).map(Rc::new);
         if let (Some(moved), Some(before), Some(after)) = (self.reporter.latest_move, before, after)
             && self.choice.follows_moves

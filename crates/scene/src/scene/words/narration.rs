@@ -13,6 +13,13 @@ pub(in crate::scene) const MAX_REASON_CHARS: usize = 220;
 /// The meaning of a violation's symbol, which is also the caption of a violating step that has none of its own.
 pub(in crate::scene) const VIOLATION_CAPTION: &str = "violation";
 
+/// A step's narration, and where its headline comes from.
+pub(in crate::scene) struct ChosenNarration {
+    pub narration: Narration,
+    /// Whether the headline is one that any run can have, and not that of the algorithm, a log, or a violation.
+    pub has_generic_headline: bool,
+}
+
 /// What happened in this event, and why.
 pub fn narration(recording: &Recording, event: u32) -> Narration {
     narration_in(recording, event, false)
@@ -26,7 +33,7 @@ pub fn narration_in(recording: &Recording, event: u32, is_counterexample: bool) 
     }
     let is_move = row.has(flags::USER) && !is_counterexample;
     with_process_names(recording.process_names(), || {
-        narrate_row(recording, event, &row, &recording.replayed(event), is_move)
+        narrate_row(recording, event, &row, &recording.replayed(event), is_move).narration
     })
 }
 
@@ -36,10 +43,13 @@ pub fn event_sentence(recording: &Recording, event: u32, timer_key: Option<&str>
 }
 
 /// Like [`narration`], for an event that has been replayed already.
-pub(in crate::scene) fn narrate_replayed(recording: &Recording, event: u32, replayed: &ReplayedEvent) -> Narration {
-    recording
-        .row(event)
-        .map_or_else(Narration::default, |row| narrate_row(recording, event, row, replayed, row.has(flags::USER)))
+pub(in crate::scene) fn narrate_replayed(
+    recording: &Recording,
+    event: u32,
+    row: &EventRow,
+    replayed: &ReplayedEvent,
+) -> ChosenNarration {
+    narrate_row(recording, event, row, replayed, row.has(flags::USER))
 }
 
 fn narrate_row(
@@ -48,22 +58,23 @@ fn narrate_row(
     row: &EventRow,
     replayed: &ReplayedEvent,
     is_move: bool,
-) -> Narration {
+) -> ChosenNarration {
     if recorded::event(recording, row).is_some() {
-        return logged_event(recording, event, row);
+        return ChosenNarration { narration: logged_event(recording, event, row), has_generic_headline: false };
     }
     // An algorithm doesn't know about a new disk, or that it crashed halfway through its handler.
     let is_undisturbed = !has_new_disk(recording, event) && !row.has(flags::CRASHED);
     let own = with_process_step(recording, row, replayed, |step| recording.algorithm().narrate(step)).flatten();
-    let mut narration =
-        own.filter(|_| is_undisturbed).unwrap_or_else(|| generic::narrate(recording, event, row, replayed));
+    let own = if is_undisturbed { own } else { None };
+    let has_generic_headline = own.is_none();
+    let mut narration = own.unwrap_or_else(|| generic::narrate(recording, event, row, replayed));
     if narration.caption.is_empty() {
         narration.caption = generic::caption(recording, event, row);
     }
     if row.kind == EventKind::Request && narration.caption.is_empty() {
         narration.caption = request_caption(recording, event);
     }
-    with_violation(narration, recording, event, replayed, is_move)
+    with_violation(ChosenNarration { narration, has_generic_headline }, recording, event, replayed, is_move)
 }
 
 /// A line of a log can be long, so its end goes on the second line.
@@ -113,19 +124,21 @@ pub fn verdict_at(recording: &Recording, event: u32) -> Option<String> {
 
 /// Puts the first violation of this event in the headline, and what the process did on the second line.
 fn with_violation(
-    mut narration: Narration,
+    chosen: ChosenNarration,
     recording: &Recording,
     event: u32,
     replayed: &ReplayedEvent,
     is_move: bool,
-) -> Narration {
-    let Some(violated) = Violated::at(event, replayed) else { return narration };
+) -> ChosenNarration {
+    let Some(violated) = Violated::at(event, replayed) else { return chosen };
+    let mut narration = chosen.narration;
     let (verdict, Violated { property, what, is_stuck }) = (violated.verdict(), violated);
     let step = std::mem::take(&mut narration.headline);
     // The step's own reason often explains the disabled rule, so it stays if there is room.
     let with_reason = format!("{step} {} {verdict}", narration.reason);
     let keeps_reason = !narration.reason.is_empty() && with_reason.chars().count() <= MAX_REASON_CHARS;
     let lists_values = recording.algorithm().lists_values_at_violations();
+    let keeps_headline = is_stuck && is_move || lists_values;
     (narration.headline, narration.reason) = match fits(&what) {
         // The move stays in the headline, and another one may still get the run going again.
         _ if is_stuck && is_move => {
@@ -137,7 +150,7 @@ fn with_violation(
         _ if is_stuck && narration.reason.is_empty() && lists_values && recording.plan().program.is_none() => {
             (step, verdict)
         }
-        _ if lists_values => {
+        _ if keeps_headline => {
             let candidates = [format!("{} {verdict}", narration.reason), format!("{verdict} {what}")];
             let has_room = |reason: &String| reason.chars().count() <= MAX_REASON_CHARS;
             let mut candidates = candidates.into_iter().skip(usize::from(narration.reason.is_empty()));
@@ -164,7 +177,8 @@ fn with_violation(
             narration.caption[..1].make_ascii_lowercase();
         }
     }
-    narration.key("Violation")
+    let has_generic_headline = chosen.has_generic_headline && keeps_headline;
+    ChosenNarration { narration: narration.key("Violation"), has_generic_headline }
 }
 
 /// What to call a property that a step of `actor` has violated.

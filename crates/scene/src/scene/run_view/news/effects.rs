@@ -8,7 +8,7 @@ use super::{Claim, News, ReadStep, Weight, fits};
 use crate::model::{ProcessId, RoleStyle};
 use crate::scene::run_view::rows::Reading;
 use crate::scene::words::forged::{ForgedText, lie_in};
-use crate::scene::words::generic::{self, names, noun_of_kind};
+use crate::scene::words::generic::{names, noun_of_kind};
 use crate::scene::words::short::short_duration;
 use crate::scene::words::telling::has_new_disk;
 use crate::sim::{CellItem, DeliveryStatus, EventKind, PendingEvent, ProcessStatus, StateCell, World, flags};
@@ -149,10 +149,10 @@ pub(super) fn with_lost_memory(step: &ReadStep<'_>, mut news: News) -> News {
     if row.kind != EventKind::Recover || row.has(flags::CRASHED) || has_new_disk(recording, step.event) {
         return news;
     }
-    let (process, generic) = (row.process, generic::narrate(recording, step.event, row, step.replayed));
-    if news.headline != generic.headline {
+    if !step.has_generic_headline {
         return news;
     }
+    let process = row.process;
     let is_crash = |event: &&u32| {
         let own = recording.row(**event).filter(|row| **event < step.event && row.process == process);
         own.is_some_and(|row| row.kind == EventKind::Crash || row.has(flags::CRASHED))

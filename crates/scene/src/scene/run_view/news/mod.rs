@@ -83,6 +83,8 @@ pub(super) struct ReadStep<'a> {
     pub event: u32,
     pub replayed: &'a ReplayedEvent,
     pub narration: &'a Narration,
+    /// Whether the narration's headline is one that any run can have.
+    pub has_generic_headline: bool,
     /// The state of the step's process. Before a restart, it is the one that the old disk would have given it.
     pub before: Option<&'a Reading>,
     pub after: Option<&'a Reading>,
