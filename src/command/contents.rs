@@ -3,7 +3,7 @@
 use std::fmt;
 
 use orrery_core::internal::Definition;
-use orrery_scene::internal::message_name;
+use orrery_scene::internal::{MessageContents, SentBatch};
 use serde::ser::{Serialize, SerializeMap, Serializer};
 
 use crate::model::Value;
@@ -17,6 +17,15 @@ const MAX_VALUE_CHARS: usize = 48;
 pub struct Fields(pub Vec<(&'static str, Value)>);
 
 impl Fields {
+    /// The fields as a sentence shows them, if there are any.
+    pub fn contents(&self) -> Option<MessageContents> {
+        if self.0.is_empty() {
+            return None;
+        }
+        let values = self.0.iter().map(|(_, value)| value.to_string()).collect();
+        Some(MessageContents { text: self.to_string(), values })
+    }
+
     /// Turns the times that Orrery inferred back into numbers, which is what scripts that read the JSON expect.
     pub fn restore_numbers(&mut self, program: &Definition, message: &str) {
         for (name, value) in &mut self.0 {
@@ -33,9 +42,8 @@ impl Fields {
 #[derive(serde::Serialize)]
 pub struct SentMessage {
     pub message: String,
-    /// The name that sentences use, which can differ from the kind's name in `message`.
     #[serde(skip)]
-    shown_name: String,
+    kind: u16,
     to: String,
     pub fields: Fields,
 }
@@ -50,7 +58,7 @@ impl SentMessage {
         let sent = step.effects.list.iter().take(step.done).filter_map(|entry| match &entry.effect {
             Effect::Send { to, message, kind, .. } => Some(SentMessage {
                 message: algorithm.kinds().get(usize::from(*kind))?.name.to_owned(),
-                shown_name: message_name(algorithm, *kind).to_owned(),
+                kind: *kind,
                 to: to.to_string(),
                 fields: fields(&**message),
             }),
@@ -60,37 +68,15 @@ impl SentMessage {
     }
 }
 
-/// Writes each message's fields after its name in a sentence. Messages of one kind that differ from receiver to
-/// receiver are left as they are, because their fields appear when they arrive.
-pub fn with_contents(sentence: &str, received: Option<(&str, &Fields)>, sent: &[SentMessage]) -> String {
-    let (receiving, sending) = sentence.split_at(sentence.find(" sends ").unwrap_or(sentence.len()));
-    let mut sending = sending.to_owned();
-    for alike in sent.chunk_by(|one, next| one.message == next.message) {
-        if alike.iter().all(|message| message.fields == alike[0].fields) {
-            sending = after_name(&sending, &alike[0].shown_name, &alike[0].fields);
-        }
-    }
-    received.map_or(receiving.to_owned(), |(name, fields)| after_name(receiving, name, fields)) + &sending
-}
-
-/// Puts the fields after the first mention of the name that has none yet, in place of a verdict such as ": yes".
-fn after_name(text: &str, name: &str, fields: &Fields) -> String {
-    let is_mention = |(start, _): &(usize, &str)| {
-        (*start == 0 || text[..*start].ends_with(' ')) && text[start + name.len()..].starts_with([' ', ':'])
+/// Groups the messages for a sentence. Those of one kind that differ from receiver to receiver get no contents, because
+/// their fields appear when they arrive.
+pub fn batches(sent: &[SentMessage]) -> Vec<SentBatch> {
+    let batch = |messages: &[SentMessage]| {
+        let first = &messages[0];
+        let are_alike = messages.iter().all(|message| message.fields == first.fields);
+        SentBatch { kind: first.kind, contents: if are_alike { first.fields.contents() } else { None } }
     };
-    let Some((start, _)) = text.match_indices(name).find(is_mention).filter(|_| !fields.0.is_empty()) else {
-        return text.to_owned();
-    };
-    let (before, after) = text.split_at(start + name.len());
-    let verdict_end = [" from ", " to "].iter().filter_map(|word| after.find(word)).min();
-    let verdict = verdict_end.filter(|_| after.starts_with(": ")).map_or("", |end| &after[..end]);
-    let spellings = match verdict.get(2..).unwrap_or_default() {
-        "yes" => ["yes", "True"],
-        "no" => ["no", "False"],
-        other => [other; 2],
-    };
-    let is_in_fields = fields.0.iter().any(|(_, value)| spellings.contains(&value.to_string().as_str()));
-    format!("{before}{fields}{}", if is_in_fields { &after[verdict.len()..] } else { after })
+    sent.chunk_by(|one, next| one.kind == next.kind).map(batch).collect()
 }
 
 impl fmt::Display for Fields {
@@ -125,26 +111,5 @@ fn json_of(value: &Value) -> serde_json::Value {
         Value::List(values) => values.iter().map(json_of).collect(),
         Value::Processes(processes) => processes.iter().map(ToString::to_string).collect(),
         other => other.to_string().into(),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn fields_follow_the_names_of_the_messages_that_are_received_and_sent() {
-        let fields = |name: &'static str, value: Value| Fields(vec![(name, value)]);
-        let sent = |to: &str| SentMessage {
-            message: "VOTE".to_owned(),
-            shown_name: "VOTE".to_owned(),
-            to: to.to_owned(),
-            fields: fields("vote", Value::Truth(true)),
-        };
-        let sentence = "B receives VOTE-REQ from A and sends VOTE: yes to A, C.";
-        assert_eq!(
-            with_contents(sentence, Some(("VOTE-REQ", &fields("id", Value::Number(2)))), &[sent("A"), sent("C")]),
-            "B receives VOTE-REQ(id=2) from A and sends VOTE(vote=yes) to A, C."
-        );
     }
 }

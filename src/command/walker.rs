@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use orrery_core::internal::Collector;
-use orrery_scene::internal::{event_sentence, message_name};
+use orrery_scene::internal::{EventDetails, event_sentence};
 
 use crate::causality::{EventTimestamps, TimestampScan};
 use crate::model::{ProcessId, Time};
@@ -11,7 +11,7 @@ use crate::program::TaggedValues;
 use crate::sim::{Cause, DynValue, Effect, EventKind, EventRow, NO_MESSAGE, PendingEvent, Step, World};
 use crate::trace::Recording;
 
-use super::contents::{Fields, SentMessage, with_contents};
+use super::contents::{Fields, SentMessage, batches};
 
 /// Steps through a run, extending its recording as needed. Each event is replayed in the walker's own world, because a
 /// recording keeps neither labels nor indications.
@@ -173,7 +173,11 @@ impl WalkedEvent<'_> {
 
     /// The sentence about the event. A recording doesn't keep the keys of timers, so the walker adds them.
     fn sentence(&self) -> String {
-        event_sentence(self.recording, self.event, self.timer_key)
+        event_sentence(
+            self.recording,
+            self.event,
+            &EventDetails { timer_key: self.timer_key, ..EventDetails::default() },
+        )
     }
 
     /// Description of the event, in words.
@@ -192,12 +196,10 @@ impl WalkedEvent<'_> {
         if self.recording.algorithm().recorded().is_some() {
             return self.sentence();
         }
-        let message = self.recording.row(self.event).and_then(|row| self.recording.message(row.message));
-        let algorithm = &**self.recording.algorithm();
-        let name = message.map(|message| message_name(algorithm, message.kind));
-        let fields = self.payload.map(|payload| self.fields_in_words(payload));
-        let sent = SentMessage::all(algorithm, self.step, &|message| self.fields_in_words(message));
-        with_contents(&self.sentence(), name.zip(fields.as_ref()), &sent)
+        let message = self.payload.and_then(|payload| self.fields_in_words(payload).contents());
+        let sent = SentMessage::all(&**self.recording.algorithm(), self.step, &|sent| self.fields_in_words(sent));
+        let details = EventDetails { timer_key: self.timer_key, message, sent: batches(&sent) };
+        event_sentence(self.recording, self.event, &details)
     }
 
     /// Adds why the event was ignored, and what the process reported.

@@ -37,6 +37,7 @@ pub use crate::scene::run_view::tools::{TimelineTools, timeline_view};
 pub use crate::scene::run_view::{RunPicture, run_view, thumbnail};
 pub use crate::scene::words::generic::message_name;
 pub use crate::scene::words::incident::{incident_heading, last_crash, violation_heading};
+pub use crate::scene::words::mentions::{EventDetails, MessageContents, SentBatch};
 pub use crate::scene::words::moves::{is_move, is_wait, moves_up_to};
 pub use crate::scene::words::narration::{
     event_sentence, narration, narration_in, property_label, unreached_property, verdict_at,

@@ -11,6 +11,7 @@ pub mod consequence;
 pub mod knowledge;
 pub mod forged;
 pub(crate) mod generic;
+pub(crate) mod mentions;
 pub(crate) mod moves;
 pub(crate) mod narration;
 pub(crate) mod symbols;

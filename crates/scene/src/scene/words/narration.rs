@@ -2,6 +2,7 @@
 
 use orrery_core::internal::{arguments_of, with_process_names};
 
+use super::mentions::EventDetails;
 use super::telling::{MAX_SENTENCE_CHARS, has_new_disk, with_process_step};
 use super::{generic, recorded, sentence};
 use crate::model::ProcessId;
@@ -37,9 +38,9 @@ pub fn narration_in(recording: &Recording, event: u32, is_counterexample: bool) 
     })
 }
 
-/// The plain sentence about an event, with the key of the timer that fires in it, if it has one.
-pub fn event_sentence(recording: &Recording, event: u32, timer_key: Option<&str>) -> String {
-    sentence::event_with_key(recording, event, timer_key)
+/// The plain sentence about an event, with the details that a recording doesn't keep.
+pub fn event_sentence(recording: &Recording, event: u32, details: &EventDetails<'_>) -> String {
+    sentence::event_with_details(recording, event, details)
 }
 
 /// Like [`narration`], for an event that has been replayed already.

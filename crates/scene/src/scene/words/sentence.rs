@@ -1,12 +1,13 @@
 //! Every event, message and action in words: for screen readers, the event list, tooltips and the inspector.
 
-use orrery_core::internal::{Act, arguments_text, chosen_element, percent, sent_serials};
+use orrery_core::internal::{Act, arguments_text, chosen_element, listed, percent, sent_serials};
 
 use super::generic::{message_name, message_noun};
+use super::mentions::{self, EventDetails, describe_sends, name_with_verdict, with_receivers};
 use super::{knowledge, recorded};
 use crate::faults::{ByzantineStrategy, EffectFilter, Fault};
 use crate::links::CutPolicy;
-use crate::model::{IndicationKind, ProcessId, ReplyVerdict};
+use crate::model::{IndicationKind, ProcessId};
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::input::delivery;
 use crate::scene::input::scene_input::SceneInput;
@@ -21,11 +22,11 @@ pub use crate::former::items::words_sentence::*;
 
 /// Event as a sentence with its subject, from the row alone: cheap enough for long lists.
 pub fn event(recording: &Recording, number: u32) -> String {
-    event_with_key(recording, number, None)
+    event_with_details(recording, number, &EventDetails::default())
 }
 
-/// Like [`event`], with the key of the timer that fires, which a recording doesn't keep.
-pub(super) fn event_with_key(recording: &Recording, number: u32, timer_key: Option<&str>) -> String {
+/// Like [`event`], with the details that a recording doesn't keep.
+pub(super) fn event_with_details(recording: &Recording, number: u32, details: &EventDetails<'_>) -> String {
     let Some(row) = recording.row(number) else { return String::new() };
     if let Some(mut sentence) = recorded::event(recording, row) {
         if row.has(flags::VIOLATION) {
@@ -35,8 +36,8 @@ pub(super) fn event_with_key(recording: &Recording, number: u32, timer_key: Opti
     }
     let who = row.process;
     let sent = recording.message(row.message);
-    let name_and_ends =
-        |row: &MessageRow| format!("{} from {} to {}", kind_name(recording, row), row.id.from, row.id.to);
+    let name = |row: &MessageRow| mentions::name(kind_name(recording, row), details.message.as_ref());
+    let name_and_ends = |row: &MessageRow| format!("{} from {} to {}", name(row), row.id.from, row.id.to);
     let clause = match row.kind {
         EventKind::Start => "Every process starts".to_owned(),
         EventKind::Deliver => {
@@ -45,23 +46,23 @@ pub(super) fn event_with_key(recording: &Recording, number: u32, timer_key: Opti
                 flags::BUFFERED => "receives and buffers",
                 _ => "receives and ignores",
             };
-            let message = sent.map_or(String::new(), |sent| message_title(recording, sent));
+            let message = sent.map_or(String::new(), |sent| mentions::title(recording, sent, details.message.as_ref()));
             format!("{who} {verb} {message} from {}{}", row.peer, forced_suffix(row))
         }
         EventKind::Fire => {
-            let key = timer_key.map_or_else(String::new, |key| format!("[{key}]"));
+            let key = details.timer_key.map_or_else(String::new, |key| format!("[{key}]"));
             format!("{who}'s {}{key} timer fires{}", recording.algorithm().timer_name(row.timer), forced_suffix(row))
         }
         EventKind::LostAtCrashed => {
-            let message = sent.map_or(String::new(), |sent| kind_name(recording, sent).to_owned());
+            let message = sent.map_or(String::new(), name);
             format!("{message} from {} is lost because {who} is down", row.peer)
         }
         EventKind::Corrupted => {
-            let message = sent.map_or(String::new(), |sent| kind_name(recording, sent).to_owned());
+            let message = sent.map_or(String::new(), name);
             format!("{message} from {} arrives corrupted, so {who} discards it", row.peer)
         }
         EventKind::Omitted => {
-            let message = sent.map_or(String::new(), |sent| kind_name(recording, sent).to_owned());
+            let message = sent.map_or(String::new(), name);
             format!("{who} misses {message} from {} because of an omission fault", row.peer)
         }
         EventKind::Drop
@@ -94,11 +95,13 @@ pub(super) fn event_with_key(recording: &Recording, number: u32, timer_key: Opti
     match row.kind {
         EventKind::Start => sentence.push_str(&initial_sends_suffix(recording, &sent)),
         _ if sent.is_empty() => {}
-        EventKind::Deliver => sentence.push_str(&format!(" and sends {}", describe_sends(recording, &sent))),
+        EventKind::Deliver => {
+            sentence.push_str(&format!(" and sends {}", describe_sends(recording, &sent, &details.sent)))
+        }
         // A duplicate is made by the link, not sent by a process.
         EventKind::Duplicate => {}
         // The process is not the subject of the sentence so far, so it is named.
-        _ => sentence.push_str(&format!("; {who} sends {}", describe_sends(recording, &sent))),
+        _ => sentence.push_str(&format!("; {who} sends {}", describe_sends(recording, &sent, &details.sent))),
     }
     if row.has(flags::CRASHED) {
         sentence.push_str(&format!(", and {who} crashes"));
@@ -119,12 +122,12 @@ fn forced_suffix(row: &EventRow) -> &'static str {
 fn violation_suffix(recording: &Recording, number: u32) -> String {
     let (properties, broken) = (recording.algorithm().properties(), recording.head().violations());
     let of_event = broken.iter().filter(|broken| broken.event == number);
-    let names: Vec<&str> =
-        of_event.filter_map(|broken| properties.get(usize::from(broken.property))).map(|info| info.name).collect();
-    match names.as_slice() {
-        [] => "; a property is violated".to_owned(),
-        [one] => format!("; “{one}” is violated"),
-        [first @ .., last] => format!("; “{}” and “{last}” are violated", first.join("”, “")),
+    let violated = of_event.filter_map(|broken| properties.get(usize::from(broken.property)));
+    let names: Vec<String> = violated.map(|info| format!("“{}”", info.name)).collect();
+    match names.len() {
+        0 => "; a property is violated".to_owned(),
+        1 => format!("; {} is violated", listed(&names)),
+        _ => format!("; {} are violated", listed(&names)),
     }
 }
 
@@ -164,58 +167,13 @@ pub(in crate::scene) fn sent_by<'a>(recording: &'a Recording, row: &EventRow) ->
     sent_serials(recording, row).filter_map(|serial| recording.message(serial)).collect()
 }
 
-/// Greatest number of message kinds that a sentence names; with more, it counts the messages.
-const MAX_NAMED_KINDS: usize = 3;
-
-/// Messages that an event sent, in their order: "RequestVote to A, B", "VOTE: yes to D", "UPDATE to B, C and REPLY to
-/// E".
-fn describe_sends(recording: &Recording, messages: &[&MessageRow]) -> String {
-    let kinds: Vec<&[&MessageRow]> = messages.chunk_by(|a, b| a.kind == b.kind).collect();
-    if (2..=MAX_NAMED_KINDS).contains(&kinds.len()) {
-        let each: Vec<String> = kinds.iter().map(|messages| describe_sends(recording, messages)).collect();
-        return each.join(" and ");
-    }
-    match messages {
-        [first, ..] if messages.iter().all(|message| message.kind == first.kind) => {
-            let alike = messages.iter().all(|message| (message.sign, message.forged) == (first.sign, first.forged));
-            let name = if alike { message_title(recording, first) } else { kind_name(recording, first).to_owned() };
-            let to: Vec<ProcessId> = messages.iter().map(|message| message.id.to).collect();
-            with_receivers(&name, &to)
-        }
-        many => format!("{} messages", many.len()),
-    }
-}
-
-/// "VOTE: yes to D", "2 PROMISE messages to E".
-fn with_receivers(name: &str, to: &[ProcessId]) -> String {
-    let mut distinct = to.to_vec();
-    distinct.sort();
-    distinct.dedup();
-    let receivers = if distinct.len() > 6 { format!("{} processes", distinct.len()) } else { names(&distinct) };
-    if distinct.len() == to.len() {
-        format!("{name} to {receivers}")
-    } else {
-        format!("{} {}s to {receivers}", to.len(), message_noun(name))
-    }
-}
-
 fn kind_name<'a>(recording: &'a Recording, row: &MessageRow) -> &'a str {
     message_name(&**recording.algorithm(), row.kind)
 }
 
 /// Name of a message with its verdict, and whether it is forged.
 pub fn message_title(recording: &Recording, row: &MessageRow) -> String {
-    let name = name_with_verdict(recording.algorithm().as_ref(), row.kind, row.sign);
-    if row.forged { format!("{name} (forged)") } else { name }
-}
-
-/// "DECISION: commit".
-fn name_with_verdict(algorithm: &dyn DynAlgorithm, kind: u16, sign: Option<ReplyVerdict>) -> String {
-    let name = message_name(algorithm, kind);
-    match sign {
-        Some(sign) if !algorithm.verdict(kind, sign).is_empty() => format!("{name}: {}", algorithm.verdict(kind, sign)),
-        _ => name.to_owned(),
-    }
+    mentions::title(recording, row, None)
 }
 
 /// The text, with a full stop added unless it ends a sentence already.
