@@ -227,9 +227,9 @@ fn shared_value_text(shown: &Shown, program: &Definition, property: u8) -> Optio
     if holders.len() < 2 || holders.len() > MAX_NAMED_PROCESSES || holders.iter().any(|(_, other)| other != value) {
         return None;
     }
-    let mut names: Vec<String> = holders.iter().map(|(process, _)| process.to_string()).collect();
-    let (quantifier, last) = (if names.len() == 2 { "both" } else { "all" }, names.pop()?);
-    Some(format!("{} and {last} are {quantifier} {value}", names.join(", ")))
+    let names: Vec<String> = holders.iter().map(|(process, _)| process.to_string()).collect();
+    let quantifier = if names.len() == 2 { "both" } else { "all" };
+    Some(format!("{} are {quantifier} {value}", listed(&names)))
 }
 
 /// How often the line that is looked at has run, and where.
