@@ -2,6 +2,7 @@
 
 use thiserror::Error;
 
+use super::json_problem::{JsonProblem, parser_message};
 use super::limits::{
     MAX_DECISIONS, MAX_EVENTS, MAX_REPLAY_BYTES, MAX_REPLAY_EVENTS, MAX_REPLAY_TIME, MAX_SCRIPT_ENTRIES, MAX_ZOOM,
     VERSION,
@@ -152,9 +153,12 @@ fn more_mistakes_suffix(more: usize) -> String {
     }
 }
 
+/// What [`DocumentError::TooLong`] calls a file. That variant is released, so it can't have a field for the unit.
+pub(super) const FILE_NOUN: &str = "file";
+
 /// The unit in which the size of a file or a link is measured.
 fn size_unit(what: &str) -> &'static str {
-    if what == "file" { "bytes" } else { "characters" }
+    if what == FILE_NOUN { "bytes" } else { "characters" }
 }
 
 /// Shortens untrusted text for use in an error message.
@@ -173,21 +177,18 @@ fn truncate(text: &str, max_chars: usize) -> String {
     truncated
 }
 
-/// Beginning of the parser's message when a field stands twice in one object.
-pub(super) const DUPLICATE_FIELD: &str = "duplicate field ";
-
 /// Error with the parser's own words, which name the field, the line and the column.
 pub(super) fn json_error(input_kind: &'static str, error: &serde_json::Error) -> DocumentError {
     const MAX_PROBLEM_CHARS: usize = 200;
-    let text = error.to_string();
-    let (problem, location) = text.rsplit_once(" at line ").unwrap_or((&text, ""));
-    // A parser says “duplicate field `plan`”.
-    let duplicate_message =
-        problem.strip_prefix(DUPLICATE_FIELD).map(|field| format!("“{}” appears twice", field.trim_matches('`')));
-    let problem = duplicate_message.as_deref().unwrap_or(problem);
-    let problem = match location.split_once(" column ") {
-        Some((line, column)) => format!("line {line}, column {column}: {}", truncate(problem, MAX_PROBLEM_CHARS)),
-        None => truncate(problem, MAX_PROBLEM_CHARS),
+    let description = match JsonProblem::of(error) {
+        JsonProblem::DuplicateField(name) => format!("“{name}” appears twice"),
+        _ => parser_message(error),
+    };
+    let description = truncate(&description, MAX_PROBLEM_CHARS);
+    let problem = match error.line() {
+        // The error has no location.
+        0 => description,
+        line => format!("line {line}, column {}: {description}", error.column()),
     };
     DocumentError::Json { what: input_kind, problem }
 }

@@ -4,8 +4,9 @@ use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 
 use super::document::{Document, DocumentBranch, DocumentView, OpenedDocument};
-use super::error::{DUPLICATE_FIELD, DocumentError, json_error};
+use super::error::{DocumentError, FILE_NOUN, json_error};
 use super::exercise::Exercise;
+use super::json_problem::JsonProblem;
 use super::limits::VERSION;
 use super::sections::Sections;
 use super::shorthand;
@@ -140,7 +141,7 @@ fn parse_file(text: &str) -> Result<(Document, Exercise), DocumentError> {
     check_file_size(text, text.len())?;
     let Header { orrery: version, recorded, sections } =
         serde_json::from_str(text).map_err(|error| match error.classify() {
-            serde_json::error::Category::Data if !error.to_string().starts_with(DUPLICATE_FIELD) => {
+            serde_json::error::Category::Data if !matches!(JsonProblem::of(&error), JsonProblem::DuplicateField(_)) => {
                 DocumentError::NoVersion
             }
             _ => json_error("file", &error),
@@ -192,7 +193,7 @@ fn has_recorded_run(text: &str) -> bool {
 fn check_size(bytes: usize, is_record: bool, advice: &'static str) -> Result<(), DocumentError> {
     let limit = if is_record { MAX_RECORD_BYTES } else { MAX_FILE_BYTES };
     if bytes > limit {
-        return Err(DocumentError::TooLong { what: "file", given: bytes, limit, instead: advice });
+        return Err(DocumentError::TooLong { what: FILE_NOUN, given: bytes, limit, instead: advice });
     }
     Ok(())
 }

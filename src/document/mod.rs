@@ -17,6 +17,7 @@ mod error;
 mod exercise;
 mod file;
 mod former;
+pub(crate) mod json_problem;
 mod scenarios;
 mod sections;
 mod shorthand;

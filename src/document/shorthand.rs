@@ -10,6 +10,7 @@ use serde_json::Value;
 
 use super::document::find_catalog_entry;
 use super::error::{DocumentError, json_error};
+use super::json_problem::parser_message;
 use crate::links::{Network, PRESETS};
 use crate::model::strip_bom;
 use crate::sim::{DynAlgorithm, ParseActionError, Plan, ScriptEntry, read_action, read_script_entry};
@@ -62,8 +63,7 @@ pub(super) fn expand_shorthand(text: &str) -> Result<Option<String>, DocumentErr
 
 /// Error in an expanded text, without line and column, which would not be those of the file.
 pub(super) fn unlocated_error(error: &serde_json::Error) -> DocumentError {
-    let text = error.to_string();
-    file_error(text.rsplit_once(" at line ").map_or(text.as_str(), |(problem, _)| problem))
+    file_error(&parser_message(error))
 }
 
 fn file_error(problem: &str) -> DocumentError {

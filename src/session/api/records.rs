@@ -7,6 +7,7 @@ use orrery_core::internal::{OpenQuestions, RunVerdict};
 use orrery_scene::internal::MAX_CAPTIONED;
 
 use crate::causality::TimestampScan;
+use crate::document::json_problem::{Found, JsonProblem, Wanted, parser_message};
 use crate::model::{Map, ProcessId};
 use crate::scene::draw::display_list::{DisplayList, HitShape};
 use crate::scene::draw::hit::reachable_hits;
@@ -49,38 +50,31 @@ pub fn action(text: &str) -> Result<Action, String> {
 
 /// JSON error in the words of scripts: names, numbers and objects.
 pub(in crate::session) fn describe_json_error(error: &serde_json::Error) -> String {
-    let text = error.to_string();
-    let message = text.rsplit_once(" at line ").map_or(text.as_str(), |(message, _)| message);
-    let (problem, expected) = message.split_once(", expected ").unwrap_or((message, ""));
-    let expected = match expected.trim_start_matches("one of ").replace('`', "") {
-        number if ["u64", "u32", "u16", "u8"].contains(&number.as_str()) => "a non-negative integer".to_owned(),
-        number if ["i64", "i32", "i16"].contains(&number.as_str()) => "an integer".to_owned(),
-        inner if ["struct", "tuple", "map", "unit"].iter().any(|word| inner.starts_with(word)) => {
-            "an object".to_owned()
+    match JsonProblem::of(error) {
+        JsonProblem::UnknownName { name, known } => format!("unknown name “{name}”; expected one of: {known}"),
+        JsonProblem::MissingField(name) => format!("“{name}” is missing"),
+        JsonProblem::DuplicateField(name) => format!("“{name}” appears twice"),
+        JsonProblem::WrongValue { found, wanted } => {
+            let wanted = describe_wanted(&wanted);
+            match found {
+                Found::Object => format!("expected {wanted}, found an object"),
+                Found::List => format!("expected {wanted}, found a list"),
+                Found::Simple(value) => format!("invalid value “{value}”; expected {wanted}"),
+            }
         }
-        inner if ["enum", "string", "value"].iter().any(|word| inner.contains(word)) => {
-            "a name or an object".to_owned()
-        }
-        other => other.replace(" or ", ", "),
-    };
-    let unquote = |text: &str| text.trim_matches(['`', '"']).to_owned();
-    let describe_value = |text: &str| match text.split_once([' ']) {
-        Some((_, value)) => unquote(value.trim_start_matches("point ")),
-        None => text.to_owned(),
-    };
-    if let Some(name) = problem.strip_prefix("unknown variant ").or(problem.strip_prefix("unknown field ")) {
-        return format!("unknown name “{}”; expected one of: {expected}", unquote(name));
+        JsonProblem::WrongLength(wanted) => format!("expected {}", describe_wanted(&wanted)),
+        JsonProblem::MissingToken => "expected a name, or an object whose only key is a name".to_owned(),
+        JsonProblem::Other => parser_message(error),
     }
-    if let Some(name) = problem.strip_prefix("missing field ") {
-        return format!("“{}” is missing", unquote(name));
-    }
-    match problem.strip_prefix("invalid type: ").or(problem.strip_prefix("invalid value: ")) {
-        Some("map") => format!("expected {expected}, found an object"),
-        Some("sequence") => format!("expected {expected}, found a list"),
-        Some(value) => format!("invalid value “{}”; expected {expected}", describe_value(value)),
-        None if problem.starts_with("expected") => "expected a name, or an object whose only key is a name".to_owned(),
-        None if expected.is_empty() => problem.to_owned(),
-        None => format!("expected {expected}"),
+}
+
+fn describe_wanted(wanted: &Wanted) -> &str {
+    match wanted {
+        Wanted::NonNegativeInteger => "a non-negative integer",
+        Wanted::Integer => "an integer",
+        Wanted::Object => "an object",
+        Wanted::NameOrObject => "a name or an object",
+        Wanted::Described(description) => description,
     }
 }
 
