@@ -56,9 +56,9 @@ pub fn render(options: &RenderArguments, out: &mut impl Write) -> Result<(), Com
     };
     let (list, export_options) = match options.view {
         _ if !options.moments.is_empty() => moments_picture(&session, options)?,
-        PictureView::Watch(picture) => calm_picture(session, picture, options)?,
+        PictureView::Watch(picture) => run_view_picture(session, picture, options)?,
         // Charts have their own function, so they never get here.
-        PictureView::Charts => calm_picture(session, None, options)?,
+        PictureView::Charts => run_view_picture(session, None, options)?,
         PictureView::Bare(views) => {
             let export_options = sized_options(&session, views, options, is_counterexample)?;
             let upwards = options.time == TimeDirection::Up;
@@ -154,8 +154,8 @@ fn moments_picture(session: &Session, options: &RenderArguments) -> Result<(Disp
     Ok((moments(session.recording(), &choice, &options.moments, screen, width, is_counterexample), export_options))
 }
 
-/// The calm view, as large as a slide unless another size is asked for.
-fn calm_picture(
+/// The run view, as large as a slide unless another size is asked for.
+fn run_view_picture(
     mut session: Session,
     picture: Option<Picture>,
     options: &RenderArguments,

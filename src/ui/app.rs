@@ -21,7 +21,7 @@ use super::input::listeners::Listener;
 use super::input::pull::TimeDrag;
 pub use super::message::AppMessage;
 use super::run_page::fit::fit_text;
-use super::run_page::picture::sheet::CalmPicture;
+use super::run_page::picture::sheet::PictureCanvas;
 use super::run_page::{self, QuestionFocus};
 use super::widgets::notice::notice;
 use super::workers::jobs::BackgroundJobs;
@@ -40,27 +40,27 @@ use crate::session::{
 pub type SharedSession = Rc<RefCell<Session>>;
 
 /// The picture of the run, while it is on the page.
-pub type SharedPicture = Rc<RefCell<Option<CalmPicture>>>;
+pub type SharedPicture = Rc<RefCell<Option<PictureCanvas>>>;
 
 /// Above this speed in events per second, the text beside the picture is updated only at intervals of this many ms.
 const MAX_LEGIBLE_SPEED: f32 = 50.0;
 const TEXT_UPDATE_MS: f64 = 120.0;
-/// A window that has room for the drawer beside the picture and the table. `static/calm.css` has the same width.
+/// A window that has room for the drawer beside the picture and the table. `static/run-page.css` has the same width.
 const WIDE_WINDOW_QUERY: &str = "(min-width: 1200px)";
 
 /// Root component: the session, and the state of the page that is no part of it.
 pub struct App {
     pub(super) session: SharedSession,
-    /// The picture of the calm view, and its canvas.
-    pub(super) calm_picture: SharedPicture,
-    pub(super) calm_canvas: NodeRef,
+    /// The run page's picture, and its canvas.
+    pub(super) picture: SharedPicture,
+    pub(super) canvas: NodeRef,
     pub(super) animation: Option<AnimationLoop>,
     pub(super) tooltip: NodeRef,
     /// Start of the line that is being dragged through the Network picture to partition the processes.
     pub(super) split_start: Option<Point>,
     /// Drag on the picture of a watched run, which moves the playhead.
     pub(super) time_drag: Option<TimeDrag>,
-    /// Distance that the wheel has turned over the calm view since its last whole step, px.
+    /// Distance that the wheel has turned over the picture since its last whole step, px.
     pub(super) wheel_remainder: f64,
     /// Whether single letters act as commands.
     pub(super) uses_single_keys: bool,
@@ -195,12 +195,12 @@ impl Component for App {
         let session: SharedSession = Rc::new(RefCell::new(session));
         let link = ctx.link().clone();
         let listeners = listeners::add_listeners(&link, &session);
-        let calm_picture = SharedPicture::default();
-        api::expose(session.clone(), calm_picture.clone(), link.callback(|()| AppMessage::ChangedByScript));
+        let picture = SharedPicture::default();
+        api::expose(session.clone(), picture.clone(), link.callback(|()| AppMessage::ChangedByScript));
         App {
             session,
-            calm_picture,
-            calm_canvas: NodeRef::default(),
+            picture,
+            canvas: NodeRef::default(),
             animation: None,
             tooltip: NodeRef::default(),
             split_start: None,
@@ -264,7 +264,7 @@ impl Component for App {
             browser::set_title(page_title(&self.session.borrow()).as_deref());
         }
         self.refresh_picture();
-        if let Some(picture) = self.calm_picture.borrow_mut().as_mut() {
+        if let Some(picture) = self.picture.borrow_mut().as_mut() {
             let session = self.session.borrow();
             picture.paint_after_render(&session);
             // In a presentation the focus would point at an answer, and Space would give it.
@@ -299,26 +299,26 @@ impl Component for App {
                 self.clear_hover();
                 false
             }
-            AppMessage::CalmMove(event) => {
+            AppMessage::PictureMove(event) => {
                 if !self.continue_time_drag(ctx, &event) && !self.continue_partition_drag(ctx, &event) {
-                    self.hover_calm_picture(&event);
+                    self.hover_picture(&event);
                 }
                 false
             }
-            AppMessage::CalmPress(event) => {
+            AppMessage::PicturePress(event) => {
                 self.start_time_drag(&event);
                 false
             }
-            AppMessage::CalmWheel(event) => {
+            AppMessage::PictureWheel(event) => {
                 self.step_by_wheel(ctx, &event);
                 false
             }
-            AppMessage::CalmFocus => {
+            AppMessage::PictureFocus => {
                 self.animation.iter().for_each(AnimationLoop::request_frame);
                 false
             }
-            AppMessage::CalmClick(event) => {
-                self.click_calm_picture(ctx, &event);
+            AppMessage::PictureClick(event) => {
+                self.click_picture(ctx, &event);
                 true
             }
             AppMessage::Resize => {
@@ -328,7 +328,7 @@ impl Component for App {
                     || browser::element(super::run_page::overlay::chips::CHIPS_ID).is_some()
             }
             AppMessage::RepaintAll => {
-                self.calm_picture.borrow_mut().iter_mut().for_each(CalmPicture::invalidate);
+                self.picture.borrow_mut().iter_mut().for_each(PictureCanvas::invalidate);
                 self.refresh_picture();
                 false
             }
@@ -407,7 +407,7 @@ impl Component for App {
                 audience::page_classes(&full_session)
             ),
         };
-        let (calm_page, run_class, announcement) = match shows_run {
+        let (run_html, run_class, announcement) = match shows_run {
             true => run_page::page(self, link, &dispatch),
             false => (html! {}, Classes::new(), full_session.feedback.spoken.clone()),
         };
@@ -428,7 +428,7 @@ impl Component for App {
                         { (tools.page)(self, &route, link, &dispatch) }
                     } else if shows_run {
                         { program_editor }
-                        { calm_page }
+                        { run_html }
                     } else if let Some((watching, view)) = watching.zip(full_session.loading_view()) {
                         { (watching.loading_page)(&full_session, &view, self.embed.is_none(), &dispatch) }
                     }
@@ -565,7 +565,7 @@ impl App {
             browser::set_theme(theme);
         }
         self.palette.set_theme(theme);
-        if let Some(picture) = self.calm_picture.borrow_mut().as_mut() {
+        if let Some(picture) = self.picture.borrow_mut().as_mut() {
             picture.set_appearance(self.palette.colours.clone(), browser::prefers_reduced_motion());
             picture.follow(&self.session.borrow());
         }

@@ -14,13 +14,13 @@ pub enum AppMessage {
     ClockRan,
     Key(KeyboardEvent),
     PointerLeave,
-    /// The pointer moves over the picture of the calm view.
-    CalmMove(PointerEvent),
-    CalmClick(MouseEvent),
-    CalmPress(PointerEvent),
-    CalmWheel(WheelEvent),
+    /// The pointer moves over the run page's picture.
+    PictureMove(PointerEvent),
+    PictureClick(MouseEvent),
+    PicturePress(PointerEvent),
+    PictureWheel(WheelEvent),
     /// The focus has entered or left a message or a process in the picture of the Simple view.
-    CalmFocus,
+    PictureFocus,
     Resize,
     /// A canvas has lost its contents, or the fonts have arrived.
     RepaintAll,

@@ -49,7 +49,7 @@ pub fn presenter_overlay(app: &App, dispatch: &Callback<Input>) -> Html {
     }
     html! {
         <>
-            { audience::calm_overlay(&full_session, dispatch) }
+            { audience::overlay(&full_session, dispatch) }
             { screen::curtain(session, dispatch) }
             { screen::pointer_overlay(session, &app.pointer_marks) }
         </>

@@ -48,7 +48,7 @@ type FrameFn = fn(&Shown, &SceneInput<'_>, ExportViews, &RunOptions, (f32, f32))
 
 type PictureFn = fn(&Shown, &SceneInput<'_>, &Outline, &RunOptions, (f32, f32)) -> RunPicture;
 
-/// Functions that show a run in the calm view and keep it in the address.
+/// Functions that show a run on the run page and keep it in the address.
 #[derive(Clone, Copy)]
 pub struct Watching {
     /// Parts of the page for a run that is watched.
@@ -124,9 +124,9 @@ pub struct Tools {
     pub frame_parts: fn(&Session, &Callback<Input>) -> WatchParts,
     pub marks: fn(&SharedPicture, &Session, &str) -> Result<JsValue, String>,
     pub png: fn(&Shown, &ExportOptions) -> Result<Promise, String>,
-    /// The calm view for scripts.
-    pub calm_svg: fn(&Session, &ExportOptions) -> String,
-    pub calm_png: fn(&Session, &ExportOptions) -> Result<Promise, String>,
+    /// The run view for scripts.
+    pub run_view_svg: fn(&Session, &ExportOptions) -> String,
+    pub run_view_png: fn(&Session, &ExportOptions) -> Result<Promise, String>,
     /// In a worker: see the functions of the same names.
     pub sweep_prepare: fn(&str, u32) -> bool,
     pub sweep_run: fn(u32, u32) -> String,
@@ -248,8 +248,8 @@ pub fn install_tools() {
         frame_parts: super::embed::parts,
         marks: api::canvas_marks,
         png: export::png,
-        calm_svg: export::calm_svg,
-        calm_png: export::calm_png,
+        run_view_svg: export::run_view_svg,
+        run_view_png: export::run_view_png,
         sweep_prepare: sweep_runner::prepare,
         sweep_run: sweep_runner::run,
         task_prepare: task::prepare,

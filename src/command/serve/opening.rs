@@ -18,8 +18,8 @@ use crate::model::strip_bom;
 use crate::program::{MAX_SOURCE_BYTES, is_program};
 use crate::session::address::PRESENT_QUERY;
 
-/// The query that opens a run in the simple view.
-const SIMPLE_VIEW: &str = "?view=watch";
+/// The query that opens a run on the run page.
+const RUN_PAGE_QUERY: &str = "?view=watch";
 
 /// What the page opens: first the address, and then the files. An exported file holds this as JSON.
 #[derive(Serialize)]
@@ -39,11 +39,11 @@ impl Opening {
     /// A run that was made from the file at this path.
     pub fn of_run(document: &Document, path: &str) -> Result<Opening, CommandError> {
         if let Ok(fragment) = document.to_link() {
-            return Ok(Opening { address: format!("{SIMPLE_VIEW}{fragment}"), files: Vec::new() });
+            return Ok(Opening { address: format!("{RUN_PAGE_QUERY}{fragment}"), files: Vec::new() });
         }
         let text = document.to_json().map_err(|error| source::document_error(path, error))?;
         Ok(Opening {
-            address: SIMPLE_VIEW.to_owned(),
+            address: RUN_PAGE_QUERY.to_owned(),
             files: vec![OpenedFile { name: "run.orrery.json".to_owned(), text }],
         })
     }
@@ -62,7 +62,7 @@ impl Opening {
     pub fn of_draft(options: &SubjectArguments) -> Option<Opening> {
         let text = only_file(&options.plan).filter(|text| text.len() <= MAX_SOURCE_BYTES && !options.changes_run())?;
         let file = OpenedFile { name: file_name(&options.plan.subject), text };
-        Some(Opening { address: SIMPLE_VIEW.to_owned(), files: vec![file] })
+        Some(Opening { address: RUN_PAGE_QUERY.to_owned(), files: vec![file] })
     }
 
     /// Opens a run as a link, or as a file if it is too large for a link.
@@ -75,7 +75,7 @@ impl Opening {
         let query = match query_and_fragment(&plan.subject) {
             Some((query, _)) if is_link(&plan.subject) => query,
             _ if is_recorded => "",
-            _ => SIMPLE_VIEW,
+            _ => RUN_PAGE_QUERY,
         };
         if let Ok(fragment) = document.to_link_with(exercise) {
             return Ok(Opening { address: format!("{query}{fragment}"), files: Vec::new() });

@@ -86,11 +86,11 @@ impl Shown {
     }
 
     pub fn calm_timing(from: f32, progress: f32) -> (f32, f32) {
-        combined::export::calm_timing(from, progress)
+        combined::export::step_timing(from, progress)
     }
 
     pub fn calm_frame(&self, export: &ExportOptions, moment: f32) -> DisplayList {
-        combined::export::calm_frame(self, export, moment)
+        combined::export::film_frame(self, export, moment)
     }
 
     pub fn is_playhead_away_from(&self, question: &QuestionView) -> bool {

@@ -70,7 +70,7 @@ fn with_disabled_rules(shown: &Shown, name: &str) -> String {
 /// Timing of the step after the event `from`, on the page and in films; `progress` goes from 0 to 1. First the
 /// message travels while the diagram stands still, then the diagram scrolls. Returns the moment to draw, in events,
 /// and the fraction of the scroll that remains.
-pub(crate) fn calm_timing(from: f32, progress: f32) -> (f32, f32) {
+pub(crate) fn step_timing(from: f32, progress: f32) -> (f32, f32) {
     let ease = |fraction: f32| fraction * fraction * (3.0 - 2.0 * fraction);
     match progress < TRAVEL_FRACTION {
         true => (from + ease(progress / TRAVEL_FRACTION).min(0.999), 0.0),
@@ -79,8 +79,8 @@ pub(crate) fn calm_timing(from: f32, progress: f32) -> (f32, f32) {
 }
 
 /// A frame of a video of the run view. `moment` counts events, and may lie between two.
-pub(crate) fn calm_frame(shown: &Shown, export: &ExportOptions, moment: f32) -> DisplayList {
-    let (moment, scroll_lag) = calm_timing(moment.floor(), moment.fract());
+pub(crate) fn film_frame(shown: &Shown, export: &ExportOptions, moment: f32) -> DisplayList {
+    let (moment, scroll_lag) = step_timing(moment.floor(), moment.fract());
     let options = RunOptions { screen: screen_for(export), scroll_lag, ..RunOptions::default() };
     let options = with_chosen_parts(shown, export, options);
     compose(shown, export, &options, moment, (&step_heading(shown, moment as u32), DisplayList::new(0.0, 0.0)))

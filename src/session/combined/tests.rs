@@ -252,7 +252,7 @@ fn a_run_opens_with_its_own_picture_until_the_user_chooses_one() {
     let mut session = watch("raft", "cold-start", 7);
     assert_eq!(session.picture(), Picture::Timeline);
     session.handle(Input::Pin(PinMessage::Picture(Picture::Network)));
-    let frame = crate::session::combined::export::calm_frame(&session, &session.view.picture, 7.0);
+    let frame = crate::session::combined::export::film_frame(&session, &session.view.picture, 7.0);
     assert!(frame.hits.iter().any(|hit| hit.label == "The link between A and B."), "a video shows it too");
     session.update(RunMessage::Load { algorithm: "raft".to_owned(), scenario: Some("two-crowns".to_owned()) });
     assert_eq!(session.picture(), Picture::Network);

@@ -25,7 +25,7 @@ thread_local! {
     /// The page's session, its picture, and the callback that tells it of a change by a script.
     static PAGE: RefCell<Option<(SharedSession, SharedPicture, Callback<()>)>> = const { RefCell::new(None) };
     /// Whether the page was opened with `view=watch`.
-    static STAYS_CALM: Cell<bool> = const { Cell::new(false) };
+    static KEEPS_NARRATION: Cell<bool> = const { Cell::new(false) };
 }
 
 /// The object `window.orrery`. docs/scripting.md describes its methods.
@@ -37,7 +37,7 @@ pub struct Orrery;
 /// since before the program was loaded. `on_change` is called after a script has changed the session.
 pub fn expose(session: SharedSession, picture: SharedPicture, on_change: Callback<()>) {
     PAGE.set(Some((session, picture, on_change)));
-    STAYS_CALM.set(browser::query_parameter("view").as_deref() == Some("watch"));
+    KEEPS_NARRATION.set(browser::query_parameter("view").as_deref() == Some("watch"));
     let api_object = JsValue::from(Orrery);
     bind_methods(&api_object);
     let placeholder = Reflect::get(&js_sys::global(), &"orrery".into());
@@ -99,7 +99,7 @@ fn open(text: String) -> Result<(), JsValue> {
 pub(in crate::ui) fn change_session<T>(mutate: impl FnOnce(&mut Session) -> Result<T, String>) -> Result<T, JsValue> {
     with_session(|session, on_change| {
         session.borrow_mut().adopt_run();
-        let result = match STAYS_CALM.get() {
+        let result = match KEEPS_NARRATION.get() {
             true => mutate(&mut session.borrow_mut()),
             false => session.borrow_mut().without_narration(mutate),
         };
@@ -231,7 +231,7 @@ impl Orrery {
             let (ink, width, height) =
                 (ExportColours::Theme(theme), size_option("width", 1280), size_option("height", 720));
             let export_options = ExportOptions { ink, width, height, ..ExportOptions::default() };
-            return with_session(|session, _| Ok((tools::require()?.calm_svg)(&session.borrow(), &export_options)));
+            return with_session(|session, _| Ok((tools::require()?.run_view_svg)(&session.borrow(), &export_options)));
         }
         let size = (size_option("width", 1046) as f32, size_option("height", 384) as f32);
         let parse_axis = |name: String| {
@@ -249,7 +249,7 @@ impl Orrery {
         let known_options = ["view", "theme", "width", "height", "scale", "words", "legend", "clear"];
         let options = CallOptions::new("png", options, &known_options);
         let view = options.text("view");
-        let is_calm = view.as_deref() == Some("watch");
+        let is_run_view = view.as_deref() == Some("watch");
         let views = match view.as_deref() {
             None | Some("both" | "watch") => ExportViews::Both,
             Some("space-time") => ExportViews::Diagram,
@@ -268,13 +268,13 @@ impl Orrery {
             width: options.number("width", 1280, (100, 4000)),
             height: options.number("height", 720, (100, 4000)),
             sharpness: options.number("scale", 1, (1, 3)),
-            words: options.flag("words").unwrap_or(is_calm),
+            words: options.flag("words").unwrap_or(is_run_view),
             legend: options.is_true("legend"),
             clear: options.is_true("clear"),
             ..ExportOptions::default()
         };
-        if is_calm {
-            return with_session(|session, _| (tools::require()?.calm_png)(&session.borrow(), &export_options));
+        if is_run_view {
+            return with_session(|session, _| (tools::require()?.run_view_png)(&session.borrow(), &export_options));
         }
         with_session(|session, _| (tools::require()?.png)(session.borrow().visible(), &export_options))
     }

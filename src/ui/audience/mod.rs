@@ -1,4 +1,4 @@
-//! Presenting to an audience: the QR code, the presenter's buttons and a progress bar, laid over the calm view's
+//! Presenting to an audience: the QR code, the presenter's buttons and a progress bar, laid over the run page's
 //! picture.
 
 pub mod bookmark;
@@ -24,9 +24,9 @@ use crate::ui::widgets::icon::icon;
 /// diagram.
 const MAX_SMALL_QR_MODULES: u16 = 49;
 
-/// Overlay of the calm view while presenting. It takes the full session because the QR code links to the whole run, of
+/// Overlay of the run page while presenting. It takes the full session because the QR code links to the whole run, of
 /// which the audience sees only the past.
-pub fn calm_overlay(session: &Session, dispatch: &Callback<Input>) -> Html {
+pub fn overlay(session: &Session, dispatch: &Callback<Input>) -> Html {
     let Some(presenting) = session.view.presenting else { return html! {} };
     let lecture = session.workspace.lectures.lecture_progress();
     let (number, count) = lecture.unwrap_or_else(|| question_progress(session));

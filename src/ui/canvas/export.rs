@@ -72,12 +72,12 @@ fn svg(full_session: &Session, list: &DisplayList, export_options: &ExportOption
 }
 
 /// The picture with its state table as an SVG document, whatever the export form says.
-pub fn calm_svg(session: &Session, export_options: &ExportOptions) -> String {
+pub fn run_view_svg(session: &Session, export_options: &ExportOptions) -> String {
     svg(session, &session.calm_figure(export_options), export_options)
 }
 
 /// A promise of the same as a PNG.
-pub fn calm_png(session: &Session, export_options: &ExportOptions) -> Result<Promise, String> {
+pub fn run_view_png(session: &Session, export_options: &ExportOptions) -> Result<Promise, String> {
     png_of(&session.calm_figure(export_options), export_options)
 }
 

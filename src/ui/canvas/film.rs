@@ -17,7 +17,7 @@ use crate::paint::canvas::CanvasPainter;
 use crate::paint::colours::Colours;
 use crate::paint::webm::{Frame, webm};
 use crate::scene::draw::theme::Tone;
-use crate::session::combined::export::calm_frame;
+use crate::session::combined::export::film_frame;
 use crate::session::run_page::panels::export::{film_length, film_name, film_range};
 use crate::session::{ExportOptions, Shown};
 use crate::ui::app::{App, AppMessage};
@@ -99,7 +99,7 @@ impl Film {
     /// Paints the run as it is `time_ms` after the film's beginning.
     fn paint(&mut self, shown: &Shown, time_ms: u32) {
         let moment = self.first_event + f64::from(time_ms) / 1000.0 * f64::from(self.export_options.pace) / 100.0;
-        let list = calm_frame(shown, &self.export_options, moment.min(self.last_event) as f32);
+        let list = film_frame(shown, &self.export_options, moment.min(self.last_event) as f32);
         if let Err(error) = self.painter.paint(&list, &self.colours, Some(Tone::Canvas)) {
             web_sys::console::error_1(&error.to_string().into());
         }

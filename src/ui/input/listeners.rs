@@ -18,7 +18,7 @@ use crate::ui::canvas::animation::AnimationLoop;
 use crate::ui::canvas::motion::is_playing_to_question;
 use crate::ui::canvas::slides::SLIDES_ID;
 use crate::ui::canvas::{colours, export};
-use crate::ui::run_page::picture::sheet::CalmPicture;
+use crate::ui::run_page::picture::sheet::PictureCanvas;
 use crate::ui::run_page::playground::LiveFrames;
 use crate::ui::tools;
 
@@ -98,12 +98,12 @@ pub type SizeObserver = (web_sys::ResizeObserver, Closure<dyn FnMut(JsValue)>);
 impl App {
     /// Starts the loop of animation frames, which paints the canvases that the page has.
     pub(in crate::ui) fn start_animation(&mut self, ctx: &Context<Self>) {
-        let (calm_picture, session) = (self.calm_picture.clone(), self.session.clone());
+        let (picture, session) = (self.picture.clone(), self.session.clone());
         let dispatch = ctx.link().callback(AppMessage::Session);
         let (clock_ran, mut frames) = (ctx.link().callback(|()| AppMessage::ClockRan), LiveFrames::default());
         self.animation = Some(AnimationLoop::new(move |elapsed_ms| {
             if let Some(watching) = tools::watching().filter(|_| session.borrow().is_live())
-                && let Some(picture) = calm_picture.borrow_mut().as_mut()
+                && let Some(picture) = picture.borrow_mut().as_mut()
             {
                 (watching.advance_playground)(&mut frames, &mut session.borrow_mut(), picture.pointed_at(), elapsed_ms);
                 if frames.needs_paint {
@@ -117,11 +117,10 @@ impl App {
                 return frames.needs_frame;
             }
             let session = session.borrow();
-            let calm_tick =
-                calm_picture.borrow_mut().as_mut().map(|calm_picture| calm_picture.tick(&session, elapsed_ms));
+            let tick = picture.borrow_mut().as_mut().map(|picture| picture.tick(&session, elapsed_ms));
             let skips_to_question = browser::prefers_reduced_motion() && is_playing_to_question(&session);
             drop(session);
-            let (events_due, needs_frame) = calm_tick.unwrap_or_default();
+            let (events_due, needs_frame) = tick.unwrap_or_default();
             if skips_to_question {
                 dispatch.emit(QuestionMessage::Arrive.into());
             } else if events_due > 0 {
@@ -147,7 +146,7 @@ impl App {
             // Its callback is dropped here, so it must not fire again.
             observer.disconnect();
         }
-        let canvas: Option<HtmlCanvasElement> = self.calm_canvas.cast();
+        let canvas: Option<HtmlCanvasElement> = self.canvas.cast();
         let link = ctx.link().clone();
         let on_resize = Closure::<dyn FnMut(JsValue)>::new(move |_| link.send_message(AppMessage::Resize));
         if let Ok(observer) = web_sys::ResizeObserver::new(on_resize.as_ref().unchecked_ref()) {
@@ -163,7 +162,7 @@ impl App {
         let dispatch = ctx.link().callback(AppMessage::Session);
         let listeners =
             canvas.as_ref().map(|canvas| zoom_listeners(canvas, &self.session, dispatch)).unwrap_or_default();
-        *self.calm_picture.borrow_mut() = canvas.and_then(|canvas| CalmPicture::new(canvas, listeners));
+        *self.picture.borrow_mut() = canvas.and_then(|canvas| PictureCanvas::new(canvas, listeners));
     }
 
     /// Reads a file that the person chose, unless it is too large to be one of ours.

@@ -39,7 +39,7 @@ impl App {
             return false;
         }
         let is_left = |at: Point| (to.x - from.x) * (at.y - from.y) > (to.y - from.y) * (at.x - from.x);
-        let discs = self.calm_picture.borrow().as_ref().map(|picture| picture.network_discs()).unwrap_or_default();
+        let discs = self.picture.borrow().as_ref().map(|picture| picture.network_discs()).unwrap_or_default();
         let group: Set<ProcessId> =
             discs.into_iter().filter(|(_, at)| is_left(*at)).map(|(process, _)| process).collect();
         let message = SplitMessage::Line([from, to], group.iter().copied().collect());

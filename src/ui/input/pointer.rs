@@ -18,8 +18,8 @@ use crate::ui::widgets::tooltip;
 pub(super) const MIN_SPLIT_LINE_PX: f32 = 24.0;
 
 impl App {
-    /// Shows the tooltip of the mark under the pointer in the calm view.
-    pub(in crate::ui) fn hover_calm_picture(&self, event: &PointerEvent) {
+    /// Shows the tooltip of the mark under the pointer.
+    pub(in crate::ui) fn hover_picture(&self, event: &PointerEvent) {
         screen::follow_pointer(&self.pointer_marks, event);
         let mark = self.mark_at(event);
         self.label_hovered_message(mark.as_ref().map(|(id, _)| *id));
@@ -32,7 +32,7 @@ impl App {
         let message = mark.filter(|mark| {
             matches!(mark, HitTarget::Message(_)) || follows_events && matches!(mark, HitTarget::Event(_))
         });
-        let mut picture = self.calm_picture.borrow_mut();
+        let mut picture = self.picture.borrow_mut();
         let has_changed =
             picture.as_mut().is_some_and(|picture| std::mem::replace(&mut picture.hover, message) != message);
         if let Some(animation) = self.animation.as_ref().filter(|_| has_changed) {
@@ -40,11 +40,11 @@ impl App {
         }
     }
 
-    /// Mark of the calm view under the pointer, with its sentence. A touch has a larger hit area.
+    /// Mark of the picture under the pointer, with its sentence. A touch has a larger hit area.
     pub(super) fn mark_at(&self, event: &MouseEvent) -> Option<(HitTarget, String)> {
         let is_finger =
             wasm_bindgen::JsCast::dyn_ref::<PointerEvent>(event).is_some_and(|event| event.pointer_type() == "touch");
-        self.calm_picture.borrow().as_ref()?.hit_test(event.offset_x() as f32, event.offset_y() as f32, is_finger)
+        self.picture.borrow().as_ref()?.hit_test(event.offset_x() as f32, event.offset_y() as f32, is_finger)
     }
 
     /// Shows a tooltip that says what a mark is, and what its symbol means.
@@ -54,14 +54,14 @@ impl App {
         tooltip::show(&tooltip, &text.unwrap_or_default(), Some(event));
     }
 
-    /// Press on the picture of the calm view: the pressed mark may be an answer.
-    pub(in crate::ui) fn click_calm_picture(&mut self, ctx: &Context<Self>, event: &MouseEvent) {
+    /// Press on the picture: the pressed mark may be an answer.
+    pub(in crate::ui) fn click_picture(&mut self, ctx: &Context<Self>, event: &MouseEvent) {
         if self.time_drag.take().is_some_and(|drag| drag.has_moved) || self.finish_partition_drag(ctx) {
             return;
         }
         let (x, y) = (event.offset_x() as f32, event.offset_y() as f32);
         let mark = self.mark_at(event);
-        let link_hit = || self.calm_picture.borrow().as_ref().and_then(|picture| picture.link_at(x, y));
+        let link_hit = || self.picture.borrow().as_ref().and_then(|picture| picture.link_at(x, y));
         let hit = mark.as_ref().map(|(id, _)| *id);
         // The lanes and the rows of the table reach up to the now line, so they give way to a link there.
         let hit = hit.filter(|id| !id.is_ground() && !matches!(id, HitTarget::Cell(..))).or_else(link_hit).or(hit);
@@ -97,7 +97,7 @@ impl App {
         session.question_view()?.cut?;
         let recording = session.recording();
         let is_on_lane = |event, lane| recording.row(event).and_then(|row| row.at_process()) == Some(ProcessId(lane));
-        let (lane, last_event) = self.calm_picture.borrow().as_ref()?.event_before(x, y, is_on_lane)?;
+        let (lane, last_event) = self.picture.borrow().as_ref()?.event_before(x, y, is_on_lane)?;
         let events_before =
             recording.causal_order().events_of(ProcessId(lane)).partition_point(|event| *event <= last_event) as u32;
         Some(QuestionMessage::MoveCut(ProcessId(lane), events_before).into())

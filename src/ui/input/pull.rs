@@ -39,12 +39,12 @@ impl App {
             return;
         }
         // A drag goes on when the pointer crosses the switch that lies over the picture.
-        browser::capture_pointer(&self.calm_canvas, event);
+        browser::capture_pointer(&self.canvas, event);
         if self.start_partition_drag(event) {
             return;
         }
         let session = self.session.borrow();
-        let picture = self.calm_picture.borrow();
+        let picture = self.picture.borrow();
         let Some(picture) = picture.as_ref().filter(|_| event.button() == 0) else { return };
         let start_px = picture.axis_position(event.offset_x() as f32, event.offset_y() as f32);
         let drags_playhead = (start_px - picture.playhead_px()).abs() < PLAYHEAD_GRAB_PX;
@@ -65,7 +65,7 @@ impl App {
     pub(in crate::ui) fn continue_time_drag(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
         let Some(mut drag) = self.time_drag.filter(|_| event.buttons() & 1 != 0) else { return false };
         let pointer_px = self
-            .calm_picture
+            .picture
             .borrow()
             .as_ref()
             .map(|picture| picture.axis_position(event.offset_x() as f32, event.offset_y() as f32));
@@ -99,7 +99,7 @@ impl App {
         let order = session.recording().causal_order();
         let events = order.events_of(process);
         let past = &events[..events.partition_point(|event| *event <= session.playback.event)];
-        let count = self.calm_picture.borrow().as_ref()?.count_before(past, position).max(1);
+        let count = self.picture.borrow().as_ref()?.count_before(past, position).max(1);
         match session.question_view().and_then(|question| question.cut) {
             Some(cut) => (cut.lanes.get(process.index()) != Some(&count))
                 .then(|| QuestionMessage::MoveCut(process, count).into()),

@@ -4,9 +4,9 @@ mod beat;
 pub mod gradebook;
 mod idea;
 pub mod lectures;
-mod simple;
+mod parts;
 pub mod summary;
 
 pub use beat::{LessonFocus, lesson_strip, next_button};
 pub use idea::idea_page;
-pub use simple::{lesson_menu, lesson_parts};
+pub use parts::{lesson_menu, lesson_parts};

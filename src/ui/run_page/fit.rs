@@ -11,7 +11,7 @@ pub const BESIDE_ID: &str = "beside";
 /// Id of the scrubber. Its `data-stops` lists the steps, or in a playground the times, that divide it evenly.
 pub const TIMELINE_ID: &str = "timeline";
 
-/// The values of `--fit` to try. `static/calm.css` multiplies font sizes by it, down to a minimum for each screen.
+/// The values of `--fit` to try. `static/run-page.css` multiplies font sizes by it, down to a minimum for each screen.
 const SCALES: [&str; 5] = ["1", "0.92", "0.84", "0.76", "0.68"];
 /// The least distance between two labels of the timeline, px.
 const LABEL_GAP: f64 = 8.0;

@@ -56,7 +56,7 @@ pub struct WatchParts {
 
 /// The page, the classes that describe it to the style sheets, and what a screen reader announces about it.
 pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> (Html, Classes, String) {
-    let (session, canvas, tooltip) = (&*app.session.borrow(), &app.calm_canvas, &app.tooltip);
+    let (session, canvas, tooltip) = (&*app.session.borrow(), &app.canvas, &app.tooltip);
     // While a question is open, this holds nothing that comes later.
     let shown = session.visible();
     let (question, tools) = (shown.question_view(), tools::loaded());
@@ -85,7 +85,7 @@ pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> (Html, 
         text => state.changes().iter().fold(text, |text, change| format!("{text} {change}.")),
     };
     // The canvas must survive every render, so each optional part around it is an `if`, which keeps its place.
-    // The top bar comes late so that Tab reaches the question first; `static/calm.css` moves it to the top.
+    // The top bar comes late so that Tab reaches the question first; `static/run-page.css` moves it to the top.
     let page = html! {
         <>
             <main class="question">
@@ -101,10 +101,10 @@ pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> (Html, 
                     { parts.overlay }
                     <div id={sheet::SCROLLER_ID} class="picture">
                         <canvas ref={canvas.clone()} role="img" aria-label={format!("{} up to the current step", shown.card().name)} aria-describedby={sheet::DESCRIPTION_ID}
-                            onpointerdown={link.callback(AppMessage::CalmPress)} onwheel={link.callback(AppMessage::CalmWheel)}
-                            onpointermove={link.callback(AppMessage::CalmMove)} onclick={link.callback(AppMessage::CalmClick)} onpointerleave={link.callback(|_| AppMessage::PointerLeave)} />
+                            onpointerdown={link.callback(AppMessage::PicturePress)} onwheel={link.callback(AppMessage::PictureWheel)}
+                            onpointermove={link.callback(AppMessage::PictureMove)} onclick={link.callback(AppMessage::PictureClick)} onpointerleave={link.callback(|_| AppMessage::PointerLeave)} />
                         if let Some(question) = &question { { answers::cut_handles(question, dispatch) } }
-                        { marks::container(link.callback(|_| AppMessage::CalmFocus), dispatch) }
+                        { marks::container(link.callback(|_| AppMessage::PictureFocus), dispatch) }
                     </div>
                     if let Some(watching) = tools::watching() { { (watching.picture_switch)(session.calm_run(), dispatch) } }
                     if let Some(drawer) = tools::drawer() { { (drawer.timeline_controls)(session.calm_run(), dispatch) } }

@@ -22,7 +22,9 @@ pub(in crate::session) fn update_playground(stage: &mut Stage<'_>, message: Play
         PlayMessage::Open(id) => open(stage, id.as_deref()),
         PlayMessage::Continue => continue_run(stage),
         _ if stage.live.is_none() => stage.refuse("That only works in a playground.".to_owned()),
-        _ if !stage.is_live() => stage.refuse("That only works in Simple view, with the whole run visible.".to_owned()),
+        _ if !stage.is_live() => {
+            stage.refuse("That only works while the whole run is visible, outside questions and lessons.".to_owned())
+        }
         PlayMessage::StartAgain => start_again(stage),
         PlayMessage::SeekTime(micros) => seek_time(stage, Time(micros)),
         PlayMessage::GoLive => (stage.playback.event, stage.playback.playing) = (stage.recording().last(), true),

@@ -7,7 +7,7 @@ use crate::session::{Input, QuestionMessage, QuestionView};
 use crate::ui::widgets::buttons::on_click_send;
 
 /// Each answer has a color and a shape, because a number or a letter could be mistaken for a value or a process.
-/// `static/calm.css` draws them.
+/// `static/run-page.css` draws them.
 const CARD_NAMES: [&str; MAX_ANSWERS] =
     ["Blue circle", "Orange triangle", "Green square", "Purple diamond", "Gray cross", "Brown star"];
 

@@ -12,7 +12,7 @@ use crate::scene::draw::hit::{Hit, HitShape, HitTarget, MIN_HIT_SIZE, MIN_TOUCH_
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::{Theme, Tone};
 use crate::scene::input::scene_input::Selection;
-use crate::session::combined::export::calm_timing;
+use crate::session::combined::export::step_timing;
 use crate::session::combined::picture::run_options;
 use crate::session::outside::{self, MarkRecord};
 use crate::session::run_page::picture::figure::NETWORK_SHARE;
@@ -27,7 +27,7 @@ use crate::ui::run_page::fit;
 use crate::ui::run_page::heading::answers::cut_handle_id;
 use crate::ui::tools;
 
-/// Media query for windows in which time runs down. `static/calm.css` has the same.
+/// Media query for windows in which time runs down. `static/run-page.css` has the same.
 pub const NARROW_WINDOW_QUERY: &str = "(max-width: 720px)";
 
 /// The size of a handle's element, in pixels.
@@ -48,8 +48,8 @@ pub const SHEET_ID: &str = "sheet";
 /// Id of the element around the canvas, which scrolls sideways on a phone.
 pub const SCROLLER_ID: &str = "picture";
 
-/// Canvas of the calm view, with its colours and its animation.
-pub struct CalmPicture {
+/// Canvas of the run page, with its colours and its animation.
+pub struct PictureCanvas {
     surface: Surface,
     motion: Motion,
     colours: Rc<Colours>,
@@ -77,9 +77,9 @@ pub struct CalmPicture {
     pub hover: Option<HitTarget>,
 }
 
-impl CalmPicture {
-    pub fn new(canvas: HtmlCanvasElement, listeners: Vec<Listener>) -> Option<CalmPicture> {
-        Some(CalmPicture {
+impl PictureCanvas {
+    pub fn new(canvas: HtmlCanvasElement, listeners: Vec<Listener>) -> Option<PictureCanvas> {
+        Some(PictureCanvas {
             surface: Surface::new(canvas)?,
             motion: Motion::default(),
             colours: Rc::new(Colours::of(Theme::Light)),
@@ -193,7 +193,7 @@ impl CalmPicture {
         };
         let shown = full_session.calm_run();
         let (moment, scroll_lag) = match self.motion.step_progress() {
-            Some((to, progress)) => calm_timing(to as f32 - 1.0, progress),
+            Some((to, progress)) => step_timing(to as f32 - 1.0, progress),
             None => (shown.playback.event as f32, 0.0),
         };
         let mut input = shown.scene_input(moment, self.pointed_at(), 1.0);

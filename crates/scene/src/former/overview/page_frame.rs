@@ -5,7 +5,7 @@ use crate::scene::draw::display_list::{DisplayList, Text};
 use crate::scene::draw::path::pt;
 use crate::scene::draw::text::{Font, FontTable, FontWeight, TextMeasure, wrap};
 use crate::scene::draw::theme::Tone;
-use crate::scene::overview::page_frame::{CALM_MARGIN, MARGIN};
+use crate::scene::overview::page_frame::{MARGIN, RUN_VIEW_MARGIN};
 
 /// The legend under the pictures, in as many rows as it needs.
 pub fn foot(entries: &[LegendEntry], width: f32, scale: f32) -> DisplayList {
@@ -50,9 +50,9 @@ pub fn paragraphs(texts: &[String], width: f32, font_size: f32) -> DisplayList {
 
 /// Writes wrapped text at the bottom of the picture, which grows by its height.
 fn append_text(list: &mut DisplayList, text: &str, font: Font, tone: Tone) {
-    for line in wrap(&FontTable, text, font, list.width - 2.0 * CALM_MARGIN) {
+    for line in wrap(&FontTable, text, font, list.width - 2.0 * RUN_VIEW_MARGIN) {
         list.height += 1.35 * font.size;
-        list.text(Text::new(line, pt(CALM_MARGIN, list.height), font, tone));
+        list.text(Text::new(line, pt(RUN_VIEW_MARGIN, list.height), font, tone));
     }
 }
 

@@ -10,8 +10,8 @@ use crate::scene::draw::theme::Tone;
 pub use crate::former::overview::page_frame::*;
 
 pub(crate) const MARGIN: f32 = 14.0;
-/// Margin of the calm view, at which the names of its lanes stand too.
-pub(crate) const CALM_MARGIN: f32 = 24.0;
+/// Margin of the run view, at which the names of its lanes stand too.
+pub(crate) const RUN_VIEW_MARGIN: f32 = 24.0;
 
 /// The title and the sentence over the pictures; of no height when there is neither.
 pub fn head(title: &str, sentence: &str, width: f32, scale: f32) -> DisplayList {
@@ -37,7 +37,7 @@ pub fn answers(answers: &[(&str, bool)], width: f32, font_size: f32) -> DisplayL
     let mut list = DisplayList::new(width, 0.0);
     let font = Font::new(1.15 * font_size).weight(FontWeight::Strong);
     let (available_width, gap, indent, line_height) =
-        (width - 2.0 * CALM_MARGIN, 0.7 * font_size, 2.6 * font_size, 1.5 * font_size);
+        (width - 2.0 * RUN_VIEW_MARGIN, 0.7 * font_size, 2.6 * font_size, 1.5 * font_size);
     let columns = ((available_width / (13.0 * font_size)) as usize).min(answers.len()).max(1);
     let pitch = (available_width + gap) / columns as f32;
     for (row, answers) in answers.chunks(columns).enumerate() {
@@ -45,7 +45,7 @@ pub fn answers(answers: &[(&str, bool)], width: f32, font_size: f32) -> DisplayL
             answers.iter().map(|(text, _)| wrap(&FontTable, text, font, pitch - indent - 2.0 * gap)).collect();
         let height = texts.iter().map(Vec::len).max().unwrap_or(1) as f32 * line_height + 2.0 * gap;
         for (column, (text, (_, happened))) in texts.into_iter().zip(answers).enumerate() {
-            let frame = Rect::new(CALM_MARGIN + column as f32 * pitch, list.height + gap, pitch - gap, height);
+            let frame = Rect::new(RUN_VIEW_MARGIN + column as f32 * pitch, list.height + gap, pitch - gap, height);
             list.rect(frame, 6.0, None, Some(Stroke::new(Tone::Ink0, if *happened { 3.0 } else { 1.0 })));
             let number_at = pt(frame.x + indent / 2.0, frame.y + gap + line_height / 2.0);
             let baseline = number_at.y + font.baseline_offset();

@@ -1,4 +1,4 @@
-//! A lesson in the Simple view: its exercise goes beside the heading, and its progress takes the place of the timeline.
+//! A lesson on the run page: its exercise goes beside the heading, and its progress takes the place of the timeline.
 
 use yew::prelude::*;
 
