@@ -173,11 +173,8 @@ impl WalkedEvent<'_> {
 
     /// The sentence about the event. A recording doesn't keep the keys of timers, so the walker adds them.
     fn sentence(&self) -> String {
-        event_sentence(
-            self.recording,
-            self.event,
-            &EventDetails { timer_key: self.timer_key, ..EventDetails::default() },
-        )
+        let details = EventDetails { timer_key: self.timer_key, ..EventDetails::default() };
+        event_sentence(self.recording, self.event, &details)
     }
 
     /// Description of the event, in words.

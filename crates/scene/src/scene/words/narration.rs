@@ -139,7 +139,6 @@ fn with_violation(
     let with_reason = format!("{step} {} {verdict}", narration.reason);
     let keeps_reason = !narration.reason.is_empty() && with_reason.chars().count() <= MAX_REASON_CHARS;
     let lists_values = recording.algorithm().lists_values_at_violations();
-    let keeps_headline = is_stuck && is_move || lists_values;
     (narration.headline, narration.reason) = match fits(&what) {
         // The move stays in the headline, and another one may still get the run going again.
         _ if is_stuck && is_move => {
@@ -151,7 +150,7 @@ fn with_violation(
         _ if is_stuck && narration.reason.is_empty() && lists_values && recording.plan().program.is_none() => {
             (step, verdict)
         }
-        _ if keeps_headline => {
+        _ if lists_values => {
             let candidates = [format!("{} {verdict}", narration.reason), format!("{verdict} {what}")];
             let has_room = |reason: &String| reason.chars().count() <= MAX_REASON_CHARS;
             let mut candidates = candidates.into_iter().skip(usize::from(narration.reason.is_empty()));
@@ -178,6 +177,7 @@ fn with_violation(
             narration.caption[..1].make_ascii_lowercase();
         }
     }
+    let keeps_headline = (is_stuck && is_move) || lists_values;
     let has_generic_headline = chosen.has_generic_headline && keeps_headline;
     ChosenNarration { narration: narration.key("Violation"), has_generic_headline }
 }

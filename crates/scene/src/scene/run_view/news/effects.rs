@@ -146,10 +146,8 @@ pub(super) fn backlog(world: &World) -> Option<News> {
 /// If this is the news of a restart that the algorithm has no words for, adds what the process lost in its crash.
 pub(super) fn with_lost_memory(step: &ReadStep<'_>, mut news: News) -> News {
     let (recording, row, world) = (step.recording, &step.replayed.step.row, &step.replayed.after);
-    if row.kind != EventKind::Recover || row.has(flags::CRASHED) || has_new_disk(recording, step.event) {
-        return news;
-    }
-    if !step.has_generic_headline {
+    let is_restart = row.kind == EventKind::Recover && !row.has(flags::CRASHED);
+    if !is_restart || !step.has_generic_headline || has_new_disk(recording, step.event) {
         return news;
     }
     let process = row.process;
