@@ -1,6 +1,7 @@
 //! Tests of the model checker that need no built-in algorithm.
 
 mod conformance;
+mod counters;
 mod explanations;
 mod generated;
 mod omissions;

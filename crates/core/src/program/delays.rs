@@ -4,9 +4,9 @@
 use super::datum::Datum;
 use super::definition::Definition;
 use super::keywords::{BuiltinName, DrawFunction, Operator};
-use super::syntax::{Expr, ExprKind, StatementKind};
+use super::syntax::{AssignTarget, Expr, ExprKind, StatementKind, Storage};
 use super::walk::{Node, has_part, walk_code};
-use crate::model::SECOND;
+use crate::model::{Map, SECOND, Set};
 
 /// An exponential draw from 64 random bits is always shorter than this.
 const MAX_TIMES_THE_MEAN: i64 = 64;
@@ -103,9 +103,8 @@ type Known = (i64, bool);
 /// The durations that a program computes from constants and parameters, such as `3 * LEASE` or `24 * 60 min`. A
 /// plain number counts too if it is large enough to be a second or more.
 pub fn computed_durations(program: &Definition, parameters: &[i64]) -> Vec<i64> {
-    let folder = Folder::new(program, parameters, true);
     let mut durations = Vec::new();
-    program.walk(&mut |node| {
+    Folder::new(program, parameters, true).walk(&mut |folder, node| {
         if let Node::Expr(expr @ Expr { kind: ExprKind::Binary(..), .. }) = node
             && let Some((micros, has_unit)) = folder.fold(expr)
             && (has_unit || micros >= SECOND as i64)
@@ -113,14 +112,15 @@ pub fn computed_durations(program: &Definition, parameters: &[i64]) -> Vec<i64> 
             durations.push(micros);
         }
     });
+    durations.sort_unstable();
+    durations.dedup();
     durations
 }
 
 /// The greatest computed number at which a counter might wrap around: one without a unit, such as `2 ** 16`, or any modulus.
 pub fn greatest_computed_count(program: &Definition, parameters: &[i64]) -> i64 {
-    let folder = Folder::new(program, parameters, false);
     let mut greatest = 0;
-    program.walk(&mut |node| {
+    Folder::new(program, parameters, false).walk(&mut |folder, node| {
         let mut add = |known: Option<Known>| greatest = greatest.max(known.map_or(0, |(number, _)| number));
         match node {
             Node::Statement(StatementKind::CompoundAssign(_, Operator::Remainder, modulus)) => {
@@ -145,16 +145,70 @@ struct Folder<'p> {
     prefers_units: bool,
     /// The values of the constants so far.
     constants: Vec<Option<Known>>,
+    /// The values of the variables that nothing assigns to, by their slots.
+    variables: Map<u16, Option<Known>>,
+    /// The locals that the current handler or function has assigned so far. A second assignment makes one unknown.
+    locals: Map<u16, Option<Known>>,
 }
 
 impl<'p> Folder<'p> {
     fn new(program: &'p Definition, parameters: &'p [i64], prefers_units: bool) -> Folder<'p> {
-        let mut folder = Folder { program, parameters, prefers_units, constants: Vec::new() };
+        let mut folder = Folder {
+            program,
+            parameters,
+            prefers_units,
+            constants: Vec::new(),
+            variables: Map::new(),
+            locals: Map::new(),
+        };
         for constant in &program.constants {
             let value = folder.fold(&constant.value);
             folder.constants.push(value);
         }
+
+        // A variable that keeps its initial value is just another name for it.
+        let mut assigned = Set::new();
+        program.walk(&mut |node| {
+            for target in targets_of(node) {
+                if let Storage::Process(slot) = target.storage {
+                    assigned.insert(slot);
+                }
+            }
+        });
+        for variable in program.variables.iter().filter(|it| !it.is_gauge && !assigned.contains(&it.slot)) {
+            let value = folder.fold(&variable.declaration.initial);
+            folder.variables.insert(variable.slot, value);
+        }
         folder
+    }
+
+    /// Visits the whole program, and then each handler and function again with the values of its locals.
+    fn walk(mut self, visit: &mut dyn FnMut(&Folder<'_>, Node<'_>)) {
+        let program = self.program;
+        program.walk(&mut |node| visit(&self, node));
+
+        let handlers = program.handlers.iter().map(|handler| &handler.code);
+        let functions = program.functions.iter().map(|function| &function.code);
+        for code in handlers.chain(functions).chain(&program.observer) {
+            self.locals = Map::new();
+            walk_code(code, &mut |node| {
+                self.note_locals(node);
+                visit(&self, node);
+            });
+        }
+    }
+
+    fn note_locals(&mut self, node: Node<'_>) {
+        for target in targets_of(node) {
+            let Storage::Local(slot) = target.storage else { continue };
+            let value = match node {
+                Node::Statement(StatementKind::Assign(_, value)) if self.locals.get(&slot).is_none() => {
+                    self.fold(value)
+                }
+                _ => None,
+            };
+            self.locals.insert(slot, value);
+        }
     }
 
     fn fold(&self, expr: &Expr) -> Option<Known> {
@@ -168,6 +222,10 @@ impl<'p> Folder<'p> {
                 Some((*self.parameters.get(index)?, self.program.parameters.get(index)?.has_unit))
             }
             ExprKind::NamedConstant(index) => *self.constants.get(usize::from(*index))?,
+            ExprKind::Variable(Storage::Process(slot)) | ExprKind::Field { slot: Some(slot), .. } => {
+                *self.variables.get(slot)?
+            }
+            ExprKind::Variable(Storage::Local(slot)) => *self.locals.get(slot)?,
             ExprKind::Binary(first, rest) => {
                 let (mut value, mut is_duration) = self.fold(first)?;
                 for (operator, operand) in rest {
@@ -187,6 +245,14 @@ impl<'p> Folder<'p> {
             }
             _ => None,
         }
+    }
+}
+
+fn targets_of(node: Node<'_>) -> &[AssignTarget] {
+    match node {
+        Node::Statement(StatementKind::Assign(targets, _)) => targets,
+        Node::Statement(StatementKind::CompoundAssign(target, ..)) => std::slice::from_ref(target),
+        _ => &[],
     }
 }
 

@@ -53,7 +53,20 @@ pub enum Factor {
     Expression(u32),
 }
 
+impl Factor {
+    /// The variable that code in this scope stores here.
+    pub(super) fn stored(storage: Storage, scope: Scope) -> Factor {
+        match storage {
+            Storage::Local(slot) => Factor::Local(scope, slot),
+            Storage::Process(slot) => Factor::Variable(slot),
+            Storage::Observer(index) => Factor::ObserverVariable(index),
+            Storage::Unresolved => Factor::Behavior,
+        }
+    }
+}
+
 /// What depends on what in one program.
+#[derive(Default)]
 pub struct Influence {
     sources: Map<Factor, Vec<Factor>>,
 }
@@ -66,9 +79,14 @@ impl Influence {
                 narration_matters |= values.iter().any(changes_collection);
             }
         });
-        let mut builder = Builder { program, narration_matters, sources: Map::new(), scope: 0, expression_count: 0 };
+        let mut builder =
+            Builder { program, narration_matters, graph: Influence::default(), scope: 0, expression_count: 0 };
         builder.add_declarations();
-        Influence { sources: builder.sources }
+        builder.graph
+    }
+
+    pub(super) fn depends(&mut self, factor: Factor, source: Factor) {
+        self.sources.get_or_insert_with(factor, Vec::new).push(source);
     }
 
     /// These factors, and everything that they depend on.
@@ -87,14 +105,14 @@ struct Builder<'p> {
     program: &'p Definition,
     /// Whether some `say` changes a local collection. Any other one can prevent that by using up their shared fuel.
     narration_matters: bool,
-    sources: Map<Factor, Vec<Factor>>,
+    graph: Influence,
     scope: Scope,
     expression_count: u32,
 }
 
 impl Builder<'_> {
     fn depends(&mut self, factor: Factor, source: Factor) {
-        self.sources.get_or_insert_with(factor, Vec::new).push(source);
+        self.graph.depends(factor, source);
     }
 
     fn add_declarations(&mut self) {
@@ -308,12 +326,7 @@ impl Builder<'_> {
     }
 
     fn stored(&self, storage: Storage) -> Factor {
-        match storage {
-            Storage::Local(slot) => Factor::Local(self.scope, slot),
-            Storage::Process(slot) => Factor::Variable(slot),
-            Storage::Observer(index) => Factor::ObserverVariable(index),
-            Storage::Unresolved => Factor::Behavior,
-        }
+        Factor::stored(storage, self.scope)
     }
 }
 

@@ -72,6 +72,7 @@ pub(crate) mod scenario_text;
 pub(crate) mod setup;
 mod vacuous;
 pub(crate) mod warning;
+pub(crate) mod counters;
 pub(crate) mod decisions;
 pub(crate) mod delays;
 pub(crate) mod joint_writes;

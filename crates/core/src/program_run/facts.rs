@@ -254,6 +254,7 @@ pub fn search_hints(program: &Definition, setup: &Setup, matters: &Matters) -> S
         drifting_value: drifting_value(program),
         has_whole_broadcasts: !may_crash_in_broadcast(program, setup.process_count),
         greatest_computed_count: matters.greatest_computed_count,
+        limited_counter: matters.limited_counter,
         blind_guards: requests_with_blind_guards(program),
         joint_writes: matters.joint_writes,
         ..SearchHints::default()

@@ -5,6 +5,7 @@ use std::cmp::Ordering;
 use super::algorithm::ProgramAlgorithm;
 use super::process::{ObserverState, ProcessState, StoredRecord};
 use crate::model::{Digest, Set, Synchrony, fingerprint_of};
+use crate::program::counters::limited_counter;
 use crate::program::decisions::Round;
 use crate::program::definition::{Definition, Event, Owner};
 use crate::program::delays::{computed_durations, greatest_computed_count};
@@ -31,6 +32,8 @@ pub struct Matters {
     /// The durations that the program computes from its constants and parameters.
     pub computed_durations: Vec<i64>,
     pub greatest_computed_count: i64,
+    /// The line of a counter that may wrap around or hit a limit.
+    pub limited_counter: Option<u16>,
 }
 
 impl Matters {
@@ -52,6 +55,7 @@ impl Matters {
             joint_writes: joint_writes(program),
             computed_durations: computed_durations(program, parameters),
             greatest_computed_count: greatest_computed_count(program, parameters),
+            limited_counter: limited_counter(program, parameters, &to_anything),
         }
     }
 }

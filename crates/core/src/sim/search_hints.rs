@@ -49,6 +49,8 @@ pub struct SearchHints {
     pub(crate) blind_guards: Set<u8>,
     /// The greatest number that a program computes from constants and that a counter might reach, or 0.
     pub(crate) greatest_computed_count: i64,
+    /// The line of a program that changes a counter that may wrap around or hit a limit.
+    pub(crate) limited_counter: Option<u16>,
     /// The lines of two writes to durable variables that reach the disk together, if a program has any.
     pub(crate) joint_writes: Option<[u16; 2]>,
     /// The roles of a program. Its card only has the worst of their failures.

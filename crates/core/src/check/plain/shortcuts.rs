@@ -10,7 +10,7 @@ use super::notes::Remarks;
 use super::rules::Rules;
 use super::settings::ruled_out_by_settings;
 use super::settle::FEW_STEPS;
-use super::stages::{Bounds, Stage};
+use super::stages::{Bounds, MAX_LEVEL, Stage};
 use super::subject::with_initial_draws;
 use super::system::{MAX_CRASH_POINTS, MAX_MESSAGES};
 use super::trace::messages;
@@ -71,6 +71,7 @@ pub(super) fn shortcuts(world: &World, rules: &Rules, explored: &[Explored], rem
     let searches: Vec<&Explored> = explored.iter().filter(|search| search.pace == rules.pace).collect();
     let general = [
         in_values(rules, &searches, remarks),
+        in_counters(rules, &searches),
         in_time(rules),
         in_settings(world, rules),
         in_crashes(world, rules),
@@ -137,6 +138,20 @@ fn in_values(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<St
         phrases.push("other outcomes of random draws from large ranges than the seed's".to_owned());
     }
     phrases
+}
+
+/// The length of the longest runs is a guess from the numbers in the program, so they can't vouch for a counter. Only a
+/// search that has run out of new states can.
+fn in_counters(rules: &Rules, searches: &[&Explored]) -> Vec<String> {
+    let Some(line) = rules.hints.limited_counter else { return Vec::new() };
+    let widest = Stage::Everything.bounds(MAX_LEVEL, rules);
+    if widest.is_some_and(|bounds| searches.iter().any(|search| search.settles(rules, &bounds))) {
+        return Vec::new();
+    }
+    vec![format!(
+        "longer runs in which the value that changes on line {line} could wrap around or reach a limit (no search \
+         covered all of its values)"
+    )]
 }
 
 fn in_time(rules: &Rules) -> Vec<String> {

@@ -1,0 +1,61 @@
+//! However a counter that wraps around is written, a check either finds the bug or doesn't say `holds`.
+
+use crate::support::outcome::{Verdict, assert_verdict, outcome_of, plan_of};
+
+const STATES: u64 = 6_000;
+const TWO: &str = "language 2\nrun 2 processes\nstate: n = 0, log = []\n";
+
+/// The line of the counter that a short check of this program admits it hasn't followed to its end.
+fn unfinished_counter(text: &str) -> Option<u16> {
+    let outcome = outcome_of(plan_of(text), STATES);
+    let not_explored = outcome.check.coverage().not;
+    assert_eq!(outcome.verdict, Verdict::Passes, "{text}");
+
+    let counter = not_explored.iter().find_map(|phrase| phrase.split_once("the value that changes on line "));
+    assert_eq!(outcome.holds, counter.is_none(), "{text}\n{not_explored:#?}");
+    counter?.1.split(' ').next()?.parse().ok()
+}
+
+#[test]
+fn a_counter_whose_limit_is_out_of_reach_prevents_holds() {
+    for code in [
+        "on request go when me == A: n = (n + 1) % sum(9 ** k for k in range(9))\nalways \"p\": A.n >= 0",
+        "on request go when me == A: n += 1\nalways \"p\": A.n < 1 s",
+        "on request go when me == A: n = min(n + 1, 1 s)\nalways \"p\": A.n >= 0",
+        "on request go when me == A: log.append(0)\nalways \"p\": len(A.log) < 1 s",
+        "on request go when me == A: n, log = n + 1, 1 s\nalways \"p\": A.n == 0 or A.n < A.log",
+        "def after(k): return k + 1\non request go when me == A: n = after(n)\nalways \"p\": A.n < 1 s",
+        "on M(k) from q when k < 1 s: timer t in 1 s with k + 1\non timer t with k: send M(k) to others\n\
+         on start when me == A: send M(0) to B",
+    ] {
+        assert_eq!(unfinished_counter(&format!("{TWO}{code}\n")), Some(4), "{code}");
+    }
+}
+
+#[test]
+fn a_counter_that_only_rises_after_a_request_that_the_script_lacks_prevents_holds() {
+    let code = "on timer t:\n    n += 1\n    assert n < 1 s\n    timer t in 1 s\n\
+                on request idle: pass\non request go when me == B: timer t in 1 s\n";
+    assert_eq!(unfinished_counter(&format!("{TWO}{code}")), Some(5));
+}
+
+#[test]
+fn a_counter_that_was_fully_searched_or_has_no_limit_allows_holds() {
+    for code in [
+        "on request go when me == A and n < 3: n += 1\nalways \"p\": A.n <= 3",
+        "on request go when me == A: n += 7",
+        "on request go when me == A:\n    n += 1\n    send M(n) to B\non M(k): n = max(n, k)\nalways \"p\": B.n <= A.n",
+    ] {
+        assert_eq!(unfinished_counter(&format!("{TWO}{code}\n")), None, "{code}");
+    }
+}
+
+#[test]
+fn naming_a_part_of_a_modulus_does_not_shorten_the_runs() {
+    let text = "language 2\nrun 2 processes\nstate: seq = 0, width = 12\non start: timer t in 50 ms\non timer t:\n    \
+                old = seq\n    bits = 12\n    seq = (seq + 1) % 2 ** BITS\n    assert seq > old\n    \
+                timer t in 50 ms\n";
+    for bits in ["12", "bits", "width"] {
+        assert_verdict(&text.replace("BITS", bits), 40_000, Verdict::Violated);
+    }
+}
