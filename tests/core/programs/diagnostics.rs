@@ -1,6 +1,7 @@
 //! Mistakes that are found before a program runs.
 
 use orrery::program::{ErrorKind, parse_program};
+use orrery_core::internal::{parse_definition, program_warnings};
 
 #[test]
 fn a_condition_cannot_read_the_clock_through_functions() {
@@ -20,4 +21,18 @@ fn the_observer_section_ends_an_open_bracket() {
     let mistakes = |section| parse_program(&format!("state:\n    n = [1,\n{section}:\n    n = = 2\n")).err().unwrap();
     assert_eq!(mistakes("after every event"), mistakes("on start"));
     assert!(parse_program("state:\n    after = 0\non start:\n    after = (1 +\nafter)\n").is_ok());
+}
+
+#[test]
+fn a_filter_does_not_hide_a_forgotten_inner_all() {
+    for (condition, warning_count) in [
+        ("all([q.x for q in processes] for p in processes if p != A)", 1),
+        ("any([q.x for q in processes] for p in processes if p != A)", 1),
+        ("all((p.x, A.x) for p in processes if p != A)", 1),
+        ("any((p, A) for p in processes if p.x == A.x)", 0),
+        ("all([q for q in processes if q.x > p.x] for p in processes if p != A)", 0),
+    ] {
+        let text = format!("language 2\nstate: x = 0\non start: x = 1\nalways \"p\": {condition}\n");
+        assert_eq!(program_warnings(&parse_definition(&text).unwrap()).len(), warning_count, "{condition}");
+    }
 }

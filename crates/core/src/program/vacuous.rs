@@ -75,14 +75,20 @@ fn inner_conditions(condition: &Expr) -> Vec<&Expr> {
         },
         ExprKind::And(_) | ExprKind::Or(_) => operands(&condition.kind),
         ExprKind::Conditional(parts) => parts.iter().filter(|part| may_have_tests(part)).collect(),
-        ExprKind::BuiltinCall(BuiltinFunction::All | BuiltinFunction::Any, arguments) => match &arguments[..] {
-            [Expr { kind: ExprKind::Comprehension(it), .. }] if !is_filtered(it) || may_have_tests(&it.value) => {
-                vec![&it.value]
+        ExprKind::BuiltinCall(function @ (BuiltinFunction::All | BuiltinFunction::Any), arguments) => {
+            match &arguments[..] {
+                [Expr { kind: ExprKind::Comprehension(it), .. }] if !asks_for_a_match(*function, it) => vec![&it.value],
+                _ => Vec::new(),
             }
-            _ => Vec::new(),
-        },
+        }
         _ => Vec::new(),
     }
+}
+
+/// Whether a call such as `any((p, q) for … if …)` only asks whether some item passes the filter.
+fn asks_for_a_match(function: BuiltinFunction, items: &Comprehension) -> bool {
+    let is_nested = matches!(items.value.kind, ExprKind::Comprehension(_));
+    function == BuiltinFunction::Any && is_filtered(items) && !is_nested && !may_have_tests(&items.value)
 }
 
 fn returned_conditions(function: &Handler) -> Vec<&Expr> {
