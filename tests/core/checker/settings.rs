@@ -49,7 +49,7 @@ fn faults_that_the_settings_force_on_a_search_are_named() {
 
     let act = Action::Fault(Fault::Omit { process: ProcessId(0), send: 500, receive: 0 });
     let script = vec![ScriptEntry { when: When::At(Time::ZERO), act }];
-    assert_is_only_partly_explored(Plan { script, ..plan }, "the script's initial faults");
+    assert_is_only_partly_explored(Plan { script, ..plan }, "the faults at the start of the script");
 }
 
 #[test]

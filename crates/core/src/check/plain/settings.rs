@@ -24,7 +24,7 @@ pub(super) fn hidden_by_settings(plan: &Plan, failures: FailureModel, pace: Sche
 
     // A search's script only has the entries that set up the system.
     if !plan.script.iter().all(is_byzantine) {
-        phrases.push("runs in which the script's initial faults affect different events");
+        phrases.push("runs without the faults at the start of the script (remove them to try those runs)");
     }
 
     // By the clock, a message can arrive before it is due, but never later.

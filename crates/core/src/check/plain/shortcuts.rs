@@ -167,7 +167,8 @@ fn in_time(rules: &Rules) -> Vec<String> {
     let count = rules.jumps.len();
     vec![
         format!("extra delays of other lengths than the {count} that were tried (up to {})", wait_text(*longest)),
-        "the network's usual delay, except in sample runs (in a search, only extra delays take time)".to_owned(),
+        "messages that take the network's usual delay, except in sample runs (the search delivers each message as fast \
+         as it can unless it adds an extra delay)".to_owned(),
     ]
 }
 
