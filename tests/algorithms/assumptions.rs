@@ -68,7 +68,6 @@ fn settings_that_keep_the_assumptions_are_not_found_fault_with() {
     }
 }
 
-const DUPLICATE: &str = "A duplicate in the script isn't compared with the card.";
 const WEAKER_MODE: &str = "It shows a mode that guarantees less.";
 const IMPOSSIBLE: &str = "The problem has no solution under these assumptions.";
 
@@ -76,8 +75,6 @@ const IMPOSSIBLE: &str = "The problem has no solution under these assumptions.";
 const WITHIN_ASSUMPTIONS: &[(&str, &str)] = &[
     ("swim/long-pause", "A pause only counts against a synchronous card."),
     ("bully/crossing", "A plan doesn't show whether a recovery falls into an election."),
-    ("suzuki-kasami/token-doubled", DUPLICATE),
-    ("total-order-sequencer/submitted-twice", DUPLICATE),
     ("reliable-broadcast/best-effort-crash", WEAKER_MODE),
     ("causal-broadcast/fifo-anomaly", WEAKER_MODE),
     ("causal-broadcast/best-effort-crash", WEAKER_MODE),

@@ -1,10 +1,12 @@
 //! A run's settings must not hide a bug from the default search without a word.
 
+use std::rc::Rc;
+
 use orrery::faults::{Fault, When};
 use orrery::links::{LinkAbstraction, LinkOverride, Network};
-use orrery::model::{ProcessId, Time};
+use orrery::model::{MessageId, ProcessId, Time};
 use orrery::program_run::algorithm_of;
-use orrery::sim::{Action, Plan, ScriptEntry};
+use orrery::sim::{Action, Plan, PropertyStatus, ScriptEntry, Step, World};
 use serde_json::json;
 
 use crate::support::outcome::{Verdict, outcome_of, plan_of, text_of};
@@ -119,5 +121,44 @@ fn crash_recovery_only_allows_omissions_on_lossy_links() {
         let mut plan = plan_of(&format!("{PING}assumes {assumptions}\n"));
         plan.script.push(ScriptEntry { when: When::At(Time::ZERO), act: act.clone() });
         assert_eq!(plan.all_unmet_assumptions(&*algorithm_of(&plan)).len(), unmet, "{assumptions}");
+    }
+}
+
+#[test]
+fn a_scripted_fault_of_a_message_is_only_noted_if_the_assumptions_rule_it_out() {
+    let message = MessageId { from: ProcessId(0), to: ProcessId(1), nth: 0, copy: 0 };
+    for (assumptions, fault, note) in [
+        ("perfect links", Fault::Duplicate { message }, Some("no message arrives twice")),
+        ("omission", Fault::Duplicate { message }, Some("no message arrives twice")),
+        ("fair-loss links", Fault::Duplicate { message }, None),
+        ("perfect links", Fault::Drop { message }, Some("no message is lost")),
+        ("omission", Fault::Drop { message }, None),
+    ] {
+        let plan = plan_of(&format!("{PING}assumes {assumptions}\nalways \"p\": True\n")).at(1).fault(fault);
+        let algorithm = algorithm_of(&plan);
+        let reasons = plan.reasons_not_promised(&*algorithm, &algorithm.properties()[1]);
+        assert_eq!(reasons.len(), note.iter().len(), "{assumptions}: {reasons:?}");
+        assert!(note.is_none_or(|note| reasons[0].contains(note)), "{assumptions}: {reasons:?}");
+    }
+}
+
+#[test]
+fn an_omission_excuses_liveness_unless_the_assumptions_allow_it() {
+    let text = "language 2\nrun 2 processes\nstate: got = False\non start when me == A: timer t in 1 s\n\
+                on timer t: send PING to B\non PING: got = True\neventually \"p\": B.got\n";
+    let omissions = [
+        Fault::Omit { process: ProcessId(0), send: 1_000, receive: 0 },
+        Fault::Omit { process: ProcessId(1), send: 0, receive: 1_000 },
+    ];
+    for (assumptions, is_excused) in
+        [("no failures", true), ("crash-recovery", true), ("omission", false), ("fair-loss links", false)]
+    {
+        for omission in omissions.clone() {
+            let plan = plan_of(&format!("{text}assumes {assumptions}\n")).at(1).fault(omission);
+            let mut world = World::new(algorithm_of(&plan), Rc::new(plan), &mut Step::default());
+            while world.advance(&mut Step::default()) {}
+            let status = world.property_status(1);
+            assert_eq!(matches!(status, PropertyStatus::Blocked(_)), is_excused, "{assumptions}: {status:?}");
+        }
     }
 }

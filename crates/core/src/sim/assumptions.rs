@@ -295,16 +295,17 @@ impl Plan {
     ) {
         let Network { delay, loss, duplicate, fifo, corrupt, bandwidth, authenticated, flap } = *network;
         let is_lossy = loss > 0 || corrupt > 0 || flap.is_some();
+        let forbids_loss = assumes_arrival(card);
         // A link layer compensates for some faults of the network.
         let link_layer = self.stack.kind;
         if card.links >= LinkGuarantee::Perfect && link_layer == LinkAbstraction::FairLoss {
-            if loss > 0 {
+            if forbids_loss && loss > 0 {
                 unmet.push(UnmetAssumption::Loss { which, share: loss });
             }
-            if corrupt > 0 {
+            if forbids_loss && corrupt > 0 {
                 unmet.push(UnmetAssumption::Corruption { which, share: corrupt });
             }
-            if let Some(flap) = flap.filter(|flap| flap.in_transit != CutPolicy::Wait) {
+            if let Some(flap) = flap.filter(|flap| forbids_loss && flap.in_transit != CutPolicy::Wait) {
                 unmet.push(UnmetAssumption::Flapping { which, share: flap.down });
             }
             if duplicate > 0 {
@@ -330,7 +331,7 @@ impl Plan {
                 unmet.push(UnmetAssumption::Queue { which });
             }
         }
-        if card.timing > Synchrony::Asynchronous && is_lossy && card.links >= LinkGuarantee::Perfect {
+        if card.timing > Synchrony::Asynchronous && is_lossy && forbids_loss {
             unmet.push(UnmetAssumption::Resent { which });
         }
         if card.failures == FailureModel::Byzantine && !authenticated {
@@ -369,14 +370,25 @@ impl Plan {
         // Crash-recovery ranks above omission, but it doesn't let a running process lose messages on a reliable link.
         let first_omission = if card.failures == FailureModel::CrashRecovery { first(omission_clause) } else { None };
         let first_loss = first(loss_clause).or(first_omission);
-        if card.links >= LinkGuarantee::Perfect && self.stack.is_none() {
+        if assumes_arrival(card) && self.stack.is_none() {
             unmet.extend(first_loss.map(|(entry, clause)| UnmetAssumption::LossByHand { entry, deed: clause }));
+        }
+        let has_duplicate = faults.iter().any(|(_, fault)| matches!(fault, Fault::Duplicate { .. }));
+        if has_duplicate && card.links >= LinkGuarantee::Perfect && self.stack.is_none() {
+            unmet.push(UnmetAssumption::Settings(
+                "assumes that no message arrives twice, but the script duplicates a message",
+            ));
         }
         let first_delay = first(delay_clause);
         if card.timing == Synchrony::Synchronous {
             unmet.extend(first_delay.map(|(entry, clause)| UnmetAssumption::Interference { entry, deed: clause }));
         }
     }
+}
+
+/// Whether an algorithm relies on every message between two running processes to arrive.
+pub(super) fn assumes_arrival(card: &CardOf<'_>) -> bool {
+    card.links >= LinkGuarantee::Perfect && card.failures != FailureModel::Omission
 }
 
 /// Whether some link keeps its messages in order.

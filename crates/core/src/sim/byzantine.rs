@@ -193,6 +193,9 @@ impl World {
             (message.payload, message.kind, message.sign) = (payload, kind, sign);
             self.digest.mix(message.payload.digest());
         }
+        if is_omitted {
+            self.note_omission(id);
+        }
         if is_omitted || strategy == ByzantineStrategy::Silent {
             self.next_serial += 1;
             let InFlight { kind, sign, forged, .. } = message;

@@ -3,17 +3,22 @@
 
 use std::rc::Rc;
 
-use super::assumptions::{AffectedLinks, UnmetAssumption};
+use super::assumptions::{AffectedLinks, UnmetAssumption, assumes_arrival};
 use super::world::World;
-use crate::model::{FailureModel, LinkGuarantee, MessageId};
+use crate::model::{FailureModel, MessageId};
 
 impl World {
     /// Notes that this message was lost. Another copy of it may still arrive.
     pub(super) fn note_loss(&mut self, id: MessageId) {
-        let card = self.algorithm.card();
-        let assumes_arrival = card.links >= LinkGuarantee::Perfect && card.failures != FailureModel::Omission;
-        if id.copy == 0 && assumes_arrival && self.plan.stack.is_none() {
+        if id.copy == 0 && assumes_arrival(self.algorithm.card()) && self.plan.stack.is_none() {
             *Rc::make_mut(&mut self.loss_counts).get_or_insert_with((id.from, id.to), || 0) += 1;
+        }
+    }
+
+    /// Notes that a process omitted to send or receive this message, as a Byzantine one is allowed to.
+    pub(super) fn note_omission(&mut self, id: MessageId) {
+        if self.algorithm.card().failures != FailureModel::Byzantine {
+            self.note_loss(id);
         }
     }
 

@@ -454,8 +454,10 @@ impl World {
                 (step.row.peer, step.row.message) = (id.from, message.serial);
                 self.digest.mix(digest_of(&id));
                 step.about = Some(message.kind);
-                if loss == Some(DeliveryStatus::Corrupted) {
-                    self.note_loss(id);
+                match loss {
+                    Some(DeliveryStatus::Corrupted) => self.note_loss(id),
+                    Some(DeliveryStatus::Omitted) => self.note_omission(id),
+                    _ => {}
                 }
                 if let Some(fate) = loss {
                     step.fates.push((message.serial, fate));
