@@ -5,7 +5,7 @@ use super::notes::Notes;
 use super::rules::Rules;
 use super::shortcuts::Cap;
 use crate::check::{ReplayStep, SchedulingMode};
-use crate::sim::{PendingEvent, Step, World};
+use crate::sim::{Pending, PendingEvent, Step, World};
 
 /// A run that takes this many steps in one instant, plus one for each pair of processes, is probably in a loop.
 const MAX_STEPS_IN_INSTANT: usize = 200;
@@ -15,10 +15,9 @@ const FREE_STEPS: usize = 16;
 /// Lets the clock run from this world, and notes a cap if it doesn't get past the current instant.
 ///
 /// It does so even if the cap is known, because threads learn that at different times and have to count the same work.
-/// A submission is spared that work, because its grade doesn't depend on this cap.
 pub(super) fn note_frozen_clock(world: &World, rules: &Rules, notes: &Notes) {
-    let is_possible = rules.pace == SchedulingMode::Clock && !rules.hints.always_ends && may_be_instant(world);
-    if !is_possible || world.referee().is_some() {
+    let is_possible = rules.pace == SchedulingMode::Clock && !rules.hints.always_ends;
+    if !is_possible || !world.pending().back().is_some_and(|next| is_instant(world, next)) {
         return;
     }
 
@@ -39,11 +38,16 @@ pub(super) fn note_frozen_clock(world: &World, rules: &Rules, notes: &Notes) {
     }
 }
 
-/// Whether the next event is due now, and may also have been caused in this instant.
-fn may_be_instant(world: &World) -> bool {
-    let next = world.pending().back().filter(|next| next.due <= world.now());
-    next.is_some_and(|next| match &next.what {
+/// Whether an event was caused in this instant and is already due. A loop in which no time passes has only such events.
+pub(super) fn is_instant(world: &World, event: &Pending) -> bool {
+    if event.due > world.now() {
+        return false;
+    }
+    match &event.what {
         PendingEvent::Message(message) => message.sent_at == world.now(),
-        PendingEvent::Timer { .. } => true,
-    })
+        PendingEvent::Timer { process, timer } => {
+            let timers = &world.hosts()[process.index()].timers;
+            timers.iter().any(|armed| armed.timer == *timer && armed.set == world.now())
+        }
+    }
 }

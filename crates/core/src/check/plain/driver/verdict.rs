@@ -3,7 +3,7 @@
 use super::{Activity, PlainCheck};
 use crate::check::plain::coverage::{Coverage, Explored, Extent, with_commas};
 use crate::check::plain::notes::Remarks;
-use crate::check::plain::shortcuts::shortcuts;
+use crate::check::plain::shortcuts::{Cap, shortcuts};
 use crate::check::plain::stages::Stage;
 use crate::check::plain::system::MAX_MESSAGES;
 
@@ -56,7 +56,10 @@ impl PlainCheck {
         let is_crowded =
             self.tracks.is_empty() && !matches!(self.activity, Activity::Ordinary(_) | Activity::Shortening(_));
         let crowded = is_crowded.then(|| format!("more than {MAX_MESSAGES} messages are sent at the start"));
-        self.notes.remarks().undecided.values().next().cloned().or(crowded)
+        let remarks = self.notes.remarks();
+        let is_frozen = remarks.caps.contains(&Cap::FrozenClock);
+        let frozen = is_frozen.then(|| "the program gets into a loop in which no time passes".to_owned());
+        remarks.undecided.values().next().cloned().or(crowded).or(frozen)
     }
 
     /// Whether a finished search or a random run has made a request.

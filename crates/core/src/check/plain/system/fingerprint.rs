@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::PlainSystem;
+use crate::check::plain::frozen_clock::is_instant;
 use crate::check::plain::trace::messages;
 use crate::check::{SchedulingMode, SearchState, TransitionSystem};
 use crate::model::{Digest, Time, digest_of};
@@ -34,7 +35,10 @@ impl PlainSystem {
         for pending in world.pending() {
             digest.mix(remaining(pending.due));
             digest.mix(match &pending.what {
-                PendingEvent::Timer { process, timer } => u64::from(process.0) << 32 | u64::from(*timer),
+                // A timer that may stop the clock must not pass for one that was set earlier.
+                PendingEvent::Timer { process, timer } => {
+                    u64::from(is_instant(world, pending)) << 48 | u64::from(process.0) << 32 | u64::from(*timer)
+                }
                 PendingEvent::Message(message) => {
                     message.fingerprint() ^ u64::from(rules.allows_delivery(world, message))
                 }
