@@ -1,5 +1,6 @@
 //! Tests of the model checker that need no built-in algorithm.
 
+mod caps;
 mod conformance;
 mod counters;
 mod explanations;

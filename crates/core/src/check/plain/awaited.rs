@@ -19,28 +19,39 @@ const MAX_SCRIPTED: usize = 16;
 /// After this many execution steps, slow runs get no second try, because the time limit can't interrupt this work.
 const MAX_FUEL_FOR_RETRIES: u64 = 2_000_000;
 
-/// The scripted requests without which the property doesn't come true, each as a process and a kind of request.
-pub(super) fn needed_requests(
-    start: &World,
-    script: &[ScriptEntry],
-    property: u8,
-    rules: &Rules,
-) -> Vec<(ProcessId, u8)> {
+/// The scripted requests without which a property doesn't come true.
+#[derive(Default)]
+pub(super) struct Needed {
+    /// Each as a process and a kind of request.
+    pub requests: Vec<(ProcessId, u8)>,
+    /// Whether a slow run got no second try, so that some of them may not be needed after all.
+    pub is_guess: bool,
+}
+
+pub(super) fn needed_requests(start: &World, script: &[ScriptEntry], property: u8, rules: &Rules) -> Needed {
     let fuel_before = start.algorithm().fuel_used();
     let has_fuel = || start.algorithm().fuel_used().wrapping_sub(fuel_before) < MAX_FUEL_FOR_RETRIES;
-    let comes_true = |requests: &[&ScriptEntry]| {
+    let mut is_guess = false;
+    let mut comes_true = |requests: &[&ScriptEntry]| {
         let script = start.plan().script.iter().chain(requests.iter().copied()).cloned().collect();
         let world = start_world(start.algorithm().clone(), Plan { script, ..Plan::clone(start.plan()) });
         let ending = |patience: Patience| settle(&world, property, patience, rules, &Notes::default());
         match ending(Patience::of(4 * FEW_STEPS)) {
-            Ending::Unreached if !rules.hints.is_open_ended && has_fuel() => ending(Patience::FULL) == Ending::Fine,
+            Ending::Unreached if rules.hints.is_open_ended => false,
+            Ending::Unreached if has_fuel() => ending(Patience::FULL) == Ending::Fine,
+            Ending::Unreached => {
+                is_guess = true;
+                false
+            }
             quick => quick == Ending::Fine,
         }
     };
+
+    // Leave out one request after another, for as long as the property still comes true.
     let mut requests: Vec<&ScriptEntry> =
         script.iter().filter(|entry| request_of(&entry.act).is_some()).take(MAX_SCRIPTED).collect();
     if requests.is_empty() || comes_true(&[]) {
-        return Vec::new();
+        return Needed::default();
     }
     for index in (0..requests.len()).rev() {
         let mut fewer = requests.clone();
@@ -49,7 +60,7 @@ pub(super) fn needed_requests(
             requests = fewer;
         }
     }
-    requests.iter().filter_map(|entry| request_of(&entry.act)).collect()
+    Needed { requests: requests.iter().filter_map(|entry| request_of(&entry.act)).collect(), is_guess }
 }
 
 fn request_of(action: &Action) -> Option<(ProcessId, u8)> {

@@ -9,7 +9,7 @@ use super::one_search::MAX_DEPTH;
 use super::rules::{Goal, Rules};
 use super::shortcuts::shortcuts;
 use super::stages::Stage;
-use crate::check::SchedulingMode;
+use crate::check::{SchedulingMode, UNLIMITED};
 use crate::faults::Fault;
 use crate::model::{FailureModel, LinkGuarantee, ProcessId, Synchrony, Time};
 use crate::sim::assumptions::has_fifo_link;
@@ -98,6 +98,7 @@ impl List<'_> {
         match rules.failures {
             FailureModel::None => self.add(true, "crashes (the algorithm assumes no failures)"),
             _ if rules.max_crashes == 0 => self.add(true, "crashes"),
+            _ if rules.max_crashes == UNLIMITED => self.add(true, format!("more than {UNLIMITED} crashes")),
             _ if rules.hints.max_crashes.is_some() => self.add(true, format!("more than {crashes}")),
             _ => self.add(
                 !rules.recovers() && ProcessId::all(plan.processes).all(|process| rules.can_crash(process)),

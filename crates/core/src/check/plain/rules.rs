@@ -69,6 +69,8 @@ pub(super) struct Rules {
     pub hints: SearchHints,
     /// The requests that some liveness property takes for granted (`awaited.rs`).
     pub awaited: Vec<(ProcessId, u8)>,
+    /// Whether it took too much work to confirm that they are needed.
+    pub guesses_awaited: bool,
     /// Whether a process only restarts when nothing else is going on. That can't apply to a system that is always busy.
     pub restarts_when_quiet: bool,
     /// The requests in the plan's script, as their kinds and arguments.
@@ -89,7 +91,8 @@ impl Rules {
             let Goal { property, is_safety, .. } = self.goals[index];
             if !is_safety && !self.forges {
                 let needed = needed_requests(start, script, property, &self);
-                self.goals[index].awaited = self.await_requests(&needed);
+                self.goals[index].awaited = self.await_requests(&needed.requests);
+                self.guesses_awaited |= needed.is_guess;
             }
         }
         self
@@ -158,6 +161,7 @@ impl Rules {
             offers_at: ProcessId::all(plan.processes).map(offers_at).collect(),
             arguments: (0..).zip(algorithm.offers()).map(|(offer, _)| arguments_of(&**algorithm, offer)).collect(),
             awaited: Vec::new(),
+            guesses_awaited: false,
             restarts_when_quiet: hints.restarts_when_quiet && world.pending().is_empty(),
             hints,
             scripted_arguments: plan.script.iter().filter_map(scripted_argument).collect(),

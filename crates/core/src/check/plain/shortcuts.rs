@@ -294,6 +294,11 @@ fn in_progress(world: &World, rules: &Rules) -> Vec<String> {
     let awaited: Vec<String> = awaited.collect();
     if !awaited.is_empty() {
         phrases.push(format!("liveness in runs that omit a request it seems to need ({})", awaited.join(", ")));
+        if rules.guesses_awaited {
+            phrases.push(
+                "whether liveness really needs those requests (the runs without them took too much work)".to_owned(),
+            );
+        }
     }
     if rules.max_crashes > 0 && rules.awaited.iter().any(|(process, _)| rules.can_crash(*process)) {
         phrases.push("liveness if a process crashes before a needed request has had any effect".to_owned());
