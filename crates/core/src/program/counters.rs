@@ -11,13 +11,13 @@ use super::influence::{Factor, Influence, kept_values};
 use super::keywords::{BuiltinFunction, MutatingMethod, Operator};
 use super::syntax::{AssignTarget, Expr, ExprKind, Handler, Local, StatementKind};
 use super::walk::{Node, expressions, operands, walk_code};
-use crate::model::Set;
 
 /// Stands for a limit in a comparison, because no value flows into this factor.
 const LIMIT: Factor = Factor::Behavior;
 
 /// The first line that changes such a counter, if it is among the factors that matter.
-pub fn limited_counter(program: &Definition, parameters: &[i64], relevant: &Set<Factor>) -> Option<u16> {
+pub fn limited_counter(program: &Definition, parameters: &[i64]) -> Option<u16> {
+    let relevant = Influence::of(program).behind_anything();
     let flow = Flow::of(program, parameters);
 
     // A timer's key is kept too, and it always matters.

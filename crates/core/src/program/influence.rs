@@ -89,6 +89,11 @@ impl Influence {
         self.sources.get_or_insert_with(factor, Vec::new).push(source);
     }
 
+    /// Everything that can influence a run or a property.
+    pub fn behind_anything(&self) -> Set<Factor> {
+        self.behind([Factor::Behavior, Factor::Liveness, Factor::Safety, Factor::Delays])
+    }
+
     /// These factors, and everything that they depend on.
     pub fn behind(&self, factors: impl IntoIterator<Item = Factor>) -> Set<Factor> {
         let (mut found, mut open) = (Set::new(), Vec::from_iter(factors));

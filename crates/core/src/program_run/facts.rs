@@ -15,10 +15,9 @@ use crate::model::{
     PseudocodeLine, RoleStyle, Set, Synchrony, Variant,
 };
 use crate::program::definition::{Definition, MeasureKeyword};
-use crate::program::delays::{DelayDraws, mentions_clock};
+use crate::program::delays::DelayDraws;
 use crate::program::influence::Factor;
 use crate::program::keywords::ObjectKind;
-use crate::program::reach::{drifting_value, may_crash_in_broadcast, reports_at_start, requests_with_blind_guards};
 use crate::program::setup::Setup;
 use crate::program::syntax::Assumptions;
 use crate::program::{ClientObjectKind, TemporalOperator};
@@ -246,17 +245,9 @@ pub fn search_hints(program: &Definition, setup: &Setup, matters: &Matters) -> S
         // Only the assignment says when a submission may wait forever.
         majorities: matters.to_progress.iter().filter_map(group).filter(|_| program.specification.is_none()).collect(),
         clock_matters: Some(matters.includes_clock),
-        mentions_clock: mentions_clock(program),
         draws_delays: program.delay_draws != DelayDraws::None,
         delay_draws_matter: program.delay_draws == DelayDraws::Influential,
         always_ends: matters.always_ends,
-        reports_at_start: program.client_store.is_some() && reports_at_start(program),
-        drifting_value: drifting_value(program),
-        has_whole_broadcasts: !may_crash_in_broadcast(program, setup.process_count),
-        greatest_computed_count: matters.greatest_computed_count,
-        limited_counter: matters.limited_counter,
-        blind_guards: requests_with_blind_guards(program),
-        joint_writes: matters.joint_writes,
         ..SearchHints::default()
     }
 }

@@ -5,14 +5,13 @@ use std::cmp::Ordering;
 use super::algorithm::ProgramAlgorithm;
 use super::process::{ObserverState, ProcessState, StoredRecord};
 use crate::model::{Digest, Set, Synchrony, fingerprint_of};
-use crate::program::counters::limited_counter;
 use crate::program::decisions::Round;
 use crate::program::definition::{Definition, Event, Owner};
-use crate::program::delays::{computed_durations, greatest_computed_count};
+use crate::program::delays::computed_durations;
 use crate::program::influence::{Factor, Influence, kept_values};
-use crate::program::joint_writes::joint_writes;
 use crate::program::output::{Input, Output, timer_index};
 use crate::program::reach::{always_ends, is_frozen, read_by_liveness};
+use crate::program::setup::Setup;
 use crate::program::{Datum, TaggedValues};
 use crate::sim::property_subject::PropertySubject;
 use crate::sim::relevance::Relevance;
@@ -27,13 +26,8 @@ pub struct Matters {
     /// Whether the clock can influence anything but narration, measures, and unused variables.
     pub includes_clock: bool,
     pub always_ends: bool,
-    /// The lines of two writes that reach the disk together.
-    pub joint_writes: Option<[u16; 2]>,
     /// The durations that the program computes from its constants and parameters.
     pub computed_durations: Vec<i64>,
-    pub greatest_computed_count: i64,
-    /// The line of a counter that may wrap around or hit a limit.
-    pub limited_counter: Option<u16>,
 }
 
 impl Matters {
@@ -44,18 +38,14 @@ impl Matters {
         let delays = is_timed.then_some(Factor::Delays);
         let to_progress = influence
             .behind([Factor::Behavior, Factor::Liveness].into_iter().chain(delays).chain(read_by_liveness(program)));
-        let to_anything = influence.behind([Factor::Behavior, Factor::Liveness, Factor::Safety, Factor::Delays]);
         let draws = program.random_reaches_state.then_some(Factor::Draws);
         let ignores_values = kept_values(program).chain(draws).any(|factor| !to_progress.contains(&factor));
         Matters {
             to_progress,
             ignores_values,
-            includes_clock: to_anything.contains(&Factor::Clock),
+            includes_clock: influence.behind_anything().contains(&Factor::Clock),
             always_ends: always_ends(program),
-            joint_writes: joint_writes(program),
             computed_durations: computed_durations(program, parameters),
-            greatest_computed_count: greatest_computed_count(program, parameters),
-            limited_counter: limited_counter(program, parameters, &to_anything),
         }
     }
 }
@@ -131,6 +121,14 @@ impl Hasher<'_> {
 }
 
 impl Relevance for ProgramAlgorithm {
+    fn definition(&self) -> &Definition {
+        self.program()
+    }
+
+    fn setup(&self) -> &Setup {
+        &self.setup
+    }
+
     fn ignores_values(&self) -> bool {
         self.matters().ignores_values
     }

@@ -6,9 +6,13 @@ use super::dyn_value::DynValue;
 use super::property::DynGlobalState;
 use super::property_subject::PropertySubject;
 use super::world::World;
+use crate::program::definition::Definition;
+use crate::program::setup::Setup;
 
 /// Tells the values that can influence an algorithm's progress from those that can't, such as a count of heartbeats.
 pub trait Relevance {
+    fn definition(&self) -> &Definition;
+    fn setup(&self) -> &Setup;
     /// Whether a run has values that can't.
     fn ignores_values(&self) -> bool;
     /// The digest of a state, a stored record, a message, or an observer, without those values. If there is a list of

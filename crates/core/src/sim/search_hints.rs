@@ -1,6 +1,6 @@
 //! What an algorithm tells the model checker beyond its card.
 
-use crate::model::{FailureModel, ProcessId, Set};
+use crate::model::{FailureModel, ProcessId};
 
 /// Facts that help the model checker choose the values, times, and faults that it tries.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -31,28 +31,12 @@ pub struct SearchHints {
     /// Whether the time can influence a run or a property, if that is known. A program may read its clock only for
     /// latencies, or only in a property.
     pub(crate) clock_matters: Option<bool>,
-    /// Whether a program has `now` anywhere, even in a gauge or its observer.
-    pub(crate) mentions_clock: bool,
-    /// The line of a constant, or of a durable variable's initial value, that reads the clock.
-    pub(crate) drifting_value: Option<u16>,
     /// Whether a program draws a random delay.
     pub(crate) draws_delays: bool,
     /// Whether such a draw may do more than set a delay, so that it has to be searched even where time doesn't matter.
     pub(crate) delay_draws_matter: bool,
     /// Whether no run of a program can go on forever without new requests.
     pub(crate) always_ends: bool,
-    /// Whether a process may report a client's operation while it starts.
-    pub(crate) reports_at_start: bool,
-    /// Whether it is known that no crash can fall between the receivers of one `send`.
-    pub(crate) has_whole_broadcasts: bool,
-    /// The kinds of requests whose `when` conditions don't read their arguments.
-    pub(crate) blind_guards: Set<u8>,
-    /// The greatest number that a program computes from constants and that a counter might reach, or 0.
-    pub(crate) greatest_computed_count: i64,
-    /// The line of a program that changes a counter that may wrap around or hit a limit.
-    pub(crate) limited_counter: Option<u16>,
-    /// The lines of two writes to durable variables that reach the disk together, if a program has any.
-    pub(crate) joint_writes: Option<[u16; 2]>,
     /// The roles of a program. Its card only has the worst of their failures.
     pub(crate) roles: Vec<RoleFailures>,
     pub(crate) stated: Stated,

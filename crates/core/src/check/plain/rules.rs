@@ -12,6 +12,7 @@ use crate::sim::arguments::arguments_of;
 use crate::sim::assumptions::has_fifo_link;
 use crate::sim::directive::{exact_waits, saved_wait};
 use crate::sim::draw::Draw;
+use crate::sim::program_risks::ProgramRisks;
 use crate::sim::{Action, InFlight, PropertyKind, ScriptEntry, SearchHints, World};
 
 /// In a system with more processes than this, only a few processes of each role get requests and crash.
@@ -67,6 +68,7 @@ pub(super) struct Rules {
     /// The arguments of each kind of request.
     pub arguments: Vec<Vec<Argument>>,
     pub hints: SearchHints,
+    pub risks: ProgramRisks,
     /// The requests that some liveness property takes for granted (`awaited.rs`).
     pub awaited: Vec<(ProcessId, u8)>,
     /// Whether it took too much work to confirm that they are needed.
@@ -164,6 +166,7 @@ impl Rules {
             guesses_awaited: false,
             restarts_when_quiet: hints.restarts_when_quiet && world.pending().is_empty(),
             hints,
+            risks: ProgramRisks::of(&**algorithm),
             scripted_arguments: plan.script.iter().filter_map(scripted_argument).collect(),
         }
     }
@@ -171,7 +174,7 @@ impl Rules {
     /// The greatest number that a counter of the program might have to pass to show a bug.
     pub fn greatest_count(&self) -> u64 {
         let written = self.hints.numbers.last().copied().unwrap_or(0);
-        u64::try_from(written.max(self.hints.greatest_computed_count)).unwrap_or(0)
+        u64::try_from(written.max(self.risks.greatest_computed_count)).unwrap_or(0)
     }
 
     pub fn recovers(&self) -> bool {

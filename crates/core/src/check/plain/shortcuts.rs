@@ -126,11 +126,11 @@ fn in_values(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<St
                 .to_owned(),
         );
     }
-    if rules.hints.mentions_clock && !rules.reads_clock {
+    if rules.risks.mentions_clock && !rules.reads_clock {
         let phrase = "times at which a sum overflows or an event exceeds its limits (nothing else depends on “now”)";
         phrases.push(phrase.to_owned());
     }
-    if let Some(line) = rules.hints.drifting_value {
+    if let Some(line) = rules.risks.drifting_value {
         phrases
             .push(format!("bugs that depend on when line {line} reads “now” (to keep a time, assign it in a handler)"));
     }
@@ -143,7 +143,7 @@ fn in_values(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<St
 /// The length of the longest runs is a guess from the numbers in the program, so they can't vouch for a counter. Only a
 /// search that has run out of new states can.
 fn in_counters(rules: &Rules, searches: &[&Explored]) -> Vec<String> {
-    let Some(line) = rules.hints.limited_counter else { return Vec::new() };
+    let Some(line) = rules.risks.limited_counter else { return Vec::new() };
     let widest = Stage::Everything.bounds(MAX_LEVEL, rules);
     if widest.is_some_and(|bounds| searches.iter().any(|search| search.settles(rules, &bounds))) {
         return Vec::new();
@@ -187,7 +187,7 @@ fn in_crashes(world: &World, rules: &Rules) -> Vec<String> {
         return phrases;
     }
 
-    if !rules.hints.has_whole_broadcasts {
+    if !rules.risks.has_whole_broadcasts {
         let phrase =
             "a crash during a broadcast that skips a receiver and reaches a later one (messages leave in order)";
         phrases.push(phrase.to_owned());
@@ -196,7 +196,7 @@ fn in_crashes(world: &World, rules: &Rules) -> Vec<String> {
     // Every process has started before the first choice of a search. Another draw might have made it act.
     let draws = watch_all_draws(|| drop(with_initial_draws(world, &[])));
     let has_acted = |process: ProcessId| {
-        rules.hints.reports_at_start
+        rules.risks.reports_at_start
             || messages(world).any(|message| message.id.from == process)
             || draws
                 .iter()
@@ -211,7 +211,7 @@ fn in_crashes(world: &World, rules: &Rules) -> Vec<String> {
         phrases.push("a crash at the very end of a handler, before the observer has seen its changes".to_owned());
         phrases.push("changes that the observer misses because it stops at a variable of a crashed process".to_owned());
     }
-    if let Some([first, second]) = rules.hints.joint_writes {
+    if let Some([first, second]) = rules.risks.joint_writes {
         let lines = if first == second { format!("line {first}") } else { format!("lines {first} and {second}") };
         phrases.push(format!(
             "a crash between durable writes that were treated as one, as may happen on {lines} (put “fsync” between \
@@ -229,7 +229,7 @@ fn in_clients(world: &World, rules: &Rules) -> Vec<String> {
             "whether the answers are linearizable (give the request “{offer}” an argument for its value)"
         ));
     }
-    if rules.hints.reports_at_start {
+    if rules.risks.reports_at_start {
         phrases.push("other orders of the operations that clients report while they start".to_owned());
     }
     phrases

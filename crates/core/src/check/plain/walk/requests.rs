@@ -30,7 +30,7 @@ impl Walk<'_> {
             let draws_each_range = self.left.width == Width::All && !ranges.is_empty();
 
             // An assignment may refuse a value that the program would accept.
-            let is_blind = !is_graded && self.rules.hints.blind_guards.contains(&offer);
+            let is_blind = !is_graded && self.rules.risks.blind_guards.contains(&offer);
 
             // The dice move on even if no argument can help, so that the run doesn't depend on what is known here.
             if is_blind && self.refused[process.index()].contains(&(offer, None)) {

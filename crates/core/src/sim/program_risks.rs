@@ -1,0 +1,50 @@
+//! The parts of a program in which a plain check's shortcuts could hide a bug.
+//!
+//! They aren't among the [`SearchHints`](super::SearchHints), because every link to a program downloads the code behind
+//! the methods of [`DynAlgorithm`], and only the checker needs these analyses.
+
+use super::DynAlgorithm;
+use crate::model::Set;
+use crate::program::counters::limited_counter;
+use crate::program::delays::{greatest_computed_count, mentions_clock};
+use crate::program::joint_writes::joint_writes;
+use crate::program::reach::{drifting_value, may_crash_in_broadcast, reports_at_start, requests_with_blind_guards};
+
+/// An algorithm in Rust has the default, because its code can't be read.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ProgramRisks {
+    /// Whether a program has `now` anywhere, even in a gauge or its observer.
+    pub mentions_clock: bool,
+    /// The line of a constant, or of a durable variable's initial value, that reads the clock.
+    pub drifting_value: Option<u16>,
+    /// Whether a process may report a client's operation while it starts.
+    pub reports_at_start: bool,
+    /// Whether it is known that no crash can fall between the receivers of one `send`.
+    pub has_whole_broadcasts: bool,
+    /// The kinds of requests whose `when` conditions don't read their arguments.
+    pub blind_guards: Set<u8>,
+    /// The greatest number that a program computes from constants and that a counter might reach, or 0.
+    pub greatest_computed_count: i64,
+    /// The line of a program that changes a counter that may wrap around or hit a limit.
+    pub limited_counter: Option<u16>,
+    /// The lines of two writes to durable variables that reach the disk together, if a program has any.
+    pub joint_writes: Option<[u16; 2]>,
+}
+
+impl ProgramRisks {
+    pub fn of(algorithm: &dyn DynAlgorithm) -> ProgramRisks {
+        let Some(relevance) = algorithm.relevance() else { return ProgramRisks::default() };
+        let program = relevance.definition();
+        let setup = relevance.setup();
+        ProgramRisks {
+            mentions_clock: mentions_clock(program),
+            drifting_value: drifting_value(program),
+            reports_at_start: program.client_store.is_some() && reports_at_start(program),
+            has_whole_broadcasts: !may_crash_in_broadcast(program, setup.process_count),
+            blind_guards: requests_with_blind_guards(program),
+            greatest_computed_count: greatest_computed_count(program, &setup.parameters),
+            limited_counter: limited_counter(program, &setup.parameters),
+            joint_writes: joint_writes(program),
+        }
+    }
+}
