@@ -55,7 +55,7 @@ pub use crate::recorded::input::{RecordInput, read_inputs};
 pub use crate::recorded::remarks::{RemarkKind, remark_kinds};
 pub use crate::sim::act::Act;
 pub use crate::sim::arguments::{arguments_of, arguments_text};
-pub use crate::sim::assumptions::{has_fifo_link, percent, set_fifo, unmet_by_actions};
+pub use crate::sim::assumptions::{DUPLICATE_BY_HAND, has_fifo_link, percent, set_fifo, unmet_by_actions};
 pub use crate::sim::budget::{Limit, exceeds_property_work};
 pub use crate::sim::directive::{Directive, wait_text};
 pub use crate::sim::indication_pattern::{IndicationPattern, has_words};

@@ -111,6 +111,10 @@ pub enum UnmetAssumption {
     Failure { assumed: FailureModel, given: FailureModel, entry: usize },
 }
 
+/// A scripted duplicate on reliable links. It has no variant of its own because the released enum can't grow.
+pub const DUPLICATE_BY_HAND: UnmetAssumption =
+    UnmetAssumption::Settings("assumes that no message arrives twice, but the script duplicates a message");
+
 /// A share in thousandths as a percentage, such as `2.5%`.
 pub fn percent(share: u16) -> String {
     match share % 10 {
@@ -375,9 +379,7 @@ impl Plan {
         }
         let has_duplicate = faults.iter().any(|(_, fault)| matches!(fault, Fault::Duplicate { .. }));
         if has_duplicate && card.links >= LinkGuarantee::Perfect && self.stack.is_none() {
-            unmet.push(UnmetAssumption::Settings(
-                "assumes that no message arrives twice, but the script duplicates a message",
-            ));
+            unmet.push(DUPLICATE_BY_HAND);
         }
         let first_delay = first(delay_clause);
         if card.timing == Synchrony::Synchronous {

@@ -125,6 +125,14 @@ fn a_scripted_fault_breaks_an_assumption_only_once_it_has_happened() {
 }
 
 #[test]
+fn a_duplicate_breaks_the_assumption_of_reliable_links() {
+    let entry = catalog::find("total-order-sequencer").expect("it is listed");
+    let scenario = (entry.scenarios)().into_iter().find(|it| it.id == "submitted-twice").expect("it is listed");
+    let at = |event| broken_assumption(&crate::session::Shown::with_plan(entry, scenario.plan.clone(), 3, event));
+    assert_eq!([at(1), at(2)], [None, Some("reliable links")]);
+}
+
+#[test]
 fn a_follower_isnt_blamed_while_its_leader_lacks_a_quorum() {
     let mut session = playground("raft");
     run_for(&mut session, 8);
