@@ -14,8 +14,11 @@ use super::walk::{Node, expressions, operands, walk_code};
 
 /// Stands for a limit in a comparison, because no value flows into this factor.
 const LIMIT: Factor = Factor::Behavior;
+/// The limit on the sum of the squared sizes of the sets that the analysis builds, which is what they cost.
+const MAX_WORK: u64 = 2_000_000_000;
 
-/// The first line that changes such a counter, if it is among the factors that matter.
+/// The first line that changes such a counter, if it is among the factors that matter. If the program is too large to
+/// analyze, any line that computes a number is taken to change one.
 pub fn limited_counter(program: &Definition, parameters: &[i64]) -> Option<u16> {
     let relevant = Influence::of(program).behind_anything();
     let flow = Flow::of(program, parameters);
@@ -26,9 +29,14 @@ pub fn limited_counter(program: &Definition, parameters: &[i64]) -> Option<u16> 
 
     // Find each counter, with its line and everything that it reaches.
     let mut counters = Vec::new();
+    let mut work: u64 = 0;
     for value in kept {
+        if work > MAX_WORK {
+            return flow.steps.iter().map(|(_, line)| *line).min();
+        }
         let reached = flow.readers.behind([value]);
         let sources = flow.sources.behind([value]);
+        work += (reached.len() as u64).pow(2) + (sources.len() as u64).pow(2);
         let steps = flow.steps.iter().filter(|(step, _)| reached.contains(step) && sources.contains(step));
         if let Some(line) = steps.map(|(_, line)| *line).min() {
             counters.push((value, line, reached));
