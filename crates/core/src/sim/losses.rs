@@ -15,7 +15,7 @@ impl World {
         }
     }
 
-    /// Notes that a process omitted to send or receive this message, as a Byzantine one is allowed to.
+    /// Notes that a process failed to send or receive this message. That is no excuse under Byzantine failures.
     pub(super) fn note_omission(&mut self, id: MessageId) {
         if self.algorithm.card().failures != FailureModel::Byzantine {
             self.note_loss(id);
