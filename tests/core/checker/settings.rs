@@ -162,3 +162,12 @@ fn an_omission_excuses_liveness_unless_the_assumptions_allow_it() {
         }
     }
 }
+
+#[test]
+fn omissions_allow_a_lossy_network_unless_it_loses_everything() {
+    for (loss, unmet) in [(500, 0), (1_000, 1)] {
+        let mut plan = plan_of(&format!("{PING}assumes omission\nalways \"p\": True\n"));
+        plan.network.loss = loss;
+        assert_eq!(plan.all_unmet_assumptions(&*algorithm_of(&plan)).len(), unmet, "{loss}");
+    }
+}

@@ -302,7 +302,8 @@ impl Plan {
         let forbids_loss = assumes_arrival(card);
         // A link layer compensates for some faults of the network.
         let link_layer = self.stack.kind;
-        if card.links >= LinkGuarantee::Perfect && link_layer == LinkAbstraction::FairLoss {
+        let needs_perfect_network = card.links >= LinkGuarantee::Perfect && link_layer == LinkAbstraction::FairLoss;
+        if needs_perfect_network {
             if forbids_loss && loss > 0 {
                 unmet.push(UnmetAssumption::Loss { which, share: loss });
             }
@@ -315,7 +316,10 @@ impl Plan {
             if duplicate > 0 {
                 unmet.push(UnmetAssumption::Duplication { which, share: duplicate });
             }
-        } else if loss == 1000 || corrupt == 1000 {
+        }
+        // Even an algorithm that tolerates lost messages needs some of them to arrive.
+        let tolerates_loss = !needs_perfect_network || !forbids_loss;
+        if tolerates_loss && (loss == 1000 || corrupt == 1000) {
             unmet.push(UnmetAssumption::Unfair { which });
         }
         // A retransmission can arrive after later messages.

@@ -58,7 +58,7 @@ impl PlainCheck {
         let crowded = is_crowded.then(|| format!("more than {MAX_MESSAGES} messages are sent at the start"));
         let remarks = self.notes.remarks();
         let is_frozen = remarks.caps.contains(&Cap::FrozenClock);
-        let frozen = is_frozen.then(|| "the program gets into a loop in which no time passes".to_owned());
+        let frozen = is_frozen.then(|| "the program seems to get into a loop in which no time passes".to_owned());
         remarks.undecided.values().next().cloned().or(crowded).or(frozen)
     }
 
