@@ -61,8 +61,10 @@ export function contextPool({ newContext, origin, program }) {
     loans.add(close);
 
     async function newPage() {
-      // A tab can only reach the modules of its opener. It starts on a page, as any new tab does, so that its history is as long.
-      const [page] = await Promise.all([keeper.waitForEvent("popup"), keeper.evaluate(() => void open("?new-tab"))]);
+      // A tab can only reach the modules of its opener.
+      const [page] = await Promise.all([keeper.waitForEvent("popup"), keeper.evaluate(() => void open())]);
+      // Any other new tab has this entry in its history, which doesn't belong to the site.
+      await page.goto("about:blank");
       await Promise.all([page.setViewportSize(viewport), page.emulateMedia({ colorScheme, reducedMotion })]);
       return page;
     }

@@ -17,7 +17,7 @@ const surroundings = (page) =>
     size: [innerWidth, innerHeight],
     isDark: matchMedia("(prefers-color-scheme: dark)").matches,
     reducesMotion: matchMedia("(prefers-reduced-motion)").matches,
-    history: history.length,
+    history: [history.length, navigation.currentEntry.index],
   }));
 
 test("a context that is lent again looks like a new one", async () => {
