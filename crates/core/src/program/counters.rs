@@ -17,7 +17,7 @@ const LIMIT: Factor = Factor::Behavior;
 /// The limit on the sum of the squared sizes of the sets that the analysis builds, which is what they cost.
 const MAX_WORK: u64 = 2_000_000_000;
 
-/// The first line that changes such a counter, if it is among the factors that matter. If the program is too large to
+/// The first line that changes such a counter, if it can influence a run or a property. If the program is too large to
 /// analyze, any line that computes a number is taken to change one.
 pub fn limited_counter(program: &Definition, parameters: &[i64]) -> Option<u16> {
     let relevant = Influence::of(program).behind_anything();

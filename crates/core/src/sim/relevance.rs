@@ -11,7 +11,9 @@ use crate::program::setup::Setup;
 
 /// Tells the values that can influence an algorithm's progress from those that can't, such as a count of heartbeats.
 pub trait Relevance {
+    /// The program, from which the checker works out its `ProgramRisks`.
     fn definition(&self) -> &Definition;
+    /// The processes and parameters of this run.
     fn setup(&self) -> &Setup;
     /// Whether a run has values that can't.
     fn ignores_values(&self) -> bool;

@@ -83,7 +83,9 @@ impl Rules {
     /// The rules for each kind of scheduling that some property needs.
     pub fn all(subject: &Subject) -> Vec<Rules> {
         let world = subject.search_world(false);
-        let rules = [SchedulingMode::Free, SchedulingMode::Clock].map(|pace| Rules::new(subject, &world, pace));
+        let risks = ProgramRisks::of(&**world.algorithm());
+        let paces = [SchedulingMode::Free, SchedulingMode::Clock];
+        let rules = paces.map(|pace| Rules::new(subject, &world, pace, risks.clone()));
         let rules = rules.into_iter().filter(|rules| !rules.goals.is_empty());
         rules.map(|rules| rules.with_awaited_requests(&world, &subject.plan.script)).collect()
     }
@@ -100,7 +102,7 @@ impl Rules {
         self
     }
 
-    fn new(subject: &Subject, world: &World, pace: SchedulingMode) -> Rules {
+    fn new(subject: &Subject, world: &World, pace: SchedulingMode, risks: ProgramRisks) -> Rules {
         let (algorithm, plan) = (world.algorithm(), &subject.plan);
         let (card, hints) = (algorithm.card(), subject.hints(world, pace));
         let reads_clock = hints.clock_matters.unwrap_or(algorithm.reads_clock());
@@ -166,7 +168,7 @@ impl Rules {
             guesses_awaited: false,
             restarts_when_quiet: hints.restarts_when_quiet && world.pending().is_empty(),
             hints,
-            risks: ProgramRisks::of(&**algorithm),
+            risks,
             scripted_arguments: plan.script.iter().filter_map(scripted_argument).collect(),
         }
     }
