@@ -19,7 +19,7 @@ use crate::model::id::with_process_names;
 use crate::model::words::listed;
 use crate::program::assignment::error::AssignmentError;
 use crate::program_run::algorithm_of;
-use crate::sim::{DynAlgorithm, Plan};
+use crate::sim::{DynAlgorithm, Plan, PropertyKind};
 
 /// The states or the steps in one slice. The limits are checked between slices, so no caller may choose this.
 const SLICE: u32 = 100;
@@ -31,6 +31,8 @@ const FUEL_PER_STATE: u64 = 400;
 const TRANSITIONS_PER_STATE: u64 = 50;
 
 const TOO_MANY_MESSAGES: &str = "the program has too many messages and timers to search";
+/// Many correct programs have too many states for that search, so this is neither a failure nor a warning.
+const PARTIAL_LOOP_SEARCH: &str = "; as is common, the search for endless loops wasn't exhaustive";
 
 enum Method {
     Run(Box<FixedRun>),
@@ -169,6 +171,9 @@ fn passed_search(check: &PlainCheck) -> StageOutcome {
         outcome.summary +=
             &format!(", but the stage's budget is too small to cover {}, even for one request", listed(&untried));
     }
+    if check.may_miss_loops() {
+        outcome.summary += PARTIAL_LOOP_SEARCH;
+    }
     StageOutcome { uncovered: untried, ..outcome }
 }
 
@@ -186,9 +191,21 @@ fn outcome_of_finding(finding: &Finding) -> StageOutcome {
     outcome
 }
 
+/// The outcome of a script whose orders show no violation. Only an asynchronous stage searches them for loops.
+fn passed_orders(check: &StagedCheck, plan: &Plan) -> StageOutcome {
+    let mut outcome = no_violation(check.totals().0);
+    let algorithm = algorithm_of(plan);
+    let has_liveness = algorithm.properties().iter().any(|info| info.kind == PropertyKind::Eventually);
+    let is_exhaustive = algorithm.card().timing == Synchrony::Asynchronous && check.stop().is_none();
+    if has_liveness && !algorithm.search_hints().always_ends && !is_exhaustive {
+        outcome.summary += PARTIAL_LOOP_SEARCH;
+    }
+    outcome
+}
+
 fn advance_orders(Orders { check, plan, is_searched, samples }: &mut Orders) -> Option<StageOutcome> {
     if *is_searched {
-        return Some(samples.advance(SLICE)?.err().unwrap_or_else(|| no_violation(check.totals().0)));
+        return Some(samples.advance(SLICE)?.err().unwrap_or_else(|| passed_orders(check, plan)));
     }
     *is_searched = check.run_for(SLICE);
     let Some((property, schedule)) = check.first_found() else {

@@ -1,6 +1,7 @@
 //! What a plain check can say about each property, apart from a counterexample.
 
 use super::{Activity, PlainCheck};
+use crate::check::UNLIMITED;
 use crate::check::plain::coverage::{Coverage, Explored, Extent, with_commas};
 use crate::check::plain::notes::Remarks;
 use crate::check::plain::shortcuts::{Cap, shortcuts};
@@ -65,6 +66,17 @@ impl PlainCheck {
     /// Whether a finished search or a random run has made a request.
     pub(crate) fn has_made_requests(&self) -> bool {
         self.notes.has_requests.get()
+    }
+
+    /// Whether a liveness property could fail in an endless loop, and the search for loops was skipped or didn't finish.
+    pub(crate) fn may_miss_loops(&self) -> bool {
+        self.rules.iter().any(|rules| {
+            let can_loop = !rules.hints.always_ends && rules.goals.iter().any(|goal| !goal.is_safety);
+            let searches = || self.explored.iter().filter(|it| it.pace == rules.pace && it.stage == Stage::Loops);
+            let is_settled = |search: &Explored| searches().any(|other| other.settles(rules, &search.asked));
+            let has_every_request = searches().any(|it| it.is_complete && it.covered.requests == UNLIMITED);
+            can_loop && !(has_every_request && searches().all(is_settled))
+        })
     }
 
     /// The freedoms for which not even the smallest search, with one request and no timeout, could be completed.
