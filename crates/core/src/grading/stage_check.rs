@@ -151,7 +151,7 @@ fn no_violation(states: u64) -> StageOutcome {
 }
 
 fn advance_search(check: &mut PlainCheck, needs_requests: bool) -> Option<StageOutcome> {
-    let is_over = check.run_for(SLICE);
+    let is_over = check.run_for(SLICE) && !check.play_extreme_run();
     if let Some(finding) = check.finding().or(check.endless_run()) {
         return Some(outcome_of_finding(finding));
     }

@@ -1,5 +1,6 @@
 //! Runs the stages of a plain check in rounds, in slices of work that the caller chooses.
 
+mod extremes;
 mod verdict;
 
 use std::sync::Arc;
@@ -21,7 +22,7 @@ use super::system::{MAX_MESSAGES, SearchSpec};
 use super::trace::{Finding, Trace, messages};
 use super::transport::{ReportInbox, start_thread};
 use super::unending::growing_variables;
-use super::walk::{Scouts, walk};
+use super::walk::{Extremes, Scouts, walk};
 use super::workers::Workers;
 use crate::check::memo::Memo;
 use crate::check::{SchedulingMode, SearchProgress, StagedCheck};
@@ -85,6 +86,7 @@ pub struct PlainCheck {
     random_runs: u64,
     random_share: RandomShare,
     scouts: Scouts,
+    extremes: Extremes,
     /// The states, transitions, greatest depth, and greatest memory of the finished searches.
     totals: (u64, u64, u32, usize),
     finding: Option<Finding>,
@@ -142,6 +144,7 @@ impl PlainCheck {
             growing: Vec::new(),
             is_starved: false,
             scouts: Scouts::default(),
+            extremes: Extremes::default(),
         }
     }
 

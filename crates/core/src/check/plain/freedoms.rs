@@ -13,7 +13,7 @@ use crate::sim::act::Act;
 use crate::sim::arguments::arguments_text;
 use crate::sim::directive::{Directive, delay_text, wait_text};
 use crate::sim::draw::{Draw, DrawKind, DrawOutcome, watch_choices, watch_draws};
-use crate::sim::{Action, EventKind, InFlight, Step, World, flags};
+use crate::sim::{Action, EventKind, InFlight, Plan, Step, World, flags};
 
 const MAX_LISTED_DRAWS: usize = 6;
 const MAX_LISTED_MESSAGES: usize = 4;
@@ -117,6 +117,18 @@ pub(super) fn freedoms(start: &World, schedule: &Schedule, rules: &Rules) -> Vec
         (freedom.ruled_out_by, freedom.replaces, freedom.role) = (None, None, None);
     }
     explanation.freedoms
+}
+
+/// The freedom of a run whose messages all take longer than the checked plan says.
+pub(super) fn slow_network(plan: &Plan, checked: &Plan) -> Option<Freedom> {
+    let delay = plan.network.delay;
+    (delay != checked.network.delay).then(|| Freedom {
+        kind: FreedomKind::Time,
+        what: format!("Every message takes {}.", wait_text(delay.bounds().0)),
+        ruled_out_by: None,
+        replaces: None,
+        role: None,
+    })
 }
 
 fn name<'a>(world: &'a World, message: &InFlight) -> &'a str {

@@ -1,6 +1,6 @@
 //! Turns a run that violates a property into a finding: shortens it, completes it, and checks that it replays.
 
-use super::freedoms::{Freedom, freedoms};
+use super::freedoms::{Freedom, freedoms, slow_network};
 use super::notes::Notes;
 use super::rules::{Goal, Rules};
 use super::settle::{Ending, FEW_STEPS, MAX_STEPS, Patience, settle};
@@ -8,6 +8,7 @@ use super::subject::{Subject, is_checker_step, start_world, with_names_of};
 use super::values::Pick;
 use crate::check::{Budget, Counterexample, ReplayStep, Schedule, SchedulingMode, SearchGoal};
 use crate::faults::Fault;
+use crate::links::Network;
 use crate::model::{MessageId, ProcessId};
 use crate::sim::act::Act;
 use crate::sim::assumptions::{has_fifo_link, set_fifo};
@@ -395,9 +396,9 @@ impl Trace {
     pub fn into_finding(self, subject: &Subject, rules: &Rules) -> Option<Finding> {
         let Shortened { schedule, is_violation, is_minimal } = self.shortened(rules)?;
         let property = self.goal.property;
-        // The plan keeps its own network unless the counterexample needs messages to overtake each other.
-        let own_network =
-            Plan { network: subject.plan.network, links: subject.plan.links.clone(), ..Plan::clone(self.start.plan()) };
+        // The plan keeps its own network unless the counterexample needs messages to be slow or to overtake each other.
+        let network = Network { delay: self.start.plan().network.delay, ..subject.plan.network };
+        let own_network = Plan { network, links: subject.plan.links.clone(), ..Plan::clone(self.start.plan()) };
         // A random run may have another seed, on which the algorithm's options can depend, so it is built again.
         let starts = [&own_network, self.start.plan()].map(|plan| subject.world(plan));
         let can_start = |start: &World| {
@@ -409,7 +410,8 @@ impl Trace {
         let own_script = subject.plan.script.iter().filter(|entry| !is_directive(entry));
         let full_script = script.iter().filter(is_directive).chain(own_script).cloned().collect();
         let plan = Plan { script: full_script, ..Plan::clone(start.plan()) };
-        let freedoms = with_names_of(&start, || freedoms(&start, &schedule, rules));
+        let mut freedoms = with_names_of(&start, || freedoms(&start, &schedule, rules));
+        freedoms.extend(slow_network(start.plan(), &subject.plan));
         let (used, is_shortest) = self.budget;
         let shortest = (is_shortest && schedule.choices.len() <= self.moves.len()).then_some(used);
         let counterexample = Counterexample { schedule, pace: rules.pace, used, shortest, minimal: is_minimal };

@@ -4,12 +4,14 @@
 //! of its messages and links are slow. Runs that are extreme in different ways find more bugs than average runs do.
 
 mod camps;
+mod extremes;
 mod outage;
 mod replica_scouts;
 mod requests;
 mod scouts;
 mod turns;
 
+pub(super) use self::extremes::Extremes;
 pub(super) use self::scouts::Scouts;
 
 use super::frozen_clock::note_frozen_clock;
@@ -265,6 +267,12 @@ impl<'a> Walk<'a> {
                 break;
             }
         }
+        self.finish(goals, notes, &mut step)
+    }
+
+    /// Lets the run go on without further faults, and returns the property that it violates.
+    fn finish(&mut self, goals: &[Goal], notes: &Notes, step: &mut Step) -> Option<Goal> {
+        let violated = |world: &World| goals.iter().copied().find(|goal| world.has_violated(goal.property));
 
         // Note what this run couldn't reach or judge.
         note_frozen_clock(&self.world, self.rules, notes);
@@ -283,7 +291,7 @@ impl<'a> Walk<'a> {
         while violated(&self.world).is_none()
             && let Some(steps) = self.steps_of(Candidate::Recover)
         {
-            self.make(steps, notes, &mut step);
+            self.make(steps, notes, step);
         }
         let missing = self.rules.missing_in(self.moves.iter().flatten());
         let calm = if self.salt.is_multiple_of(PATIENT_RUNS) { FEW_STEPS } else { Patience::SHORT_CALM };

@@ -1,4 +1,5 @@
-//! Random runs with a long outage, for assignments: one link loses one kind of message many times in a row.
+//! Random runs with a long outage, for assignments: one link loses one kind of message many times in a row, or a
+//! process misses many messages because it is down.
 //!
 //! Searches and other random runs lose only a few messages, so they would pass a program that gives up after some tries.
 
@@ -7,7 +8,8 @@ use crate::check::ReplayStep;
 use crate::check::plain::notes::Notes;
 use crate::check::plain::trace::messages;
 use crate::faults::Fault;
-use crate::sim::{Action, InFlight, Step};
+use crate::model::{Map, ProcessId};
+use crate::sim::{Action, InFlight, PendingEvent, Step};
 
 /// One in this many runs has an outage, if messages can be lost.
 pub(super) const OUTAGE_RUNS: u64 = 16;
@@ -16,15 +18,23 @@ const MAX_STEPS: u32 = 1_000;
 /// An outage ends after a week, long before a timeout that keeps doubling would overflow.
 const MAX_MICROS: u64 = 7 * 24 * 3_600 * 1_000_000;
 
+fn route(message: &InFlight) -> (ProcessId, ProcessId, u16) {
+    (message.id.from, message.id.to, message.kind)
+}
+
 impl Walk<'_> {
-    pub(super) fn play_outage(&mut self, notes: &Notes, step: &mut Step) {
+    /// Makes a few requests, with a few steps of the clock after each one.
+    pub(super) fn play_some_requests(&mut self, notes: &Notes, step: &mut Step) {
         for _ in 0..self.dice.among([1, 1, 2, 4]) {
             self.take(Candidate::Request, notes, step);
             for _ in 0..self.dice.among([0, 0, 1, 1, 2, 4, 8]) {
                 self.take(Candidate::Clock, notes, step);
             }
         }
-        let route = |message: &InFlight| (message.id.from, message.id.to, message.kind);
+    }
+
+    pub(super) fn play_outage(&mut self, notes: &Notes, step: &mut Step) {
+        self.play_some_requests(notes, step);
         let routes: Vec<_> = messages(&self.world).map(route).filter(|(from, to, _)| from != to).collect();
         let Some(broken) = self.dice.one_of(&routes) else { return };
         let (mut losses_left, end) = (MAX_LOSSES, self.world.now().after(MAX_MICROS));
@@ -38,6 +48,41 @@ impl Walk<'_> {
                 notes.add_step_in(&self.world);
                 self.make(vec![ReplayStep::Act(Action::Fault(Fault::Drop { message }))], notes, step);
             } else if !self.take(Candidate::Clock, notes, step) {
+                break;
+            }
+        }
+    }
+
+    /// Crashes a process that can restart, and leaves it down while the others keep trying to reach it.
+    pub(super) fn play_downtime(&mut self, notes: &Notes, step: &mut Step) {
+        // The crash comes before the first request or among the requests.
+        if self.dice.below(2) == 0 {
+            self.play_some_requests(notes, step);
+        }
+        let processes = ProcessId::all(self.world.plan().processes);
+        let restartable: Vec<ProcessId> = processes.filter(|process| self.rules.can_restart(*process)).collect();
+        let Some(process) = self.dice.one_of(&restartable) else { return };
+        if !self.world.violations().is_empty() {
+            return;
+        }
+        self.make(vec![ReplayStep::Act(Action::Fault(Fault::Crash { process }))], notes, step);
+        self.play_some_requests(notes, step);
+
+        // Let the clock run until the process has missed enough messages of one kind from one sender.
+        let end = self.world.now().after(MAX_MICROS);
+        let mut losses = Map::new();
+        for _ in 0..MAX_STEPS {
+            let Some(next) = self.world.pending().back().filter(|next| next.due <= end) else { break };
+            if let PendingEvent::Message(message) = &next.what
+                && message.id.to == process
+            {
+                let count = losses.get_or_insert_with(route(message), || 0);
+                if *count == MAX_LOSSES {
+                    break;
+                }
+                *count += 1;
+            }
+            if !self.take(Candidate::Clock, notes, step) {
                 break;
             }
         }

@@ -166,7 +166,7 @@ impl Walk<'_> {
     }
 
     /// One of the pending events that fit, at random.
-    fn pick(&mut self, fits: &dyn Fn(&PendingEvent) -> bool) -> Option<Candidate> {
+    pub(super) fn pick(&mut self, fits: &dyn Fn(&PendingEvent) -> bool) -> Option<Candidate> {
         let pending = self.world.pending().iter().rev().enumerate();
         let mut fitting = pending.filter(|(_, pending)| fits(&pending.what));
         let position = self.dice.below(fitting.clone().count() as u64) as usize;

@@ -1,0 +1,184 @@
+//! Random runs in extreme conditions, which end an assignment's stage after its search has found nothing.
+//!
+//! They have their own dice and their own share of work, so a change here doesn't affect what the other runs find.
+
+use super::{Candidate, Dice, MAX_REQUESTS, Walk, random_bounds};
+use crate::check::plain::notes::{Notes, STEPS_PER_STATE};
+use crate::check::plain::rules::{Goal, Rules};
+use crate::check::plain::settle::{Ending, FEW_STEPS, Patience, is_open, settle};
+use crate::check::plain::stages::Bounds;
+use crate::check::plain::subject::start_world;
+use crate::check::plain::system::crash_after;
+use crate::check::plain::trace::Trace;
+use crate::check::plain::values::Width;
+use crate::check::{ReplayStep, SchedulingMode};
+use crate::links::{DelayDistribution, MAX_DELAY};
+use crate::model::{Synchrony, digest_of, splitmix64};
+use crate::sim::{Action, PendingEvent, Plan, Step, World};
+
+/// The most requests in a run that holds messages back, and the most deliveries after each one.
+const MAX_REQUESTS_WITH_STRAGGLERS: u32 = 8;
+const MAX_DELIVERIES: u32 = 60;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Extreme {
+    /// A process stays down for a long time (`outage.rs`).
+    Downtime,
+    /// A process crashes after the observer has seen a request, but before the handler has had any effect.
+    LostRequest,
+    /// Every message takes longer than any timeout.
+    SlowNetwork,
+    /// A few messages are held back while one operation after another runs to its end.
+    Stragglers,
+}
+
+impl Extreme {
+    const ALL: [Extreme; 4] = [Extreme::Downtime, Extreme::LostRequest, Extreme::SlowNetwork, Extreme::Stragglers];
+
+    fn is_allowed(self, rules: &Rules) -> bool {
+        match self {
+            Extreme::Downtime => rules.max_crashes > 0 && rules.recovers(),
+            Extreme::LostRequest => rules.max_crashes > 0,
+            Extreme::SlowNetwork => !rules.hints.durations.is_empty() && rules.goals.iter().any(is_owed_at_any_speed),
+            Extreme::Stragglers => rules.pace == SchedulingMode::Free,
+        }
+    }
+}
+
+/// Whether this is a liveness property that has to come true even if the timeouts are always too short.
+fn is_owed_at_any_speed(goal: &Goal) -> bool {
+    !goal.is_safety && goal.timing == Synchrony::Asynchronous
+}
+
+/// Gives each allowed kind of extreme run the same number of steps.
+#[derive(Default)]
+pub(in crate::check::plain) struct Extremes {
+    run_counts: [u64; Extreme::ALL.len()],
+    steps: [u64; Extreme::ALL.len()],
+}
+
+impl Extremes {
+    pub fn work(&self) -> u64 {
+        self.steps.iter().sum::<u64>() / STEPS_PER_STATE
+    }
+
+    pub fn are_possible(rules: &Rules) -> bool {
+        Extreme::ALL.iter().any(|extreme| extreme.is_allowed(rules))
+    }
+
+    /// Plays the next run. Returns it if it violates a property.
+    pub fn play(&mut self, start: &World, rules: &Rules, notes: &Notes) -> Option<Trace> {
+        let allowed = Extreme::ALL.into_iter().filter(|extreme| extreme.is_allowed(rules));
+        let extreme = allowed.min_by_key(|extreme| self.steps[*extreme as usize])?;
+        let index = extreme as usize;
+        self.run_counts[index] += 1;
+
+        let steps_before = notes.steps();
+        notes.add_steps(STEPS_PER_STATE as u32);
+        let trace = play(extreme, self.run_counts[index], start, rules, notes);
+        self.steps[index] += notes.steps() - steps_before;
+        trace
+    }
+}
+
+fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Notes) -> Option<Trace> {
+    // The run has no faults apart from its extreme.
+    let mut dice = Dice(digest_of(&(number, extreme as u8)));
+    let calm = Bounds {
+        reorders: rules.reorders,
+        requests: MAX_REQUESTS,
+        width: Width::All,
+        crashes: 0,
+        drops: 0,
+        duplicates: 0,
+        forgeries: 0,
+        ..random_bounds(&mut dice, rules)
+    };
+    let has_crash = matches!(extreme, Extreme::Downtime | Extreme::LostRequest);
+    let bounds = Bounds { crashes: has_crash.into(), ..calm };
+    let start = if extreme == Extreme::SlowNetwork { slowed_down(start, rules, &mut dice) } else { start.clone() };
+    let guessing = start.with_guessing_monitor();
+    let mut walk = Walk {
+        exact_start: guessing.is_some().then_some(&start),
+        ..Walk::new(rules, guessing.unwrap_or_else(|| start.clone()), calm, number, dice)
+    };
+
+    // Play the extreme part, and then see how the run ends.
+    let mut step = Step::default();
+    match extreme {
+        Extreme::Downtime => walk.play_downtime(notes, &mut step),
+        Extreme::LostRequest => walk.play_lost_request(notes, &mut step),
+        Extreme::SlowNetwork => walk.play_some_requests(notes, &mut step),
+        Extreme::Stragglers => walk.play_stragglers(notes, &mut step),
+    }
+    let goals = rules.goals_within(&bounds);
+    let goal = if extreme == Extreme::SlowNetwork {
+        goals.into_iter().filter(is_owed_at_any_speed).find(|goal| is_livelocked(&walk.world, *goal, rules, notes))
+    } else {
+        walk.finish(&goals, notes, &mut step)
+    };
+    Some(Trace { moves: walk.moves, start, goal: goal?, loop_start: None, budget: (bounds.budget(rules), false) })
+}
+
+/// The same start, except that every message takes longer than any duration that the program mentions.
+fn slowed_down(start: &World, rules: &Rules, dice: &mut Dice) -> World {
+    let longest = rules.hints.durations.last().copied().unwrap_or(0);
+    let micros = longest.saturating_mul(dice.among([2, 3, 5])).clamp(1, MAX_DELAY);
+    let mut plan = Plan::clone(start.plan());
+    plan.network.delay = DelayDistribution::Constant { micros };
+    start_world(start.algorithm().clone(), plan)
+}
+
+/// Whether the run provably loops with the property false throughout. A correct program may pile up retries on a slow
+/// network, or take very long, so a run that is given up or exceeds a limit means nothing here.
+fn is_livelocked(world: &World, goal: Goal, rules: &Rules, notes: &Notes) -> bool {
+    let ignored = Notes::default();
+    let patience = Patience { steps: FEW_STEPS, calm: Patience::SHORT_CALM };
+    let ending = settle(world, goal.property, patience, rules, &ignored);
+    notes.add_steps(ignored.steps() as u32);
+    let Ending::Loops { stem, period, .. } = ending else { return ending.is_violation() };
+
+    let mut world = world.clone();
+    let mut step = Step::default();
+    (0..stem + period).all(|index| world.advance(&mut step) && (index < stem || is_open(&world, goal.property)))
+}
+
+impl Walk<'_> {
+    fn play_lost_request(&mut self, notes: &Notes, step: &mut Step) {
+        if self.dice.below(2) == 0 {
+            self.play_some_requests(notes, step);
+        }
+        let Some(request @ Action::Request { process, .. }) = self.request() else { return };
+        if !self.rules.can_crash(process) || !self.world.violations().is_empty() {
+            return;
+        }
+        self.make(vec![crash_after(process, 0), ReplayStep::Act(request)], notes, step);
+        if self.dice.below(2) == 0 {
+            self.take(Candidate::Recover, notes, step);
+        }
+        self.play_some_requests(notes, step);
+    }
+
+    fn play_stragglers(&mut self, notes: &Notes, step: &mut Step) {
+        let one_in = self.dice.among([4, 8, 16]);
+        let salt = splitmix64(self.salt);
+        let is_held = |serial: u32| splitmix64(salt ^ u64::from(serial)).is_multiple_of(one_in);
+        for _ in 0..MAX_REQUESTS_WITH_STRAGGLERS {
+            if !self.take(Candidate::Request, notes, step) {
+                break;
+            }
+            self.deliver_all(&|serial| !is_held(serial), notes, step);
+        }
+        self.deliver_all(&|_| true, notes, step);
+    }
+
+    /// Delivers the messages whose serials fit in a random order, including those that are sent in the meantime.
+    fn deliver_all(&mut self, fits: &dyn Fn(u32) -> bool, notes: &Notes, step: &mut Step) {
+        for _ in 0..MAX_DELIVERIES {
+            let arrival = self.pick(&|event| matches!(event, PendingEvent::Message(message) if fits(message.serial)));
+            if !arrival.is_some_and(|arrival| self.take(arrival, notes, step)) {
+                break;
+            }
+        }
+    }
+}
