@@ -3,42 +3,39 @@
 //! They have their own dice and their own share of work, so a change here doesn't affect what the other runs find.
 
 use super::{Candidate, Dice, MAX_REQUESTS, Walk, random_bounds};
+use crate::check::SchedulingMode;
 use crate::check::plain::notes::{Notes, STEPS_PER_STATE};
 use crate::check::plain::rules::{Goal, Rules};
 use crate::check::plain::settle::{Ending, FEW_STEPS, Patience, is_open, settle};
 use crate::check::plain::stages::Bounds;
 use crate::check::plain::subject::start_world;
-use crate::check::plain::system::crash_after;
 use crate::check::plain::trace::Trace;
 use crate::check::plain::values::Width;
-use crate::check::{ReplayStep, SchedulingMode};
 use crate::links::{DelayDistribution, MAX_DELAY};
 use crate::model::{Synchrony, digest_of, splitmix64};
-use crate::sim::{Action, PendingEvent, Plan, Step, World};
+use crate::sim::{PendingEvent, Plan, Step, World};
 
 /// The most requests in a run that holds messages back, and the most deliveries after each one.
 const MAX_REQUESTS_WITH_STRAGGLERS: u32 = 8;
 const MAX_DELIVERIES: u32 = 60;
 
+/// Each number seeds the dice of its runs.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Extreme {
     /// A process stays down for a long time (`outage.rs`).
-    Downtime,
-    /// A process crashes after the observer has seen a request, but before the handler has had any effect.
-    LostRequest,
+    Downtime = 0,
     /// Every message takes longer than any timeout.
-    SlowNetwork,
+    SlowNetwork = 2,
     /// A few messages are held back while one operation after another runs to its end.
-    Stragglers,
+    Stragglers = 3,
 }
 
 impl Extreme {
-    const ALL: [Extreme; 4] = [Extreme::Downtime, Extreme::LostRequest, Extreme::SlowNetwork, Extreme::Stragglers];
+    const ALL: [Extreme; 3] = [Extreme::Downtime, Extreme::SlowNetwork, Extreme::Stragglers];
 
     fn is_allowed(self, rules: &Rules) -> bool {
         match self {
             Extreme::Downtime => rules.max_crashes > 0 && rules.recovers(),
-            Extreme::LostRequest => rules.max_crashes > 0,
             Extreme::SlowNetwork => !rules.hints.durations.is_empty() && rules.goals.iter().any(is_owed_at_any_speed),
             Extreme::Stragglers => rules.pace == SchedulingMode::Free,
         }
@@ -68,9 +65,8 @@ impl Extremes {
 
     /// Plays the next run. Returns it if it violates a property.
     pub fn play(&mut self, start: &World, rules: &Rules, notes: &Notes) -> Option<Trace> {
-        let allowed = Extreme::ALL.into_iter().filter(|extreme| extreme.is_allowed(rules));
-        let extreme = allowed.min_by_key(|extreme| self.steps[*extreme as usize])?;
-        let index = extreme as usize;
+        let allowed = Extreme::ALL.into_iter().enumerate().filter(|(_, extreme)| extreme.is_allowed(rules));
+        let (index, extreme) = allowed.min_by_key(|(index, _)| self.steps[*index])?;
         self.run_counts[index] += 1;
 
         let steps_before = notes.steps();
@@ -94,7 +90,7 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
         forgeries: 0,
         ..random_bounds(&mut dice, rules)
     };
-    let has_crash = matches!(extreme, Extreme::Downtime | Extreme::LostRequest);
+    let has_crash = extreme == Extreme::Downtime;
     let bounds = Bounds { crashes: has_crash.into(), ..calm };
     let start = if extreme == Extreme::SlowNetwork { slowed_down(start, rules, &mut dice) } else { start.clone() };
     let guessing = start.with_guessing_monitor();
@@ -107,7 +103,6 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
     let mut step = Step::default();
     match extreme {
         Extreme::Downtime => walk.play_downtime(notes, &mut step),
-        Extreme::LostRequest => walk.play_lost_request(notes, &mut step),
         Extreme::SlowNetwork => walk.play_some_requests(notes, &mut step),
         Extreme::Stragglers => walk.play_stragglers(notes, &mut step),
     }
@@ -144,21 +139,6 @@ fn is_livelocked(world: &World, goal: Goal, rules: &Rules, notes: &Notes) -> boo
 }
 
 impl Walk<'_> {
-    fn play_lost_request(&mut self, notes: &Notes, step: &mut Step) {
-        if self.dice.below(2) == 0 {
-            self.play_some_requests(notes, step);
-        }
-        let Some(request @ Action::Request { process, .. }) = self.request() else { return };
-        if !self.rules.can_crash(process) || !self.world.violations().is_empty() {
-            return;
-        }
-        self.make(vec![crash_after(process, 0), ReplayStep::Act(request)], notes, step);
-        if self.dice.below(2) == 0 {
-            self.take(Candidate::Recover, notes, step);
-        }
-        self.play_some_requests(notes, step);
-    }
-
     fn play_stragglers(&mut self, notes: &Notes, step: &mut Step) {
         let one_in = self.dice.among([4, 8, 16]);
         let salt = splitmix64(self.salt);
