@@ -141,3 +141,16 @@ fn the_observer_doesnt_confuse_a_record_with_a_list() {
     let program = "record Q(a)\non request ask: indicate tell([[1], False] if random(1, 100) == 100 else [Q(1), None])";
     assert!(!grade(&assignment, program, "only").is_passed());
 }
+
+#[test]
+fn a_passed_stage_says_if_it_could_have_missed_a_livelock() {
+    let assignment = own(ANSWERED, "assumes no failures\n    search 1000 states");
+    let at_once = "on request ask: indicate tell(1)";
+    let by_the_clock = "on request ask: timer t in 1 s\n\
+                        on timer t:\n    if now >= 1 s: indicate tell(1)\n    else: timer t in 1 s";
+    for (program, could_miss) in [(at_once, false), (by_the_clock, true)] {
+        let outcome = grade(&assignment, program, "only");
+        assert!(outcome.is_passed(), "{}", outcome.summary);
+        assert_eq!(outcome.summary.contains("endless loops wasn't exhaustive"), could_miss, "{}", outcome.summary);
+    }
+}
