@@ -325,6 +325,13 @@ fn in_merging(rules: &Rules, searches: &[&Explored]) -> Vec<String> {
     vec![phrase.to_owned()]
 }
 
+/// Whether the search for loops under these rules didn't get far enough for `holds`, or took a shortcut.
+pub(super) fn may_miss_loops(rules: &Rules, explored: &[Explored], remarks: &Remarks) -> bool {
+    let searches: Vec<&Explored> = explored.iter().filter(|search| search.pace == rules.pace).collect();
+    let is_too_small = !rules.hints.always_ends && !Stage::Loops.is_settled(rules, explored.iter());
+    is_too_small || !in_loops(rules, &searches, remarks).is_empty() || remarks.caps.contains(&Cap::LostLoop)
+}
+
 fn in_loops(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<String> {
     let liveness_count = rules.goals.iter().filter(|goal| !goal.is_safety).count();
     if liveness_count == 0 || rules.hints.always_ends || rules.pace == SchedulingMode::Clock {

@@ -1,10 +1,9 @@
 //! What a plain check can say about each property, apart from a counterexample.
 
 use super::{Activity, PlainCheck};
-use crate::check::UNLIMITED;
 use crate::check::plain::coverage::{Coverage, Explored, Extent, with_commas};
 use crate::check::plain::notes::Remarks;
-use crate::check::plain::shortcuts::{Cap, shortcuts};
+use crate::check::plain::shortcuts::{Cap, may_miss_loops, shortcuts};
 use crate::check::plain::stages::Stage;
 use crate::check::plain::system::MAX_MESSAGES;
 
@@ -68,15 +67,10 @@ impl PlainCheck {
         self.notes.has_requests.get()
     }
 
-    /// Whether a liveness property could fail in an endless loop, and the search for loops was skipped or didn't finish.
+    /// Whether a liveness property could fail in an endless loop that the check has left out.
     pub(crate) fn may_miss_loops(&self) -> bool {
-        self.rules.iter().any(|rules| {
-            let can_loop = !rules.hints.always_ends && rules.goals.iter().any(|goal| !goal.is_safety);
-            let searches = || self.explored.iter().filter(|it| it.pace == rules.pace && it.stage == Stage::Loops);
-            let is_settled = |search: &Explored| searches().any(|other| other.settles(rules, &search.asked));
-            let has_every_request = searches().any(|it| it.is_complete && it.covered.requests == UNLIMITED);
-            can_loop && !(has_every_request && searches().all(is_settled))
-        })
+        let remarks = self.notes.remarks();
+        self.rules.iter().any(|rules| may_miss_loops(rules, &self.explored, &remarks))
     }
 
     /// The freedoms for which not even the smallest search, with one request and no timeout, could be completed.
