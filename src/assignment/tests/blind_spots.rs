@@ -144,7 +144,7 @@ fn the_observer_doesnt_confuse_a_record_with_a_list() {
 
 #[test]
 fn a_passed_stage_says_if_it_could_have_missed_a_livelock() {
-    let assignment = own(ANSWERED, "assumes no failures\n    search 1000 states");
+    let assignment = own(ANSWERED, "assumes asynchronous, no failures\n    search 1000 states");
     let at_once = "on request ask: indicate tell(1)";
     let by_the_clock = "on request ask: timer t in 1 s\n\
                         on timer t:\n    if now >= 1 s: indicate tell(1)\n    else: timer t in 1 s";

@@ -108,11 +108,17 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
     }
     let goals = rules.goals_within(&bounds);
     let goal = if extreme == Extreme::SlowNetwork {
-        goals.into_iter().filter(is_owed_at_any_speed).find(|goal| is_livelocked(&walk.world, *goal, rules, notes))
+        goals.into_iter().filter(is_owed_at_any_speed).find(|goal| is_livelocked(&walk.world, *goal, rules, notes))?
     } else {
-        walk.finish(&goals, notes, &mut step)
+        walk.finish(&goals, notes, &mut step)?
     };
-    Some(Trace { moves: walk.moves, start, goal: goal?, loop_start: None, budget: (bounds.budget(rules), false) })
+
+    // After a long downtime, a correct program's next retry may be days away, so a run that is given up means nothing.
+    let needs_proof = extreme == Extreme::Downtime && !walk.world.has_violated(goal.property);
+    if needs_proof && !is_livelocked(&walk.world, goal, rules, notes) {
+        return None;
+    }
+    Some(Trace { moves: walk.moves, start, goal, loop_start: None, budget: (bounds.budget(rules), false) })
 }
 
 /// The same start, except that every message takes longer than any duration that the program mentions.
@@ -124,8 +130,8 @@ fn slowed_down(start: &World, rules: &Rules, dice: &mut Dice) -> World {
     start_world(start.algorithm().clone(), plan)
 }
 
-/// Whether the run provably loops with the property false throughout. A correct program may pile up retries on a slow
-/// network, or take very long, so a run that is given up or exceeds a limit means nothing here.
+/// Whether the run ends or provably loops with the property false throughout. A correct program may pile up retries on a
+/// slow network, or take very long, so a run that is given up or exceeds a limit means nothing here.
 fn is_livelocked(world: &World, goal: Goal, rules: &Rules, notes: &Notes) -> bool {
     let ignored = Notes::default();
     let patience = Patience { steps: FEW_STEPS, calm: Patience::SHORT_CALM };
