@@ -1,6 +1,7 @@
 //! Rewrites that change nothing about what a program does must not change its verdict either.
 
 use std::collections::BTreeSet;
+use std::fs::{DirEntry, read_to_string};
 
 use orrery::links::DelayDistribution;
 use orrery::sim::Plan;
@@ -172,23 +173,47 @@ fn each_rewrite_changes_the_text_as_it_says() {
     }
 }
 
+/// The name and the text of each file in a folder of `tests/data`.
+fn files_in(folder: &str) -> Vec<(String, String)> {
+    let entries = std::fs::read_dir(format!("{}/../data/{folder}", env!("CARGO_MANIFEST_DIR"))).unwrap();
+    let read = |entry: DirEntry| (entry.file_name().into_string().unwrap(), read_to_string(entry.path()).unwrap());
+    entries.map(|entry| read(entry.unwrap())).collect()
+}
+
+fn assert_rewrites_give(expected: Verdict, name: &str, text: &str) {
+    let states = match expected {
+        Verdict::Passes => 2 * STATES,
+        Verdict::Undecided => 20 * STATES,
+        Verdict::Violated => MANY_STATES,
+    };
+    for (what, rewrite, factor) in REWRITES {
+        let rewritten = rewrite(text);
+        let verdict = outcome_of(stretched_plan(&rewritten, None, factor), states).verdict;
+        assert_eq!(verdict, expected, "{what} changes the verdict of {name}:\n{rewritten}");
+    }
+}
+
 #[test]
 fn harmless_rewrites_keep_the_verdicts_of_the_bugs_and_their_fixes() {
-    let folder = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../data/find-the-bug")).unwrap();
-    let mut count = 0;
-    for path in folder.map(|entry| entry.unwrap().path()) {
-        let name = path.file_name().unwrap().to_str().unwrap();
-        let text = std::fs::read_to_string(&path).unwrap();
+    let files = files_in("find-the-bug");
+    assert_eq!(files.len(), 28);
+    for (name, text) in files {
         let expected = if name.ends_with(".bug.orr") { Verdict::Violated } else { Verdict::Passes };
-        let states = if expected == Verdict::Violated { MANY_STATES } else { 2 * STATES };
-        for (what, rewrite, factor) in REWRITES {
-            let rewritten = rewrite(&text);
-            let verdict = outcome_of(stretched_plan(&rewritten, None, factor), states).verdict;
-            assert_eq!(verdict, expected, "{what} changes the verdict of {name}:\n{rewritten}");
-        }
-        count += 1;
+        assert_rewrites_give(expected, &name, &text);
     }
-    assert_eq!(count, 28);
+}
+
+#[test]
+fn harmless_rewrites_keep_the_verdicts_of_the_programs_that_have_a_switch_for_their_fix() {
+    let mut files = files_in("plain-check");
+    files.retain(|(_, text)| text.contains("FIXED = False"));
+    assert_eq!(files.len(), 15);
+    for (name, text) in files {
+        // The checker sees this run get stuck, but its loop is too long to prove.
+        let with_bug = if name == "wrapping-counter.orr" { Verdict::Undecided } else { Verdict::Violated };
+        assert_rewrites_give(with_bug, &name, &text);
+        assert_rewrites_give(Verdict::Passes, &name, &text.replace("FIXED = False", "FIXED = True"));
+    }
 }
 
 #[test]
