@@ -44,7 +44,7 @@ pub enum CommandError {
     NoSubject { command: String, wanted: &'static str },
     #[error("{command}: unexpected extra argument “{second}”")]
     TwoSubjects { command: String, second: String },
-    #[error("“{0}” isn't valid Unicode text")]
+    #[error("“{0}” isn't valid Unicode text; if it's a file, rename it or pass its folder instead")]
     NotText(String),
     #[error(
         "“{name}” isn't an algorithm, a file, or a link{suggestion}; run “orrery list” to see the available \
@@ -130,7 +130,7 @@ pub enum CommandError {
     OverwritesProgram { option: &'static str, path: String },
     #[error("-o: {path} isn't a name for the table of grades; choose one that ends in {expected}")]
     TableExtension { path: String, expected: &'static str },
-    #[error("--save and --open only work when you grade a single program without -o")]
+    #[error("--explored, --save, and --open only work when you grade a single program without -o")]
     RunOfClass,
     #[error("{path}: no logs found in this folder; expected files ending in .jsonl, .json, .log, .txt, or .fressian")]
     NoLogs { path: String },
