@@ -3,17 +3,16 @@
 use std::io::Write;
 use std::time::Duration;
 
-use orrery_core::internal::{SearchThreads, has_fifo_link, position_of_words, script_so_far, set_fifo};
+use orrery_core::internal::{SearchThreads, position_of_words, script_so_far, set_fifo, unexplored};
 
 use crate::check::{
     BudgetItem as Budgeted, Counterexample, PropertyResult, SchedulingMode, SearchGoal, StagedCheck, Symmetry,
 };
 use crate::document::Document;
-use crate::model::LinkGuarantee;
 use crate::session::PropertyReply;
 use crate::session::analysis::check::narrow_reply;
 use crate::session::analysis::check_options::{SearchOptions, start_world};
-use crate::session::analysis::check_verdict::Verdict;
+use crate::session::analysis::check_verdict::{DEFAULT_SEARCH_TRIES_MORE, Verdict};
 use crate::session::analysis::plain_check::with_fork_script;
 use crate::sim::{PropertyInfo, PropertyKind, World};
 
@@ -93,6 +92,10 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
     let reports = (0..goals.len()).map(report_on).collect();
     let mut report = Report::new(reports, staged_check.totals(), seconds, world.plan(), &**world.algorithm());
     report.alike = staged_check.query().symmetry.as_ref().map(Symmetry::names);
+    let has_found = results.iter().any(|answer| matches!(answer, PropertyResult::Found(_)));
+    if !has_found {
+        report.unexplored = unexplored(&world, staged_check.query().pace, staged_check.query().budget);
+    }
     if options.json {
         if let Some(document) = &forked_document {
             report.events = counterexample::events(document, start_event)?;
@@ -104,43 +107,18 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
         if let (Some((_, counterexample)), Some(document)) = (shortest_found, &forked_document) {
             counterexample::write(document, start_event, counterexample, out)?;
             counterexample::write_saved(document, options.save.as_deref(), out)?;
-        } else if !witness {
-            write_scope(&world, out)?;
+        } else if !has_found {
+            plain_check::write_list("unexplored   ", &report.unexplored, out)?;
+            if !witness {
+                writeln!(out, "             {DEFAULT_SEARCH_TRIES_MORE}")?;
+            }
         }
         write_totals(&report, &staged_check, timed_out.then_some(max_seconds), out)?;
     }
     if options.open {
         serve::open_counterexample(forked_document.as_ref(), options, out)?;
     }
-    let found = results.iter().any(|answer| matches!(answer, PropertyResult::Found(_)));
-    let violated = !witness && found;
-    Ok(if violated { ExitOutcome::Violation } else { ExitOutcome::Success })
-}
-
-/// Says what a search with explicit options leaves out, although the assumptions allow it.
-fn write_scope(world: &World, out: &mut impl Write) -> Result<(), CommandError> {
-    let algorithm = world.algorithm();
-    let gaps = [
-        (
-            has_fifo_link(world.plan()) && algorithm.card().links != LinkGuarantee::PerfectFifo,
-            "messages that overtake each other",
-        ),
-        (algorithm.offers().iter().any(|kind| kind.argument.is_some()), "other request values"),
-        (algorithm.random_reaches_state(), "other random draws"),
-        (algorithm.reads_clock(), "extra delays between events"),
-        (
-            algorithm.properties().iter().any(|it| it.kind != PropertyKind::Always),
-            "infinite runs in which a counter keeps growing or a property keeps turning false",
-        ),
-        (true, "faults beyond the budget"),
-    ];
-    let gaps: Vec<&str> = gaps.into_iter().filter_map(|(applies, gap)| applies.then_some(gap)).collect();
-    writeln!(
-        out,
-        "unexplored   {}; without search options, the check tries everything that the assumptions allow",
-        gaps.join(", ")
-    )?;
-    Ok(())
+    Ok(ExitOutcome::of(!witness && has_found, report.is_undecided()))
 }
 
 /// Searches for at most `max_seconds`, and reports on standard error meanwhile. Returns the seconds taken, and whether
@@ -228,8 +206,10 @@ fn property_report(
     is_out_of_time: bool,
 ) -> PropertyReport {
     let mut reply = narrow_reply(result, check.wait_reason(index), world, property);
+    let is_undecided = Verdict::of(&reply).undecided.is_some();
     if let PropertyReply::Unknown(Some(coverage)) = &mut reply
         && is_out_of_time
+        && !is_undecided
         && !coverage.whole
     {
         coverage.limit = Some("time".to_owned());

@@ -41,6 +41,9 @@ pub struct Report {
     /// What a plain check that found nothing has explored fully, partly, and not at all.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub explored: Option<Coverage>,
+    /// What a narrower search that found nothing has left out.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub unexplored: Vec<String>,
     /// What the counterexample of a plain check does that a stronger assumption would rule out.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub freedoms: Vec<Freedom>,

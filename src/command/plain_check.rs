@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use orrery_atlas::internal::is_external;
-use orrery_core::internal::{Finding, Freedom, PlainCheck, PlainLimits, Subject, with_commas};
+use orrery_core::internal::{Coverage, Finding, Freedom, PlainCheck, PlainLimits, Subject, with_commas};
 
 use super::arguments::CheckArguments;
 use super::check::DEFAULT_MAX_SECONDS;
@@ -167,6 +167,14 @@ pub fn write_list(heading: &str, items: &[String], out: &mut impl Write) -> Resu
     Ok(())
 }
 
+/// Writes what a search explored fully, partly, and not at all.
+pub fn write_explored(coverage: &Coverage, out: &mut impl Write) -> Result<(), CommandError> {
+    for (heading, phrases) in explored_lists(coverage) {
+        write_list(&format!("{heading:17}"), &phrases, out)?;
+    }
+    Ok(())
+}
+
 fn write_verdict(
     report: &Report,
     seconds: f64,
@@ -178,9 +186,7 @@ fn write_verdict(
             writeln!(out)?;
         }
         writeln!(out, "{}", describe_no_violation(seconds, report.states, report.is_undecided()))?;
-        for (heading, phrases) in explored_lists(coverage) {
-            write_list(&format!("{heading:17}"), &phrases, out)?;
-        }
+        write_explored(coverage, out)?;
         writeln!(out)?;
     }
     report.write_totals(out)?;

@@ -86,6 +86,9 @@ test("a student finds a bug in its counterexample, replays the fix, and passes",
   await page.getByText("A replay is only one run").waitFor();
   assert.ok(!(await stages(page)).some((stage) => stage.includes(": passed")), "a replay passes nothing");
   assert.equal(await check(page), "Every stage passed.");
+  const crashes = page.getByRole("list", { name: "Stages" }).locator("details").nth(2);
+  await crashes.locator("summary").click();
+  assert.match(await crashes.innerText(), /Fully explored\n.*1 crash.*Partly explored\n.*NOT explored\n.*larger bounds/s);
   await reload(page);
   assert.equal(await editor(page).inputValue(), RELAY);
   await goTo(page, "Practice");

@@ -155,6 +155,16 @@ test("what is typed wrong stays, is told to be wrong, and nothing else is search
   await context.close();
 });
 
+test("a narrower search that finds nothing says what it left out, in the panel and to a script", async () => {
+  const { page, faults, result } = await opened({ algorithm: "raft", scenario: "cold-start" });
+  const { unexplored } = await orrery(page, "check", { property: "election safety", budget: "timers=1" });
+  assert.ok(unexplored.includes("faults beyond the budget"), JSON.stringify(unexplored));
+  const listed = result.getByRole("region", { name: "What was explored" }).getByRole("listitem");
+  await listed.first().waitFor();
+  assert.deepEqual(await listed.allTextContents(), unexplored);
+  assert.deepEqual(await faults(), []);
+});
+
 test("states that differ only by renaming count once where that is chosen, and it says whom", async () => {
   const { page, faults, result } = await opened({ algorithm: "raft", scenario: "cold-start" });
   await result.getByRole("combobox").nth(0).selectOption({ index: 1 });

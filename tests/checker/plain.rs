@@ -209,6 +209,42 @@ fn the_verdict_has_three_parts_and_offers_to_keep_going() {
 }
 
 #[test]
+fn a_narrower_search_names_a_request_that_it_never_makes() {
+    let text = "language 2\nstate: leader = False\non request claim: leader = me == C\nalways \"ok\": not C.leader\n";
+    let subject = file("claims-at-c.orr", text);
+    let verdict = json(&["check", &subject, "--pace", "free", "--json"], 0).remove(0);
+    assert_eq!(verdict["unexplored"][1], "some requests, such as “claim” at C");
+
+    let with_crash = printed(&["check", &subject, "--pace", "free", "--budget", "crashes=1"]);
+    assert!(with_crash.contains("some crashes within one step"), "{with_crash}");
+    json(&["check", &subject, "--replace-script", "1 ms claim at C", "--pace", "free", "--json"], 1);
+}
+
+#[test]
+fn a_narrower_search_is_undecided_if_it_cant_judge_a_property() {
+    let search = |failures: &str, condition: &str, status| {
+        let text = format!(
+            "language 2\nassumes {failures}\nrun 2 processes\nstate: x = 0\non request go: x = 1\nalways \"ok\": {condition}\n"
+        );
+        let subject = file(&format!("unjudged-{:x}.orr", orrery::model::digest_of(&text)), &text);
+        let words = ["check", &subject, "--pace", "free", "--budget", "requests=1,crashes=1", "--json"];
+        json(&words, status).remove(0)["properties"][1].take()
+    };
+    let costly = search(
+        "crash-stop",
+        "all(p.x == 0 or sum(i for i in range(90000) for j in range(3)) < 0 for p in processes)",
+        3,
+    );
+    assert!(costly["why"].as_str().unwrap().contains("too much work"), "{costly}");
+    let lost = search("crash-stop", "A.x + B.x < 3", 3);
+    assert!(lost["why"].as_str().unwrap().contains("crashed for good"), "{lost}");
+
+    let until_restart = search("crash-recovery", "A.x + B.x < 3", 0);
+    assert_eq!(until_restart["searched"]["silences"][0], "some states couldn't be checked");
+    assert_eq!(search("crash-stop", "all(p.x < 3 for p in processes)", 0)["verdict"], "holds");
+}
+
+#[test]
 fn a_narrower_search_says_what_it_leaves_out_and_saves_a_run_that_stays_violated() {
     let said = answer(&["check", &program("links-in-order"), "--pace", "free"]);
     assert!(said.contains("unexplored   messages that overtake each other"), "{said}");

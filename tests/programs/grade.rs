@@ -72,6 +72,24 @@ fn a_failed_stage_is_followed_by_its_counterexample_which_can_be_saved() {
 }
 
 #[test]
+fn a_pass_says_what_its_searches_left_out() {
+    let (teacher, student) = (file("explored-teacher.orr", ECHO), file("explored-student.orr", RIGHT));
+    assert_says(&printed(&["grade", &teacher, &student], 0), "that isn't a proof. Add --explored");
+
+    let text = printed(&["grade", &teacher, &student, "--explored"], 0);
+    assert_says(
+        &text,
+        "Stage “first”: Plays one run: 1 ms ask x=1 at A.\n\nStage “order”: Searches up to 5,000 states.",
+    );
+    let stages = shell::json(&["grade", &teacher, &student, "--json"], 0).remove(0)["stages"].take();
+    assert_eq!(stages[0]["explored"], Value::Null);
+    for (list, heading) in [("fully", "Fully explored   "), ("not", "NOT explored     ")] {
+        assert_says(&text, &format!("{heading}{}", stages[1]["explored"][list][0].as_str().unwrap()));
+    }
+    assert_says(&printed(&["grade", &teacher, &student, &student, "--explored"], 2), "grade a single program");
+}
+
+#[test]
 fn a_refusal_names_the_file_and_quotes_the_line() {
     let cheat = submission("reliable-broadcast/assumes-no-failures.orr");
     let reason =

@@ -4,11 +4,13 @@
 //! needs is declared `pub` in a `pub(crate)` module and listed here instead.
 
 pub use crate::check::memory::report_memory;
+pub use crate::check::narrow_gaps::unexplored;
 pub use crate::check::plain::{
     Coverage, Extent, Finding, Freedom, PlainAssistant, PlainCheck, PlainLimits, ReportInbox, Subject, script_so_far,
     with_commas,
 };
 pub use crate::check::threads::{MAX_SEARCH_THREADS, SearchThreads};
+pub use crate::check::unjudged::Unjudged;
 pub use crate::former::contract::HasBehaviour;
 pub use crate::grading::assignment::{Assignment, Requirement, Signature};
 pub use crate::grading::outcome::{StageFailure, StageOutcome, StageProgress};

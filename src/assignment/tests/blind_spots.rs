@@ -149,8 +149,70 @@ fn a_passed_stage_says_if_it_could_have_missed_a_livelock() {
     let by_the_clock = "on request ask: timer t in 1 s\n\
                         on timer t:\n    if now >= 1 s: indicate tell(1)\n    else: timer t in 1 s";
     for (program, could_miss) in [(at_once, false), (by_the_clock, true)] {
-        let outcome = grade(&assignment, program, "only");
-        assert!(outcome.is_passed(), "{}", outcome.summary);
-        assert_eq!(outcome.summary.contains("endless loops wasn't exhaustive"), could_miss, "{}", outcome.summary);
+        let left_out = grade(&assignment, program, "only").explored.unwrap().not.join("\n");
+        assert_eq!(
+            left_out.contains("endless loops in which events don't happen on schedule"),
+            could_miss,
+            "{left_out}"
+        );
+    }
+}
+
+#[test]
+fn a_passed_stage_says_that_it_left_out_crashes_before_a_request_has_an_effect() {
+    for (failures, is_left_out) in [("no failures", false), ("crash-recovery", true)] {
+        let assignment = own("True", &format!("assumes {failures}\n    search 1000 states"));
+        let left_out = grade(&assignment, "on request ask: indicate tell(1)", "only").explored.unwrap().not.join("\n");
+        assert_eq!(left_out.contains("a crash before a request's handler"), is_left_out, "{left_out}");
+    }
+}
+
+#[test]
+fn a_searched_script_is_only_fully_explored_if_no_run_was_left_out() {
+    let explored = |states: u32, handler: &str| {
+        let assignment = own("True", &format!("1 ms ask at A; 2 ms ask at B; search {states} states"));
+        let program = format!(
+            "state: n = 0\non M: n += 1\non timer t:\n    n += 1\n    timer t in 1 s\non request ask: {handler}"
+        );
+        grade(&assignment, &program, "only").explored.unwrap()
+    };
+    let whole = explored(5_000, "send M to others");
+    assert_says(&whole.fully.join("\n"), "the script's 2 requests, FIFO links");
+    assert_says(&whole.not.join("\n"), "messages that overtake each other");
+
+    for (value, gap) in [("random(0, 9)", "other random draws"), ("now", "other delays between events")] {
+        let handler = format!("\n    if {value} > 0: send M to others");
+        let sampled = explored(5_000, &handler);
+        assert_eq!(sampled.fully, [""; 0], "{handler}");
+        assert_says(&sampled.not.join("\n"), gap);
+    }
+    let endless = explored(1_000, "timer t in 1 s");
+    assert_eq!(endless.fully, [""; 0]);
+    assert_says(&endless.not.join("\n"), "the search reached its limit");
+}
+
+#[test]
+fn clients_that_back_off_for_different_times_can_still_livelock() {
+    let program = data("mutual-exclusion/backs-off.orr");
+    let livelock = failure(shipped("mutual-exclusion"), &program, "order");
+    assert_eq!(livelock.property.unwrap(), "no deadlock");
+    assert_says(&livelock.causes[0], "Every message takes about 50");
+}
+
+#[test]
+fn a_client_that_accepts_late_replies_is_not_blamed_on_a_slow_network() {
+    let assignment = own(ANSWERED, "assumes asynchronous, no failures\n    search 20000 states");
+    let program = |next_wait: &str| {
+        format!(
+            "state: n = 0, wait = 50 ms, done = False\non request ask: attempt()\n\
+             def attempt():\n    n += 1\n    send PING(n) to others\n    timer t in wait\n\
+             on timer t:\n    wait = {next_wait}\n    attempt()\n\
+             on PING(k) from q: send PONG(k) to q\n\
+             on PONG(k) when k <= n and not done:\n    done = True\n    cancel t\n    indicate tell(1)"
+        )
+    };
+    for next_wait in ["wait", "min(2 * wait, 1 s)"] {
+        let outcome = grade(&assignment, &program(next_wait), "only");
+        assert!(outcome.is_passed(), "{next_wait}: {}", outcome.summary);
     }
 }

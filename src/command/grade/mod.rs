@@ -39,6 +39,9 @@ pub struct GradeArguments {
     /// Print one JSON object per program.
     #[arg(long, overrides_with = "json")]
     json: bool,
+    /// Also print which runs each stage tried, and what each passed search left out.
+    #[arg(long, overrides_with = "explored")]
+    explored: bool,
     /// Save the run that fails a stage to this file.
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
     save: Option<String>,
@@ -76,7 +79,7 @@ pub fn grade(options: &GradeArguments, out: &mut impl Write) -> Result<ExitOutco
         Assignment::read(&text).map_err(|errors| refusal(options, &options.assignment, &text, &errors, out))?;
     match &options.submissions[..] {
         [path] if options.out.is_none() && is_one_program(path) => grade_one(options, &assignment, path, out),
-        _ if options.save.is_some() || options.open => Err(CommandError::RunOfClass),
+        _ if options.explored || options.save.is_some() || options.open => Err(CommandError::RunOfClass),
         _ => class::grade_class(options, &AssignmentSource::of_text(&text), out),
     }
 }
@@ -131,7 +134,7 @@ fn grade_one(
     if options.json {
         report.write_json(out)?;
     } else {
-        report.write_text(options.save.as_deref(), out)?;
+        report.write_text(options, out)?;
     }
     let mut budgets = SmallBudgets::default();
     budgets.record(&assignment.title, assignment, &outcomes);

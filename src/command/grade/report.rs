@@ -4,11 +4,12 @@ use std::io::Write;
 
 use serde_json::{Value, json};
 
+use super::GradeArguments;
 use crate::assignment::{Assignment, AssignmentError, StageFailure, StageOutcome};
 use crate::command::counterexample;
 use crate::command::error::CommandError;
 use crate::command::outcome::print_stderr;
-use crate::command::plain_check::write_list;
+use crate::command::plain_check::{write_explored, write_list};
 use crate::document::Document;
 use crate::lesson::small_budgets::SmallBudgets;
 use crate::model::name_processes;
@@ -30,7 +31,7 @@ impl Report<'_> {
         Some((self.document?, run.start_event))
     }
 
-    pub fn write_text(&self, saved: Option<&str>, out: &mut impl Write) -> Result<(), CommandError> {
+    pub fn write_text(&self, options: &GradeArguments, out: &mut impl Write) -> Result<(), CommandError> {
         let width = self.assignment.stages.iter().map(|stage| stage.id.len()).max().unwrap_or(0);
         for (index, stage) in self.assignment.stages.iter().enumerate() {
             let result = match self.outcomes.get(index) {
@@ -41,6 +42,8 @@ impl Report<'_> {
             };
             writeln!(out, "{:width$}  {result}", stage.id)?;
         }
+        self.write_coverage(options.explored, out)?;
+
         let Some(failure) = self.failure else { return Ok(()) };
         if let Some((document, start_event)) = self.open_run() {
             counterexample::write_steps(document, start_event, None, out)?;
@@ -48,10 +51,28 @@ impl Report<'_> {
         writeln!(out, "\nwhy          {}", counterexample::abridged(&failure.explanation))?;
         write_list("observed     ", &failure.run.as_ref().map(|run| run.accounts().1).unwrap_or_default(), out)?;
         write_list("depends on   ", &failure.causes, out)?;
-        match self.document.filter(|_| saved.is_some()) {
-            Some(document) => counterexample::write_saved(document, saved, out),
-            None => Ok(()),
+        match (self.document, options.save.as_deref()) {
+            (Some(document), saved @ Some(_)) => counterexample::write_saved(document, saved, out),
+            _ => Ok(()),
         }
+    }
+
+    /// Writes what each passed search explored. The lists are long, so by default a pass only says how to get them.
+    fn write_coverage(&self, is_wanted: bool, out: &mut impl Write) -> Result<(), CommandError> {
+        if is_wanted {
+            for (stage, outcome) in self.assignment.stages.iter().zip(self.outcomes) {
+                writeln!(out, "\nStage “{}”: {}", stage.id, stage.description)?;
+                if let Some(coverage) = &outcome.explored {
+                    write_explored(coverage, out)?;
+                }
+            }
+        } else if self.failure.is_none() {
+            writeln!(
+                out,
+                "\nEvery stage passed, but that isn't a proof. Add --explored to see which runs were tried."
+            )?;
+        }
+        Ok(())
     }
 
     pub fn write_json(&self, out: &mut impl Write) -> Result<(), CommandError> {
@@ -63,6 +84,7 @@ impl Report<'_> {
                 "verdict": outcome.map_or("not run", |outcome| verdict(outcome.is_passed())),
                 "states": outcome.map(|outcome| outcome.states),
                 "summary": outcome.map(StageOutcome::sentence),
+                "explored": outcome.map(|outcome| &outcome.explored),
             })
         });
         let failed = self.assignment.stages.iter().zip(self.outcomes).find(|(_, outcome)| !outcome.is_passed());

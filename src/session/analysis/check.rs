@@ -1,6 +1,6 @@
 //! A search of the model checker: its task, its progress, and its results.
 
-use orrery_core::internal::{Subject, script_so_far};
+use orrery_core::internal::{Subject, Unjudged, script_so_far, unexplored};
 use serde::{Deserialize, Serialize};
 
 use super::check_options::{SearchOptions, start_world};
@@ -79,6 +79,9 @@ pub struct CheckTask {
     /// By goal: the number of faults in the counterexample that come from the script.
     #[serde(skip)]
     pub(super) script_faults: Vec<usize>,
+    /// What a narrower search leaves out, once it has reported for the first time.
+    #[serde(skip)]
+    pub(super) unexplored: Vec<String>,
 }
 
 fn limit_name(stop: Option<StopReason>) -> Option<String> {
@@ -148,6 +151,14 @@ impl CheckTask {
     pub(super) fn symmetry_error(&self) -> Option<SymmetryError> {
         let (world, request) = self.request().ok()?;
         StagedCheck::symmetry_error(&world, &request)
+    }
+
+    /// What a narrower search leaves out in the round that this progress is about.
+    fn unexplored_in(&self, progress: &CheckProgress) -> Option<Vec<String>> {
+        let (world, _) = self.request().ok()?;
+        let pace = if progress.free { SchedulingMode::Free } else { SchedulingMode::Clock };
+        let budget = Budget::default().read(&progress.budget).unwrap_or_default();
+        Some(unexplored(&world, pace, budget))
     }
 
     /// The world in which the search begins, and the request to the checker.
@@ -302,12 +313,19 @@ impl CheckJob {
     }
 
     pub(crate) fn verdicts(&self) -> impl Iterator<Item = Verdict<'_>> {
-        self.news.answers.iter().enumerate().map(|(goal, reply)| Verdict {
+        self.news.answers.iter().map(Verdict::of).enumerate().map(|(goal, verdict)| Verdict {
             is_plain: self.plain_news().is_some(),
-            undecided: self.undecided(goal),
+            undecided: self.undecided(goal).or(verdict.undecided),
             script_faults: self.task.script_faults.get(goal).copied().unwrap_or(0),
-            ..Verdict::of(reply)
+            ..verdict
         })
+    }
+
+    /// What a narrower search has left out. It's empty while the search is running, and if it has found a run.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn unexplored(&self) -> &[String] {
+        let has_found = self.news.answers.iter().any(|reply| matches!(reply, PropertyReply::Found { .. }));
+        if self.running || has_found { &[] } else { &self.task.unexplored }
     }
 
     /// Counterexample with all rules kept: those of its steps that are still possible, and nothing else.
@@ -387,6 +405,8 @@ impl CheckJob {
             CheckMessage::News(number, mut progress) if number == self.number && self.running => {
                 if self.task.is_plain() {
                     self.task.plain_news = PlainNews::take_from(&mut progress);
+                } else if progress.round != self.news.round {
+                    self.task.unexplored = self.task.unexplored_in(&progress).unwrap_or_default();
                 }
                 self.running = !progress.over;
                 let sentences = (0..progress.answers.len()).map(|goal| match self.news.answers.get(goal) {
@@ -413,8 +433,9 @@ impl From<SearchCoverage> for CoverageReply {
     fn from(coverage: SearchCoverage) -> CoverageReply {
         let silent = coverage.coverage_gaps().join(" and ");
         let SearchCoverage { pace, budget, states, depth, whole, stop, .. } = coverage;
-        let (free, budget, limit, waits) =
-            (pace == SchedulingMode::Free, budget.write(), limit_name(stop), String::new());
-        CoverageReply { free, budget, states, depth, whole, limit, silent, waits }
+        let unjudged = Unjudged::in_search(&coverage).and_then(Unjudged::limit_name);
+        let limit = unjudged.map(str::to_owned).or(limit_name(stop));
+        let free = pace == SchedulingMode::Free;
+        CoverageReply { free, budget: budget.write(), states, depth, whole, limit, silent, waits: String::new() }
     }
 }

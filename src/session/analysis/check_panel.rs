@@ -153,6 +153,7 @@ impl CheckPanel {
             symmetry: self.symmetry,
             plain_news: None,
             script_faults: Vec::new(),
+            unexplored: Vec::new(),
         };
         // Symmetry reduction that no round could use is refused, not silently ignored.
         if let Some(why) = task.symmetry.then(|| task.symmetry_error()).flatten() {

@@ -1,6 +1,6 @@
 //! The sentences in which the page and the command report the result of a check.
 
-use orrery_core::internal::{Coverage, listed, with_commas};
+use orrery_core::internal::{Coverage, Unjudged, listed, with_commas};
 
 use crate::session::message::{CoverageReply, PropertyReply};
 
@@ -19,7 +19,13 @@ pub(crate) struct Verdict<'a> {
 
 impl<'a> Verdict<'a> {
     pub fn of(reply: &'a PropertyReply) -> Self {
-        Verdict { reply, is_plain: false, is_witness: false, is_out_of_time: false, undecided: None, script_faults: 0 }
+        let undecided = match reply {
+            PropertyReply::Unknown(Some(CoverageReply { limit: Some(limit), .. })) => {
+                Unjudged::named(limit).and_then(Unjudged::why_undecided)
+            }
+            _ => None,
+        };
+        Verdict { reply, is_plain: false, is_witness: false, is_out_of_time: false, undecided, script_faults: 0 }
     }
 
     /// The verdict's name in JSON.
@@ -149,6 +155,10 @@ fn describe_faults(chosen: usize, scripted: usize) -> String {
     }
 }
 
+/// The sentence after the list of what a narrower search has left out.
+pub(crate) const DEFAULT_SEARCH_TRIES_MORE: &str =
+    "Without search options, the check tries everything that the assumptions allow, and lists every shortcut.";
+
 pub(crate) fn describe_undecided(why: &str) -> String {
     format!("undecided: {why}")
 }
@@ -165,9 +175,11 @@ pub(crate) fn describe_no_violation(seconds: f64, states: u64, is_undecided: boo
     }
 }
 
+pub(crate) const NOT_EXPLORED: &str = "NOT explored";
+
 /// The lists that follow that conclusion, with their headings.
 pub(crate) fn explored_lists(Coverage { fully, partly, not }: &Coverage) -> Vec<(&'static str, Vec<String>)> {
     let fully = if fully.is_empty() { vec!["nothing".to_owned()] } else { fully.clone() };
-    let lists = [("Fully explored", fully), ("Partly explored", partly.clone()), ("NOT explored", not.clone())];
+    let lists = [("Fully explored", fully), ("Partly explored", partly.clone()), (NOT_EXPLORED, not.clone())];
     lists.into_iter().filter(|(_, phrases)| !phrases.is_empty()).collect()
 }

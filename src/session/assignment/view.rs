@@ -1,6 +1,6 @@
 //! What the page of an assignment says: its heading, its stages, and the marks in its editor.
 
-use orrery_core::internal::{InterfaceEvent, with_commas};
+use orrery_core::internal::{Coverage, InterfaceEvent, with_commas};
 
 use super::check::Check;
 use super::desk::{Desk, language_error};
@@ -29,6 +29,8 @@ pub struct StageRow {
     pub description: String,
     /// What came of it so far.
     pub result: String,
+    /// What its search explored, once the stage has passed.
+    pub explored: Option<Coverage>,
 }
 
 #[derive(Default)]
@@ -135,7 +137,7 @@ impl Desk {
                 lead: Some(("Every stage passed.".to_owned(), true)),
                 ..neutral(
                     "",
-                    "Orrery found no violation in the runs that it tried. That isn't a proof, because each search has a limit.",
+                    "Orrery found no violation in the runs that it tried, but that isn't a proof. Click a stage to see which runs those were.",
                 )
             },
         }
@@ -157,7 +159,11 @@ impl Desk {
                 }
                 status => (status, result),
             };
-            StageRow { title: stage.title.clone(), status, description: stage.description.clone(), result }
+            let explored = match &self.check {
+                Some(check) if status == StageStatus::Passed => stage_coverage(check, index),
+                _ => None,
+            };
+            StageRow { title: stage.title.clone(), status, description: stage.description.clone(), result, explored }
         });
         rows.collect()
     }
@@ -215,6 +221,13 @@ fn stage_result(check: &Check, index: usize) -> (StageStatus, String) {
             (StageStatus::Running(progress.percent), format!("{} states so far", with_commas(progress.states)))
         }
         _ => (StageStatus::Running(0), "Starting …".to_owned()),
+    }
+}
+
+fn stage_coverage(check: &Check, index: usize) -> Option<Coverage> {
+    match &check.stages[index] {
+        Some(StageNews::Done(outcome)) => outcome.explored.clone(),
+        _ => None,
     }
 }
 

@@ -126,5 +126,8 @@ fn report(check: &CheckJob) -> Result<JsValue, String> {
         };
         let _ = Reflect::set(&report, &field.into(), &value);
     }
+    if !check.unexplored().is_empty() {
+        let _ = Reflect::set(&report, &"unexplored".into(), &to_js_value(&check.unexplored())?);
+    }
     Ok(report)
 }

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::assignment::Signature;
+use crate::session::analysis::check_verdict::explored_lists;
 use crate::session::assignment::desk::{Desk, Solution};
 use crate::session::assignment::view::{StageRow, StageStatus};
 use crate::session::{AssignmentMessage, Input, StatusTone};
@@ -10,6 +11,7 @@ use crate::ui::browser::browser;
 use crate::ui::header::HEADING_ID;
 use crate::ui::run_page::drawer::status_icon;
 use crate::ui::widgets::buttons::on_click_send;
+use crate::ui::widgets::explored::explored;
 
 /// `best` is an earlier version of the program that has passed more stages.
 pub fn pane(desk: &Desk, best: Option<&Solution>, dispatch: &Callback<Input>) -> Html {
@@ -88,6 +90,7 @@ fn stage((number, row): (u32, StageRow)) -> Html {
             <details>
                 <summary>{ format!("{number}. {}", row.title) }<span class="unseen">{ format!(": {word}. ") }</span><small>{ row.result }</small></summary>
                 <small>{ row.description }</small>
+                if let Some(coverage) = &row.explored { { explored(explored_lists(coverage)) } }
             </details>
             if let StageStatus::Running(percent) = row.status { <progress max="100" value={percent.to_string()} aria-label="Search budget used"></progress> }
         </li>

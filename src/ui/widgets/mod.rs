@@ -3,6 +3,7 @@
 pub mod buttons;
 pub mod cached;
 pub mod disclosure;
+pub mod explored;
 pub mod field_label;
 pub mod fields;
 pub mod icon;

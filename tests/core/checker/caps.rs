@@ -50,3 +50,29 @@ fn only_a_timer_without_a_delay_can_stop_the_clock() {
     assert!(!stops_clock(many));
     assert!(stops_clock("on start: timer t in 1 s\non timer t: timer t in 0\n"));
 }
+
+/// The time limit is only checked between states, so one state must never have millions of moves.
+#[test]
+fn a_request_with_many_values_doesnt_also_get_every_outcome_of_its_draw() {
+    let text = "language 2\nrun 2 processes\nstate: n = 0\n\
+                on request go(x in 0..999) when me == A and n == 0: n = 1 + random(0, 999)\nalways \"ok\": A.n >= 0\n";
+    let outcome = outcome_of(plan_of(text), 30_000);
+    let transitions = outcome.check.totals().1;
+    assert!(transitions < 500_000, "{transitions}");
+    assert!(
+        !outcome.holds && outcome.check.coverage().not.join("\n").contains("some combinations of the random draws")
+    );
+}
+
+#[test]
+fn a_state_whose_moves_take_too_much_work_is_cut_short_and_named() {
+    let left_out = |rounds: u32| {
+        let text = format!(
+            "language 2\nrun 2 processes\nstate: n = 0\non request go(x in 0..999) when me == A and n == 0:\n    \
+             for _ in range({rounds} if x > 200 else 0): pass\n    n = 1 + x\nalways \"ok\": A.n >= 0\n"
+        );
+        outcome_of(plan_of(&text), 3_000).check.coverage().not.join("\n")
+    };
+    assert!(left_out(30_000).contains("a state that took too much work"));
+    assert!(!left_out(3).contains("too much work"));
+}

@@ -98,7 +98,7 @@ impl SearchQuery {
 }
 
 /// Requests of the script, each once. If it has none, all requests that any process offers.
-fn possible_requests(world: &World) -> Vec<(ProcessId, u8, u32)> {
+pub(super) fn possible_requests(world: &World) -> Vec<(ProcessId, u8, u32)> {
     let mut requests = Vec::new();
     for entry in &world.plan().script {
         if let Act::Request { process, offer, argument } = Act::of(&entry.act)

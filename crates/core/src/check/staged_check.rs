@@ -11,15 +11,19 @@
 //! excludes, and the limit that ended it. Finally, faults that a counterexample does not need are left out
 //! (`schedule.rs`).
 
+use std::cell::Cell;
+
 use thiserror::Error;
 
 use super::budget::{BUDGET_FAULTS, Budget, BudgetItem as Budgeted};
 use super::choice::{ReplayStep, SearchChoice};
 use super::query::{SchedulingMode, SearchGoal, SearchQuery};
+use super::results::{Counterexample, PropertyResult, SearchCoverage};
 use super::schedule::Schedule;
 use super::search::{Search, SearchLimits, SearchOrder, SearchProgress, StopReason};
 use super::symmetry::{Symmetry, SymmetryError};
 use super::transition_system::TransitionSystem;
+use super::unjudged::Unjudged;
 use super::world_system::{WorldSystem, is_safety_property};
 use crate::model::interned;
 use crate::sim::act::Act;
@@ -100,64 +104,6 @@ enum RoundPurpose {
     /// Looks for a shorter counterexample within the budget that the known one uses.
     Shorten,
     Search,
-}
-
-/// Counterexample or witness for one property.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Counterexample {
-    pub schedule: Schedule,
-    pub pace: SchedulingMode,
-    /// Budget that the schedule takes.
-    pub used: Budget,
-    /// Budget within which no run with fewer steps exists; this schedule fits into it. `None` if that is not proved.
-    pub shortest: Option<Budget>,
-    /// Whether none of its steps can be left out.
-    pub minimal: bool,
-}
-
-/// Coverage of the last round that searched for one property.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct SearchCoverage {
-    pub pace: SchedulingMode,
-    pub budget: Budget,
-    /// Number of distinct states.
-    pub states: u32,
-    pub depth: u32,
-    /// Whether all states within the budget were searched.
-    pub whole: bool,
-    /// Limit that ended the round.
-    pub stop: Option<StopReason>,
-    /// Whether a timer was set that could not fire.
-    has_unfired_timer: bool,
-    /// Whether there are requests, but none could be made.
-    has_unmade_request: bool,
-    /// Whether no later round remains that would allow more.
-    is_last_round: bool,
-}
-
-impl SearchCoverage {
-    /// Descriptions of the behaviour that the budget excluded.
-    pub fn coverage_gaps(&self) -> Vec<&'static str> {
-        let gaps = [(self.has_unfired_timer, "no timer fires"), (self.has_unmade_request, "no request is made")];
-        gaps.into_iter().filter_map(|(applies, gaps)| applies.then_some(gaps)).collect()
-    }
-}
-
-impl Counterexample {
-    /// Whether the initial state shows the goal already.
-    pub fn is_at_start(&self) -> bool {
-        self.schedule.choices.is_empty()
-    }
-}
-
-/// Result for one property.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum PropertyResult {
-    Found(Counterexample),
-    /// No counterexample: everything within the budget was searched.
-    Nothing(SearchCoverage),
-    /// Unknown: the search ended before that, or before it came to this property at all.
-    Unknown(Option<SearchCoverage>),
 }
 
 impl StagedCheck {
@@ -428,15 +374,18 @@ impl StagedCheck {
             let is_last_round = self.is_last_round(goal, self.round_index);
             let SearchQuery { pace, budget, .. } = query;
             let stop = self.search.stop_reason();
+            let unjudged_earlier = self.coverage[goal].and_then(|coverage| coverage.unjudged);
+            let unjudged = self.search.system.unjudged.get(index).and_then(Cell::get).max(unjudged_earlier);
             self.coverage[goal] = Some(SearchCoverage {
                 pace,
                 budget,
                 states,
                 depth,
-                whole: is_exhausted,
+                whole: is_exhausted && !unjudged.is_some_and(Unjudged::is_undecided),
                 stop,
                 has_unfired_timer,
                 has_unmade_request: !covers_requests,
+                unjudged,
                 is_last_round,
             });
             if self.is_settled[goal] {

@@ -1,10 +1,12 @@
 //! The threads of a search through worlds, each of which builds its own copy of the first world.
 
+use std::cell::Cell;
 use std::sync::Arc;
 
 use super::parallel::{SharedSystem, share_search};
 use super::search::Search;
 use super::staged_check::StagedCheck;
+use super::unjudged::Unjudged;
 use super::world_system::WorldSystem;
 use crate::sim::World;
 
@@ -40,19 +42,27 @@ impl SearchThreads {
 pub(super) struct WorldNotes {
     has_unfired_timer: bool,
     wait_reasons: Vec<Option<String>>,
+    unjudged: Vec<Option<Unjudged>>,
 }
 
 impl SharedSystem for WorldSystem {
     type Notes = WorldNotes;
 
     fn notes(&self) -> WorldNotes {
-        WorldNotes { has_unfired_timer: self.has_unfired_timer.get(), wait_reasons: self.wait_reasons.borrow().clone() }
+        WorldNotes {
+            has_unfired_timer: self.has_unfired_timer.get(),
+            wait_reasons: self.wait_reasons.borrow().clone(),
+            unjudged: self.unjudged.iter().map(Cell::get).collect(),
+        }
     }
 
     fn add_notes(&mut self, notes: WorldNotes) {
         *self.has_unfired_timer.get_mut() |= notes.has_unfired_timer;
         for (own, other) in self.wait_reasons.get_mut().iter_mut().zip(notes.wait_reasons) {
             *own = own.take().or(other);
+        }
+        for (own, other) in self.unjudged.iter().zip(notes.unjudged) {
+            own.set(own.get().max(other));
         }
     }
 }

@@ -13,6 +13,7 @@ use super::query::{SchedulingMode, SearchGoal, SearchQuery};
 use super::sketch::Sketches;
 use super::state::{NamedMessage, SearchState, StoredState, names_sum};
 use super::transition_system::{Foresight, Prediction, PropertyInState, TransitionSystem};
+use super::unjudged::Unjudged;
 use crate::model::{Digest, ProcessId};
 use crate::sim::assumptions::has_fifo_link;
 use crate::sim::{
@@ -52,6 +53,8 @@ pub struct WorldSystem {
     pub(super) has_unfired_timer: Cell<bool>,
     /// For each goal, why its property may wait for ever without being violated, if such a state was seen.
     pub(super) wait_reasons: RefCell<Vec<Option<String>>>,
+    /// For each goal, why its property wasn't judged in some state.
+    pub(super) unjudged: Vec<Cell<Option<Unjudged>>>,
     /// A state, and the cached results of `is_unobserved` for its choices.
     unobserved_cache: (Option<Rc<SearchState>>, Vec<(SearchChoice, bool)>),
     /// Whether the order of any two events can matter to an observer.
@@ -83,6 +86,7 @@ impl WorldSystem {
         let start = Rc::new(SearchState::new(world, budget, process_digests, messages, surroundings_digest));
         let (step, has_unfired_timer, unobserved) = (Step::default(), Cell::new(false), (None, Vec::new()));
         let wait_reasons = RefCell::new(vec![None; query.goals.len()]);
+        let unjudged = vec![Cell::new(None); query.goals.len()];
         let mut system = WorldSystem {
             initial_state: start,
             query,
@@ -93,6 +97,7 @@ impl WorldSystem {
             last_step: step,
             has_unfired_timer,
             wait_reasons,
+            unjudged,
             unobserved_cache: unobserved,
             observer_reads_states,
             is_flooded: false,
@@ -145,8 +150,18 @@ impl WorldSystem {
         Some(Rc::new(SearchState::new(world, budget, process_digests, messages, surroundings_digest)))
     }
 
+    /// Notes why this goal's property isn't judged in this world, if it isn't.
+    fn note_unjudged(&self, goal: usize, world: &World) {
+        // Finding the reason evaluates the property again, so stop once no reason can be worse.
+        let Some(known) = self.unjudged.get(goal) else { return };
+        if known.get() != Some(Unjudged::TooCostly) {
+            known.set(known.get().max(Unjudged::in_world(world, self.query.goals[goal].0, &self.query)));
+        }
+    }
+
     /// Notes why a liveness property waits, if no message in flight could end the wait.
     fn note_wait(&self, goal: usize, state: &SearchState, reason: String) {
+        self.note_unjudged(goal, &state.world);
         if state.messages.is_empty()
             && let Some(slot) = self.wait_reasons.borrow_mut().get_mut(goal)
         {
@@ -364,9 +379,14 @@ impl TransitionSystem for WorldSystem {
         let kind = world.algorithm().properties().get(usize::from(property)).map(|info| info.kind);
         match (goal, kind) {
             (_, None) => PropertyInState::Holds,
+            (SearchGoal::Violation, Some(PropertyKind::Always)) if world.has_violated(property) => {
+                PropertyInState::Found
+            }
             (SearchGoal::Violation, Some(PropertyKind::Always)) => {
-                let is_violated = world.has_violated(property);
-                if is_violated { PropertyInState::Found } else { PropertyInState::Holds }
+                if world.has_just_skipped() {
+                    self.note_unjudged(goal_index, world);
+                }
+                PropertyInState::Holds
             }
             (SearchGoal::Witness, Some(PropertyKind::Always)) => PropertyInState::Holds,
             (SearchGoal::Violation, Some(_)) => match self.query.pace {
@@ -395,6 +415,10 @@ impl TransitionSystem for WorldSystem {
             },
             (SearchGoal::Witness, Some(_)) => match world.progress(property) {
                 Some(LivenessProgress::Reached) => PropertyInState::Found,
+                Some(LivenessProgress::Blocked(_)) => {
+                    self.note_unjudged(goal_index, world);
+                    PropertyInState::Holds
+                }
                 _ => PropertyInState::Holds,
             },
         }

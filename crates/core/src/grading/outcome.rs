@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::run::StageRun;
 use super::words::{as_sentence, counted_with_commas};
-use crate::check::plain::{Freedom, FreedomKind};
+use crate::check::plain::{Coverage, Freedom, FreedomKind};
 use crate::faults::Fault;
 use crate::program_run::process::ProcessState;
 use crate::sim::{Action, PropertyKind, PropertyStatus, World};
@@ -25,6 +25,9 @@ pub struct StageOutcome {
     /// What a passed search had no budget left to cover, such as "crashes".
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub uncovered: Vec<String>,
+    /// What a passed search explored fully, partly, and not at all.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub explored: Option<Coverage>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -78,6 +81,12 @@ impl StageOutcome {
 
     pub(super) fn passed(summary: String) -> StageOutcome {
         StageOutcome { summary, ..StageOutcome::default() }
+    }
+
+    /// The pass of a search.
+    pub(super) fn no_violation(states: u64, explored: Coverage) -> StageOutcome {
+        let summary = format!("no violation in {}", counted_with_commas(states, "state"));
+        StageOutcome { explored: Some(explored), ..StageOutcome::passed(summary) }
     }
 
     /// A failure that no property is to blame for.

@@ -9,7 +9,7 @@ use crate::check::ReplayStep;
 use crate::model::{digest_of, splitmix64};
 use crate::sim::{Action, PendingEvent, Plan, PropertyStatus, ScriptEntryStatus};
 
-const RUNS: u32 = 64;
+pub(super) const RUNS: u32 = 64;
 /// The most random moves in a run, for each request of the script.
 const MOVES_PER_REQUEST: u64 = 20;
 /// The most timers that fire early in a run.
@@ -28,6 +28,11 @@ impl SampledOrders {
     pub fn new(plan: Plan, stage: &Stage) -> SampledOrders {
         let stage = Stage { entries: Vec::new(), ..stage.clone() };
         SampledOrders { run: FixedRun::new(plan.clone(), &stage), plan, stage, number: 0, has_requests: false }
+    }
+
+    /// The plan with its script.
+    pub fn plan(&self) -> &Plan {
+        &self.plan
     }
 
     /// Makes up to this many steps of the clock. Once all runs are played, returns the failure if there is one.

@@ -5,11 +5,11 @@ use std::sync::Arc;
 
 use super::assignment::Assignment;
 use super::fixed_run::FixedRun;
+use super::orders_outcome::outcome_of_orders;
 use super::outcome::{StageOutcome, StageProgress};
 use super::run::{StageRun, first_world};
 use super::sampled_orders::SampledOrders;
 use super::stage::Stage;
-use super::words::counted_with_commas;
 use crate::check::plain::{Finding, PlainCheck, PlainLimits, Subject, with_loop};
 use crate::check::{
     Budget, BudgetItem, CheckRequest, SchedulingMode, SearchGoal, SearchLimits, StagedCheck, UNLIMITED,
@@ -19,7 +19,7 @@ use crate::model::id::with_process_names;
 use crate::model::words::listed;
 use crate::program::assignment::error::AssignmentError;
 use crate::program_run::algorithm_of;
-use crate::sim::{DynAlgorithm, Plan, PropertyKind};
+use crate::sim::{DynAlgorithm, Plan};
 
 /// The states or the steps in one slice. The limits are checked between slices, so no caller may choose this.
 const SLICE: u32 = 100;
@@ -31,8 +31,6 @@ const FUEL_PER_STATE: u64 = 400;
 const TRANSITIONS_PER_STATE: u64 = 50;
 
 const TOO_MANY_MESSAGES: &str = "the program has too many messages and timers to search";
-/// Many correct programs have too many states for that search, so this is neither a failure nor a warning.
-const PARTIAL_LOOP_SEARCH: &str = "; as is common, the search for endless loops wasn't exhaustive";
 
 enum Method {
     Run(Box<FixedRun>),
@@ -146,10 +144,6 @@ fn search_orders(plan: Plan, stage: &Stage, algorithm: &dyn DynAlgorithm, proper
     Method::Orders(Box::new(Orders { check, plan: Plan { script: Vec::new(), ..plan }, is_searched: false, samples }))
 }
 
-fn no_violation(states: u64) -> StageOutcome {
-    StageOutcome::passed(format!("no violation in {}", counted_with_commas(states, "state")))
-}
-
 fn advance_search(check: &mut PlainCheck, needs_requests: bool) -> Option<StageOutcome> {
     let is_over = check.run_for(SLICE) && !check.play_extreme_run();
     if let Some(finding) = check.finding().or(check.endless_run()) {
@@ -165,14 +159,11 @@ fn advance_search(check: &mut PlainCheck, needs_requests: bool) -> Option<StageO
 /// The outcome of a search that found nothing. A budget that is too small isn't the student's fault, so it passes, but
 /// with a warning.
 fn passed_search(check: &PlainCheck) -> StageOutcome {
-    let mut outcome = no_violation(check.totals().0);
+    let mut outcome = StageOutcome::no_violation(check.totals().0, check.coverage());
     let untried: Vec<String> = check.untried_freedoms().into_iter().map(str::to_owned).collect();
     if !untried.is_empty() {
         outcome.summary +=
             &format!(", but the stage's budget is too small to cover {}, even for one request", listed(&untried));
-    }
-    if check.may_miss_loops() {
-        outcome.summary += PARTIAL_LOOP_SEARCH;
     }
     StageOutcome { uncovered: untried, ..outcome }
 }
@@ -191,21 +182,12 @@ fn outcome_of_finding(finding: &Finding) -> StageOutcome {
     outcome
 }
 
-/// The outcome of a script whose orders show no violation. Only an asynchronous stage searches them for loops.
-fn passed_orders(check: &StagedCheck, plan: &Plan) -> StageOutcome {
-    let mut outcome = no_violation(check.totals().0);
-    let algorithm = algorithm_of(plan);
-    let has_liveness = algorithm.properties().iter().any(|info| info.kind == PropertyKind::Eventually);
-    let is_exhaustive = algorithm.card().timing == Synchrony::Asynchronous && check.stop().is_none();
-    if has_liveness && !algorithm.search_hints().always_ends && !is_exhaustive {
-        outcome.summary += PARTIAL_LOOP_SEARCH;
-    }
-    outcome
-}
-
 fn advance_orders(Orders { check, plan, is_searched, samples }: &mut Orders) -> Option<StageOutcome> {
     if *is_searched {
-        return Some(samples.advance(SLICE)?.err().unwrap_or_else(|| passed_orders(check, plan)));
+        return Some(match samples.advance(SLICE)? {
+            Ok(()) => outcome_of_orders(check, samples.plan()),
+            Err(failure) => failure,
+        });
     }
     *is_searched = check.run_for(SLICE);
     let Some((property, schedule)) = check.first_found() else {

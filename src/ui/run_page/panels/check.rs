@@ -10,7 +10,8 @@ use crate::scene::draw::theme::Hue;
 use crate::scene::words::sentence::capital;
 use crate::session::analysis::check_panel::checkable_properties;
 use crate::session::analysis::check_verdict::{
-    Verdict, describe_budget, describe_no_violation, describe_order, explored_lists,
+    DEFAULT_SEARCH_TRIES_MORE, NOT_EXPLORED, Verdict, describe_budget, describe_no_violation, describe_order,
+    explored_lists,
 };
 use crate::session::analysis::plain_check::PlainNews;
 use crate::session::{
@@ -20,6 +21,7 @@ use crate::ui::browser::browser;
 use crate::ui::run_page::heading::with_plain_names;
 use crate::ui::run_page::picture::sheet::NARROW_WINDOW_QUERY;
 use crate::ui::widgets::buttons::{on_click_send, text_button};
+use crate::ui::widgets::explored::explored;
 use crate::ui::widgets::field_label::FieldLabel;
 use crate::ui::widgets::fields::on_change;
 use crate::ui::widgets::icon::coloured_icon;
@@ -206,7 +208,14 @@ fn results(shown: &Shown, check: &CheckJob, dispatch: &Callback<Input>) -> Html 
                     { property_result(shown, check, property_index, name, verdict, dispatch) }
                 }
             }
-            if let Some(news) = clean_result { { explored(news) } }
+            if let Some(news) = clean_result {
+                <section class="search-explored" aria-label="What was explored">{ explored(explored_lists(&news.coverage)) }</section>
+            } else if !check.unexplored().is_empty() {
+                <section class="search-explored" aria-label="What was explored">
+                    { explored(vec![(NOT_EXPLORED, check.unexplored().to_vec())]) }
+                    <p class="hint">{ DEFAULT_SEARCH_TRIES_MORE }</p>
+                </section>
+            }
         </>
     }
 }
@@ -226,19 +235,6 @@ fn conclusion(shown: &Shown, check: &CheckJob, news: &PlainNews, dispatch: &Call
             if news.can_go_on && !is_other_run(shown, check) {
                 <button type="button" class="boxed" title="Search again with much higher limits" onclick={keep_going}>{ "Keep going" }</button>
             }
-        </section>
-    }
-}
-
-fn explored(news: &PlainNews) -> Html {
-    html! {
-        <section class="search-explored" aria-label="What was explored">
-            <dl>
-                for (heading, phrases) in explored_lists(&news.coverage) {
-                    <dt>{ heading }</dt>
-                    <dd><ul>for phrase in phrases { <li>{ phrase }</li> }</ul></dd>
-                }
-            </dl>
         </section>
     }
 }

@@ -94,8 +94,10 @@ impl List<'_> {
             rules.hints.has_minimum_delay && rules.shortest_delay > 0 && (is_timed || rules.reads_clock),
             format!("messages that take less than {} (a minimum delay is assumed)", Time(rules.shortest_delay)),
         );
+        let is_graded = self.world.referee().is_some();
         let crashes = bound_text(rules.max_crashes, "crash", "crashes");
         match rules.failures {
+            FailureModel::None if is_graded => self.add(true, "crashes (this stage assumes no failures)"),
             FailureModel::None => self.add(true, "crashes (the algorithm assumes no failures)"),
             _ if rules.max_crashes == 0 => self.add(true, "crashes"),
             _ if rules.max_crashes == UNLIMITED => self.add(true, format!("more than {UNLIMITED} crashes")),
@@ -118,6 +120,10 @@ impl List<'_> {
             "restarts while other events are pending",
         );
         self.add(can_crash && !rules.recovers(), "restarts after a crash");
+        self.add(
+            can_crash && is_graded,
+            "a crash before a request's handler has had any effect (that request counts as not made)",
+        );
         self.add(
             rules.failures == FailureModel::Byzantine && !rules.forges,
             "Byzantine behavior that isn't in the script",

@@ -119,12 +119,16 @@ pub(super) fn freedoms(start: &World, schedule: &Schedule, rules: &Rules) -> Vec
     explanation.freedoms
 }
 
-/// The freedom of a run whose messages all take longer than the checked plan says.
+/// The freedom of a run whose messages all take longer than the checked plan says. With one exact delay, the processes
+/// might drift apart in the end, so a loop may also need the network to vary it a little.
 pub(super) fn slow_network(plan: &Plan, checked: &Plan) -> Option<Freedom> {
     let delay = plan.network.delay;
     (delay != checked.network.delay).then(|| Freedom {
         kind: FreedomKind::Time,
-        what: format!("Every message takes {}.", wait_text(delay.bounds().0)),
+        what: format!(
+            "Every message takes about {}, and an asynchronous network can repeat the same order of events forever.",
+            wait_text(delay.bounds().0)
+        ),
         ruled_out_by: None,
         replaces: None,
         role: None,

@@ -3,7 +3,8 @@
 //! [`PlainCheck`] first plays the run as it is set up, and its scenarios. It then works in rounds. In each round, every
 //! stage (`stages.rs`) searches with growing bounds until a search exceeds the round's number of states, and a batch of
 //! random runs (`walk.rs`, `random_share.rs`) follows. The next round allows four times as many states. Nothing here
-//! reads a clock, so the same amount of work always gives the same result.
+//! reads a clock, so the same amount of work always gives the same result, unless one state takes too much work
+//! (`system/fuel.rs`).
 //!
 //! `rules.rs` turns the assumptions into what a run may do, `system.rs` is the transition system of one search, and
 //! `settle.rs` and `unending.rs` decide whether a liveness property can still come true. A violation is shortened and replayed

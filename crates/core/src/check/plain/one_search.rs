@@ -49,14 +49,18 @@ impl StageSearch {
     pub fn new(spec: SearchSpec, states: u64, bytes: usize, threads: usize, memo: &mut Memo) -> StageSearch {
         let states = u32::try_from(states).unwrap_or(u32::MAX);
         let limits = SearchLimits { depth: MAX_DEPTH, states, bytes, cycles: spec.bounds.loops, sleep: false };
-        let mut search = Search::new(PlainSystem::new(spec.clone()), SearchOrder::Breadth, limits);
+        let mut search = Search::new(PlainSystem::new(spec.clone()).for_states(states), SearchOrder::Breadth, limits);
         *search.system.memo_mut() = std::mem::take(memo);
         if cfg!(not(target_family = "wasm"))
             && states > MAX_STATES_ON_ONE_THREAD
             && !spec.rules.merges_states(&spec.bounds)
         {
             let spec = spec.clone();
-            share_search(&mut search, threads, Arc::new(move || Some(PlainSystem::new(spec.clone()))));
+            share_search(
+                &mut search,
+                threads,
+                Arc::new(move || Some(PlainSystem::new(spec.clone()).for_states(states))),
+            );
         }
         StageSearch { spec, search }
     }
@@ -112,11 +116,13 @@ impl StageSearch {
             notes.remarks().caps.remove(&Cap::TimerInLoop);
         }
 
+        // A larger search would allow a costly state more work.
+        let has_costly_state = notes.remarks().caps.contains(&Cap::CostlyState);
         SearchOutcome {
             bounds: self.spec.bounds,
             notes,
             progress: search.progress(),
-            is_final: shortest.is_none() && search.is_complete_to_depth(),
+            is_final: shortest.is_none() && !has_costly_state && search.is_complete_to_depth(),
             is_out_of_memory: shortest.is_none() && search.stop_reason() == Some(StopReason::Bytes),
             is_exhausted: shortest.is_none() && search.is_exhausted(),
             goal_count,

@@ -27,6 +27,8 @@ use crate::sim::linearizable::update_without_value;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) enum Cap {
     CrowdedState,
+    /// The moves from one state took so much work that the rest of them were left out.
+    CostlyState,
     ManyRequests,
     ManyDraws,
     LateCrash,
@@ -273,6 +275,7 @@ fn in_answers(world: &World, rules: &Rules, remarks: &Remarks) -> Vec<Shortcut> 
 fn in_caps(remarks: &Remarks) -> Vec<String> {
     let phrase = |cap: &Cap| match cap {
         Cap::CrowdedState => Some(format!("states with more than {MAX_MESSAGES} messages in flight")),
+        Cap::CostlyState => Some("the remaining steps from a state that took too much work to explore".to_owned()),
         Cap::ManyRequests => Some("some requests (there are too many combinations of processes and values)".to_owned()),
         Cap::ManyDraws => Some("some combinations of the random draws in one step (there are too many)".to_owned()),
         Cap::LateCrash => Some(format!("a crash after the first {MAX_CRASH_POINTS} effects of a handler")),
@@ -323,13 +326,6 @@ fn in_merging(rules: &Rules, searches: &[&Explored]) -> Vec<String> {
     let phrase = "liveness bugs that depend on a value that the search for loops ignores (for example, one that only \
                   decides whether a line fails or when the disk is written)";
     vec![phrase.to_owned()]
-}
-
-/// Whether the search for loops under these rules didn't get far enough for `holds`, or took a shortcut.
-pub(super) fn may_miss_loops(rules: &Rules, explored: &[Explored], remarks: &Remarks) -> bool {
-    let searches: Vec<&Explored> = explored.iter().filter(|search| search.pace == rules.pace).collect();
-    let is_too_small = !rules.hints.always_ends && !Stage::Loops.is_settled(rules, explored.iter());
-    is_too_small || !in_loops(rules, &searches, remarks).is_empty() || remarks.caps.contains(&Cap::LostLoop)
 }
 
 fn in_loops(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<String> {

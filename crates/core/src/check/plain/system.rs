@@ -1,6 +1,8 @@
 //! The transition system of one search of a plain check: a [`WorldSystem`] with random draws and passing time.
 
+mod draws;
 mod fingerprint;
+mod fuel;
 mod liveness;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -9,13 +11,15 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use self::draws::max_combinations;
+use self::fuel::MIN_FUEL_PER_STATE;
 use super::frozen_clock::note_frozen_clock;
 use super::notes::Notes;
 use super::rules::{Goal, Rules};
 use super::shortcuts::Cap;
 use super::stages::Bounds;
 use super::subject::{Subject, with_initial_draws};
-use super::trace::{draws_of, with_picks};
+use super::trace::with_picks;
 use super::values::{self, Pick, Width};
 use crate::check::memo::Memo;
 use crate::check::parallel::SharedSystem;
@@ -35,10 +39,7 @@ use crate::sim::{Action, Pending, PendingEvent, Step, World};
 pub(super) const MAX_MESSAGES: usize = 200;
 /// A crash is only tried after this many of a handler's first effects.
 pub(super) const MAX_CRASH_POINTS: usize = 63;
-/// The greatest number of combinations of draws in one step.
-const MAX_COMBINATIONS: usize = 1_500;
 const MAX_CACHED_HANDLERS: usize = 50_000;
-const MAX_CACHED_COMBINATIONS: usize = 1_000_000;
 /// Testing this many requests for whether they're possible takes about as long as one step.
 const REQUESTS_PER_STEP: usize = 16;
 
@@ -80,6 +81,9 @@ pub(super) struct PlainSystem {
     /// The restarts whose effects have been counted, by the move and by all that its process can read.
     restarts: BTreeSet<u64>,
     choice_buffer: Vec<SearchChoice>,
+    /// The execution steps that had been taken before the latest state was expanded.
+    fuel_before_state: u64,
+    max_fuel_per_state: u64,
 }
 
 /// The item of a budget that counts jumps in time. Each kind of scheduling has one item that it doesn't use.
@@ -90,10 +94,6 @@ fn jump_item(pace: SchedulingMode) -> BudgetItem {
 /// The item of a budget whose bits are the awaited requests that are still missing. There are none in a search with
 /// forgeries.
 const MISSING_REQUESTS: BudgetItem = BudgetItem::Forgeries;
-
-fn max_combinations(width: Width) -> usize {
-    if width == Width::Every { values::MAX_LARGE_RANGE as usize } else { MAX_COMBINATIONS }
-}
 
 impl PlainSystem {
     pub fn new(spec: SearchSpec) -> PlainSystem {
@@ -146,6 +146,8 @@ impl PlainSystem {
             cached_combinations: 0,
             restarts: BTreeSet::new(),
             choice_buffer: Vec::new(),
+            fuel_before_state: 0,
+            max_fuel_per_state: MIN_FUEL_PER_STATE,
         }
     }
 
@@ -207,54 +209,6 @@ impl PlainSystem {
         }
     }
 
-    /// The combinations of outcomes for the draws that this choice makes.
-    fn combinations(&mut self, state: &Rc<SearchState>, choice: SearchChoice) -> Option<Rc<[Vec<Pick>]>> {
-        let process = match choice {
-            SearchChoice::Recover(process) | SearchChoice::Run(HandlerTrigger::Fire { process, .. }) => Some(process),
-            SearchChoice::Run(HandlerTrigger::Request(index)) => {
-                Some(self.inner.query.requests.get(usize::from(index))?.0)
-            }
-            SearchChoice::Run(HandlerTrigger::Deliver(name)) => {
-                Some(state.messages.iter().find(|named| named.name == name)?.id.to)
-            }
-            SearchChoice::Run(HandlerTrigger::Clock) => None,
-            _ => return None,
-        };
-        let local_state = match process.filter(|_| !self.spec.rules.reads_clock) {
-            Some(process) => state.process_digests[process.index()],
-            None => self.fingerprint(state),
-        };
-        let key = digest_of(&(local_state, choice));
-        if let Some(known) = self.combinations.get(&key) {
-            return Some(known.clone());
-        }
-        let steps = self.seeded_steps(state, choice)?;
-        let SearchSpec { rules, bounds, notes, .. } = &self.spec;
-        let mut probe = |picks: &[Pick]| draws_of(&state.world, &with_picks(&steps, picks));
-        let combinations: Rc<[Vec<Pick>]> =
-            values::combinations(&mut probe, bounds.width, max_combinations(bounds.width), rules, notes).into();
-        if self.combinations.len() >= MAX_CACHED_HANDLERS || self.cached_combinations >= MAX_CACHED_COMBINATIONS {
-            self.combinations.clear();
-            self.cached_combinations = 0;
-        }
-        self.cached_combinations += combinations.len();
-        self.combinations.insert(key, combinations.clone());
-        Some(combinations)
-    }
-
-    /// Adds a move for each combination of draws of each choice in the buffer, and empties the buffer.
-    fn add_moves(&mut self, state: &Rc<SearchState>, choices: &mut Vec<SearchChoice>, moves: &mut Vec<Move>) {
-        for choice in choices.drain(..) {
-            let combinations = if self.has_draws { self.combinations(state, choice) } else { None };
-            match combinations.filter(|all| all.iter().any(|picks| !picks.is_empty())) {
-                Some(all) => {
-                    moves.extend((0..all.len() as u16).map(|index| Move::Choice { choice, draws: Some(index) }))
-                }
-                None => moves.push(Move::Choice { choice, draws: None }),
-            }
-        }
-    }
-
     /// Adds the timers that fire even though the bound on timeouts is used up, and notes which bounds hold a run back.
     fn look_past_bounds(&self, state: &SearchState, choices: &mut Vec<SearchChoice>) {
         let (SearchSpec { rules, notes, .. }, world) = (&self.spec, &state.world);
@@ -287,6 +241,9 @@ impl PlainSystem {
     /// Adds crashes between the effects of the handlers that the moves run.
     fn add_crashes_in_handlers(&mut self, state: &Rc<SearchState>, moves: &mut Vec<Move>) {
         for index in 0..moves.len() {
+            if self.skips_costly_moves(state) {
+                break;
+            }
             let next = moves[index];
             let Move::Choice { choice: SearchChoice::Run(handler), draws } = next else { continue };
             let effects = match self.as_plain(next) {
@@ -416,6 +373,7 @@ impl TransitionSystem for PlainSystem {
             self.note_skipped(state);
             return;
         }
+        self.fuel_before_state = state.world.algorithm().fuel_used();
         let mut choices = std::mem::take(&mut self.choice_buffer);
         self.inner.add_handler_choices(state, &mut choices);
         if self.spec.rules.pace == SchedulingMode::Clock {
@@ -453,6 +411,7 @@ impl TransitionSystem for PlainSystem {
             let requests = if state.budget.allows(BudgetItem::Requests) { self.inner.query.requests.len() } else { 0 };
             self.spec.notes.add_steps((moves.len() + requests / REQUESTS_PER_STEP) as u32);
         }
+        self.fuel_before_state = state.world.algorithm().fuel_used();
     }
 
     fn after(&mut self, state: &Rc<SearchState>, next: Move) -> Option<Rc<SearchState>> {
@@ -478,13 +437,13 @@ impl TransitionSystem for PlainSystem {
         let SearchSpec { rules, bounds, .. } = &self.spec;
         let has_plain_fingerprints = rules.pace == SchedulingMode::Free && !rules.merges_states(bounds);
         let Some(choice) = self.as_plain(next).filter(|_| has_plain_fingerprints) else {
-            return Foresight::Unknown;
+            return self.unforeseen(state);
         };
         // The world system knows nothing about liveness, which is judged in loops and when no message is in flight.
         let has_liveness = self.goals.iter().any(|goal| !goal.is_safety);
         let must_judge = has_liveness && (self.spec.bounds.loops || state.messages.len() < 2);
         match self.inner.foresee(state, choice) {
-            Foresight::Unknown => Foresight::Unknown,
+            Foresight::Unknown => self.unforeseen(state),
             Foresight::NoTransition => Foresight::NoTransition,
             Foresight::Prediction(Prediction { fingerprint, stored }) if !must_judge => {
                 Foresight::Prediction(Prediction { fingerprint, stored: Stored::Plain(stored) })

@@ -180,6 +180,11 @@ pub(super) fn combinations(
                 found.push(picks);
                 continue;
             };
+            // Listing thousands of outcomes for each of thousands of requests would take seconds.
+            if width == Width::Every && (limit as u64 + 1..=MAX_LARGE_RANGE).contains(&draw.count) {
+                open.push(picks);
+                break;
+            }
             let outcomes = if picks.len() < MAX_DRAWS { outcomes(draw, width, rules) } else { Vec::new() };
             tried.push((draw, outcomes.len() as u64));
             open.extend(outcomes.iter().rev().map(|outcome| [&picks[..], &[(process, *outcome)]].concat()));

@@ -13,8 +13,10 @@ impl PlainCheck {
         let earlier_work = self.work().saturating_sub(self.extremes.work());
         let has_work = self.extremes.work() < (earlier_work * PERCENT / 100).max(MIN_WORK);
         let is_open = self.finding.is_none() && self.endless_run.is_none() && !self.tracks.is_empty();
-        let rules = self.rules.iter().find(|rules| Extremes::are_possible(rules));
-        let Some(rules) = rules.filter(|_| has_work && is_open).cloned() else { return false };
+        if !has_work || !is_open {
+            return false;
+        }
+        let Some(rules) = self.rules.iter().find(|rules| Extremes::are_possible(rules)).cloned() else { return false };
 
         let start = &self.starts[usize::from(rules.reorders)];
         if let Some(trace) = self.extremes.play(start, &rules, &self.notes) {

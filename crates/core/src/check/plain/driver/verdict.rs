@@ -3,7 +3,7 @@
 use super::{Activity, PlainCheck};
 use crate::check::plain::coverage::{Coverage, Explored, Extent, with_commas};
 use crate::check::plain::notes::Remarks;
-use crate::check::plain::shortcuts::{Cap, may_miss_loops, shortcuts};
+use crate::check::plain::shortcuts::{Cap, shortcuts};
 use crate::check::plain::stages::Stage;
 use crate::check::plain::system::MAX_MESSAGES;
 
@@ -13,7 +13,7 @@ impl PlainCheck {
     /// What was and wasn't explored.
     pub fn coverage(&self) -> Coverage {
         let remarks: Remarks = self.notes.remarks().clone();
-        let random_runs = self.random_runs + self.scouts.run_count();
+        let random_runs = self.random_runs + self.scouts.run_count() + self.extremes.run_count();
         Coverage::new(&self.starts[0], &self.rules, &self.explored, &remarks, random_runs)
     }
 
@@ -65,12 +65,6 @@ impl PlainCheck {
     /// Whether a finished search or a random run has made a request.
     pub(crate) fn has_made_requests(&self) -> bool {
         self.notes.has_requests.get()
-    }
-
-    /// Whether a liveness property could fail in an endless loop that the check has left out.
-    pub(crate) fn may_miss_loops(&self) -> bool {
-        let remarks = self.notes.remarks();
-        self.rules.iter().any(|rules| may_miss_loops(rules, &self.explored, &remarks))
     }
 
     /// The freedoms for which not even the smallest search, with one request and no timeout, could be completed.

@@ -18,6 +18,9 @@ use crate::sim::{PendingEvent, Plan, Step, World};
 /// The most requests in a run that holds messages back, and the most deliveries after each one.
 const MAX_REQUESTS_WITH_STRAGGLERS: u32 = 8;
 const MAX_DELIVERIES: u32 = 60;
+/// On a slow network, a message takes one of these multiples of the program's longest duration. With the last one,
+/// processes that back off for different lengths of time stay in step long enough for a loop to show.
+const SLOWDOWNS: [u64; 4] = [2, 3, 5, 1_000];
 
 /// Each number seeds the dice of its runs.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -57,6 +60,10 @@ pub(in crate::check::plain) struct Extremes {
 impl Extremes {
     pub fn work(&self) -> u64 {
         self.steps.iter().sum::<u64>() / STEPS_PER_STATE
+    }
+
+    pub fn run_count(&self) -> u64 {
+        self.run_counts.iter().sum()
     }
 
     pub fn are_possible(rules: &Rules) -> bool {
@@ -124,7 +131,7 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
 /// The same start, except that every message takes longer than any duration that the program mentions.
 fn slowed_down(start: &World, rules: &Rules, dice: &mut Dice) -> World {
     let longest = rules.hints.durations.last().copied().unwrap_or(0);
-    let micros = longest.saturating_mul(dice.among([2, 3, 5])).clamp(1, MAX_DELAY);
+    let micros = longest.saturating_mul(dice.among(SLOWDOWNS)).clamp(1, MAX_DELAY);
     let mut plan = Plan::clone(start.plan());
     plan.network.delay = DelayDistribution::Constant { micros };
     start_world(start.algorithm().clone(), plan)

@@ -1,0 +1,71 @@
+//! What a [`StagedCheck`](super::StagedCheck) reports about one property.
+
+use super::budget::Budget;
+use super::query::SchedulingMode;
+use super::schedule::Schedule;
+use super::search::StopReason;
+use super::unjudged::Unjudged;
+
+/// Counterexample or witness for one property.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Counterexample {
+    pub schedule: Schedule,
+    pub pace: SchedulingMode,
+    /// Budget that the schedule takes.
+    pub used: Budget,
+    /// Budget within which no run with fewer steps exists; this schedule fits into it. `None` if that is not proved.
+    pub shortest: Option<Budget>,
+    /// Whether none of its steps can be left out.
+    pub minimal: bool,
+}
+
+/// Coverage of the last round that searched for one property.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct SearchCoverage {
+    pub pace: SchedulingMode,
+    pub budget: Budget,
+    /// Number of distinct states.
+    pub states: u32,
+    pub depth: u32,
+    /// Whether all states within the budget were searched, and none that matters was impossible to judge.
+    pub whole: bool,
+    /// Limit that ended the round.
+    pub stop: Option<StopReason>,
+    /// Whether a timer was set that could not fire.
+    pub(super) has_unfired_timer: bool,
+    /// Whether there are requests, but none could be made.
+    pub(super) has_unmade_request: bool,
+    /// Why the property wasn't judged in some state, in this round or an earlier one.
+    pub(super) unjudged: Option<Unjudged>,
+    /// Whether no later round remains that would allow more.
+    pub(super) is_last_round: bool,
+}
+
+impl SearchCoverage {
+    /// Descriptions of the behaviour that the budget excluded.
+    pub fn coverage_gaps(&self) -> Vec<&'static str> {
+        let gaps = [
+            (self.has_unfired_timer, "no timer fires"),
+            (self.has_unmade_request, "no request is made"),
+            (self.unjudged.is_some(), "some states couldn't be checked"),
+        ];
+        gaps.into_iter().filter_map(|(applies, gaps)| applies.then_some(gaps)).collect()
+    }
+}
+
+impl Counterexample {
+    /// Whether the initial state shows the goal already.
+    pub fn is_at_start(&self) -> bool {
+        self.schedule.choices.is_empty()
+    }
+}
+
+/// Result for one property.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum PropertyResult {
+    Found(Counterexample),
+    /// No counterexample: everything within the budget was searched.
+    Nothing(SearchCoverage),
+    /// Unknown: the search ended before that or before it came to this property, or it couldn't judge some state.
+    Unknown(Option<SearchCoverage>),
+}

@@ -1,0 +1,49 @@
+//! The outcome of a stage with both a script and a search, if it has found no violation.
+
+use super::outcome::StageOutcome;
+use super::run::first_world;
+use super::sampled_orders::RUNS;
+use crate::check::narrow_gaps::NarrowGaps;
+use crate::check::plain::Coverage;
+use crate::check::unjudged::Unjudged;
+use crate::check::{BudgetItem, PropertyResult, StagedCheck};
+use crate::model::words::counted;
+use crate::sim::Plan;
+use crate::sim::assumptions::has_fifo_link;
+
+/// The outcome after the search and the sample runs of this plan, which includes the script.
+pub(super) fn outcome_of_orders(check: &mut StagedCheck, plan: &Plan) -> StageOutcome {
+    let world = first_world(plan);
+
+    // A property that couldn't be judged may hide a violation.
+    let mut is_finished = true;
+    for (goal, info) in world.algorithm().properties().iter().enumerate() {
+        let PropertyResult::Unknown(searched) = check.answer(goal) else { continue };
+        is_finished = false;
+        if searched.and_then(|it| Unjudged::in_search(&it)) == Some(Unjudged::TooCostly) {
+            return StageOutcome::undecided(&format!("“{}” takes too much work to evaluate", info.name), None);
+        }
+    }
+
+    // Say what was tried.
+    let mut coverage = Coverage::default();
+    let gaps = NarrowGaps::of(&world, check.query().pace, check.query().budget);
+    let requests = counted(check.query().budget.of(BudgetItem::Requests).into(), "request", "requests");
+    let links = if has_fifo_link(plan) { "FIFO links" } else { "messages in any order" };
+    let bounds = format!("{} processes, the script's {requests}, {links}", plan.processes);
+    if is_finished && !gaps.is_sampled {
+        coverage.fully.push(bounds);
+    } else {
+        coverage.partly.push(bounds);
+    }
+    coverage.partly.push(format!("{RUNS} sample runs of the script"));
+
+    // Say what wasn't.
+    coverage.not.push("other numbers of processes, more requests".to_owned());
+    coverage.not.push("crashes, and lost or duplicated messages".to_owned());
+    if !is_finished {
+        coverage.not.push("the remaining orders of events (the search reached its limit)".to_owned());
+    }
+    coverage.not.extend(gaps.phrases);
+    StageOutcome::no_violation(check.totals().0, coverage)
+}
