@@ -3,14 +3,14 @@
 use std::io::Write;
 use std::time::Duration;
 
-use orrery_core::internal::{SearchThreads, position_of_words, script_so_far, set_fifo, unexplored};
+use orrery_core::internal::{SearchThreads, position_of_words, script_so_far, set_fifo};
 
 use crate::check::{
     BudgetItem as Budgeted, Counterexample, PropertyResult, SchedulingMode, SearchGoal, StagedCheck, Symmetry,
 };
 use crate::document::Document;
 use crate::session::PropertyReply;
-use crate::session::analysis::check::narrow_reply;
+use crate::session::analysis::check::{narrow_reply, unexplored_in};
 use crate::session::analysis::check_options::{SearchOptions, start_world};
 use crate::session::analysis::check_verdict::{DEFAULT_SEARCH_TRIES_MORE, Verdict};
 use crate::session::analysis::plain_check::with_fork_script;
@@ -23,10 +23,14 @@ use super::memory::measuring;
 use super::outcome::ExitOutcome;
 use super::progress::Progress;
 use super::threads::search_threads;
+use super::watchdog::Watchdog;
 use super::{counterexample, plain_check, serve, source};
 
-/// Number of states that are expanded between two checks of the time limit.
-const STATES_PER_SLICE: u32 = 8_000;
+/// The fewest and the most states that are expanded between two checks of the time limit.
+const MIN_SLICE: u32 = 100;
+const MAX_SLICE: u32 = 8_000;
+/// The slices only grow while they take less than this.
+const QUICK_SLICE: Duration = Duration::from_millis(200);
 /// Limits of a search, unless options set others.
 const DEFAULT_MAX_STATES: u32 = 20_000_000;
 pub const DEFAULT_MAX_SECONDS: u64 = 60;
@@ -94,7 +98,9 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
     report.alike = staged_check.query().symmetry.as_ref().map(Symmetry::names);
     let has_found = results.iter().any(|answer| matches!(answer, PropertyResult::Found(_)));
     if !has_found {
-        report.unexplored = unexplored(&world, staged_check.query().pace, staged_check.query().budget);
+        let reply = |(result, (property, _)): (_, &(u8, SearchGoal))| narrow_reply(result, None, &world, *property);
+        let replies: Vec<PropertyReply> = results.iter().zip(&goals).map(reply).collect();
+        report.unexplored = unexplored_in(&world, &replies, staged_check.query().repeats);
     }
     if options.json {
         if let Some(document) = &forked_document {
@@ -128,11 +134,20 @@ fn search_with_progress(
     max_seconds: u64,
     describe_found: impl Fn(&StagedCheck) -> String,
 ) -> (f64, bool) {
+    let _watchdog = Watchdog::for_search(max_seconds);
     let mut progress = Progress::begin();
     let mut timed_out = false;
     let mut announced = String::new();
-    while !timed_out && !staged_check.run_for(STATES_PER_SLICE) {
-        timed_out = progress.elapsed() >= Duration::from_secs(max_seconds);
+    let mut slice = MIN_SLICE;
+    let mut slice_began = Duration::ZERO;
+    while !timed_out && !staged_check.run_for(slice) {
+        let elapsed = progress.elapsed();
+        timed_out = elapsed >= Duration::from_secs(max_seconds);
+        if elapsed - slice_began < QUICK_SLICE {
+            slice = MAX_SLICE.min(4 * slice);
+        }
+        slice_began = elapsed;
+
         let found = describe_found(staged_check);
         if found != announced {
             progress.announce(&format!(

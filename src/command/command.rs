@@ -14,7 +14,7 @@ use crate::catalog::{self, CatalogEntry};
 
 const EXIT_VIOLATED: u8 = 1;
 const EXIT_BAD_INPUT: u8 = 2;
-const EXIT_UNDECIDED: u8 = 3;
+pub(super) const EXIT_UNDECIDED: u8 = 3;
 
 /// Does what the command line says. `custom_algorithms` are treated like those that come with Orrery, and are found
 /// first.

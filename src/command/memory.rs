@@ -17,6 +17,11 @@ pub fn claim_process() {
     OWNS_PROCESS.store(true, Ordering::Relaxed);
 }
 
+/// Whether [`claim_process`] has been called.
+pub fn owns_process() -> bool {
+    OWNS_PROCESS.load(Ordering::Relaxed)
+}
+
 /// The most memory that has been measured, if any has.
 pub fn peak_bytes() -> Option<usize> {
     Some(PEAK_BYTES.load(Ordering::Relaxed)).filter(|bytes| *bytes > 0)
@@ -24,7 +29,7 @@ pub fn peak_bytes() -> Option<usize> {
 
 /// Runs a search while another thread measures the memory.
 pub fn measuring<T>(search: impl FnOnce() -> T) -> T {
-    if !OWNS_PROCESS.load(Ordering::Relaxed) {
+    if !owns_process() {
         return search();
     }
     std::thread::scope(|scope| {

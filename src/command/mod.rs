@@ -52,5 +52,6 @@ mod usage;
 mod values;
 mod visible;
 mod walker;
+mod watchdog;
 
 pub use command::{main, run_words};

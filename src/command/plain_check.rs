@@ -15,6 +15,7 @@ use super::memory::measuring;
 use super::outcome::ExitOutcome;
 use super::progress::Progress;
 use super::threads::thread_count;
+use super::watchdog::Watchdog;
 use super::{counterexample, serve, source};
 use crate::document::Document;
 use crate::model::{ProcessId, name_processes};
@@ -54,11 +55,14 @@ pub fn check(
     let is_external = is_external(entry.card.id);
     let subject = Subject { plan, build: Arc::new(build), properties: properties.clone(), scenarios, is_external };
     let states = options.states.map_or(u64::MAX, u64::from);
+    let default_seconds = if options.states.is_some() { DEFAULT_MAX_SECONDS } else { DEFAULT_SECONDS };
+    let max_seconds = options.seconds.unwrap_or(default_seconds);
+    let watchdog = Watchdog::for_search(max_seconds);
     let mut check =
         PlainCheck::new(subject, PlainLimits { states, bytes: MAX_BYTES, threads: thread_count(options.threads) })
             .racing_the_clock(options.states.is_none());
-    let default_seconds = if options.states.is_some() { DEFAULT_MAX_SECONDS } else { DEFAULT_SECONDS };
-    let (seconds, limit) = measuring(|| search(&mut check, options.seconds.unwrap_or(default_seconds)));
+    let (seconds, limit) = measuring(|| search(&mut check, max_seconds));
+    drop(watchdog);
 
     let reports = properties.iter().map(|&property| property_report(&check, &*algorithm, property, limit)).collect();
     let mut report = Report::new(reports, check.totals(), seconds, &document.plan, &*algorithm);

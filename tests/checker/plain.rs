@@ -221,6 +221,42 @@ fn a_narrower_search_names_a_request_that_it_never_makes() {
 }
 
 #[test]
+fn a_narrower_search_names_what_its_options_and_settings_leave_out() {
+    let text = "language 2\nassumes fair-loss links\nstate: got = False\non start when me == A: send M to B\n\
+                on M:\n    busy for 1 ms\n    got = True\neventually \"it arrives\": B.got\n";
+    let subject = file("narrower-gaps.orr", text);
+    let left_out = |options: &[&str]| {
+        let words =
+            [&["check", &subject, "--property", "no mistake in the program", "--pace", "free"], options].concat();
+        answer(&words)
+    };
+    let without_options = left_out(&[]);
+    let by_clock = answer(&["check", &subject, "--pace", "clock", "--network", "duplicating", "--max-states", "2000"]);
+    assert!(by_clock.contains("duplicates of messages that arrive on schedule"), "{by_clock}");
+    assert!(without_options.contains("each one counts as a timeout"), "{without_options}");
+    for (options, phrase) in [
+        (&["--network", "duplicating"][..], "the network stops repeating a message"),
+        (&["--network", "duplicating"], "most infinite runs"),
+        (&["--network", "duplicating"], "more than 255 copies"),
+        (&["--network", "adversary"], "the faults that this network adds at random"),
+        (&["--budget", "partitions=1", "--processes", "6"], "partitions that cut off more than one process"),
+    ] {
+        let said = left_out(options);
+        assert!(said.contains(phrase) && !without_options.contains(phrase), "{phrase}: {said}");
+    }
+}
+
+/// The built-in property keeps the round going, and the time limit ends it after its first slice.
+#[test]
+fn a_narrower_search_that_runs_out_of_time_keeps_the_violation_that_it_has_found() {
+    let text = "language 2\nstate: n = 0\non start: timer t in 1 s\non timer t:\n    n += 1\n    timer t in 1 s\n\
+                always \"small\": A.n < 2\n";
+    let subject = file("out-of-time.orr", text);
+    let words = ["check", &subject, "--pace", "free", "--budget", "timers=any", "--seconds", "0", "--json"];
+    assert_eq!(json(&words, 1)[0]["property"], "small");
+}
+
+#[test]
 fn a_narrower_search_is_undecided_if_it_cant_judge_a_property() {
     let search = |failures: &str, condition: &str, status| {
         let text = format!(

@@ -216,3 +216,31 @@ fn a_client_that_accepts_late_replies_is_not_blamed_on_a_slow_network() {
         assert!(outcome.is_passed(), "{next_wait}: {}", outcome.summary);
     }
 }
+
+#[test]
+fn a_passed_stage_says_that_it_skipped_a_timeout_that_overflows() {
+    for stage in ["search 2000 states", "1 ms ask at A; search 2000 states"] {
+        for (statement, is_skipped) in [("_x = 2 ** 62 * 2", true), ("pass", false)] {
+            let program = format!("on request ask: timer later in 400 d\non timer later: {statement}");
+            let assignment = changed(&own("True", stage), "eventually", "always");
+            let assignment = changed(&assignment, "crash-recovery", "no failures");
+            let left_out = grade(&assignment, &program, "only").explored.unwrap().not.join("\n");
+            assert_eq!(left_out.contains("cause an overflow"), is_skipped, "{stage}: {left_out}");
+        }
+    }
+}
+
+#[test]
+fn a_searched_script_says_if_a_history_was_too_long_to_check() {
+    let assignment = "language 2\nassignment long \"Long\"\nassumes no failures\nclients see serializable transactions\n\
+                      request go(x in 1..2) when times(go) < 2\nindication begin\nindication commit\n\
+                      indication write(k, v)\nstage only \"Only\":\n    1 ms go x=1 at A; 1 s go x=2 at A\n    \
+                      search 5000 states\n";
+    let program = "state: ticks = 0\non timer tick:\n    ticks += 1\n    if ticks < 6: timer tick in 1 s\n\
+                   on request go(x):\n    if x == 1 and ticks == 0: timer tick in 2 s\n    \
+                   if x == 2 and ticks == 6:\n        indicate begin\n        \
+                   for i in range(65): indicate write(i, 1)\n        indicate commit\n";
+    let explored = grade(assignment, program, "only").explored.unwrap();
+    assert_eq!(explored.fully, [""; 0]);
+    assert_says(&explored.not.join("\n"), "in the states where it couldn't be checked");
+}

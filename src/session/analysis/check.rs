@@ -153,14 +153,6 @@ impl CheckTask {
         StagedCheck::symmetry_error(&world, &request)
     }
 
-    /// What a narrower search leaves out in the round that this progress is about.
-    fn unexplored_in(&self, progress: &CheckProgress) -> Option<Vec<String>> {
-        let (world, _) = self.request().ok()?;
-        let pace = if progress.free { SchedulingMode::Free } else { SchedulingMode::Clock };
-        let budget = Budget::default().read(&progress.budget).unwrap_or_default();
-        Some(unexplored(&world, pace, budget))
-    }
-
     /// The world in which the search begins, and the request to the checker.
     fn request(&self) -> Result<(World, CheckRequest), String> {
         let opened = document::open(&self.document).map_err(|error| error.to_string())?;
@@ -240,6 +232,21 @@ pub(crate) fn narrow_reply(result: &PropertyResult, waits: Option<&str>, world: 
         PropertyResult::Unknown(searched) => PropertyReply::Unknown(searched.map(reply)),
         PropertyResult::Found(found) => found_reply(world, found, property),
     }
+}
+
+/// What the searches behind these replies have left out. Each property may have had its own pace and budget.
+pub(crate) fn unexplored_in(world: &World, replies: &[PropertyReply], repeats: bool) -> Vec<String> {
+    let mut phrases = Vec::new();
+    for coverage in replies.iter().filter_map(|reply| Verdict::of(reply).coverage()) {
+        let pace = if coverage.free { SchedulingMode::Free } else { SchedulingMode::Clock };
+        let budget = Budget::default().read(&coverage.budget).unwrap_or_default();
+        for phrase in unexplored(world, pace, budget, repeats) {
+            if !phrases.contains(&phrase) {
+                phrases.push(phrase);
+            }
+        }
+    }
+    phrases
 }
 
 /// The reply for a counterexample that starts in this world.
@@ -405,8 +412,10 @@ impl CheckJob {
             CheckMessage::News(number, mut progress) if number == self.number && self.running => {
                 if self.task.is_plain() {
                     self.task.plain_news = PlainNews::take_from(&mut progress);
-                } else if progress.round != self.news.round {
-                    self.task.unexplored = self.task.unexplored_in(&progress).unwrap_or_default();
+                } else if progress.round != self.news.round
+                    && let Ok((world, request)) = self.task.request()
+                {
+                    self.task.unexplored = unexplored_in(&world, &progress.answers, request.repeats);
                 }
                 self.running = !progress.over;
                 let sentences = (0..progress.answers.len()).map(|goal| match self.news.answers.get(goal) {

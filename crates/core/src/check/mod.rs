@@ -26,7 +26,7 @@ mod breadth_first;
 mod expansion;
 mod parallel;
 mod world_system;
-mod open_choices;
+pub(crate) mod open_choices;
 mod cache;
 mod memo;
 mod sketch;

@@ -11,6 +11,11 @@ use crate::model::ProcessId;
 use crate::sim::referee::FAR_FUTURE;
 use crate::sim::{Action, Pending, PendingEvent};
 
+/// With more processes than this, a partition only cuts off one of them.
+pub(super) const MAX_PROCESSES_IN_EVERY_SPLIT: u32 = 5;
+/// What a grade has left out if it has skipped a timer for which `World::is_last_timeout` is true.
+pub(crate) const LAST_TIMEOUT: &str = "timeouts that are set for more than a year and cause an overflow";
+
 impl WorldSystem {
     /// Steps of a replay that make a choice in this state; `None` if it is not enabled.
     pub fn moves(&self, state: &SearchState, choice: SearchChoice) -> Option<Vec<ReplayStep>> {
@@ -87,6 +92,7 @@ impl WorldSystem {
                 // Sorted by timer, so that the order of arming does not matter.
                 for armed in host.iter().flat_map(|host| &host.timers) {
                     if armed.due > FAR_FUTURE && world.is_last_timeout(process, armed.timer) {
+                        self.has_skipped_timeout = true;
                         continue;
                     }
                     let sorts_before = |known: &SearchChoice| matches!(known, SearchChoice::Run(HandlerTrigger::Fire { timer, .. }) if *timer < armed.timer);
@@ -150,7 +156,7 @@ impl WorldSystem {
             // isolated.
             let process_count = u32::from(world.plan().processes);
             match process_count {
-                2..=5 => {
+                2..=MAX_PROCESSES_IN_EVERY_SPLIT => {
                     choices.extend((1..1 << (process_count - 1)).map(|groups: u64| SearchChoice::Part(groups << 1)))
                 }
                 _ => choices.extend((0..process_count.min(64)).map(|isolated| SearchChoice::Part(1 << isolated))),

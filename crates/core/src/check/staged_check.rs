@@ -77,6 +77,8 @@ pub struct StagedCheck {
     wait_reasons: Vec<Option<String>>,
     /// Number of states that may still be searched for each goal.
     states_left: Vec<u32>,
+    /// Whether some round has skipped the last timeout of a submission.
+    pub(crate) has_skipped_timeout: bool,
     earlier_stop: Option<StopReason>,
     /// Number of states of the rounds before the current one.
     earlier_states: u64,
@@ -142,6 +144,7 @@ impl StagedCheck {
             coverage,
             wait_reasons: vec![None; goal_count],
             states_left,
+            has_skipped_timeout: false,
             earlier_stop: stop,
             earlier_states: states,
             earlier_transitions: transitions,
@@ -163,10 +166,7 @@ impl StagedCheck {
         }
         self.record_round();
         self.add_shortening_rounds();
-        self.reported = self.counterexamples.clone();
-        for found in self.reported.iter_mut().flatten().filter(|found| !found.is_at_start()) {
-            self.stop_requests.iter().for_each(|stop| found.schedule.begin_with(stop.clone()));
-        }
+        self.update_reported();
         let progress = self.search.progress();
         for &goal in &self.rounds[self.round_index].goals {
             self.states_left[goal] = self.states_left[goal].saturating_sub(progress.states);
@@ -202,6 +202,13 @@ impl StagedCheck {
             prepare(&mut self.search);
         }
         false
+    }
+
+    fn update_reported(&mut self) {
+        self.reported = self.counterexamples.clone();
+        for found in self.reported.iter_mut().flatten().filter(|found| !found.is_at_start()) {
+            self.stop_requests.iter().for_each(|stop| found.schedule.begin_with(stop.clone()));
+        }
     }
 
     /// Whether this round is to search for a goal. Once a counterexample is known, only the rounds that may find a
@@ -341,6 +348,7 @@ impl StagedCheck {
     /// Result for this goal so far. It is valid also if the search is stopped early.
     pub fn answer(&mut self, goal: usize) -> PropertyResult {
         self.record_round();
+        self.update_reported();
         let coverage = self.coverage.get(goal).copied().flatten();
         match (self.reported.get(goal).cloned().flatten(), coverage) {
             (Some(counterexample), _) => PropertyResult::Found(counterexample),
@@ -360,6 +368,7 @@ impl StagedCheck {
         let Round { query, goals, purpose } = self.rounds[self.round_index].clone();
         let SearchProgress { states, depth, .. } = self.search.progress();
         let is_exhausted = self.search.is_exhausted() && !self.is_flooded();
+        self.has_skipped_timeout |= self.search.system.has_skipped_timeout;
         let has_unfired_timer = self.search.system.has_unfired_timer.get();
         let has_scripted_request =
             |world: &World| world.plan().script.iter().any(|entry| Act::of(&entry.act).is_request());

@@ -61,6 +61,8 @@ pub struct WorldSystem {
     observer_reads_states: bool,
     /// Whether a state had too many messages to be expanded, so that the search has no verdict.
     pub(super) is_flooded: bool,
+    /// Whether a timer of a submission wasn't fired, because it has backed off until its handler overflows.
+    pub(super) has_skipped_timeout: bool,
     crowding: u32,
     pub(super) memo: Memo,
     pub(super) sketches: Sketches,
@@ -101,6 +103,7 @@ impl WorldSystem {
             unobserved_cache: unobserved,
             observer_reads_states,
             is_flooded: false,
+            has_skipped_timeout: false,
             crowding: 0,
             memo: Memo::default(),
             sketches: Sketches::default(),

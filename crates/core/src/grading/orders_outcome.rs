@@ -4,6 +4,7 @@ use super::outcome::StageOutcome;
 use super::run::first_world;
 use super::sampled_orders::RUNS;
 use crate::check::narrow_gaps::NarrowGaps;
+use crate::check::open_choices::LAST_TIMEOUT;
 use crate::check::plain::Coverage;
 use crate::check::unjudged::Unjudged;
 use crate::check::{BudgetItem, PropertyResult, StagedCheck};
@@ -17,21 +18,30 @@ pub(super) fn outcome_of_orders(check: &mut StagedCheck, plan: &Plan) -> StageOu
 
     // A property that couldn't be judged may hide a violation.
     let mut is_finished = true;
+    let mut unjudged = Vec::new();
     for (goal, info) in world.algorithm().properties().iter().enumerate() {
-        let PropertyResult::Unknown(searched) = check.answer(goal) else { continue };
-        is_finished = false;
-        if searched.and_then(|it| Unjudged::in_search(&it)) == Some(Unjudged::TooCostly) {
-            return StageOutcome::undecided(&format!("“{}” takes too much work to evaluate", info.name), None);
+        let searched = match check.answer(goal) {
+            PropertyResult::Nothing(searched) => Some(searched),
+            PropertyResult::Unknown(searched) => searched,
+            PropertyResult::Found(_) => None,
+        };
+        is_finished &= searched.is_some_and(|searched| searched.whole);
+        match searched.as_ref().and_then(Unjudged::in_search) {
+            Some(Unjudged::TooCostly) => {
+                return StageOutcome::undecided(&format!("“{}” takes too much work to evaluate", info.name), None);
+            }
+            Some(_) => unjudged.push(format!("“{}” in the states where it couldn't be checked", info.name)),
+            None => {}
         }
     }
 
     // Say what was tried.
     let mut coverage = Coverage::default();
-    let gaps = NarrowGaps::of(&world, check.query().pace, check.query().budget);
+    let gaps = NarrowGaps::of(&world, check.query().pace, check.query().budget, check.query().repeats);
     let requests = counted(check.query().budget.of(BudgetItem::Requests).into(), "request", "requests");
     let links = if has_fifo_link(plan) { "FIFO links" } else { "messages in any order" };
     let bounds = format!("{} processes, the script's {requests}, {links}", plan.processes);
-    if is_finished && !gaps.is_sampled {
+    if is_finished && unjudged.is_empty() && !gaps.is_sampled {
         coverage.fully.push(bounds);
     } else {
         coverage.partly.push(bounds);
@@ -44,6 +54,10 @@ pub(super) fn outcome_of_orders(check: &mut StagedCheck, plan: &Plan) -> StageOu
     if !is_finished {
         coverage.not.push("the remaining orders of events (the search reached its limit)".to_owned());
     }
+    if check.has_skipped_timeout {
+        coverage.not.push(LAST_TIMEOUT.to_owned());
+    }
     coverage.not.extend(gaps.phrases);
+    coverage.not.extend(unjudged);
     StageOutcome::no_violation(check.totals().0, coverage)
 }

@@ -65,7 +65,8 @@ impl SampledOrders {
             let events = world.pending().iter().filter_map(|pending| match &pending.what {
                 PendingEvent::Message(message) => Some(Action::Deliver { message: message.id }),
                 &PendingEvent::Timer { process, timer } => {
-                    (timeouts_left > 0).then_some(Action::Fire { process, timer })
+                    let can_fire = timeouts_left > 0 && !world.is_last_timeout(process, timer);
+                    can_fire.then_some(Action::Fire { process, timer })
                 }
             });
             let mut possible: Vec<Action> = events.chain(requests.iter().cloned()).collect();

@@ -27,7 +27,7 @@ mod one_search;
 mod ordinary;
 mod random_share;
 mod rules;
-mod settings;
+pub(super) mod settings;
 mod settle;
 mod shortcuts;
 mod stages;

@@ -8,7 +8,11 @@ use crate::model::FailureModel;
 use crate::sim::{Action, Plan, ScriptEntry};
 
 /// The runs that no search with this plan gets to. If there are any, no search counts as fully explored.
-pub(super) fn hidden_by_settings(plan: &Plan, failures: FailureModel, pace: SchedulingMode) -> Vec<&'static str> {
+pub(in crate::check) fn hidden_by_settings(
+    plan: &Plan,
+    failures: FailureModel,
+    pace: SchedulingMode,
+) -> Vec<&'static str> {
     let mut phrases = Vec::new();
     if plan.networks().any(|(_, network)| has_own_faults(network)) {
         phrases.push("runs without the faults that this network adds at random (turn them off to try those runs)");
@@ -37,7 +41,7 @@ pub(super) fn hidden_by_settings(plan: &Plan, failures: FailureModel, pace: Sche
 }
 
 /// The runs that only another system could have. The searches can still be complete for the one in this plan.
-pub(super) fn ruled_out_by_settings(plan: &Plan, is_timed: bool) -> Vec<&'static str> {
+pub(in crate::check) fn ruled_out_by_settings(plan: &Plan, is_timed: bool) -> Vec<&'static str> {
     let mut phrases = Vec::new();
     if plan.links.iter().any(|link| link.network.is_none()) {
         phrases.push("messages between processes that have no link in this run");

@@ -17,6 +17,7 @@ use super::trace::messages;
 use super::values::{MAX_LARGE_RANGE, MAX_TIMES_MEAN, Width};
 use crate::check::SchedulingMode;
 use crate::check::cycles::MAX_PROPERTIES_IN_LOOPS;
+use crate::check::open_choices::LAST_TIMEOUT;
 use crate::model::ProcessId;
 use crate::sim::World;
 use crate::sim::directive::wait_text;
@@ -33,6 +34,7 @@ pub(super) enum Cap {
     ManyDraws,
     LateCrash,
     CrashInRecovery,
+    LastTimeout,
     /// An algorithm in Rust has drawn from a large range, which keeps the outcome that the seed gives.
     LargeDraw,
     /// Some outcomes of a draw can't be prescribed.
@@ -280,6 +282,7 @@ fn in_caps(remarks: &Remarks) -> Vec<String> {
         Cap::ManyDraws => Some("some combinations of the random draws in one step (there are too many)".to_owned()),
         Cap::LateCrash => Some(format!("a crash after the first {MAX_CRASH_POINTS} effects of a handler")),
         Cap::CrashInRecovery => Some("a crash in the middle of a recovery handler".to_owned()),
+        Cap::LastTimeout => Some(LAST_TIMEOUT.to_owned()),
         Cap::RoundedDraw => Some("some outcomes of a random draw with huge numbers (they are rounded)".to_owned()),
         Cap::LongTail => Some(format!("exponential draws of more than {MAX_TIMES_MEAN} times their mean")),
         Cap::FrozenClock => Some("events that are due after a loop in which no time passes".to_owned()),

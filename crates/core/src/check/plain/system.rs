@@ -376,6 +376,9 @@ impl TransitionSystem for PlainSystem {
         self.fuel_before_state = state.world.algorithm().fuel_used();
         let mut choices = std::mem::take(&mut self.choice_buffer);
         self.inner.add_handler_choices(state, &mut choices);
+        if std::mem::take(&mut self.inner.has_skipped_timeout) {
+            self.spec.notes.remarks().caps.insert(Cap::LastTimeout);
+        }
         if self.spec.rules.pace == SchedulingMode::Clock {
             self.add_early_next_message(state, &mut choices);
             note_frozen_clock(&state.world, &self.spec.rules, &self.spec.notes);

@@ -17,6 +17,8 @@ pub(super) const MAX_FULL_RANGE: u64 = 128;
 pub(super) const MAX_LARGE_RANGE: u64 = 10_000;
 /// The most combinations of a request's arguments that are tried, except by the searches with few requests.
 const MAX_ARGUMENT_COMBINATIONS: u64 = 256;
+/// A search numbers its requests with 16 bits.
+const MAX_REQUESTS: usize = u16::MAX as usize;
 /// The greatest number of draws in one step whose outcomes are chosen. Any further draws come from the seed.
 const MAX_DRAWS: usize = 24;
 /// The highest outcome that is tried for an exponential draw is this many times its mean.
@@ -104,9 +106,11 @@ pub(super) fn argument_values(world: &World, offer: u8, width: Width, rules: &Ru
 }
 
 /// The numbers to try for this kind of request, each of which stands for one combination of its arguments.
+/// The list ends as soon as it's too long for a search.
 pub(super) fn arguments(world: &World, offer: u8, width: Width, rules: &Rules) -> Vec<u32> {
     argument_values(world, offer, width, rules).iter().fold(vec![0], |numbers, (argument, values)| {
-        numbers.iter().flat_map(|number| values.iter().map(|value| argument.set_in(*number, *value))).collect()
+        let combined = numbers.iter().flat_map(|number| values.iter().map(|value| argument.set_in(*number, *value)));
+        combined.take(MAX_REQUESTS + 1).collect()
     })
 }
 
@@ -122,12 +126,12 @@ pub(super) fn requests(world: &World, width: Width, rules: &Rules, notes: &Notes
                 notes.wants_values.set();
             }
             requests.extend(arguments.into_iter().map(|argument| (process, offer, argument)));
+            if requests.len() > MAX_REQUESTS {
+                requests.truncate(MAX_REQUESTS);
+                notes.note_gap(Cap::ManyRequests);
+                return requests;
+            }
         }
-    }
-    // A search numbers its requests with 16 bits.
-    if requests.len() > usize::from(u16::MAX) {
-        requests.truncate(usize::from(u16::MAX));
-        notes.note_gap(Cap::ManyRequests);
     }
     requests
 }
