@@ -216,7 +216,7 @@ fn a_narrower_search_names_a_request_that_it_never_makes() {
     assert_eq!(verdict["unexplored"][1], "some requests, such as “claim” at C");
 
     let with_crash = printed(&["check", &subject, "--pace", "free", "--budget", "crashes=1"]);
-    assert!(with_crash.contains("some crashes within one step"), "{with_crash}");
+    assert!(with_crash.contains("some crashes in the middle of a handler"), "{with_crash}");
     json(&["check", &subject, "--replace-script", "1 ms claim at C", "--pace", "free", "--json"], 1);
 }
 
@@ -240,6 +240,7 @@ fn a_narrower_search_names_what_its_options_and_settings_leave_out() {
         (&["--network", "duplicating"], "more than 255 copies"),
         (&["--network", "adversary"], "the faults that this network adds at random"),
         (&["--budget", "partitions=1", "--processes", "6"], "partitions that cut off more than one process"),
+        (&["--budget", "partitions=1", "--processes", "65"], "cut off any process after the first 64"),
     ] {
         let said = left_out(options);
         assert!(said.contains(phrase) && !without_options.contains(phrase), "{phrase}: {said}");

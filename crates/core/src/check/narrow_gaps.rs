@@ -4,7 +4,7 @@
 //! `plain/exemptions.rs`.
 
 use super::budget::{Budget, BudgetItem, UNLIMITED};
-use super::open_choices::MAX_PROCESSES_IN_EVERY_SPLIT;
+use super::open_choices::{MAX_ISOLATED_PROCESSES, MAX_PROCESSES_IN_EVERY_SPLIT};
 use super::plain::script_so_far;
 use super::plain::settings::{hidden_by_settings, ruled_out_by_settings};
 use super::query::{SchedulingMode, possible_requests};
@@ -22,14 +22,12 @@ pub(crate) struct NarrowGaps {
 impl NarrowGaps {
     /// If `repeats` is set, a message stays in flight after it has arrived.
     pub fn of(world: &World, pace: SchedulingMode, budget: Budget, repeats: bool) -> NarrowGaps {
-        let (algorithm, plan) = (world.algorithm(), world.plan());
+        let algorithm = world.algorithm();
+        let plan = world.plan();
         let hints = algorithm.search_hints();
-
-        // A random delay only matters where the time does.
-        let reads_clock = hints.clock_matters.unwrap_or(algorithm.reads_clock());
+        let reads_clock = hints.reads_clock(&**algorithm);
         let is_timed = reads_clock || pace == SchedulingMode::Clock;
-        let has_draws =
-            algorithm.random_reaches_state() || hints.delay_draws_matter || (hints.draws_delays && is_timed);
+        let has_draws = algorithm.random_reaches_state() || hints.random_delays_matter(is_timed);
 
         // List what the search doesn't choose.
         let keeps_order = has_fifo_link(plan) && algorithm.card().links != LinkGuarantee::PerfectFifo;
@@ -51,7 +49,7 @@ impl NarrowGaps {
             (repeats || budget.of(BudgetItem::Duplicates) == UNLIMITED, "more than 255 copies of a message"),
             (
                 budget.allows(BudgetItem::Crashes),
-                "some crashes within one step (for example, during a restart, or between writes without an “fsync”)",
+                "some crashes in the middle of a handler (for example, during a restart, or between two writes to disk)",
             ),
             (has_partitions, "one-way partitions, and those with more than two groups"),
             (
@@ -61,6 +59,9 @@ impl NarrowGaps {
         ];
         let gaps = gaps.into_iter().filter(|(applies, _)| *applies);
         let mut phrases: Vec<String> = gaps.map(|(_, phrase)| phrase.to_owned()).collect();
+        if has_partitions && u32::from(plan.processes) > MAX_ISOLATED_PROCESSES {
+            phrases.push(format!("partitions that cut off any process after the first {MAX_ISOLATED_PROCESSES}"));
+        }
         phrases.extend(missing_request(world).map(|request| format!("some requests, such as {request}")));
 
         // List what the run's settings decide. In any order, only the faults that have already happened are kept.

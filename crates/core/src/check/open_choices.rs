@@ -13,6 +13,8 @@ use crate::sim::{Action, Pending, PendingEvent};
 
 /// With more processes than this, a partition only cuts off one of them.
 pub(super) const MAX_PROCESSES_IN_EVERY_SPLIT: u32 = 5;
+/// Only this many of the processes are ever cut off, because a choice has one bit for each.
+pub(super) const MAX_ISOLATED_PROCESSES: u32 = u64::BITS;
 /// What a grade has left out if it has skipped a timer for which `World::is_last_timeout` is true.
 pub(crate) const LAST_TIMEOUT: &str = "timeouts that are set for more than a year and cause an overflow";
 
@@ -159,7 +161,10 @@ impl WorldSystem {
                 2..=MAX_PROCESSES_IN_EVERY_SPLIT => {
                     choices.extend((1..1 << (process_count - 1)).map(|groups: u64| SearchChoice::Part(groups << 1)))
                 }
-                _ => choices.extend((0..process_count.min(64)).map(|isolated| SearchChoice::Part(1 << isolated))),
+                _ => {
+                    let isolated = 0..process_count.min(MAX_ISOLATED_PROCESSES);
+                    choices.extend(isolated.map(|process| SearchChoice::Part(1 << process)));
+                }
             }
         }
         if budget.allows(BudgetItem::Forgeries) {

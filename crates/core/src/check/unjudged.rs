@@ -76,8 +76,6 @@ fn is_down_for_good(world: &World, query: &SearchQuery) -> bool {
 
     let hints = world.algorithm().search_hints();
     let failures = world.algorithm().card().failures;
-    let can_restart = |process: ProcessId| {
-        hints.role_of(process).map_or(failures, |role| role.failures) == FailureModel::CrashRecovery
-    };
+    let can_restart = |process: ProcessId| hints.failures_of(process, failures) == FailureModel::CrashRecovery;
     (0..).map(ProcessId).zip(world.hosts()).all(|(process, host)| host.state.is_some() || !can_restart(process))
 }

@@ -23,7 +23,10 @@ pub(super) fn outcome_of_orders(check: &mut StagedCheck, plan: &Plan) -> StageOu
         let searched = match check.answer(goal) {
             PropertyResult::Nothing(searched) => Some(searched),
             PropertyResult::Unknown(searched) => searched,
-            PropertyResult::Found(_) => None,
+            // The caller reports a counterexample as soon as there is one. If one gets here anyway, it mustn't pass.
+            PropertyResult::Found(_) => {
+                return StageOutcome::undecided(&format!("the search found a run that violates “{}”", info.name), None);
+            }
         };
         is_finished &= searched.is_some_and(|searched| searched.whole);
         match searched.as_ref().and_then(Unjudged::in_search) {

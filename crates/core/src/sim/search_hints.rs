@@ -1,5 +1,6 @@
 //! What an algorithm tells the model checker beyond its card.
 
+use super::DynAlgorithm;
 use crate::model::{FailureModel, ProcessId};
 
 /// Facts that help the model checker choose the values, times, and faults that it tries.
@@ -65,5 +66,20 @@ pub(crate) struct Stated {
 impl SearchHints {
     pub(crate) fn role_of(&self, process: ProcessId) -> Option<&RoleFailures> {
         self.roles.iter().find(|role| role.members.contains(&process))
+    }
+
+    /// The failures that this process may have. Its role can narrow down those of the whole algorithm.
+    pub(crate) fn failures_of(&self, process: ProcessId, of_algorithm: FailureModel) -> FailureModel {
+        self.role_of(process).map_or(of_algorithm, |role| role.failures)
+    }
+
+    /// Whether the time can influence a run or a property of the algorithm that gave these hints.
+    pub(crate) fn reads_clock(&self, algorithm: &dyn DynAlgorithm) -> bool {
+        self.clock_matters.unwrap_or(algorithm.reads_clock())
+    }
+
+    /// Whether the outcome of a random delay can change a verdict. It usually can't unless the time matters.
+    pub(crate) fn random_delays_matter(&self, is_timed: bool) -> bool {
+        self.delay_draws_matter || (self.draws_delays && is_timed)
     }
 }

@@ -105,7 +105,7 @@ impl Rules {
     fn new(subject: &Subject, world: &World, pace: SchedulingMode, risks: ProgramRisks) -> Rules {
         let (algorithm, plan) = (world.algorithm(), &subject.plan);
         let (card, hints) = (algorithm.card(), subject.hints(world, pace));
-        let reads_clock = hints.clock_matters.unwrap_or(algorithm.reads_clock());
+        let reads_clock = hints.reads_clock(&**algorithm);
         let goal = |&property: &u8| {
             let info = algorithm.properties().get(usize::from(property))?;
             let timing = if hints.is_synchronous { Synchrony::Synchronous } else { info.timing };
@@ -137,7 +137,7 @@ impl Rules {
         };
         let offers_at = |process: ProcessId| world.offers_at(process).map(|(offer, _)| offer).collect();
         let is_timed = pace == SchedulingMode::Clock || reads_clock;
-        let searches_delays = hints.delay_draws_matter || (hints.draws_delays && is_timed);
+        let searches_delays = hints.random_delays_matter(is_timed);
         let searches_draws = searches_delays || algorithm.random_reaches_state();
         Rules {
             pace,
@@ -185,7 +185,7 @@ impl Rules {
 
     /// The failures that this process may have, which its role can narrow down.
     pub fn failures_of(&self, process: ProcessId) -> FailureModel {
-        self.hints.role_of(process).map_or(self.failures, |role| role.failures)
+        self.hints.failures_of(process, self.failures)
     }
 
     pub fn can_crash(&self, process: ProcessId) -> bool {
