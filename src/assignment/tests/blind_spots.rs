@@ -244,3 +244,31 @@ fn a_searched_script_says_if_a_history_was_too_long_to_check() {
     assert_eq!(explored.fully, [""; 0]);
     assert_says(&explored.not.join("\n"), "in the states where it couldn't be checked");
 }
+
+/// These need up to five operations. The stage gets a fifth of its budget here, to leave a margin.
+#[test]
+fn a_register_fails_if_it_trusts_an_old_reply_or_an_equal_value() {
+    let assignment = changed(shipped("atomic-register"), "500000", "100000");
+    let textbook = data("atomic-register/textbook.orr");
+    let reference = reference("atomic-register");
+
+    let any_ack = "on ACK(k) from q when len(got) == majority and len(acks) < majority";
+    let untagged = changed(&textbook, "on ACK(k) from q when k == n", any_ack);
+    let by_value = changed(&reference, "send ACK(n)", "send ACK(theirs[2])");
+    let by_value = changed(&by_value, "storing and n == serial", "storing and n == chosen");
+    let skip = "if written == None and theirs[2] == copy[2]:\n        step = idle\n        answer copy[2]\n        \
+                return\n    step = storing";
+    let skips_write_back = changed(&reference, "step = storing", skip);
+
+    for program in [untagged, by_value, skips_write_back] {
+        assert_eq!(failure(&assignment, &program, "order").property.unwrap(), "linearizable", "{program}");
+    }
+}
+
+#[test]
+fn a_passed_stage_names_the_properties_that_only_other_stages_check() {
+    let assignment = changed(shipped("consensus"), "200000", "1000");
+    let left_out = grade(&assignment, &reference("consensus"), "order").explored.unwrap().not.join("\n");
+    assert_says(&left_out, "whether “every proposer decides” holds (only other stages check it)");
+    assert!(!left_out.contains("“agreement”"), "{left_out}");
+}

@@ -1,7 +1,8 @@
 //! Each assignment catches the mistakes that its algorithm's guide names, and the rules that the algorithm can disable.
 //!
-//! A row of `mistakes.tsv` replaces `old` with `new` in a correct solution. Its `source` is a rule's ID or `guide`. Its
-//! `result` is the property that fails in its stage, `harmless`, or `n/a` if the assignment has no such rule.
+//! A row of `mistakes.tsv` replaces `old` with `new` in a correct solution. Its `source` is a rule's ID, `guide`, or
+//! `other`. Its `result` is the property that fails in its stage, `harmless`, or `n/a` if the assignment has no such
+//! rule.
 
 use super::{changed, data, grade, shipped};
 use crate::assignment::BUILT_IN;

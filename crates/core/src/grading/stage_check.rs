@@ -56,6 +56,8 @@ pub struct StageCheck {
     /// The budget of states, which is 0 for a fixed run.
     max_states: u64,
     fuel_used: u64,
+    /// The names of the assignment's properties that only other stages check.
+    unchecked: Vec<String>,
 }
 
 impl StageCheck {
@@ -79,7 +81,10 @@ impl StageCheck {
             }
             Some(states) => search_orders(plan, stage, &*algorithm, &properties, states),
         });
-        Ok(StageCheck { method, algorithm, max_states: stage.max_states.unwrap_or(0).into(), fuel_used: 0 })
+        let unchecked =
+            assignment.properties.iter().filter(|it| !it.stages.is_empty() && !it.stages.contains(&stage.id));
+        let unchecked = unchecked.map(|property| property.name.clone()).collect();
+        Ok(StageCheck { method, algorithm, max_states: stage.max_states.unwrap_or(0).into(), fuel_used: 0, unchecked })
     }
 
     /// Does one slice of work. Returns the outcome once there is one.
@@ -92,8 +97,12 @@ impl StageCheck {
                 Method::Orders(orders) => advance_orders(orders),
             });
         self.fuel_used += self.algorithm.fuel_used().wrapping_sub(fuel_before);
-        let outcome = outcome.or_else(|| self.exceeded_limit())?;
+        let mut outcome = outcome.or_else(|| self.exceeded_limit())?;
 
+        if let Some(explored) = &mut outcome.explored {
+            let phrase = |name: &String| format!("whether “{name}” holds (only other stages check it)");
+            explored.not.extend(self.unchecked.iter().map(phrase));
+        }
         Some(StageOutcome { states: self.totals().0, ..outcome })
     }
 

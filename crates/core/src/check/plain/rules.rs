@@ -5,6 +5,7 @@ use super::settings::hidden_by_settings;
 use super::stages::Bounds;
 use super::subject::Subject;
 use crate::check::{ReplayStep, SchedulingMode};
+use crate::history::OperationKind;
 use crate::model::argument::Argument;
 use crate::model::{FailureModel, LinkGuarantee, MILLISECOND, ProcessId, SECOND, Synchrony};
 use crate::sim::act::Act;
@@ -65,6 +66,8 @@ pub(super) struct Rules {
     pub actors: Vec<ProcessId>,
     /// The kinds of requests that each process can get.
     pub offers_at: Vec<Vec<u8>>,
+    /// The kinds of requests that only read the object that the clients see.
+    pub reads: Vec<u8>,
     /// The arguments of each kind of request.
     pub arguments: Vec<Vec<Argument>>,
     pub hints: SearchHints,
@@ -136,6 +139,8 @@ impl Rules {
             _ => None,
         };
         let offers_at = |process: ProcessId| world.offers_at(process).map(|(offer, _)| offer).collect();
+        let is_read =
+            |offer: &u8| matches!(algorithm.call(*offer, 0), Some((OperationKind::Read | OperationKind::Get, _)));
         let is_timed = pace == SchedulingMode::Clock || reads_clock;
         let searches_delays = hints.random_delays_matter(is_timed);
         let searches_draws = searches_delays || algorithm.random_reaches_state();
@@ -163,6 +168,7 @@ impl Rules {
             },
             actors: actors(world),
             offers_at: ProcessId::all(plan.processes).map(offers_at).collect(),
+            reads: (0..).zip(algorithm.offers()).map(|(offer, _)| offer).filter(is_read).collect(),
             arguments: (0..).zip(algorithm.offers()).map(|(offer, _)| arguments_of(&**algorithm, offer)).collect(),
             awaited: Vec::new(),
             guesses_awaited: false,

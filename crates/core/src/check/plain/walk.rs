@@ -6,6 +6,7 @@
 mod camps;
 mod extremes;
 mod outage;
+mod quorums;
 mod replica_scouts;
 mod requests;
 mod scouts;

@@ -13,7 +13,7 @@ use crate::check::plain::trace::Trace;
 use crate::check::plain::values::Width;
 use crate::links::{DelayDistribution, MAX_DELAY};
 use crate::model::{Synchrony, digest_of, splitmix64};
-use crate::sim::{PendingEvent, Plan, Step, World};
+use crate::sim::{InFlight, PendingEvent, Plan, Step, World};
 
 /// The most requests in a run that holds messages back, and the most deliveries after each one.
 const MAX_REQUESTS_WITH_STRAGGLERS: u32 = 8;
@@ -31,16 +31,19 @@ enum Extreme {
     SlowNetwork = 2,
     /// A few messages are held back while one operation after another runs to its end.
     Stragglers = 3,
+    /// Every operation only reaches a bare quorum (`quorums.rs`).
+    BareQuorums = 4,
 }
 
 impl Extreme {
-    const ALL: [Extreme; 3] = [Extreme::Downtime, Extreme::SlowNetwork, Extreme::Stragglers];
+    const ALL: [Extreme; 4] = [Extreme::Downtime, Extreme::SlowNetwork, Extreme::Stragglers, Extreme::BareQuorums];
 
     fn is_allowed(self, rules: &Rules) -> bool {
         match self {
             Extreme::Downtime => rules.max_crashes > 0 && rules.recovers(),
             Extreme::SlowNetwork => !rules.hints.durations.is_empty() && rules.goals.iter().any(is_owed_at_any_speed),
             Extreme::Stragglers => rules.pace == SchedulingMode::Free,
+            Extreme::BareQuorums => rules.pace == SchedulingMode::Free && !rules.reads.is_empty(),
         }
     }
 }
@@ -100,7 +103,9 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
     let has_crash = extreme == Extreme::Downtime;
     let bounds = Bounds { crashes: has_crash.into(), ..calm };
     let start = if extreme == Extreme::SlowNetwork { slowed_down(start, rules, &mut dice) } else { start.clone() };
-    let guessing = start.with_guessing_monitor();
+
+    // A run that goes back to an earlier state needs the exact monitor throughout.
+    let guessing = if extreme == Extreme::BareQuorums { None } else { start.with_guessing_monitor() };
     let mut walk = Walk {
         exact_start: guessing.is_some().then_some(&start),
         ..Walk::new(rules, guessing.unwrap_or_else(|| start.clone()), calm, number, dice)
@@ -112,6 +117,7 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
         Extreme::Downtime => walk.play_downtime(notes, &mut step),
         Extreme::SlowNetwork => walk.play_some_requests(notes, &mut step),
         Extreme::Stragglers => walk.play_stragglers(notes, &mut step),
+        Extreme::BareQuorums => walk.play_bare_quorums(notes, &mut step),
     }
     let goals = rules.goals_within(&bounds);
     let goal = if extreme == Extreme::SlowNetwork {
@@ -160,15 +166,15 @@ impl Walk<'_> {
             if !self.take(Candidate::Request, notes, step) {
                 break;
             }
-            self.deliver_all(&|serial| !is_held(serial), notes, step);
+            self.deliver_all(&|message| !is_held(message.serial), notes, step);
         }
         self.deliver_all(&|_| true, notes, step);
     }
 
-    /// Delivers the messages whose serials fit in a random order, including those that are sent in the meantime.
-    fn deliver_all(&mut self, fits: &dyn Fn(u32) -> bool, notes: &Notes, step: &mut Step) {
+    /// Delivers the messages that fit in a random order, including those that are sent in the meantime.
+    pub(super) fn deliver_all(&mut self, fits: &dyn Fn(&InFlight) -> bool, notes: &Notes, step: &mut Step) {
         for _ in 0..MAX_DELIVERIES {
-            let arrival = self.pick(&|event| matches!(event, PendingEvent::Message(message) if fits(message.serial)));
+            let arrival = self.pick(&|event| matches!(event, PendingEvent::Message(message) if fits(message)));
             if !arrival.is_some_and(|arrival| self.take(arrival, notes, step)) {
                 break;
             }

@@ -173,9 +173,14 @@ impl Walk<'_> {
         fitting.nth(position).map(|(index, _)| Candidate::Pending(index))
     }
 
+    /// Whether the run has failed, or has used up its budget.
+    pub(super) fn has_ended(&self) -> bool {
+        !self.world.violations().is_empty() || self.world.is_exhausted()
+    }
+
     /// Makes this move, unless it is impossible or the run has already failed. Returns whether it did.
     pub(super) fn take(&mut self, candidate: Candidate, notes: &Notes, step: &mut Step) -> bool {
-        if !self.world.violations().is_empty() || self.world.is_exhausted() {
+        if self.has_ended() {
             return false;
         }
         let Some(steps) = self.steps_of(candidate) else { return false };
