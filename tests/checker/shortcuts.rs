@@ -154,6 +154,33 @@ fn every_shortcut_is_named_and_prevents_holds() {
 }
 
 #[test]
+fn a_store_doesnt_hold_until_one_of_its_reads_has_been_judged() {
+    let read = "indicate read(\"x\", 0)";
+    let never = |statement: &str| format!("if done == 2: {statement}");
+    let transaction = |middle: &str, end: &str| format!("indicate begin\n    {middle}\n    {end}");
+    for (store, report, is_judged) in [
+        ("causal kv", read.to_owned(), true),
+        ("causal kv", never(read), false),
+        ("serializable transactions", transaction(read, "indicate commit"), true),
+        ("serializable transactions", transaction(read, &never("indicate commit")), false),
+        ("serializable transactions", transaction(&never(read), "indicate commit"), false),
+    ] {
+        let text = format!(
+            "language 2\nclients see {store} = {{\"x\": 0}}\nrun 2 processes\nstate: done = 0\n\
+             on request go when done == 0:\n    done = 1\n    {report}\n"
+        );
+        let outcome = assert_verdict(&text, 20_000, Verdict::Passes);
+        let not_explored = outcome.check.coverage().not.join("\n");
+        assert_eq!(not_explored.contains("the results of reads"), !is_judged, "{text}{not_explored}");
+        assert_eq!(outcome.holds, is_judged, "{text}");
+
+        // A narrower search doesn't keep track of this, so it always mentions it.
+        let narrow = json(&["check", &file("unjudged-store.orr", &text), "--pace", "free", "--json"], 0).remove(0);
+        assert!(narrow["unexplored"].to_string().contains("whether the clients get any results"), "{narrow}");
+    }
+}
+
+#[test]
 fn a_property_waits_only_for_the_requests_that_it_needs() {
     let script = ["--script", "1ms put at Client; 100ms sync at Client"];
     let verdict = fails(&program("two-awaited-requests"), &script);

@@ -34,11 +34,14 @@ impl NarrowGaps {
         let has_liveness = algorithm.properties().iter().any(|info| info.kind != PropertyKind::Always);
         let has_partitions = budget.allows(BudgetItem::Partitions);
         let limits_timers = pace == SchedulingMode::Free && budget.of(BudgetItem::Timers) != UNLIMITED;
+        let program = algorithm.relevance().map(|relevance| relevance.definition());
+        let has_clients = program.is_some_and(|it| it.client_object.is_some() || it.client_store.is_some());
         let gaps = [
             (keeps_order, "messages that overtake each other"),
             (algorithm.offers().iter().any(|kind| kind.argument.is_some()), "other request values"),
             (has_draws, "other random draws"),
             (is_timed, "other delays between events"),
+            (has_clients, "whether the clients get any results (without results, their history is always consistent)"),
             (has_liveness && (repeats || !hints.always_ends), "most infinite runs"),
             (has_liveness && repeats, "runs that get stuck because the network stops repeating a message"),
             (

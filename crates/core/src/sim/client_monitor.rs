@@ -33,6 +33,10 @@ pub trait ClientMonitor {
     fn operations(&self) -> Option<&Map<(ProcessId, u8), bool>> {
         None
     }
+    /// For a store whose clients report their own reads: whether it has judged one. The fingerprint doesn't include this.
+    fn has_judged_read(&self) -> Option<bool> {
+        None
+    }
     /// A much faster monitor that follows only one explanation of the answers, and stops judging if that one fails.
     fn guessing(&self) -> Option<Rc<dyn ClientMonitor>> {
         None
@@ -117,6 +121,11 @@ impl World {
     /// The [`ClientMonitor::operations`] of the monitor of this property.
     pub(crate) fn operations(&self, property: u8) -> Option<&Map<(ProcessId, u8), bool>> {
         self.client_monitor.as_ref().filter(|monitor| monitor.property() == property)?.operations()
+    }
+
+    /// The [`ClientMonitor::has_judged_read`] of the monitor of this property.
+    pub(crate) fn has_judged_read(&self, property: u8) -> Option<bool> {
+        self.client_monitor.as_ref().filter(|monitor| monitor.property() == property)?.has_judged_read()
     }
 
     /// A copy of this world whose monitor guesses, if it can.

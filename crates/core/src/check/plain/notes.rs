@@ -69,6 +69,8 @@ pub(super) struct Remarks {
     pub begun: Set<(ProcessId, u8)>,
     /// Those whose operation has also ended.
     pub answered: Set<(ProcessId, u8)>,
+    /// Whether some sample run has a read that a store's property has judged.
+    pub has_judged_read: bool,
     /// The most requests that a random run was allowed to make.
     pub most_requests: u32,
 }
@@ -193,6 +195,7 @@ impl Remarks {
                 self.begun.extend(operations.keys().copied());
                 self.answered.extend(operations.iter().filter(|(_, has_ended)| **has_ended).map(|(it, _)| *it));
             }
+            self.has_judged_read |= world.has_judged_read(property) == Some(true);
             if world.has_stray_answer(property) {
                 self.note_stray_answer(property);
             }
@@ -233,6 +236,7 @@ impl Remarks {
         self.caps.extend(other.caps.iter().copied());
         self.begun.extend(other.begun.iter().copied());
         self.answered.extend(other.answered.iter().copied());
+        self.has_judged_read |= other.has_judged_read;
         self.note_requests(other.most_requests);
         for (property, reason) in &other.undecided {
             self.keep_reason(*property, reason.clone());

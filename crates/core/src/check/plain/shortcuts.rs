@@ -19,6 +19,7 @@ use crate::check::SchedulingMode;
 use crate::check::cycles::MAX_PROPERTIES_IN_LOOPS;
 use crate::check::open_choices::LAST_TIMEOUT;
 use crate::model::ProcessId;
+use crate::program::client_store::Guarantee;
 use crate::sim::World;
 use crate::sim::directive::wait_text;
 use crate::sim::draw::watch_all_draws;
@@ -95,6 +96,7 @@ pub(super) fn shortcuts(world: &World, rules: &Rules, explored: &[Explored], rem
         .chain(in_liveness)
         .chain(lost_loop)
         .chain(in_answers(world, rules, remarks))
+        .chain(in_reports(world, rules, remarks))
         .chain(in_judging(world, remarks))
         .collect()
 }
@@ -272,6 +274,20 @@ fn in_answers(world: &World, rules: &Rules, remarks: &Remarks) -> Vec<Shortcut> 
         }
     }
     shortcuts
+}
+
+/// A store's property holds for any history without a read, and for one in which no transaction commits.
+fn in_reports(world: &World, rules: &Rules, remarks: &Remarks) -> Option<Shortcut> {
+    if remarks.has_judged_read {
+        return None;
+    }
+    let goal = rules.goals.iter().find(|goal| world.has_judged_read(goal.property).is_some())?;
+    let missing = match world.algorithm().relevance()?.definition().client_store.as_ref()?.guarantee {
+        Guarantee::Causal => "a client reports one",
+        Guarantee::Serializable | Guarantee::StrictlySerializable => "a transaction reads and then commits",
+    };
+    let phrase = format!("the results of reads (no sample run shows that {missing})");
+    Some(Shortcut { scope: Scope::One(goal.property), phrase })
 }
 
 fn in_caps(remarks: &Remarks) -> Vec<String> {

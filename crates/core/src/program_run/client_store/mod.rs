@@ -23,7 +23,7 @@ use super::process::{ProcessState, env_at, read_only};
 use super::words::ProgramIndication;
 use crate::model::id::with_process_names;
 use crate::model::{ProcessId, StateHasher, Time};
-use crate::program::client_store::Guarantee;
+use crate::program::client_store::{Guarantee, Verb};
 use crate::program::definition::Definition;
 use crate::sim::client_monitor::{ClientEvent, ClientMonitor, ClientVerdict};
 use crate::sim::{DynAlgorithm, DynValue, Violation};
@@ -67,6 +67,15 @@ impl History {
         }
     }
 
+    /// Whether recording the latest operation, which had this verb, has put a read to the test.
+    fn has_just_judged_read(&self, verb: Verb) -> bool {
+        match self {
+            History::Transactions(transactions) => verb == Verb::Commit && transactions.has_last_one_read(),
+            History::Sessions(_) => verb == Verb::Read,
+            History::Closed => false,
+        }
+    }
+
     fn fingerprint(&self, renaming: Option<&[u64]>) -> u64 {
         let mut hasher = StateHasher::for_fingerprint(renaming);
         self.hash(&mut hasher);
@@ -82,6 +91,7 @@ struct Monitor {
     property: u8,
     history: History,
     verdict: ClientVerdict,
+    has_judged_read: bool,
     /// The fingerprint of `history` without a renaming.
     fingerprint: u64,
 }
@@ -96,7 +106,15 @@ impl ProgramAlgorithm {
         let (has_initial_rows, verdict) = (initial.is_some(), ClientVerdict::Holds);
         let store = Rc::new(Store { guarantee, initial: initial.unwrap_or_default(), program });
         let fingerprint = history.fingerprint(None);
-        Some(Rc::new(Monitor { store, has_initial_rows, property, history, verdict, fingerprint }))
+        Some(Rc::new(Monitor {
+            store,
+            has_initial_rows,
+            property,
+            history,
+            verdict,
+            has_judged_read: false,
+            fingerprint,
+        }))
     }
 
     fn initial_rows(&self) -> Option<Rows> {
@@ -140,7 +158,12 @@ impl ClientMonitor for Monitor {
             if event.is_byzantine {
                 return Err(Rejection::Undecided("client operations aren't checked once a process is Byzantine"));
             }
-            operations.try_for_each(|operation| next.history.record(store, client, operation))
+            operations.try_for_each(|operation| {
+                let verb = operation.verb;
+                next.history.record(store, client, operation)?;
+                next.has_judged_read |= next.history.has_just_judged_read(verb);
+                Ok(())
+            })
         });
         if let Err(rejection) = outcome {
             next.history = History::Closed;
@@ -161,5 +184,9 @@ impl ClientMonitor for Monitor {
 
     fn fingerprint(&self, renaming: Option<&[u64]>) -> u64 {
         if renaming.is_some() { self.history.fingerprint(renaming) } else { self.fingerprint }
+    }
+
+    fn has_judged_read(&self) -> Option<bool> {
+        Some(self.has_judged_read)
     }
 }

@@ -74,6 +74,11 @@ impl Transactions {
         Ok(())
     }
 
+    /// Whether the transaction that ended last has done anything but write.
+    pub(super) fn has_last_one_read(&self) -> bool {
+        self.ended.last().is_some_and(|last| last.operations.iter().any(|operation| operation.verb != Verb::Write))
+    }
+
     fn end(&mut self, transaction: Transaction) -> Result<(), Rejection> {
         if self.ended.len() >= MAX_MEMBERS {
             return Err(TOO_MANY);
