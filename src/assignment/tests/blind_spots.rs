@@ -247,7 +247,7 @@ fn a_searched_script_says_if_a_history_was_too_long_to_check() {
 
 /// These need up to five operations. The stage gets a fifth of its budget here, to leave a margin.
 #[test]
-fn a_register_fails_if_it_trusts_an_old_reply_or_an_equal_value() {
+fn a_register_fails_if_it_trusts_the_wrong_reply_or_an_equal_value() {
     let assignment = changed(shipped("atomic-register"), "500000", "100000");
     let textbook = data("atomic-register/textbook.orr");
     let reference = reference("atomic-register");
@@ -260,9 +260,17 @@ fn a_register_fails_if_it_trusts_an_old_reply_or_an_equal_value() {
                 return\n    step = storing";
     let skips_write_back = changed(&reference, "step = storing", skip);
 
-    for program in [untagged, by_value, skips_write_back] {
+    for program in [untagged, by_value, skips_write_back, data("atomic-register/counts-acks-twice.orr")] {
         assert_eq!(failure(&assignment, &program, "order").property.unwrap(), "linearizable", "{program}");
     }
+}
+
+/// This needs a stalled proposal, a decision, a restart, and a retry. The stage gets a quarter of its budget.
+#[test]
+fn an_acceptor_fails_if_it_forgets_only_the_ballot_of_its_vote() {
+    let assignment = changed(shipped("consensus"), "400000", "100000");
+    let program = data("consensus/volatile-ballot.orr");
+    assert_eq!(failure(&assignment, &program, "restart").property.unwrap(), "agreement");
 }
 
 #[test]

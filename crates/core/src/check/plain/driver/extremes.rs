@@ -4,8 +4,8 @@ use super::PlainCheck;
 use crate::check::plain::walk::Extremes;
 
 /// These runs get this percentage of the work that the check has done before them, but at least `MIN_WORK`.
-const PERCENT: u64 = 4;
-const MIN_WORK: u64 = 500;
+const PERCENT: u64 = 8;
+const MIN_WORK: u64 = 1_000;
 
 impl PlainCheck {
     /// Plays one extreme run after the check is over. Returns false if there are no more to play.

@@ -40,12 +40,15 @@ impl Extreme {
 
     fn is_allowed(self, rules: &Rules) -> bool {
         match self {
-            Extreme::Downtime => rules.max_crashes > 0 && rules.recovers(),
+            Extreme::Downtime => has_restarts(rules),
             Extreme::SlowNetwork => !rules.hints.durations.is_empty() && rules.goals.iter().any(is_owed_at_any_speed),
-            Extreme::Stragglers => rules.pace == SchedulingMode::Free,
-            Extreme::BareQuorums => rules.pace == SchedulingMode::Free && !rules.reads.is_empty(),
+            Extreme::Stragglers | Extreme::BareQuorums => rules.pace == SchedulingMode::Free,
         }
     }
+}
+
+fn has_restarts(rules: &Rules) -> bool {
+    rules.max_crashes > 0 && rules.recovers()
 }
 
 /// Whether this is a liveness property that has to come true even if the timeouts are always too short.
@@ -53,7 +56,7 @@ fn is_owed_at_any_speed(goal: &Goal) -> bool {
     !goal.is_safety && goal.timing == Synchrony::Asynchronous
 }
 
-/// Gives each allowed kind of extreme run the same number of steps.
+/// Gives half of the steps to the runs with bare quorums, and shares the rest equally among the other allowed kinds.
 #[derive(Default)]
 pub(in crate::check::plain) struct Extremes {
     run_counts: [u64; Extreme::ALL.len()],
@@ -76,7 +79,9 @@ impl Extremes {
     /// Plays the next run. Returns it if it violates a property.
     pub fn play(&mut self, start: &World, rules: &Rules, notes: &Notes) -> Option<Trace> {
         let allowed = Extreme::ALL.into_iter().enumerate().filter(|(_, extreme)| extreme.is_allowed(rules));
-        let (index, extreme) = allowed.min_by_key(|(index, _)| self.steps[*index])?;
+        let other_kinds = allowed.clone().filter(|(_, extreme)| *extreme != Extreme::BareQuorums).count() as u64;
+        let weight = |extreme: Extreme| if extreme == Extreme::BareQuorums { 1 } else { other_kinds };
+        let (index, extreme) = allowed.min_by_key(|(index, extreme)| self.steps[*index] * weight(*extreme))?;
         self.run_counts[index] += 1;
 
         let steps_before = notes.steps();
@@ -100,7 +105,7 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
         forgeries: 0,
         ..random_bounds(&mut dice, rules)
     };
-    let has_crash = extreme == Extreme::Downtime;
+    let has_crash = matches!(extreme, Extreme::Downtime | Extreme::BareQuorums) && has_restarts(rules);
     let bounds = Bounds { crashes: has_crash.into(), ..calm };
     let start = if extreme == Extreme::SlowNetwork { slowed_down(start, rules, &mut dice) } else { start.clone() };
 
@@ -117,7 +122,7 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
         Extreme::Downtime => walk.play_downtime(notes, &mut step),
         Extreme::SlowNetwork => walk.play_some_requests(notes, &mut step),
         Extreme::Stragglers => walk.play_stragglers(notes, &mut step),
-        Extreme::BareQuorums => walk.play_bare_quorums(notes, &mut step),
+        Extreme::BareQuorums => walk.play_bare_quorums(has_crash, notes, &mut step),
     }
     let goals = rules.goals_within(&bounds);
     let goal = if extreme == Extreme::SlowNetwork {

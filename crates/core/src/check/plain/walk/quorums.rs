@@ -1,127 +1,218 @@
-//! Runs with bare quorums, for an assignment whose clients read and update an object.
+//! Runs with bare quorums, for assignments.
 //!
-//! A few operations run one after another, and each leaves a minority out. The last one stalls after its first phase, and
-//! may then get the replies that were meant for earlier ones. That leaves the replicas in an awkward state, but only the
-//! right reads at the right processes show it. So the run goes back to that state again and again, and tries them in turn.
+//! A few operations run one after another, and each leaves a minority out. Some stall after their first phase, and a
+//! process may restart in between. That leaves the replicas in an awkward state, but it takes the right operation at the
+//! right process to show it. So the run goes back to that state again and again, and tries them in turn.
 
 use super::Walk;
 use crate::check::ReplayStep;
 use crate::check::plain::notes::Notes;
 use crate::check::plain::values::{self, Width};
+use crate::faults::Fault;
 use crate::model::ProcessId;
-use crate::sim::{Action, InFlight, Step};
+use crate::sim::{Action, InFlight, PendingEvent, Step};
 
-/// A run has one of these numbers of operations before its reads.
+/// A run has one of these numbers of operations before it starts to probe.
 const OPERATION_COUNTS: [u32; 5] = [2, 2, 3, 3, 3];
 /// One in this many of those operations is a read, because it's the updates that make replicas disagree.
 const OPERATIONS_PER_READ: u64 = 6;
 /// It takes a second read to show that a value has come back after the first one saw it replaced.
 const READS_IN_A_ROW: u32 = 2;
-/// The most reads that are tried from one state. With three processes and one key, that is all of them.
-const MAX_READS_TRIED: usize = 6;
-/// The most requests that are offered in a search for one that is accepted.
+/// The most probes from one state. With three processes and one key, that is every possible read.
+const MAX_PROBES: usize = 6;
+/// The most operations that are drawn in a search for one that can begin.
 const MAX_ATTEMPTS: usize = 24;
 
-/// A request, and the processes that don't hear about it in time.
-#[derive(Clone, Copy)]
+/// What a process sets out to do, and who doesn't hear about it in time.
+#[derive(Clone)]
 struct Operation {
     process: ProcessId,
-    offer: u8,
-    argument: u32,
+    /// A request or a timeout.
+    trigger: Action,
     /// The minority starts at this process, and goes on in a ring.
     first_left_out: ProcessId,
 }
 
 impl Operation {
-    fn request(self) -> Action {
-        Action::Request { process: self.process, offer: self.offer, argument: self.argument }
-    }
-
-    fn leaves_out(self, process: ProcessId, process_count: u16) -> bool {
+    fn leaves_out(&self, process: ProcessId, process_count: u16) -> bool {
         let distance = (process.0 + process_count - self.first_left_out.0) % process_count;
         process != self.process && distance < (process_count - 1) / 2
     }
+
+    /// The kind and the argument of its request, if it has one.
+    fn request(&self) -> Option<(u8, u32)> {
+        let Action::Request { offer, argument, .. } = self.trigger else { return None };
+        Some((offer, argument))
+    }
+}
+
+/// How an operation goes.
+#[derive(Clone, Copy)]
+struct Course {
+    /// Whether only its first messages leave its process.
+    stalls: bool,
+    /// Whether its process times out before it has heard from the others, and again after that.
+    is_impatient: bool,
+}
+
+/// The operations that a run chooses from.
+#[derive(Clone, Copy)]
+enum Selection {
+    Reads,
+    Updates,
+    RequestsAndTimeouts,
 }
 
 impl Walk<'_> {
-    pub(super) fn play_bare_quorums(&mut self, notes: &Notes, step: &mut Step) {
-        let (reads, updates): (Vec<Operation>, Vec<Operation>) =
-            self.operations().into_iter().partition(|it| self.rules.reads.contains(&it.offer));
-
-        // Play the operations. An update that repeats the previous one would hardly change anything.
+    pub(super) fn play_bare_quorums(&mut self, can_restart: bool, notes: &Notes, step: &mut Step) {
+        // Decide what kind of run this is. Where clients can't read, a timeout begins an operation of its own instead.
+        let has_reads = !self.rules.reads.is_empty();
         let count = self.dice.among(OPERATION_COUNTS);
-        let mut previous = None;
-        for number in 1..=count {
-            let is_last = number == count;
-            let wants_read = !is_last && self.dice.below(OPERATIONS_PER_READ) == 0;
-            let mut choices = if wants_read { reads.clone() } else { updates.clone() };
-            choices.retain(|it| Some((it.offer, it.argument)) != previous);
-            let Some(operation) = self.draw_accepted(&mut choices) else { continue };
-            previous = Some((operation.offer, operation.argument));
+        let is_impatient = has_reads && self.dice.below(2) == 0;
+        let restart_after = if can_restart { self.dice.among([0, count - 1, count, count, count]) } else { 0 };
 
+        let mut previous_request = None;
+        for number in 1..=count {
+            // Choose an operation. A request that repeats the previous one would hardly change anything.
+            let is_last = number == count;
+            let selection = if !has_reads {
+                Selection::RequestsAndTimeouts
+            } else if !is_last && self.dice.below(OPERATIONS_PER_READ) == 0 {
+                Selection::Reads
+            } else {
+                Selection::Updates
+            };
+            let mut choices = self.operations(selection);
+            choices.retain(|it| it.request().is_none() || it.request() != previous_request);
+            let Some(operation) = self.draw_possible(&mut choices) else { continue };
+            previous_request = operation.request();
+
+            // Play it. If the last one stalls, it may get the replies that were meant for earlier ones.
+            let stalls = if has_reads { is_last } else { self.dice.below(2) == 0 };
             let first_serial = self.world.serials();
-            self.play_operation(operation, is_last, notes, step);
-            if is_last && self.dice.below(2) == 0 {
-                let next_serial = self.world.serials();
-                self.deliver_all(&|message| !(first_serial..next_serial).contains(&message.serial), notes, step);
+            self.play_operation(&operation, Course { stalls, is_impatient }, notes, step);
+            if stalls && is_last && self.dice.below(2) == 0 {
+                let own_serials = first_serial..self.world.serials();
+                self.deliver_all(&|message| !own_serials.contains(&message.serial), notes, step);
+            }
+            if number == restart_after {
+                self.restart_any(notes, step);
             }
         }
-        self.try_reads(&reads, READS_IN_A_ROW, notes, step);
+
+        let course = Course { stalls: false, is_impatient };
+        if has_reads {
+            self.probe(Selection::Reads, READS_IN_A_ROW, course, notes, step);
+        } else {
+            self.probe(Selection::RequestsAndTimeouts, 1, course, notes, step);
+        }
     }
 
-    /// Each request with each minority that it can leave out.
-    fn operations(&self) -> Vec<Operation> {
-        let requests = values::requests(&self.world, Width::Ends, self.rules, &Notes::default());
+    /// The selected operations, each with every minority that it can leave out. A process may refuse some of them.
+    fn operations(&self, selection: Selection) -> Vec<Operation> {
+        let is_selected = |offer: &u8| match selection {
+            Selection::Reads => self.rules.reads.contains(offer),
+            Selection::Updates => !self.rules.reads.contains(offer),
+            Selection::RequestsAndTimeouts => true,
+        };
+        let mut triggers = Vec::new();
+        for (process, offer, argument) in values::requests(&self.world, Width::Ends, self.rules, &Notes::default()) {
+            if is_selected(&offer) {
+                triggers.push((process, Action::Request { process, offer, argument }));
+            }
+        }
+        if matches!(selection, Selection::RequestsAndTimeouts) {
+            triggers.extend(self.rules.actors.iter().filter_map(|it| Some((*it, self.next_timeout_at(*it)?))));
+        }
+
         let mut operations = Vec::new();
-        for (process, offer, argument) in requests {
+        for (process, trigger) in triggers {
             let others = self.rules.actors.iter().filter(|other| **other != process);
-            operations.extend(others.map(|&first_left_out| Operation { process, offer, argument, first_left_out }));
+            operations.extend(others.map(|it| Operation { process, trigger: trigger.clone(), first_left_out: *it }));
         }
         operations
     }
 
-    /// Takes operations out of the list at random, and returns the first one that its process accepts now.
-    fn draw_accepted(&mut self, choices: &mut Vec<Operation>) -> Option<Operation> {
+    fn next_timeout_at(&self, owner: ProcessId) -> Option<Action> {
+        self.world.pending().iter().rev().find_map(|pending| match pending.what {
+            PendingEvent::Timer { process, timer } if process == owner => {
+                (!self.world.is_last_timeout(process, timer)).then_some(Action::Fire { process, timer })
+            }
+            _ => None,
+        })
+    }
+
+    /// Takes operations out of the list at random, and returns the first one that can begin now.
+    fn draw_possible(&mut self, choices: &mut Vec<Operation>) -> Option<Operation> {
         for _ in 0..choices.len().min(MAX_ATTEMPTS) {
             let operation = choices.swap_remove(self.dice.below(choices.len() as u64) as usize);
-            if self.world.refusal(&operation.request()).is_none() {
+            if self.world.refusal(&operation.trigger).is_none() {
                 return Some(operation);
             }
         }
         None
     }
 
-    /// If the operation `stalls`, only its first messages leave its process.
-    fn play_operation(&mut self, operation: Operation, stalls: bool, notes: &Notes, step: &mut Step) {
-        if self.has_ended() {
-            return;
-        }
+    fn play_operation(&mut self, operation: &Operation, course: Course, notes: &Notes, step: &mut Step) {
+        let process = operation.process;
         let first_serial = self.world.serials();
-        notes.add_step_in(&self.world);
-        self.make(vec![ReplayStep::Act(operation.request())], notes, step);
+        self.act(operation.trigger.clone(), notes, step);
 
+        // A process that sends its messages again may count its own reply twice.
+        if course.is_impatient && self.time_out(process, notes, step) {
+            self.deliver_all(&|message| message.serial >= first_serial && message.id.to == process, notes, step);
+        }
+
+        // Let the messages travel within the quorum.
         let second_phase = self.world.serials();
         let process_count = self.world.plan().processes;
         let arrives = |message: &InFlight| {
-            let is_outgoing = message.id.from == operation.process && message.id.to != operation.process;
-            let is_stalled = stalls && is_outgoing && message.serial >= second_phase;
+            let is_outgoing = message.id.from == process && message.id.to != process;
+            let is_stalled = course.stalls && is_outgoing && message.serial >= second_phase;
             message.serial >= first_serial && !is_stalled && !operation.leaves_out(message.id.to, process_count)
         };
         self.deliver_all(&arrives, notes, step);
+        if course.is_impatient && self.time_out(process, notes, step) {
+            self.deliver_all(&arrives, notes, step);
+        }
     }
 
-    /// Tries sequences of this many reads. If one violates a property, the run ends there. Otherwise it is as before.
-    fn try_reads(&mut self, reads: &[Operation], count: u32, notes: &Notes, step: &mut Step) {
+    /// Fires the next timer of this process. Returns whether it had one.
+    fn time_out(&mut self, process: ProcessId, notes: &Notes, step: &mut Step) -> bool {
+        self.next_timeout_at(process).is_some_and(|timeout| self.act(timeout, notes, step))
+    }
+
+    fn restart_any(&mut self, notes: &Notes, step: &mut Step) {
+        let restartable: Vec<ProcessId> =
+            self.rules.actors.iter().copied().filter(|it| self.rules.can_restart(*it)).collect();
+        let Some(process) = self.dice.one_of(&restartable) else { return };
+        if self.act(Action::Fault(Fault::Crash { process }), notes, step) {
+            self.act(Action::Fault(Fault::Recover { process }), notes, step);
+        }
+    }
+
+    /// Takes this action, unless it is impossible or the run has ended. Returns whether it did.
+    fn act(&mut self, action: Action, notes: &Notes, step: &mut Step) -> bool {
+        if self.has_ended() || self.world.refusal(&action).is_some() {
+            return false;
+        }
+        notes.add_step_in(&self.world);
+        self.make(vec![ReplayStep::Act(action)], notes, step);
+        true
+    }
+
+    /// Tries sequences of this many operations. If one violates a property, the run ends there. Otherwise it is as before.
+    fn probe(&mut self, selection: Selection, count: u32, course: Course, notes: &Notes, step: &mut Step) {
         if count == 0 || self.has_ended() {
             return;
         }
         let world = self.world.clone();
         let move_count = self.moves.len();
-        let mut untried = reads.to_vec();
-        for _ in 0..MAX_READS_TRIED {
-            let Some(read) = self.draw_accepted(&mut untried) else { return };
-            self.play_operation(read, false, notes, step);
-            self.try_reads(reads, count - 1, notes, step);
+        let mut untried = self.operations(selection);
+        for _ in 0..MAX_PROBES {
+            let Some(operation) = self.draw_possible(&mut untried) else { return };
+            self.play_operation(&operation, course, notes, step);
+            self.probe(selection, count - 1, course, notes, step);
             if self.has_ended() {
                 return;
             }
