@@ -265,6 +265,20 @@ fn a_register_fails_if_it_trusts_the_wrong_reply_or_an_equal_value() {
     }
 }
 
+#[test]
+fn heartbeats_dont_hide_a_process_that_stays_silent_after_its_restart() {
+    let heartbeats = "\non start: timer beat in 500 ms\non HEARTBEAT: pass\n\
+                      on timer beat:\n    send HEARTBEAT to others\n    timer beat in 500 ms\n";
+    let correct = data("atomic-commit/textbook.orr") + heartbeats;
+    for (old, new) in [
+        ("conclude(0 if decision == None else decision)", "if decision != None: conclude(decision)"),
+        ("else:\n            inquire()", "else:\n            pass"),
+    ] {
+        let stuck = failure(shipped("atomic-commit"), &changed(&correct, old, new), "restart");
+        assert_eq!(stuck.property.unwrap(), "everyone decides", "{new}");
+    }
+}
+
 /// This needs a stalled proposal, a decision, a restart, and a retry. The stage gets a quarter of its budget.
 #[test]
 fn an_acceptor_fails_if_it_forgets_only_the_ballot_of_its_vote() {

@@ -33,16 +33,31 @@ enum Extreme {
     Stragglers = 3,
     /// Every operation only reaches a bare quorum (`quorums.rs`).
     BareQuorums = 4,
+    /// A process misses a few messages of an ordinary run. Heartbeats make that rare in runs that go in any order.
+    BriefDowntime = 5,
 }
 
 impl Extreme {
-    const ALL: [Extreme; 4] = [Extreme::Downtime, Extreme::SlowNetwork, Extreme::Stragglers, Extreme::BareQuorums];
+    const ALL: [Extreme; 5] =
+        [Extreme::Downtime, Extreme::SlowNetwork, Extreme::Stragglers, Extreme::BareQuorums, Extreme::BriefDowntime];
 
     fn is_allowed(self, rules: &Rules) -> bool {
         match self {
-            Extreme::Downtime => has_restarts(rules),
+            Extreme::Downtime | Extreme::BriefDowntime => has_restarts(rules),
             Extreme::SlowNetwork => !rules.hints.durations.is_empty() && rules.goals.iter().any(is_owed_at_any_speed),
             Extreme::Stragglers | Extreme::BareQuorums => rules.pace == SchedulingMode::Free,
+        }
+    }
+
+    /// The work that this kind gets if it is allowed. The kinds that need only a few long runs split one share.
+    fn part_of(self, share: u64, rules: &Rules) -> u64 {
+        match self {
+            Extreme::BareQuorums => share,
+            Extreme::BriefDowntime => share / 2,
+            Extreme::Downtime | Extreme::SlowNetwork | Extreme::Stragglers => {
+                let splitting = [Extreme::Downtime, Extreme::SlowNetwork, Extreme::Stragglers];
+                share / splitting.iter().filter(|kind| kind.is_allowed(rules)).count().max(1) as u64
+            }
         }
     }
 }
@@ -56,7 +71,7 @@ fn is_owed_at_any_speed(goal: &Goal) -> bool {
     !goal.is_safety && goal.timing == Synchrony::Asynchronous
 }
 
-/// Gives half of the steps to the runs with bare quorums, and shares the rest equally among the other allowed kinds.
+/// The runs and the steps that each kind has had so far.
 #[derive(Default)]
 pub(in crate::check::plain) struct Extremes {
     run_counts: [u64; Extreme::ALL.len()],
@@ -72,28 +87,29 @@ impl Extremes {
         self.run_counts.iter().sum()
     }
 
-    pub fn are_possible(rules: &Rules) -> bool {
-        Extreme::ALL.iter().any(|extreme| extreme.is_allowed(rules))
+    /// The index of the kind whose turn it is, unless all have had their part of a share of this much work.
+    pub fn next_kind(&self, rules: &Rules, share: u64) -> Option<usize> {
+        let has_work = |index: &usize| {
+            let extreme = Extreme::ALL[*index];
+            extreme.is_allowed(rules) && self.steps[*index] < extreme.part_of(share, rules) * STEPS_PER_STATE
+        };
+        (0..Extreme::ALL.len()).filter(has_work).min_by_key(|index| self.steps[*index])
     }
 
-    /// Plays the next run. Returns it if it violates a property.
-    pub fn play(&mut self, start: &World, rules: &Rules, notes: &Notes) -> Option<Trace> {
-        let allowed = Extreme::ALL.into_iter().enumerate().filter(|(_, extreme)| extreme.is_allowed(rules));
-        let other_kinds = allowed.clone().filter(|(_, extreme)| *extreme != Extreme::BareQuorums).count() as u64;
-        let weight = |extreme: Extreme| if extreme == Extreme::BareQuorums { 1 } else { other_kinds };
-        let (index, extreme) = allowed.min_by_key(|(index, extreme)| self.steps[*index] * weight(*extreme))?;
+    /// Plays the next run of this kind. Returns it if it violates a property.
+    pub fn play(&mut self, index: usize, start: &World, rules: &Rules, notes: &Notes) -> Option<Trace> {
         self.run_counts[index] += 1;
 
         let steps_before = notes.steps();
         notes.add_steps(STEPS_PER_STATE as u32);
-        let trace = play(extreme, self.run_counts[index], start, rules, notes);
+        let trace = play(Extreme::ALL[index], self.run_counts[index], start, rules, notes);
         self.steps[index] += notes.steps() - steps_before;
         trace
     }
 }
 
 fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Notes) -> Option<Trace> {
-    // The run has no faults apart from its extreme.
+    // The only fault is one crash, in the kinds of run that restart a process.
     let mut dice = Dice(digest_of(&(number, extreme as u8)));
     let calm = Bounds {
         reorders: rules.reorders,
@@ -105,7 +121,7 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
         forgeries: 0,
         ..random_bounds(&mut dice, rules)
     };
-    let has_crash = matches!(extreme, Extreme::Downtime | Extreme::BareQuorums) && has_restarts(rules);
+    let has_crash = !matches!(extreme, Extreme::SlowNetwork | Extreme::Stragglers) && has_restarts(rules);
     let bounds = Bounds { crashes: has_crash.into(), ..calm };
     let start = if extreme == Extreme::SlowNetwork { slowed_down(start, rules, &mut dice) } else { start.clone() };
 
@@ -119,7 +135,8 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
     // Play the extreme part, and then see how the run ends.
     let mut step = Step::default();
     match extreme {
-        Extreme::Downtime => walk.play_downtime(notes, &mut step),
+        Extreme::Downtime => walk.play_downtime(false, notes, &mut step),
+        Extreme::BriefDowntime => walk.play_downtime(true, notes, &mut step),
         Extreme::SlowNetwork => walk.play_some_requests(notes, &mut step),
         Extreme::Stragglers => walk.play_stragglers(notes, &mut step),
         Extreme::BareQuorums => walk.play_bare_quorums(has_crash, notes, &mut step),

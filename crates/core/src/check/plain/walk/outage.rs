@@ -15,6 +15,8 @@ use crate::sim::{Action, InFlight, PendingEvent, Step};
 pub(super) const OUTAGE_RUNS: u64 = 16;
 const MAX_LOSSES: u32 = 128;
 const MAX_STEPS: u32 = 1_000;
+/// A brief downtime lasts for one of these numbers of steps.
+const BRIEF_STEPS: [u32; 3] = [2, 4, 8];
 /// An outage ends after a week, long before a timeout that keeps doubling would overflow.
 const MAX_MICROS: u64 = 7 * 24 * 3_600 * 1_000_000;
 
@@ -54,7 +56,9 @@ impl Walk<'_> {
     }
 
     /// Crashes a process that can restart, and leaves it down while the others keep trying to reach it.
-    pub(super) fn play_downtime(&mut self, notes: &Notes, step: &mut Step) {
+    pub(super) fn play_downtime(&mut self, is_brief: bool, notes: &Notes, step: &mut Step) {
+        let max_steps = if is_brief { self.dice.among(BRIEF_STEPS) } else { MAX_STEPS };
+
         // The crash comes before the first request or among the requests.
         if self.dice.below(2) == 0 {
             self.play_some_requests(notes, step);
@@ -71,7 +75,7 @@ impl Walk<'_> {
         // Let the clock run until the process has missed enough messages of one kind from one sender.
         let end = self.world.now().after(MAX_MICROS);
         let mut losses = Map::new();
-        for _ in 0..MAX_STEPS {
+        for _ in 0..max_steps {
             let Some(next) = self.world.pending().back().filter(|next| next.due <= end) else { break };
             if let PendingEvent::Message(message) = &next.what
                 && message.id.to == process

@@ -18,7 +18,7 @@ const OPERATION_COUNTS: [u32; 5] = [2, 2, 3, 3, 3];
 const OPERATIONS_PER_READ: u64 = 6;
 /// It takes a second read to show that a value has come back after the first one saw it replaced.
 const READS_IN_A_ROW: u32 = 2;
-/// The most probes from one state. With three processes and one key, that is every possible read.
+/// The most probes from one state. That is every read of one key at three processes, and a sample of anything else.
 const MAX_PROBES: usize = 6;
 /// The most operations that are drawn in a search for one that can begin.
 const MAX_ATTEMPTS: usize = 24;
@@ -73,7 +73,7 @@ impl Walk<'_> {
 
         let mut previous_request = None;
         for number in 1..=count {
-            // Choose an operation. A request that repeats the previous one would hardly change anything.
+            // Choose an operation. An update that repeats the previous one would give a read nothing to tell apart.
             let is_last = number == count;
             let selection = if !has_reads {
                 Selection::RequestsAndTimeouts
@@ -83,17 +83,20 @@ impl Walk<'_> {
                 Selection::Updates
             };
             let mut choices = self.operations(selection);
-            choices.retain(|it| it.request().is_none() || it.request() != previous_request);
-            let Some(operation) = self.draw_possible(&mut choices) else { continue };
-            previous_request = operation.request();
+            if has_reads {
+                choices.retain(|it| it.request() != previous_request);
+            }
 
             // Play it. If the last one stalls, it may get the replies that were meant for earlier ones.
-            let stalls = if has_reads { is_last } else { self.dice.below(2) == 0 };
-            let first_serial = self.world.serials();
-            self.play_operation(&operation, Course { stalls, is_impatient }, notes, step);
-            if stalls && is_last && self.dice.below(2) == 0 {
-                let own_serials = first_serial..self.world.serials();
-                self.deliver_all(&|message| !own_serials.contains(&message.serial), notes, step);
+            if let Some(operation) = self.draw_possible(&mut choices) {
+                previous_request = operation.request();
+                let stalls = if has_reads { is_last } else { self.dice.below(2) == 0 };
+                let first_serial = self.world.serials();
+                self.play_operation(&operation, Course { stalls, is_impatient }, notes, step);
+                if stalls && is_last && self.dice.below(2) == 0 {
+                    let own_serials = first_serial..self.world.serials();
+                    self.deliver_all(&|message| !own_serials.contains(&message.serial), notes, step);
+                }
             }
             if number == restart_after {
                 self.restart_any(notes, step);
