@@ -145,6 +145,13 @@ fn every_shortcut_is_named_and_prevents_holds() {
         ),
         (format!("{two}{busy}{quiet}{many_properties}"), "the last of this many properties"),
         (format!("{two}assumes crash-recovery\nalways \"p\": A.x == 0\n"), "“p” while A is down"),
+        (
+            format!(
+                "{two}clients see causal kv\non request go when x == 0:\n    x = 1\n    indicate read(1, None)\n    \
+                 indicate scan(1, 1, {{1: 9}})\n"
+            ),
+            "the results of “scan”",
+        ),
     ] {
         let outcome = assert_verdict(&text, 60_000, Verdict::Passes);
         let not_explored = outcome.check.coverage().not.join("\n");

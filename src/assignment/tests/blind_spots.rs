@@ -270,6 +270,7 @@ fn heartbeats_dont_hide_a_process_that_stays_silent_after_its_restart() {
     let heartbeats = "\non start: timer beat in 500 ms\non HEARTBEAT: pass\n\
                       on timer beat:\n    send HEARTBEAT to others\n    timer beat in 500 ms\n";
     let correct = data("atomic-commit/textbook.orr") + heartbeats;
+    assert!(grade(shipped("atomic-commit"), &correct, "restart").is_passed());
     for (old, new) in [
         ("conclude(0 if decision == None else decision)", "if decision != None: conclude(decision)"),
         ("else:\n            inquire()", "else:\n            pass"),

@@ -102,6 +102,16 @@ impl Definition {
         look_up(indication, SESSION_VERBS).ok().or(of_transaction)
     }
 
+    /// An indication that would report a read in a transaction, but means nothing to the program's causal store.
+    pub(crate) fn ignored_read(&self) -> Option<&str> {
+        self.client_store.as_ref()?;
+        let is_ignored = |name: &&String| {
+            matches!(look_up(name, TRANSACTION_VERBS), Ok(Verb::Scan | Verb::Select))
+                && self.client_verb(name).is_none()
+        };
+        self.indications.iter().find(is_ignored).map(String::as_str)
+    }
+
     /// Checks that an indication has the values that its meaning requires.
     pub(super) fn check_client_report(&self, name: &Name, value_count: usize) -> ParseResult<()> {
         let formals = match self.client_verb(&name.name) {

@@ -278,15 +278,15 @@ fn in_answers(world: &World, rules: &Rules, remarks: &Remarks) -> Vec<Shortcut> 
 
 /// A store's property holds for any history without a read, and for one in which no transaction commits.
 fn in_reports(world: &World, rules: &Rules, remarks: &Remarks) -> Option<Shortcut> {
-    if remarks.has_judged_read {
-        return None;
-    }
     let goal = rules.goals.iter().find(|goal| world.has_judged_read(goal.property).is_some())?;
-    let missing = match world.algorithm().relevance()?.definition().client_store.as_ref()?.guarantee {
-        Guarantee::Causal => "a client reports one",
-        Guarantee::Serializable | Guarantee::StrictlySerializable => "a transaction reads and then commits",
+    let program = world.algorithm().relevance()?.definition();
+    let phrase = if remarks.has_judged_read {
+        format!("the results of “{}” (a causal store only judges “read”)", program.ignored_read()?)
+    } else if program.client_store.as_ref()?.guarantee == Guarantee::Causal {
+        "the results of reads (no sample run shows that a client reports one)".to_owned()
+    } else {
+        "the results of reads (no sample run shows that a transaction reads and then commits)".to_owned()
     };
-    let phrase = format!("the results of reads (no sample run shows that {missing})");
     Some(Shortcut { scope: Scope::One(goal.property), phrase })
 }
 

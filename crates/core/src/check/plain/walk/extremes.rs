@@ -148,8 +148,9 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
         walk.finish(&goals, notes, &mut step)?
     };
 
-    // After a long downtime, a correct program's next retry may be days away, so a run that is given up means nothing.
-    let needs_proof = extreme == Extreme::Downtime && !walk.world.has_violated(goal.property);
+    // After a downtime, a correct program's next retry may be days away, so a run that is given up means nothing.
+    let has_downtime = matches!(extreme, Extreme::Downtime | Extreme::BriefDowntime);
+    let needs_proof = has_downtime && !walk.world.has_violated(goal.property);
     if needs_proof && !is_livelocked(&walk.world, goal, rules, notes) {
         return None;
     }

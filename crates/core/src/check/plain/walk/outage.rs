@@ -15,7 +15,7 @@ use crate::sim::{Action, InFlight, PendingEvent, Step};
 pub(super) const OUTAGE_RUNS: u64 = 16;
 const MAX_LOSSES: u32 = 128;
 const MAX_STEPS: u32 = 1_000;
-/// A brief downtime lasts for one of these numbers of steps.
+/// After its last request, a brief downtime lasts for one of these numbers of steps.
 const BRIEF_STEPS: [u32; 3] = [2, 4, 8];
 /// An outage ends after a week, long before a timeout that keeps doubling would overflow.
 const MAX_MICROS: u64 = 7 * 24 * 3_600 * 1_000_000;
@@ -55,7 +55,8 @@ impl Walk<'_> {
         }
     }
 
-    /// Crashes a process that can restart, and leaves it down while the others keep trying to reach it.
+    /// Crashes a process that can restart, and leaves it down while the others keep trying to reach it. If the downtime
+    /// `is_brief`, they only get a few steps for that.
     pub(super) fn play_downtime(&mut self, is_brief: bool, notes: &Notes, step: &mut Step) {
         let max_steps = if is_brief { self.dice.among(BRIEF_STEPS) } else { MAX_STEPS };
 
