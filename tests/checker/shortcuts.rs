@@ -145,6 +145,7 @@ fn every_shortcut_is_named_and_prevents_holds() {
         ),
         (format!("{two}{busy}{quiet}{many_properties}"), "the last of this many properties"),
         (format!("{two}assumes crash-recovery\nalways \"p\": A.x == 0\n"), "“p” while A is down"),
+        (format!("{two}on start: timer t in 40000 d\non timer t: x = 1 if now > 1 s else 2\n"), "more than 100 years"),
         (
             format!(
                 "{two}clients see causal kv\non request go when x == 0:\n    x = 1\n    indicate read(1, None)\n    \

@@ -295,3 +295,25 @@ fn a_passed_stage_names_the_properties_that_only_other_stages_check() {
     assert_says(&left_out, "whether “every proposer decides” holds (only other stages check it)");
     assert!(!left_out.contains("“agreement”"), "{left_out}");
 }
+
+#[test]
+fn a_passed_search_names_what_the_assignment_and_the_start_keep_it_from_seeing() {
+    for stage in ["search 1000 states", "1 ms ask at A; search 1000 states"] {
+        let left_out = |program: &str| grade(&own("True", stage), program, "only").explored.unwrap().not.join("\n");
+        let quiet = left_out("on request ask: pass");
+        assert_says(&quiet, "“ask” needs times(ask) == 0");
+        assert_says(&quiet, "undone within the same handler");
+        assert!(!quiet.contains("while they start"), "{quiet}");
+        assert_says(&left_out("on request ask: pass\non start: indicate tell(1)"), "while they start");
+    }
+}
+
+#[test]
+fn a_scripted_stage_says_if_it_stopped_before_the_end_of_the_run() {
+    let assignment = own("True", "1 ms ask at A\n    expect at most 1 message");
+    let outcome = grade(&assignment, "on request ask: timer t in 1 ms\non timer t: timer t in 1 ms", "only");
+    assert!(outcome.is_passed() && outcome.is_unfinished);
+    assert_says(&outcome.summary, "in the first 5,001 steps, every property held");
+    assert_says(&outcome.summary, "the rest of the run wasn't checked");
+    assert!(!grade(&assignment, "on request ask: pass", "only").is_unfinished);
+}

@@ -37,7 +37,7 @@ impl Report<'_> {
             let result = match self.outcomes.get(index) {
                 None => "not run".to_owned(),
                 Some(outcome) if !outcome.is_passed() => format!("FAILED: {}", outcome.summary),
-                Some(outcome) if outcome.states == 0 => "passed".to_owned(),
+                Some(outcome) if outcome.states == 0 && !outcome.is_unfinished => "passed".to_owned(),
                 Some(outcome) => format!("passed: {}", outcome.summary),
             };
             writeln!(out, "{:width$}  {result}", stage.id)?;

@@ -4,12 +4,13 @@
 //! `plain/exemptions.rs`.
 
 use super::budget::{Budget, BudgetItem, UNLIMITED};
-use super::open_choices::{MAX_ISOLATED_PROCESSES, MAX_PROCESSES_IN_EVERY_SPLIT};
+use super::open_choices::{MAX_ISOLATED_PROCESSES, MAX_PROCESSES_IN_EVERY_SPLIT, STARTS_IN_ONE_ORDER};
 use super::plain::script_so_far;
 use super::plain::settings::{hidden_by_settings, ruled_out_by_settings};
 use super::query::{SchedulingMode, possible_requests};
 use crate::model::{LinkGuarantee, ProcessId};
 use crate::sim::assumptions::has_fifo_link;
+use crate::sim::client_facts::ClientFacts;
 use crate::sim::{Action, Plan, PropertyKind, World};
 
 /// The gaps of a search that starts in one world, apart from the faults that its budget doesn't allow.
@@ -34,14 +35,17 @@ impl NarrowGaps {
         let has_liveness = algorithm.properties().iter().any(|info| info.kind != PropertyKind::Always);
         let has_partitions = budget.allows(BudgetItem::Partitions);
         let limits_timers = pace == SchedulingMode::Free && budget.of(BudgetItem::Timers) != UNLIMITED;
-        let program = algorithm.relevance().map(|relevance| relevance.definition());
-        let has_clients = program.is_some_and(|it| it.client_object.is_some() || it.client_store.is_some());
+        let clients = ClientFacts::of(&**algorithm);
         let gaps = [
             (keeps_order, "messages that overtake each other"),
             (algorithm.offers().iter().any(|kind| kind.argument.is_some()), "other request values"),
             (has_draws, "other random draws"),
             (is_timed, "other delays between events"),
-            (has_clients, "whether the clients get any results (without results, their history is always consistent)"),
+            (
+                clients.has_clients,
+                "whether the clients get any results (without results, their history is always consistent)",
+            ),
+            (clients.reports_at_start, STARTS_IN_ONE_ORDER),
             (has_liveness && (repeats || !hints.always_ends), "most infinite runs"),
             (has_liveness && repeats, "runs that get stuck because the network stops repeating a message"),
             (

@@ -17,6 +17,8 @@ pub(super) const MAX_PROCESSES_IN_EVERY_SPLIT: u32 = 5;
 pub(super) const MAX_ISOLATED_PROCESSES: u32 = u64::BITS;
 /// What a grade has left out if it has skipped a timer for which `World::is_last_timeout` is true.
 pub(crate) const LAST_TIMEOUT: &str = "timeouts that are set for more than a year and cause an overflow";
+/// What every search leaves out if `reports_at_start` is true.
+pub(super) const STARTS_IN_ONE_ORDER: &str = "other orders of any indications that processes give while they start";
 
 impl WorldSystem {
     /// Steps of a replay that make a choice in this state; `None` if it is not enabled.

@@ -115,8 +115,17 @@ impl FixedRun {
                                    process to another counts toward the limit";
                 StageOutcome::failed(format!("the run sends {sent}, but the limit is {most}"), explanation, Some(run))
             }
-            Some(_) => StageOutcome::passed(format!("every property held, and the run sent {sent}")),
-            None => StageOutcome::passed("every property held".to_owned()),
+            Some(_) => self.passed(format!("every property held, and the run sent {sent}")),
+            None => self.passed("every property held".to_owned()),
         }
+    }
+
+    fn passed(&self, summary: String) -> StageOutcome {
+        if self.world.is_over() {
+            return StageOutcome::passed(summary);
+        }
+        let steps = counted_with_commas(self.last_event().into(), "step");
+        let summary = format!("in the first {steps}, {summary} (the rest of the run wasn't checked)");
+        StageOutcome { is_unfinished: true, ..StageOutcome::passed(summary) }
     }
 }

@@ -25,6 +25,9 @@ pub struct StageOutcome {
     /// What a passed search had no budget left to cover, such as "crashes".
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub uncovered: Vec<String>,
+    /// Whether a fixed run has passed, but was stopped before its end.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_unfinished: bool,
     /// What a passed search explored fully, partly, and not at all.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub explored: Option<Coverage>,

@@ -56,8 +56,8 @@ pub struct StageCheck {
     /// The budget of states, which is 0 for a fixed run.
     max_states: u64,
     fuel_used: u64,
-    /// The names of the assignment's properties that only other stages check.
-    unchecked: Vec<String>,
+    /// The phrases that the assignment adds to the list of what a search hasn't explored.
+    left_out: Vec<String>,
 }
 
 impl StageCheck {
@@ -81,10 +81,8 @@ impl StageCheck {
             }
             Some(states) => search_orders(plan, stage, &*algorithm, &properties, states),
         });
-        let unchecked =
-            assignment.properties.iter().filter(|it| !it.stages.is_empty() && !it.stages.contains(&stage.id));
-        let unchecked = unchecked.map(|property| property.name.clone()).collect();
-        Ok(StageCheck { method, algorithm, max_states: stage.max_states.unwrap_or(0).into(), fuel_used: 0, unchecked })
+        let left_out = left_out_of(stage, &assignment);
+        Ok(StageCheck { method, algorithm, max_states: stage.max_states.unwrap_or(0).into(), fuel_used: 0, left_out })
     }
 
     /// Does one slice of work. Returns the outcome once there is one.
@@ -100,8 +98,7 @@ impl StageCheck {
         let mut outcome = outcome.or_else(|| self.exceeded_limit())?;
 
         if let Some(explored) = &mut outcome.explored {
-            let phrase = |name: &String| format!("whether “{name}” holds (only other stages check it)");
-            explored.not.extend(self.unchecked.iter().map(phrase));
+            explored.not.extend_from_slice(&self.left_out);
         }
         Some(StageOutcome { states: self.totals().0, ..outcome })
     }
@@ -138,6 +135,22 @@ impl StageCheck {
         let run = if let Method::Run(run) = &self.method { Some(run.shown_run()) } else { None };
         Some(StageOutcome::undecided(why, run))
     }
+}
+
+/// What a search in this stage doesn't try or judge, whatever the submission is.
+fn left_out_of(stage: &Stage, assignment: &Assignment) -> Vec<String> {
+    let mut phrases = Vec::new();
+    for request in assignment.requests.iter().filter(|request| !request.condition.is_empty()) {
+        phrases
+            .push(format!("requests that the assignment rules out (“{}” needs {})", request.name, request.condition));
+    }
+    for property in &assignment.properties {
+        if !property.stages.is_empty() && !property.stages.contains(&stage.id) {
+            phrases.push(format!("whether “{}” holds (only other stages check it)", property.name));
+        }
+    }
+    phrases.push("a violation that is undone within the same handler (properties are judged after it)".to_owned());
+    phrases
 }
 
 fn search_orders(plan: Plan, stage: &Stage, algorithm: &dyn DynAlgorithm, properties: &[u8], states: u32) -> Method {

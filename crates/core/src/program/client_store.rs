@@ -102,14 +102,11 @@ impl Definition {
         look_up(indication, SESSION_VERBS).ok().or(of_transaction)
     }
 
-    /// An indication that would report a read in a transaction, but means nothing to the program's causal store.
-    pub(crate) fn ignored_read(&self) -> Option<&str> {
-        self.client_store.as_ref()?;
-        let is_ignored = |name: &&String| {
-            matches!(look_up(name, TRANSACTION_VERBS), Ok(Verb::Scan | Verb::Select))
-                && self.client_verb(name).is_none()
-        };
-        self.indications.iter().find(is_ignored).map(String::as_str)
+    /// Whether some indication would report a read in a transaction, but means nothing to the program's causal store.
+    pub(crate) fn has_ignored_reads(&self) -> bool {
+        let is_causal = self.client_store.as_ref().is_some_and(|store| store.guarantee == Guarantee::Causal);
+        let is_search = |name: &String| matches!(look_up(name, TRANSACTION_VERBS), Ok(Verb::Scan | Verb::Select));
+        is_causal && self.indications.iter().any(is_search)
     }
 
     /// Checks that an indication has the values that its meaning requires.

@@ -164,8 +164,11 @@ pub fn may_crash_in_broadcast(program: &Definition, process_count: u16) -> bool 
     found
 }
 
-/// Whether a process may give an indication while it starts.
+/// Whether a process may give an indication while it starts, and a store or an assignment judges the indications.
 pub fn reports_at_start(program: &Definition) -> bool {
+    if program.client_store.is_none() && program.specification.is_none() {
+        return false;
+    }
     let mut footprint = Footprint::default();
     for handler in program.handlers.iter().filter(|it| matches!(it.event, Event::Start | Event::Condition)) {
         walk_code(&handler.code, &mut |node| footprint.add(node));

@@ -42,7 +42,7 @@ const INTERVAL_BITS: u32 = 0x00FF_FFFF;
 const MAX_PRESCRIBED: usize = 4_096;
 
 /// The longest wait, which is 100 years.
-const MAX_WAIT: u64 = 36_500 * DAY;
+pub(crate) const MAX_WAIT: u64 = 36_500 * DAY;
 const DAY: u64 = 24 * HOUR;
 const HOUR: u64 = 3_600 * SECOND;
 

@@ -8,7 +8,7 @@ use crate::model::Set;
 use crate::program::counters::limited_counter;
 use crate::program::delays::{greatest_computed_count, mentions_clock};
 use crate::program::joint_writes::joint_writes;
-use crate::program::reach::{drifting_value, may_crash_in_broadcast, reports_at_start, requests_with_blind_guards};
+use crate::program::reach::{drifting_value, may_crash_in_broadcast, requests_with_blind_guards};
 
 /// An algorithm in Rust has the default, because its code can't be read.
 #[derive(Clone, Debug, Default)]
@@ -17,8 +17,6 @@ pub(crate) struct ProgramRisks {
     pub mentions_clock: bool,
     /// The line of a constant, or of a durable variable's initial value, that reads the clock.
     pub drifting_value: Option<u16>,
-    /// Whether a process may report a client's operation while it starts.
-    pub reports_at_start: bool,
     /// Whether it is known that no crash can fall between the receivers of one `send`.
     pub has_whole_broadcasts: bool,
     /// The kinds of requests whose `when` conditions don't read their arguments.
@@ -39,7 +37,6 @@ impl ProgramRisks {
         ProgramRisks {
             mentions_clock: mentions_clock(program),
             drifting_value: drifting_value(program),
-            reports_at_start: program.client_store.is_some() && reports_at_start(program),
             has_whole_broadcasts: !may_crash_in_broadcast(program, setup.process_count),
             blind_guards: requests_with_blind_guards(program),
             greatest_computed_count: greatest_computed_count(program, &setup.parameters),

@@ -5,12 +5,12 @@ use super::settings::hidden_by_settings;
 use super::stages::Bounds;
 use super::subject::Subject;
 use crate::check::{ReplayStep, SchedulingMode};
-use crate::history::OperationKind;
 use crate::model::argument::Argument;
 use crate::model::{FailureModel, LinkGuarantee, MILLISECOND, ProcessId, SECOND, Synchrony};
 use crate::sim::act::Act;
 use crate::sim::arguments::arguments_of;
 use crate::sim::assumptions::has_fifo_link;
+use crate::sim::client_facts::ClientFacts;
 use crate::sim::directive::{exact_waits, saved_wait};
 use crate::sim::draw::Draw;
 use crate::sim::program_risks::ProgramRisks;
@@ -66,12 +66,11 @@ pub(super) struct Rules {
     pub actors: Vec<ProcessId>,
     /// The kinds of requests that each process can get.
     pub offers_at: Vec<Vec<u8>>,
-    /// The kinds of requests that only read the object that the clients see.
-    pub reads: Vec<u8>,
     /// The arguments of each kind of request.
     pub arguments: Vec<Vec<Argument>>,
     pub hints: SearchHints,
     pub risks: ProgramRisks,
+    pub clients: ClientFacts,
     /// The requests that some liveness property takes for granted (`awaited.rs`).
     pub awaited: Vec<(ProcessId, u8)>,
     /// Whether it took too much work to confirm that they are needed.
@@ -139,8 +138,6 @@ impl Rules {
             _ => None,
         };
         let offers_at = |process: ProcessId| world.offers_at(process).map(|(offer, _)| offer).collect();
-        let is_read =
-            |offer: &u8| matches!(algorithm.call(*offer, 0), Some((OperationKind::Read | OperationKind::Get, _)));
         let is_timed = pace == SchedulingMode::Clock || reads_clock;
         let searches_delays = hints.random_delays_matter(is_timed);
         let searches_draws = searches_delays || algorithm.random_reaches_state();
@@ -168,13 +165,13 @@ impl Rules {
             },
             actors: actors(world),
             offers_at: ProcessId::all(plan.processes).map(offers_at).collect(),
-            reads: (0..).zip(algorithm.offers()).map(|(offer, _)| offer).filter(is_read).collect(),
             arguments: (0..).zip(algorithm.offers()).map(|(offer, _)| arguments_of(&**algorithm, offer)).collect(),
             awaited: Vec::new(),
             guesses_awaited: false,
             restarts_when_quiet: hints.restarts_when_quiet && world.pending().is_empty(),
             hints,
             risks,
+            clients: ClientFacts::of(&**algorithm),
             scripted_arguments: plan.script.iter().filter_map(scripted_argument).collect(),
         }
     }
@@ -256,6 +253,11 @@ impl Rules {
     /// The waits that must come before this delivery or timeout. A process that reads its clock must not see a timer fire
     /// early, or a message arrive faster than is possible.
     pub fn wait_before(&self, world: &World, event: &ReplayStep) -> impl Iterator<Item = ReplayStep> + use<> {
+        exact_waits(self.micros_before(world, event)).map(|wait| ReplayStep::Act(wait.action()))
+    }
+
+    /// The time that must pass before this delivery or timeout, even if it's too long for a wait.
+    pub fn micros_before(&self, world: &World, event: &ReplayStep) -> u64 {
         let earliest = match event {
             _ if !self.reads_clock || self.pace == SchedulingMode::Clock => None,
             ReplayStep::Act(Action::Fire { process, timer }) => {
@@ -268,8 +270,7 @@ impl Rules {
             }
             _ => None,
         };
-        let micros = earliest.map_or(0, |earliest| earliest.0.saturating_sub(world.now().0));
-        exact_waits(micros).map(|wait| ReplayStep::Act(wait.action()))
+        earliest.map_or(0, |earliest| earliest.0.saturating_sub(world.now().0))
     }
 
     /// Whether a search chooses the outcome of this draw.

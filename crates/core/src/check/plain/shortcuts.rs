@@ -17,9 +17,8 @@ use super::trace::messages;
 use super::values::{MAX_LARGE_RANGE, MAX_TIMES_MEAN, Width};
 use crate::check::SchedulingMode;
 use crate::check::cycles::MAX_PROPERTIES_IN_LOOPS;
-use crate::check::open_choices::LAST_TIMEOUT;
+use crate::check::open_choices::{LAST_TIMEOUT, STARTS_IN_ONE_ORDER};
 use crate::model::ProcessId;
-use crate::program::client_store::Guarantee;
 use crate::sim::World;
 use crate::sim::directive::wait_text;
 use crate::sim::draw::watch_all_draws;
@@ -48,6 +47,8 @@ pub(super) enum Cap {
     TimerInLoop,
     /// A run looked stuck in a search, but real steps didn't repeat it.
     LostLoop,
+    /// A timer is due after the longest wait, so the search has fired it early.
+    DistantTimer,
 }
 
 /// Something that was left out.
@@ -202,7 +203,7 @@ fn in_crashes(world: &World, rules: &Rules) -> Vec<String> {
     // Every process has started before the first choice of a search. Another draw might have made it act.
     let draws = watch_all_draws(|| drop(with_initial_draws(world, &[])));
     let has_acted = |process: ProcessId| {
-        rules.risks.reports_at_start
+        rules.clients.reports_at_start
             || messages(world).any(|message| message.id.from == process)
             || draws
                 .iter()
@@ -235,8 +236,8 @@ fn in_clients(world: &World, rules: &Rules) -> Vec<String> {
             "whether the answers are linearizable (give the request “{offer}” an argument for its value)"
         ));
     }
-    if rules.risks.reports_at_start {
-        phrases.push("other orders of the operations that clients report while they start".to_owned());
+    if rules.clients.reports_at_start {
+        phrases.push(STARTS_IN_ONE_ORDER.to_owned());
     }
     phrases
 }
@@ -279,10 +280,10 @@ fn in_answers(world: &World, rules: &Rules, remarks: &Remarks) -> Vec<Shortcut> 
 /// A store's property holds for any history without a read, and for one in which no transaction commits.
 fn in_reports(world: &World, rules: &Rules, remarks: &Remarks) -> Option<Shortcut> {
     let goal = rules.goals.iter().find(|goal| world.has_judged_read(goal.property).is_some())?;
-    let program = world.algorithm().relevance()?.definition();
     let phrase = if remarks.has_judged_read {
-        format!("the results of “{}” (a causal store only judges “read”)", program.ignored_read()?)
-    } else if program.client_store.as_ref()?.guarantee == Guarantee::Causal {
+        let phrase = "the results of “scan” and “select” (a causal store only judges “read”)";
+        rules.clients.has_ignored_reads.then(|| phrase.to_owned())?
+    } else if rules.clients.has_causal_store {
         "the results of reads (no sample run shows that a client reports one)".to_owned()
     } else {
         "the results of reads (no sample run shows that a transaction reads and then commits)".to_owned()
@@ -302,6 +303,7 @@ fn in_caps(remarks: &Remarks) -> Vec<String> {
         Cap::RoundedDraw => Some("some outcomes of a random draw with huge numbers (they are rounded)".to_owned()),
         Cap::LongTail => Some(format!("exponential draws of more than {MAX_TIMES_MEAN} times their mean")),
         Cap::FrozenClock => Some("events that are due after a loop in which no time passes".to_owned()),
+        Cap::DistantTimer => Some("waiting more than 100 years for a timer (it fires early instead)".to_owned()),
         Cap::LargeDraw | Cap::TimerInLoop | Cap::LostLoop => None,
     };
     remarks.caps.iter().filter_map(phrase).collect()

@@ -31,7 +31,7 @@ use crate::check::{
 };
 use crate::faults::{EffectFilter, Fault};
 use crate::model::{ProcessId, digest_of};
-use crate::sim::directive::Directive;
+use crate::sim::directive::{Directive, MAX_WAIT};
 use crate::sim::draw::watch_all_draws;
 use crate::sim::{Action, Pending, PendingEvent, Step, World};
 
@@ -193,7 +193,11 @@ impl PlainSystem {
     /// The steps of a choice, with the draws that the seed gives.
     fn seeded_steps(&self, state: &SearchState, choice: SearchChoice) -> Option<Vec<ReplayStep>> {
         let mut steps = self.inner.moves(state, choice)?;
-        let wait = self.spec.rules.wait_before(&state.world, steps.last()?);
+        let event = steps.last()?;
+        if self.spec.rules.micros_before(&state.world, event) > MAX_WAIT {
+            self.spec.notes.note_gap(Cap::DistantTimer);
+        }
+        let wait = self.spec.rules.wait_before(&state.world, event);
         steps.splice(..0, wait);
         Some(steps)
     }
