@@ -100,7 +100,7 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
     if !has_found {
         let reply = |(result, (property, _)): (_, &(u8, SearchGoal))| narrow_reply(result, None, &world, *property);
         let replies: Vec<PropertyReply> = results.iter().zip(&goals).map(reply).collect();
-        report.unexplored = unexplored_in(&world, &replies, staged_check.query().repeats);
+        report.unexplored = unexplored_in(&world, &properties, &replies, staged_check.query().repeats);
     }
     if options.json {
         if let Some(document) = &forked_document {

@@ -7,6 +7,7 @@ mod counterexamples;
 mod false_passes;
 mod idle_events;
 mod lasso;
+mod left_out;
 mod memo;
 mod memory;
 pub mod own_package;

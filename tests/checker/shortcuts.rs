@@ -64,7 +64,8 @@ fn a_large_system_gets_requests_at_every_role_whatever_they_are_called() {
     // Three of each role get requests, and so does the last process.
     let outcome = assert_verdict(&text.replace("True", "False"), 2_000, Verdict::Passes);
     let not_explored = outcome.check.coverage().not.join("\n");
-    assert!(not_explored.contains("at more than 13 of the processes"), "{not_explored}");
+    let actors = not_explored.lines().find(|line| line.contains("at processes other than")).expect("a line about them");
+    assert_eq!(actors.matches("Zone").count(), 13, "{actors}");
 }
 
 #[test]
@@ -112,7 +113,7 @@ fn every_shortcut_is_named_and_prevents_holds() {
         (format!("{two}on request go when x == 0: x = min(random(1, 20000), 1)\n"), "more than 10,000 combinations"),
         (format!("{two}on request go when x == 0: x = 1 if now > 1 s else 2\n"), "extra delays of other lengths"),
         (format!("{two}assumes synchronous\n{quiet}"), "most moments at which a request"),
-        (format!("language 2\nrun 10 processes\nstate: x = 0\n{quiet}"), "at more than 4 of the processes"),
+        (format!("language 2\nrun 10 processes\nstate: x = 0\n{quiet}"), "at processes other than A, B, C, and J,"),
         (format!("{two}assumes crash-stop\non start: send M to others\non M: pass\n"), "finished starting"),
         (text_of("two-writes-one-crash", &[]), "treated as one, as may happen on lines 14 and 15"),
         (

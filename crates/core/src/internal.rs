@@ -4,7 +4,7 @@
 //! needs is declared `pub` in a `pub(crate)` module and listed here instead.
 
 pub use crate::check::memory::report_memory;
-pub use crate::check::narrow_gaps::unexplored;
+pub use crate::check::narrow_gaps::{SearchLeeway, unexplored};
 pub use crate::check::plain::{
     Coverage, Extent, Finding, Freedom, PlainAssistant, PlainCheck, PlainLimits, ReportInbox, Subject, script_so_far,
     with_commas,

@@ -1,6 +1,6 @@
 //! A search of the model checker: its task, its progress, and its results.
 
-use orrery_core::internal::{Subject, Unjudged, script_so_far, unexplored};
+use orrery_core::internal::{SearchLeeway, Subject, Unjudged, script_so_far, unexplored};
 use serde::{Deserialize, Serialize};
 
 use super::check_options::{SearchOptions, start_world};
@@ -235,18 +235,14 @@ pub(crate) fn narrow_reply(result: &PropertyResult, waits: Option<&str>, world: 
 }
 
 /// What the searches behind these replies have left out. Each property may have had its own pace and budget.
-pub(crate) fn unexplored_in(world: &World, replies: &[PropertyReply], repeats: bool) -> Vec<String> {
-    let mut phrases = Vec::new();
-    for coverage in replies.iter().filter_map(|reply| Verdict::of(reply).coverage()) {
-        let pace = if coverage.free { SchedulingMode::Free } else { SchedulingMode::Clock };
-        let budget = Budget::default().read(&coverage.budget).unwrap_or_default();
-        for phrase in unexplored(world, pace, budget, repeats) {
-            if !phrases.contains(&phrase) {
-                phrases.push(phrase);
-            }
-        }
-    }
-    phrases
+pub(crate) fn unexplored_in(world: &World, properties: &[u8], replies: &[PropertyReply], repeats: bool) -> Vec<String> {
+    let leeway = |coverage: &CoverageReply| SearchLeeway {
+        pace: if coverage.free { SchedulingMode::Free } else { SchedulingMode::Clock },
+        budget: Budget::default().read(&coverage.budget).unwrap_or_default(),
+        repeats,
+    };
+    let searches: Vec<SearchLeeway> = replies.iter().filter_map(|it| Verdict::of(it).coverage()).map(leeway).collect();
+    unexplored(world, properties, &searches)
 }
 
 /// The reply for a counterexample that starts in this world.
@@ -415,7 +411,8 @@ impl CheckJob {
                 } else if progress.round != self.news.round
                     && let Ok((world, request)) = self.task.request()
                 {
-                    self.task.unexplored = unexplored_in(&world, &progress.answers, request.repeats);
+                    self.task.unexplored =
+                        unexplored_in(&world, &self.task.properties, &progress.answers, request.repeats);
                 }
                 self.running = !progress.over;
                 let sentences = (0..progress.answers.len()).map(|goal| match self.news.answers.get(goal) {

@@ -84,7 +84,8 @@ impl QueuedMessages<'_> {
             if is_fifo || query.repeats {
                 let index = state.messages.iter().position(|named| named.serial == message.serial).unwrap_or(0);
                 let earlier = &state.messages[..index];
-                if query.repeats && earlier.iter().any(|named| named.name == state.messages[index].name) {
+                let own = &state.messages[index];
+                if query.repeats && own.can_repeat() && earlier.iter().any(|named| named.name == own.name) {
                     continue;
                 }
                 let same_link =

@@ -1,17 +1,34 @@
 //! What a narrower search leaves out, although the assumptions allow it.
 //!
 //! Such a search keeps the run's own links, requests, and random draws. A plain check has its own list, in
-//! `plain/exemptions.rs`.
+//! `plain/exemptions.rs`, and the gaps that they share are in `program_gaps.rs`.
 
 use super::budget::{Budget, BudgetItem, UNLIMITED};
-use super::open_choices::{MAX_ISOLATED_PROCESSES, MAX_PROCESSES_IN_EVERY_SPLIT, STARTS_IN_ONE_ORDER};
+use super::open_choices::{MAX_ISOLATED_PROCESSES, MAX_PROCESSES_IN_EVERY_SPLIT};
 use super::plain::script_so_far;
 use super::plain::settings::{hidden_by_settings, ruled_out_by_settings};
-use super::query::{SchedulingMode, possible_requests};
-use crate::model::{LinkGuarantee, ProcessId};
+use super::program_gaps::{outside_properties, shortcuts_in_program};
+use super::query::{SchedulingMode, SearchQuery, possible_requests};
+use crate::model::{LinkGuarantee, ProcessId, Time};
+use crate::sim::act::Act;
 use crate::sim::assumptions::has_fifo_link;
-use crate::sim::client_facts::ClientFacts;
+use crate::sim::program_risks::ProgramRisks;
 use crate::sim::{Action, Plan, PropertyKind, World};
+
+/// How far a narrower search may depart from the run.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct SearchLeeway {
+    pub pace: SchedulingMode,
+    pub budget: Budget,
+    /// Whether a message stays in flight after it has arrived.
+    pub repeats: bool,
+}
+
+impl SearchLeeway {
+    pub(crate) fn of(query: &SearchQuery) -> SearchLeeway {
+        SearchLeeway { pace: query.pace, budget: query.budget, repeats: query.repeats }
+    }
+}
 
 /// The gaps of a search that starts in one world, apart from the faults that its budget doesn't allow.
 pub(crate) struct NarrowGaps {
@@ -21,31 +38,33 @@ pub(crate) struct NarrowGaps {
 }
 
 impl NarrowGaps {
-    /// If `repeats` is set, a message stays in flight after it has arrived.
-    pub fn of(world: &World, pace: SchedulingMode, budget: Budget, repeats: bool) -> NarrowGaps {
-        let algorithm = world.algorithm();
+    /// `properties` are all those that the check is about, even if another of its searches judges some of them.
+    pub fn of(world: &World, properties: &[u8], leeway: SearchLeeway) -> NarrowGaps {
+        let SearchLeeway { pace, budget, repeats } = leeway;
+        let algorithm = &**world.algorithm();
         let plan = world.plan();
         let hints = algorithm.search_hints();
-        let reads_clock = hints.reads_clock(&**algorithm);
+        let risks = ProgramRisks::of(algorithm);
+        let reads_clock = hints.reads_clock(algorithm);
         let is_timed = reads_clock || pace == SchedulingMode::Clock;
         let has_draws = algorithm.random_reaches_state() || hints.random_delays_matter(is_timed);
 
         // List what the search doesn't choose.
         let keeps_order = has_fifo_link(plan) && algorithm.card().links != LinkGuarantee::PerfectFifo;
         let has_liveness = algorithm.properties().iter().any(|info| info.kind != PropertyKind::Always);
+        let has_crashes = budget.allows(BudgetItem::Crashes);
         let has_partitions = budget.allows(BudgetItem::Partitions);
         let limits_timers = pace == SchedulingMode::Free && budget.of(BudgetItem::Timers) != UNLIMITED;
-        let clients = ClientFacts::of(&**algorithm);
         let gaps = [
             (keeps_order, "messages that overtake each other"),
             (algorithm.offers().iter().any(|kind| kind.argument.is_some()), "other request values"),
             (has_draws, "other random draws"),
             (is_timed, "other delays between events"),
             (
-                clients.has_clients,
-                "whether the clients get any results (without results, their history is always consistent)",
+                risks.has_clients,
+                "whether the clients get any results (a missing result is always consistent, and so is one that no \
+                 client waits for)",
             ),
-            (clients.reports_at_start, STARTS_IN_ONE_ORDER),
             (has_liveness && (repeats || !hints.always_ends), "most infinite runs"),
             (has_liveness && repeats, "runs that get stuck because the network stops repeating a message"),
             (
@@ -55,7 +74,7 @@ impl NarrowGaps {
             (repeats && pace == SchedulingMode::Clock, "duplicates of messages that arrive on schedule"),
             (repeats || budget.of(BudgetItem::Duplicates) == UNLIMITED, "more than 255 copies of a message"),
             (
-                budget.allows(BudgetItem::Crashes),
+                has_crashes,
                 "some crashes in the middle of a handler (for example, during a restart, or between two writes to disk)",
             ),
             (has_partitions, "one-way partitions, and those with more than two groups"),
@@ -69,14 +88,24 @@ impl NarrowGaps {
         if has_partitions && u32::from(plan.processes) > MAX_ISOLATED_PROCESSES {
             phrases.push(format!("partitions that cut off any process after the first {MAX_ISOLATED_PROCESSES}"));
         }
-        phrases.extend(missing_request(world).map(|request| format!("some requests, such as {request}")));
+        if pace == SchedulingMode::Clock && plan.shortest_delay() > 0 {
+            let shortest = Time(plan.shortest_delay());
+            phrases.push(format!("messages that take less than {shortest} (the network's shortest delay)"));
+        }
+        phrases.extend(in_requests(world, leeway));
+        phrases.extend(shortcuts_in_program(algorithm, &hints, &risks, has_crashes));
+        phrases.extend(outside_properties(algorithm, &risks, properties));
 
         // List what the run's settings decide. In any order, only the faults that have already happened are kept.
         let script = if pace == SchedulingMode::Free { script_so_far(world) } else { plan.script.clone() };
         let settings = Plan { script: Vec::new(), ..Plan::clone(plan) };
         let mut hidden = hidden_by_settings(&settings, algorithm.card().failures, pace);
-        if script.iter().any(|entry| matches!(entry.act, Action::Fault(_))) {
+        let has_faults = script.iter().any(|entry| matches!(entry.act, Action::Fault(_)));
+        if has_faults {
             hidden.push("runs without the script's faults");
+        }
+        if has_faults || world.has_obstacles() {
+            hidden.push("most moments at which an earlier fault could end, as when a paused process resumes");
         }
         let is_sampled = has_draws || reads_clock || !hidden.is_empty();
         phrases.extend(hidden.into_iter().chain(ruled_out_by_settings(&settings, is_timed)).map(str::to_owned));
@@ -84,10 +113,39 @@ impl NarrowGaps {
     }
 }
 
-/// The phrases for the report of a search with this pace and budget, on links that may repeat their messages.
-pub fn unexplored(world: &World, pace: SchedulingMode, budget: Budget, repeats: bool) -> Vec<String> {
-    let mut phrases = NarrowGaps::of(world, pace, budget, repeats).phrases;
-    phrases.push("faults beyond the budget".to_owned());
+/// The phrases for the report of a check of these properties, which has made these searches.
+pub fn unexplored(world: &World, properties: &[u8], searches: &[SearchLeeway]) -> Vec<String> {
+    let mut phrases = Vec::new();
+    for (index, leeway) in searches.iter().enumerate() {
+        if searches[..index].contains(leeway) {
+            continue;
+        }
+        for phrase in NarrowGaps::of(world, properties, *leeway).phrases {
+            if !phrases.contains(&phrase) {
+                phrases.push(phrase);
+            }
+        }
+    }
+    if !searches.is_empty() {
+        phrases.push("faults beyond the budget".to_owned());
+    }
+    phrases
+}
+
+fn in_requests(world: &World, leeway: SearchLeeway) -> Vec<String> {
+    // By the clock, the script makes its own requests, and only a budget adds others.
+    let script = &world.plan().script;
+    let follows_script =
+        leeway.pace == SchedulingMode::Clock && script.iter().any(|entry| Act::of(&entry.act).is_request());
+    if follows_script && !leeway.budget.allows(BudgetItem::Requests) {
+        return vec!["other requests than the script's, and other moments for them".to_owned()];
+    }
+
+    let mut phrases = Vec::new();
+    phrases.extend(missing_request(world).map(|request| format!("some requests, such as {request}")));
+    if follows_script {
+        phrases.push("runs that omit or move one of the script's requests".to_owned());
+    }
     phrases
 }
 

@@ -17,8 +17,6 @@ pub(super) const MAX_PROCESSES_IN_EVERY_SPLIT: u32 = 5;
 pub(super) const MAX_ISOLATED_PROCESSES: u32 = u64::BITS;
 /// What a grade has left out if it has skipped a timer for which `World::is_last_timeout` is true.
 pub(crate) const LAST_TIMEOUT: &str = "timeouts that are set for more than a year and cause an overflow";
-/// What every search leaves out if `reports_at_start` is true.
-pub(super) const STARTS_IN_ONE_ORDER: &str = "other orders of any indications that processes give while they start";
 
 impl WorldSystem {
     /// Steps of a replay that make a choice in this state; `None` if it is not enabled.
@@ -56,10 +54,15 @@ impl WorldSystem {
         let action = match handler {
             HandlerTrigger::Clock => return Some(vec![ReplayStep::Clock]),
             HandlerTrigger::Deliver(name) => {
-                let message = state.messages.iter().find(|named| named.name == name)?.id;
+                let named = state.messages.iter().find(|named| named.name == name)?;
+                let message = named.id;
                 let deliver = ReplayStep::Act(Action::Deliver { message });
                 let duplicate = || ReplayStep::Act(Action::Fault(Fault::Duplicate { message }));
-                return Some(if self.query.repeats { vec![duplicate(), deliver] } else { vec![deliver] });
+                return Some(if self.query.repeats && named.can_repeat() {
+                    vec![duplicate(), deliver]
+                } else {
+                    vec![deliver]
+                });
             }
             HandlerTrigger::Fire { process, timer } => Action::Fire { process, timer },
             HandlerTrigger::Request(index) => {

@@ -72,6 +72,11 @@ pub(super) struct NamedMessage {
 }
 
 impl NamedMessage {
+    /// Whether a network can deliver it again. A process's message to itself doesn't cross the network.
+    pub(super) fn can_repeat(&self) -> bool {
+        self.id.from != self.id.to
+    }
+
     pub fn shares_link(&self, other: &NamedMessage) -> bool {
         (self.id.from == other.id.from) & (self.id.to == other.id.to)
     }

@@ -248,8 +248,11 @@ impl WorldSystem {
 
 /// Fingerprint of the set of messages in flight, for links on which a message can arrive again.
 fn distinct_names_sum(messages: &[NamedMessage]) -> u64 {
-    let is_first = |index: &usize| messages[..*index].iter().all(|other| other.name != messages[*index].name);
-    (0..messages.len()).filter(is_first).fold(0, |sum, index| sum.wrapping_add(messages[index].name))
+    let counts = |index: &usize| {
+        let named = &messages[*index];
+        !named.can_repeat() || messages[..*index].iter().all(|other| other.name != named.name)
+    };
+    (0..messages.len()).filter(counts).fold(0, |sum, index| sum.wrapping_add(messages[index].name))
 }
 
 /// Whether the property at this index must always hold. An unknown index counts as such a property.

@@ -3,7 +3,7 @@
 use super::outcome::StageOutcome;
 use super::run::first_world;
 use super::sampled_orders::RUNS;
-use crate::check::narrow_gaps::NarrowGaps;
+use crate::check::narrow_gaps::{NarrowGaps, SearchLeeway};
 use crate::check::open_choices::LAST_TIMEOUT;
 use crate::check::plain::Coverage;
 use crate::check::unjudged::Unjudged;
@@ -40,7 +40,8 @@ pub(super) fn outcome_of_orders(check: &mut StagedCheck, plan: &Plan) -> StageOu
 
     // Say what was tried.
     let mut coverage = Coverage::default();
-    let gaps = NarrowGaps::of(&world, check.query().pace, check.query().budget, check.query().repeats);
+    let properties: Vec<u8> = (0..=u8::MAX).take(world.algorithm().properties().len()).collect();
+    let gaps = NarrowGaps::of(&world, &properties, SearchLeeway::of(check.query()));
     let requests = counted(check.query().budget.of(BudgetItem::Requests).into(), "request", "requests");
     let links = if has_fifo_link(plan) { "FIFO links" } else { "messages in any order" };
     let bounds = format!("{} processes, the script's {requests}, {links}", plan.processes);

@@ -28,6 +28,7 @@ pub struct Evaluation {
     pub first_line: u16,
     /// A crashed process of which the code asked for a variable.
     pub crashed_read: Option<ProcessId>,
+    pub reads_observer: bool,
     /// For an `eventually` property that is false, a place for the sentence that lists the values.
     pub values_text: Option<Rc<OnceCell<String>>>,
 }

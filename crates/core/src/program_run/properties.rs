@@ -64,8 +64,17 @@ impl ProgramAlgorithm {
         declaration: &PropertyDeclaration,
         global: &DynGlobalState<'_>,
     ) -> Evaluation {
-        let evaluation =
+        let mut evaluation =
             self.recall(property, global, &mut |reads| self.interpret_property(declaration, global, reads));
+
+        // An error stops the observer for good, so it may have missed what would make the property false.
+        if evaluation.reads_observer
+            && matches!(evaluation.result, Ok(true))
+            && let Some(error) = observer_error(global)
+        {
+            evaluation.result = Err(Box::new(ProgramError::clone(&error)));
+        }
+
         note_work(|notes| {
             notes.property_steps += u64::from(evaluation.work);
             notes.property.note(evaluation.work, declaration.name.location.line);
@@ -131,11 +140,19 @@ impl ProgramAlgorithm {
             Some(property) => interpreter.property_holds(property),
             None => interpreter.run_observer().map(|()| true),
         };
-        reads.observer |= interpreter.has_read_observer.get();
+        let reads_observer = interpreter.has_read_observer.get();
+        reads.observer |= reads_observer;
         let (first_line, work) = (interpreter.first_line, interpreter.work().saturating_add(surroundings.work));
         reads.is_unrepeatable |= surroundings.has_read_clock.get();
         reads.slots = surroundings.slots_read;
-        Evaluation { result, work, first_line, crashed_read: surroundings.crashed_read, values_text: None }
+        Evaluation {
+            result,
+            work,
+            first_line,
+            crashed_read: surroundings.crashed_read,
+            reads_observer,
+            values_text: None,
+        }
     }
 
     /// Evaluates every safety property that is not broken yet.
@@ -201,7 +218,6 @@ impl ProgramAlgorithm {
 
     /// Run-time error that has stopped a process or, with `None` as the process, the observer.
     fn find_error(&self, global: &DynGlobalState<'_>) -> Option<(Option<ProcessId>, Rc<ProgramError>)> {
-        let observer_error = || global.ghost.as_any().downcast_ref::<ObserverState>()?.error.clone();
         let error_at = |process: ProcessId| {
             let state = ProcessState::of_host(global.hosts().get(process.index())?)?;
             Some((Some(process), state.error.clone()?))
@@ -211,7 +227,7 @@ impl ProgramAlgorithm {
             Some(touched) => error_at(touched),
             None => (0..).map(ProcessId).zip(global.hosts()).find_map(|(process, _)| error_at(process)),
         };
-        found.or_else(|| Some((None, observer_error()?)))
+        found.or_else(|| Some((None, observer_error(global)?)))
     }
 
     pub fn progress_of(&self, property: u8, global: &DynGlobalState<'_>) -> Option<LivenessProgress> {
@@ -268,6 +284,10 @@ fn unmet_requirement(declaration: &PropertyDeclaration) -> String {
 
 pub fn observer_variables<'a>(global: &DynGlobalState<'a>) -> &'a [Datum] {
     global.ghost.as_any().downcast_ref().map_or(&[], |ghost: &ObserverState| &ghost.variables)
+}
+
+fn observer_error(global: &DynGlobalState<'_>) -> Option<Rc<ProgramError>> {
+    global.ghost.as_any().downcast_ref::<ObserverState>()?.error.clone()
 }
 
 fn is_read_of_crashed(error: &ProgramError) -> bool {

@@ -23,7 +23,6 @@ mod automatic;
 pub(crate) mod budget;
 mod byzantine;
 pub(crate) mod client_monitor;
-pub(crate) mod client_facts;
 mod compose;
 mod context;
 mod contract;

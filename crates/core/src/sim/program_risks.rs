@@ -1,14 +1,16 @@
-//! The parts of a program in which a plain check's shortcuts could hide a bug.
+//! The parts of a program in which a search's shortcuts could hide a bug.
 //!
 //! They aren't among the [`SearchHints`](super::SearchHints), because every link to a program downloads the code behind
 //! the methods of [`DynAlgorithm`], and only the checker needs these analyses.
 
 use super::DynAlgorithm;
+use crate::history::OperationKind;
 use crate::model::Set;
+use crate::program::client_store::Guarantee;
 use crate::program::counters::limited_counter;
 use crate::program::delays::{greatest_computed_count, mentions_clock};
 use crate::program::joint_writes::joint_writes;
-use crate::program::reach::{drifting_value, may_crash_in_broadcast, requests_with_blind_guards};
+use crate::program::reach::{drifting_value, may_crash_in_broadcast, reports_at_start, requests_with_blind_guards};
 
 /// An algorithm in Rust has the default, because its code can't be read.
 #[derive(Clone, Debug, Default)]
@@ -27,6 +29,16 @@ pub(crate) struct ProgramRisks {
     pub limited_counter: Option<u16>,
     /// The lines of two writes to durable variables that reach the disk together, if a program has any.
     pub joint_writes: Option<[u16; 2]>,
+    /// Whether the program has a `clients see` line.
+    pub has_clients: bool,
+    /// Whether that line promises something about transactions.
+    pub has_transactions: bool,
+    /// The kinds of requests that only read the object that the clients see.
+    pub reads: Vec<u8>,
+    /// Whether some indication looks like a read, but the program's store doesn't judge it.
+    pub has_ignored_reads: bool,
+    /// Whether a process may give an indication that is judged while it starts.
+    pub reports_at_start: bool,
 }
 
 impl ProgramRisks {
@@ -34,6 +46,8 @@ impl ProgramRisks {
         let Some(relevance) = algorithm.relevance() else { return ProgramRisks::default() };
         let program = relevance.definition();
         let setup = relevance.setup();
+        let is_read =
+            |offer: &u8| matches!(algorithm.call(*offer, 0), Some((OperationKind::Read | OperationKind::Get, _)));
         ProgramRisks {
             mentions_clock: mentions_clock(program),
             drifting_value: drifting_value(program),
@@ -42,6 +56,11 @@ impl ProgramRisks {
             greatest_computed_count: greatest_computed_count(program, &setup.parameters),
             limited_counter: limited_counter(program, &setup.parameters),
             joint_writes: joint_writes(program),
+            has_clients: program.client_object.is_some() || program.client_store.is_some(),
+            has_transactions: program.client_store.as_ref().is_some_and(|store| store.guarantee != Guarantee::Causal),
+            reads: (0..=u8::MAX).take(algorithm.offers().len()).filter(is_read).collect(),
+            has_ignored_reads: program.has_ignored_reads(),
+            reports_at_start: reports_at_start(program),
         }
     }
 }

@@ -9,6 +9,7 @@ use super::one_search::MAX_DEPTH;
 use super::rules::{Goal, Rules};
 use super::shortcuts::shortcuts;
 use super::stages::Stage;
+use crate::check::program_gaps::outside_properties;
 use crate::check::{SchedulingMode, UNLIMITED};
 use crate::faults::Fault;
 use crate::model::{FailureModel, LinkGuarantee, ProcessId, Synchrony, Time};
@@ -25,6 +26,8 @@ pub(super) fn not_explored(
     let mut list = List { world, phrases: Vec::new() };
     if let Some(rules) = all_rules.first() {
         list.add_assumptions(rules, all_rules);
+        let properties: Vec<u8> = all_rules.iter().flat_map(|rules| &rules.goals).map(|goal| goal.property).collect();
+        list.phrases.extend(outside_properties(&**world.algorithm(), &rules.risks, &properties));
     }
     for rules in all_rules {
         list.add_properties(rules);

@@ -10,7 +10,6 @@ use crate::model::{FailureModel, LinkGuarantee, MILLISECOND, ProcessId, SECOND, 
 use crate::sim::act::Act;
 use crate::sim::arguments::arguments_of;
 use crate::sim::assumptions::has_fifo_link;
-use crate::sim::client_facts::ClientFacts;
 use crate::sim::directive::{exact_waits, saved_wait};
 use crate::sim::draw::Draw;
 use crate::sim::program_risks::ProgramRisks;
@@ -70,7 +69,6 @@ pub(super) struct Rules {
     pub arguments: Vec<Vec<Argument>>,
     pub hints: SearchHints,
     pub risks: ProgramRisks,
-    pub clients: ClientFacts,
     /// The requests that some liveness property takes for granted (`awaited.rs`).
     pub awaited: Vec<(ProcessId, u8)>,
     /// Whether it took too much work to confirm that they are needed.
@@ -171,7 +169,6 @@ impl Rules {
             restarts_when_quiet: hints.restarts_when_quiet && world.pending().is_empty(),
             hints,
             risks,
-            clients: ClientFacts::of(&**algorithm),
             scripted_arguments: plan.script.iter().filter_map(scripted_argument).collect(),
         }
     }

@@ -1,7 +1,7 @@
 //! The places where a plain check drops, samples, or caps something that the assumptions allow.
 //!
-//! Each one that applies is listed under "NOT explored" and prevents the verdict `holds`. A shortcut that isn't here has
-//! to be sound, and `docs/checking.md` names the test that compares it with the plain way.
+//! Each one that applies is listed under "NOT explored" and prevents the verdict `holds`. A shortcut that isn't here or
+//! in `program_gaps.rs` has to be sound, and `docs/checking.md` names the test that compares it with the plain way.
 
 use serde::{Deserialize, Serialize};
 
@@ -17,12 +17,13 @@ use super::trace::messages;
 use super::values::{MAX_LARGE_RANGE, MAX_TIMES_MEAN, Width};
 use crate::check::SchedulingMode;
 use crate::check::cycles::MAX_PROPERTIES_IN_LOOPS;
-use crate::check::open_choices::{LAST_TIMEOUT, STARTS_IN_ONE_ORDER};
+use crate::check::open_choices::LAST_TIMEOUT;
+use crate::check::program_gaps::shortcuts_in_program;
 use crate::model::ProcessId;
+use crate::model::words::listed;
 use crate::sim::World;
 use crate::sim::directive::wait_text;
 use crate::sim::draw::watch_all_draws;
-use crate::sim::linearizable::update_without_value;
 
 /// A cap that a search has run into.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -80,9 +81,9 @@ pub(super) fn shortcuts(world: &World, rules: &Rules, explored: &[Explored], rem
         in_counters(rules, &searches),
         in_time(rules),
         in_settings(world, rules),
+        shortcuts_in_program(&**world.algorithm(), &rules.hints, &rules.risks, rules.max_crashes > 0),
         in_crashes(world, rules),
         in_caps(remarks),
-        in_clients(world, rules),
     ];
     let general = general.into_iter().flatten().map(|phrase| Shortcut { scope: Scope::All, phrase });
     let in_liveness = [in_progress(world, rules), in_merging(rules, &searches), in_loops(rules, &searches, remarks)]
@@ -125,21 +126,6 @@ fn in_values(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<St
     }
     if searches.iter().any(|search| search.asked.jumps > 0 && is_only_sampled(search)) {
         phrases.push("some request values and random draws in runs with extra delays".to_owned());
-    }
-
-    if rules.hints.observer_reads_states {
-        phrases.push(
-            "bugs that depend on how often “after every event” runs (a fault, a wait, or a chosen draw is an extra event)"
-                .to_owned(),
-        );
-    }
-    if rules.risks.mentions_clock && !rules.reads_clock {
-        let phrase = "times at which a sum overflows or an event exceeds its limits (nothing else depends on “now”)";
-        phrases.push(phrase.to_owned());
-    }
-    if let Some(line) = rules.risks.drifting_value {
-        phrases
-            .push(format!("bugs that depend on when line {line} reads “now” (to keep a time, assign it in a handler)"));
     }
     if remarks.caps.contains(&Cap::LargeDraw) {
         phrases.push("other outcomes of random draws from large ranges than the seed's".to_owned());
@@ -187,23 +173,18 @@ fn in_settings(world: &World, rules: &Rules) -> Vec<String> {
 fn in_crashes(world: &World, rules: &Rules) -> Vec<String> {
     let mut phrases = Vec::new();
     if rules.actors.len() < world.hosts().len() {
-        let count = rules.actors.len();
-        phrases.push(format!("requests and crashes at more than {count} of the processes, except in random runs"));
+        let actors: Vec<String> = rules.actors.iter().map(ProcessId::to_string).collect();
+        phrases
+            .push(format!("requests and crashes at processes other than {}, except in random runs", listed(&actors)));
     }
     if rules.max_crashes == 0 {
         return phrases;
     }
 
-    if !rules.risks.has_whole_broadcasts {
-        let phrase =
-            "a crash during a broadcast that skips a receiver and reaches a later one (messages leave in order)";
-        phrases.push(phrase.to_owned());
-    }
-
     // Every process has started before the first choice of a search. Another draw might have made it act.
     let draws = watch_all_draws(|| drop(with_initial_draws(world, &[])));
     let has_acted = |process: ProcessId| {
-        rules.clients.reports_at_start
+        rules.risks.reports_at_start
             || messages(world).any(|message| message.id.from == process)
             || draws
                 .iter()
@@ -212,32 +193,6 @@ fn in_crashes(world: &World, rules: &Rules) -> Vec<String> {
     };
     if ProcessId::all(world.plan().processes).any(|process| rules.can_crash(process) && has_acted(process)) {
         phrases.push("a crash before a process has finished starting".to_owned());
-    }
-
-    if rules.hints.observer_reads_states {
-        phrases.push("a crash at the very end of a handler, before the observer has seen its changes".to_owned());
-        phrases.push("changes that the observer misses because it stops at a variable of a crashed process".to_owned());
-    }
-    if let Some([first, second]) = rules.risks.joint_writes {
-        let lines = if first == second { format!("line {first}") } else { format!("lines {first} and {second}") };
-        phrases.push(format!(
-            "a crash between durable writes that were treated as one, as may happen on {lines} (put “fsync” between \
-             them to try it)"
-        ));
-    }
-    phrases
-}
-
-fn in_clients(world: &World, rules: &Rules) -> Vec<String> {
-    let mut phrases = Vec::new();
-    let algorithm = world.algorithm();
-    if let Some(offer) = update_without_value(&**algorithm).filter(|_| algorithm.relevance().is_some()) {
-        phrases.push(format!(
-            "whether the answers are linearizable (give the request “{offer}” an argument for its value)"
-        ));
-    }
-    if rules.clients.reports_at_start {
-        phrases.push(STARTS_IN_ONE_ORDER.to_owned());
     }
     phrases
 }
@@ -280,15 +235,10 @@ fn in_answers(world: &World, rules: &Rules, remarks: &Remarks) -> Vec<Shortcut> 
 /// A store's property holds for any history without a read, and for one in which no transaction commits.
 fn in_reports(world: &World, rules: &Rules, remarks: &Remarks) -> Option<Shortcut> {
     let goal = rules.goals.iter().find(|goal| world.has_judged_read(goal.property).is_some())?;
-    let phrase = if remarks.has_judged_read {
-        let phrase = "the results of “scan” and “select” (a causal store only judges “read”)";
-        rules.clients.has_ignored_reads.then(|| phrase.to_owned())?
-    } else if rules.clients.has_causal_store {
-        "the results of reads (no sample run shows that a client reports one)".to_owned()
-    } else {
-        "the results of reads (no sample run shows that a transaction reads and then commits)".to_owned()
-    };
-    Some(Shortcut { scope: Scope::One(goal.property), phrase })
+    let missing =
+        if rules.risks.has_transactions { "a transaction reads and then commits" } else { "a client reports one" };
+    let phrase = format!("the results of reads (no sample run shows that {missing})");
+    (!remarks.has_judged_read).then_some(Shortcut { scope: Scope::One(goal.property), phrase })
 }
 
 fn in_caps(remarks: &Remarks) -> Vec<String> {

@@ -66,7 +66,7 @@ enum Selection {
 impl Walk<'_> {
     pub(super) fn play_bare_quorums(&mut self, can_restart: bool, notes: &Notes, step: &mut Step) {
         // Decide what kind of run this is. Where clients can't read, a timeout begins an operation of its own instead.
-        let has_reads = !self.rules.clients.reads.is_empty();
+        let has_reads = !self.rules.risks.reads.is_empty();
         let count = self.dice.among(OPERATION_COUNTS);
         let is_impatient = has_reads && self.dice.below(2) == 0;
         let restart_after = if can_restart { self.dice.among([0, count - 1, count, count, count]) } else { 0 };
@@ -114,8 +114,8 @@ impl Walk<'_> {
     /// The selected operations, each with every minority that it can leave out. A process may refuse some of them.
     fn operations(&self, selection: Selection) -> Vec<Operation> {
         let is_selected = |offer: &u8| match selection {
-            Selection::Reads => self.rules.clients.reads.contains(offer),
-            Selection::Updates => !self.rules.clients.reads.contains(offer),
+            Selection::Reads => self.rules.risks.reads.contains(offer),
+            Selection::Updates => !self.rules.risks.reads.contains(offer),
             Selection::RequestsAndTimeouts => true,
         };
         let mut triggers = Vec::new();

@@ -1,0 +1,93 @@
+//! What every search leaves out because of something in the program, whichever moves it tries.
+//!
+//! A plain check, a narrower search, and a graded stage all report these gaps, so add a new one here if it applies to
+//! more than one of them.
+
+use crate::sim::linearizable::update_without_value;
+use crate::sim::program_risks::ProgramRisks;
+use crate::sim::{DynAlgorithm, SearchHints};
+
+/// The shortcuts that apply to this algorithm in a search that does or doesn't crash processes.
+pub(super) fn shortcuts_in_program(
+    algorithm: &dyn DynAlgorithm,
+    hints: &SearchHints,
+    risks: &ProgramRisks,
+    has_crashes: bool,
+) -> Vec<String> {
+    let mut phrases = in_time(algorithm, hints, risks);
+    if hints.observer_reads_states {
+        phrases.push(
+            "bugs that depend on how often “after every event” runs (a fault, a wait, or a chosen draw is an extra event)"
+                .to_owned(),
+        );
+    }
+    if has_crashes {
+        phrases.extend(in_crashes(hints, risks));
+    }
+    phrases.extend(in_clients(algorithm, risks));
+    phrases
+}
+
+/// What the chosen properties say nothing about. These aren't shortcuts, so a property can still hold.
+pub(super) fn outside_properties(algorithm: &dyn DynAlgorithm, risks: &ProgramRisks, properties: &[u8]) -> Vec<String> {
+    let mut phrases = Vec::new();
+
+    // The first property of every program says that no line fails.
+    if algorithm.relevance().is_some() && !properties.contains(&0) {
+        phrases.push("whether a line fails and stops its process (check all properties to find out)".to_owned());
+    }
+    if risks.has_transactions {
+        phrases.push("the reads of transactions that don't report “commit” (they may see anything)".to_owned());
+    }
+    phrases
+}
+
+fn in_time(algorithm: &dyn DynAlgorithm, hints: &SearchHints, risks: &ProgramRisks) -> Vec<String> {
+    let mut phrases = Vec::new();
+    if risks.mentions_clock && !hints.reads_clock(algorithm) {
+        let phrase = "times at which a sum overflows or an event exceeds its limits (nothing else depends on “now”)";
+        phrases.push(phrase.to_owned());
+    }
+    if let Some(line) = risks.drifting_value {
+        phrases
+            .push(format!("bugs that depend on when line {line} reads “now” (to keep a time, assign it in a handler)"));
+    }
+    phrases
+}
+
+fn in_crashes(hints: &SearchHints, risks: &ProgramRisks) -> Vec<String> {
+    let mut phrases = Vec::new();
+    if !risks.has_whole_broadcasts {
+        let phrase =
+            "a crash during a broadcast that skips a receiver and reaches a later one (messages leave in order)";
+        phrases.push(phrase.to_owned());
+    }
+    if hints.observer_reads_states {
+        phrases.push("a crash at the very end of a handler, before the observer has seen its changes".to_owned());
+        phrases.push("changes that the observer misses because it stops at a variable of a crashed process".to_owned());
+    }
+    if let Some([first, second]) = risks.joint_writes {
+        let lines = if first == second { format!("line {first}") } else { format!("lines {first} and {second}") };
+        phrases.push(format!(
+            "a crash between durable writes that were treated as one, as may happen on {lines} (put “fsync” between \
+             them to try it)"
+        ));
+    }
+    phrases
+}
+
+fn in_clients(algorithm: &dyn DynAlgorithm, risks: &ProgramRisks) -> Vec<String> {
+    let mut phrases = Vec::new();
+    if let Some(offer) = update_without_value(algorithm).filter(|_| algorithm.relevance().is_some()) {
+        phrases.push(format!(
+            "whether the answers are linearizable (give the request “{offer}” an argument for its value)"
+        ));
+    }
+    if risks.has_ignored_reads {
+        phrases.push("the results of “scan” and “select” (a causal store only judges “read”)".to_owned());
+    }
+    if risks.reports_at_start {
+        phrases.push("other orders of any indications that processes give while they start".to_owned());
+    }
+    phrases
+}

@@ -1,0 +1,103 @@
+//! Every kind of search names the same gaps in a program, and a narrower one also names what its options leave out.
+
+use super::plain::{fails, printed};
+use crate::support::shell::{answer, file, json};
+
+const START: &str = "language 2\nrun 2 processes\nstate: x = 0\n";
+const QUIET: &str = "on request go when x == 0: x = 1\n";
+
+#[test]
+fn a_narrower_search_names_the_same_gaps_in_a_program_as_the_default_one() {
+    let observer = "observer: most = 0\nafter every event: most = 1\n";
+    for (index, (text, phrase)) in [
+        ("on request go when x == 0:\n    x = 1\n    later = now + 1\n".to_owned(), "a sum overflows"),
+        (format!("durable: began = now\n{QUIET}"), "when line 4 reads “now”"),
+        (format!("{QUIET}{observer}"), "how often “after every event” runs"),
+        (format!("assumes crash-stop\n{QUIET}{observer}"), "before the observer has seen its changes"),
+        (
+            "assumes crash-stop\non request go when x == 0:\n    x = 1\n    send M to others including me\non M: pass\n"
+                .to_owned(),
+            "a crash during a broadcast",
+        ),
+        (
+            "durable: a = 0, b = 0\nassumes crash-recovery\non request go when a == 0:\n    a = 1\n    b = 1\n".to_owned(),
+            "durable writes that were treated as one",
+        ),
+        (
+            "clients see causal kv\non request go when x == 0:\n    x = 1\n    indicate read(1, None)\n    indicate scan(1, 1, {1: 9})\n".to_owned(),
+            "the results of “scan”",
+        ),
+        (
+            format!("clients see serializable transactions\non request go when x == 0:\n    x = 1\n    indicate begin\n    indicate commit\n"),
+            "the reads of transactions that don't report “commit”",
+        ),
+    ]
+    .into_iter()
+    .enumerate()
+    {
+        let subject = file(&format!("shared-gap-{index}.orr"), &format!("{START}{text}"));
+        for options in [&["--max-states", "2000"][..], &["--pace", "free", "--budget", "crashes=1,requests=1"]] {
+            let said = printed(&[&["check", &subject], options].concat());
+            assert!(said.contains(phrase), "“{phrase}” is missing with {options:?}:\n{said}");
+        }
+    }
+}
+
+#[test]
+fn a_search_by_the_clock_names_the_requests_and_delays_that_it_keeps() {
+    let text = format!(
+        "{START}assumes synchronous\non request add: x += 1\non request take: x -= 1\nalways \"p\": A.x >= 0\n"
+    );
+    let subject = file("unscripted-request.orr", &text);
+    let said = answer(&["check", &subject, "--order", "depth"]);
+    assert!(said.contains("other requests than the script's"), "{said}");
+    assert!(said.contains("messages that take less than 10 ms"), "{said}");
+    fails(&subject, &["--budget", "requests=1"]);
+}
+
+#[test]
+fn a_search_from_the_middle_of_a_run_says_that_a_pause_may_not_end() {
+    let text = format!("{START}on request go: send M to B\non M: x = 1\nalways \"p\": B.x == 0\n");
+    let subject = file("paused-for-good.orr", &text);
+    let script = "1ms pause B; 2ms go at A; 50ms resume B";
+    let said = answer(&["check", &subject, "--replace-script", script, "--from", "1", "--pace", "free"]);
+    assert!(said.contains("as when a paused process resumes"), "{said}");
+}
+
+#[test]
+fn a_duplicating_network_delivers_each_message_to_oneself_exactly_once() {
+    let search = |limit: u8, status| {
+        let text = format!(
+            "{START}on start when me == A:\n    send M to myself\n    send M to myself\non M: x += 1\n\
+             always \"p\": A.x <= {limit}\n"
+        );
+        let subject = file(&format!("own-messages-{limit}.orr"), &text);
+        json(&["check", &subject, "--network", "duplicating", "--pace", "free", "--json"], status).remove(0)
+    };
+    assert_eq!(search(1, 1)["verdict"], "violated");
+    assert_eq!(search(2, 0)["verdict"], "holds");
+}
+
+#[test]
+fn a_property_isnt_judged_by_an_observer_that_an_error_has_stopped() {
+    let text = format!(
+        "{START}{QUIET}observer: done = {{}}, counts = {{}}\nafter every event:\n    for p in processes:\n        \
+         if p.x == 1: counts[p] += 1\n    done |= {{p for p in processes if p.x == 1}}\n\
+         always \"one\": len(done) <= 1\nalways \"small\": A.x < 2\n"
+    );
+    let subject = file("stopped-observer.orr", &text);
+    let check = |property, options: &[&str]| {
+        answer(&[&["check", &subject, "--property", property, "--max-states", "2000"], options].concat())
+    };
+    let said = check("one", &[]);
+    assert!(said.contains("“one” when line 8 fails"), "{said}");
+    let said = check("one", &["--pace", "free"]);
+    assert!(said.contains("some states couldn't be checked"), "{said}");
+
+    // A property that doesn't read the observer is still judged, but nobody has looked for the error.
+    for options in [&[][..], &["--pace", "free"]] {
+        let said = check("small", options);
+        assert!(said.contains("whether a line fails"), "{said}");
+        assert!(!said.contains("when line 8 fails") && !said.contains("couldn't be checked"), "{said}");
+    }
+}
