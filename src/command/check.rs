@@ -229,7 +229,10 @@ fn property_report(
     {
         coverage.limit = Some("time".to_owned());
     }
-    let verdict = Verdict { is_witness: goal == SearchGoal::Witness, is_out_of_time, ..Verdict::of(&reply) };
+    let mut verdict = Verdict { is_witness: goal == SearchGoal::Witness, is_out_of_time, ..Verdict::of(&reply) };
+    if is_out_of_time && *result == PropertyResult::Unknown(None) {
+        verdict.undecided = Some("the time ran out before the search got to it; raise --seconds, or use --property");
+    }
     let coverage = match result {
         PropertyResult::Found(found) => return PropertyReport::found(world, property, verdict, found),
         PropertyResult::Nothing(coverage) => Some(coverage),

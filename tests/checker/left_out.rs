@@ -28,8 +28,8 @@ fn a_narrower_search_names_the_same_gaps_in_a_program_as_the_default_one() {
             "the results of “scan”",
         ),
         (
-            format!("clients see serializable transactions\non request go when x == 0:\n    x = 1\n    indicate begin\n    indicate commit\n"),
-            "the reads of transactions that don't report “commit”",
+            "clients see serializable transactions\non request go when x == 0:\n    x = 1\n    indicate begin\n    indicate commit\n".to_owned(),
+            "the values read by transactions that never report “commit”",
         ),
     ]
     .into_iter()
@@ -50,8 +50,10 @@ fn a_search_by_the_clock_names_the_requests_and_delays_that_it_keeps() {
     );
     let subject = file("unscripted-request.orr", &text);
     let said = answer(&["check", &subject, "--order", "depth"]);
-    assert!(said.contains("other requests than the script's"), "{said}");
-    assert!(said.contains("messages that take less than 10 ms"), "{said}");
+    assert!(said.contains("requests that aren't in this run"), "{said}");
+    for phrase in ["timers that fire early", "less than 10 ms", "the later of two equal messages"] {
+        assert!(said.contains(phrase), "{phrase}: {said}");
+    }
     fails(&subject, &["--budget", "requests=1"]);
 }
 
@@ -61,7 +63,7 @@ fn a_search_from_the_middle_of_a_run_says_that_a_pause_may_not_end() {
     let subject = file("paused-for-good.orr", &text);
     let script = "1ms pause B; 2ms go at A; 50ms resume B";
     let said = answer(&["check", &subject, "--replace-script", script, "--from", "1", "--pace", "free"]);
-    assert!(said.contains("as when a paused process resumes"), "{said}");
+    assert!(said.contains("a paused process resumes"), "{said}");
 }
 
 #[test]
@@ -97,7 +99,39 @@ fn a_property_isnt_judged_by_an_observer_that_an_error_has_stopped() {
     // A property that doesn't read the observer is still judged, but nobody has looked for the error.
     for options in [&[][..], &["--pace", "free"]] {
         let said = check("small", options);
-        assert!(said.contains("whether a line fails"), "{said}");
+        assert!(said.contains("runtime errors"), "{said}");
         assert!(!said.contains("when line 8 fails") && !said.contains("couldn't be checked"), "{said}");
     }
+}
+
+#[test]
+fn a_liveness_property_isnt_blamed_for_the_observers_error() {
+    let text = format!(
+        "{START}{QUIET}observer: done = False, counts = {{}}\nafter every event:\n    done = True\n    \
+         if A.x == 1: counts[A] += 1\neventually \"done\": done\n"
+    );
+    let subject = file("stopped-observer-liveness.orr", &text);
+    let said = answer(&["check", &subject, "--property", "done", "--max-states", "2000"]);
+    assert!(said.contains("“done” when line 8 fails"), "{said}");
+}
+
+#[test]
+fn a_narrower_search_says_if_it_cant_use_a_part_of_its_budget() {
+    let text = format!("{START}assumes partially synchronous\n{QUIET}always \"p\": A.x < 2\n");
+    let subject = file("idle-budget.orr", &text);
+    for (budget, phrase) in
+        [("timers=3", "where timers only fire on schedule"), ("forgeries=1", "where no process can forge a message")]
+    {
+        let said = answer(&["check", &subject, "--property", "p", "--budget", budget]);
+        assert!(said.contains(phrase), "{said}");
+    }
+    let said = answer(&["check", &subject, "--pace", "free", "--budget", "timers=3"]);
+    assert!(!said.contains("on schedule"), "{said}");
+}
+
+#[test]
+fn a_property_that_a_narrower_search_never_got_to_is_undecided() {
+    let text = format!("{START}{QUIET}eventually \"p\": A.x < 2\n");
+    let words = ["check", &file("never-searched.orr", &text), "--order", "random", "--seconds", "0", "--json"];
+    assert_eq!(json(&words, 3)[0]["properties"][1]["verdict"], "undecided");
 }

@@ -143,7 +143,8 @@ fn key(world: &World, renaming: &Renaming, budget: Budget, repeats: bool) -> Key
     let mut letters: Vec<_> = (0..sent.len()).map(|at| (sent[at].2, if fifo { ahead(at) } else { 0 })).collect();
     letters.sort_unstable();
     if repeats {
-        letters.dedup();
+        let is_to_oneself = |content| sent.iter().any(|(_, id, other)| *other == content && id.from == id.to);
+        letters.dedup_by(|one, other| one == other && !is_to_oneself(one.0));
     }
     Key { processes, letters, surroundings: world.surroundings_fingerprint_renamed(&names), budget: budget.write() }
 }

@@ -317,3 +317,17 @@ fn a_scripted_stage_says_if_it_stopped_before_the_end_of_the_run() {
     assert_says(&outcome.summary, "the rest of the run wasn't checked");
     assert!(!grade(&assignment, "on request ask: pass", "only").is_unfinished);
 }
+
+#[test]
+fn a_scripted_stage_names_the_results_that_it_couldnt_judge() {
+    let assignment = "assignment own \"Own\"\nrun 2 processes\nclients see register = 0\nrequest write(x in 1..2)\n\
+                      request read\nstage only \"Only\":\n    1 ms write x=1 at A; 1 s read at A\n";
+    let summary = |read: &str| grade(assignment, &format!("on request write(x): answer\n{read}"), "only").summary;
+    assert_eq!(summary("on request read: answer 1"), "every property held");
+    assert_says(&summary("on request read: pass"), "didn't check an operation that got no answer");
+    assert_says(&summary("on request read: send ASK to others\non ASK: answer 42"), "no operation was waiting");
+
+    let without_value = assignment.replace("(x in 1..2)", "").replace(" x=1", "");
+    let outcome = grade(&without_value, "on request write: answer\non request read: answer 42", "only");
+    assert_says(&outcome.summary, "give the request “write” an argument");
+}

@@ -35,7 +35,7 @@ mod shorten;
 mod results;
 mod staged_check;
 pub(crate) mod unjudged;
-mod program_gaps;
+pub(crate) mod program_gaps;
 pub(crate) mod narrow_gaps;
 pub(crate) mod threads;
 mod builders;

@@ -4,7 +4,7 @@
 //! `plain/exemptions.rs`, and the gaps that they share are in `program_gaps.rs`.
 
 use super::budget::{Budget, BudgetItem, UNLIMITED};
-use super::open_choices::{MAX_ISOLATED_PROCESSES, MAX_PROCESSES_IN_EVERY_SPLIT};
+use super::open_choices::{GAPS_BY_THE_CLOCK, MAX_ISOLATED_PROCESSES, MAX_PROCESSES_IN_EVERY_SPLIT};
 use super::plain::script_so_far;
 use super::plain::settings::{hidden_by_settings, ruled_out_by_settings};
 use super::program_gaps::{outside_properties, shortcuts_in_program};
@@ -13,14 +13,14 @@ use crate::model::{LinkGuarantee, ProcessId, Time};
 use crate::sim::act::Act;
 use crate::sim::assumptions::has_fifo_link;
 use crate::sim::program_risks::ProgramRisks;
-use crate::sim::{Action, Plan, PropertyKind, World};
+use crate::sim::{Action, Plan, PropertyKind, SearchHints, World};
 
 /// How far a narrower search may depart from the run.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct SearchLeeway {
     pub pace: SchedulingMode,
     pub budget: Budget,
-    /// Whether a message stays in flight after it has arrived.
+    /// Whether a message to another process stays in flight after it has arrived.
     pub repeats: bool,
 }
 
@@ -62,10 +62,11 @@ impl NarrowGaps {
             (is_timed, "other delays between events"),
             (
                 risks.has_clients,
-                "whether the clients get any results (a missing result is always consistent, and so is one that no \
-                 client waits for)",
+                "whether the clients get any results (the check ignores missing results, and answers that no client is \
+                 waiting for)",
             ),
             (has_liveness && (repeats || !hints.always_ends), "most infinite runs"),
+            (has_liveness && limits_timers, "liveness in runs that need more timeouts than the budget allows"),
             (has_liveness && repeats, "runs that get stuck because the network stops repeating a message"),
             (
                 limits_timers && hints.processing_timer.is_some(),
@@ -77,7 +78,11 @@ impl NarrowGaps {
                 has_crashes,
                 "some crashes in the middle of a handler (for example, during a restart, or between two writes to disk)",
             ),
-            (has_partitions, "one-way partitions, and those with more than two groups"),
+            (has_partitions, "partitions that are one-way, have more than two groups, or spare the messages in flight"),
+            (
+                budget.allows(BudgetItem::Forgeries),
+                "forgeries that the algorithm doesn't list, or by a process that isn't Byzantine when the search starts",
+            ),
             (
                 has_partitions && u32::from(plan.processes) > MAX_PROCESSES_IN_EVERY_SPLIT,
                 "partitions that cut off more than one process",
@@ -88,9 +93,8 @@ impl NarrowGaps {
         if has_partitions && u32::from(plan.processes) > MAX_ISOLATED_PROCESSES {
             phrases.push(format!("partitions that cut off any process after the first {MAX_ISOLATED_PROCESSES}"));
         }
-        if pace == SchedulingMode::Clock && plan.shortest_delay() > 0 {
-            let shortest = Time(plan.shortest_delay());
-            phrases.push(format!("messages that take less than {shortest} (the network's shortest delay)"));
+        if pace == SchedulingMode::Clock {
+            phrases.extend(by_the_clock(plan, &hints));
         }
         phrases.extend(in_requests(world, leeway));
         phrases.extend(shortcuts_in_program(algorithm, &hints, &risks, has_crashes));
@@ -104,8 +108,8 @@ impl NarrowGaps {
         if has_faults {
             hidden.push("runs without the script's faults");
         }
-        if has_faults || world.has_obstacles() {
-            hidden.push("most moments at which an earlier fault could end, as when a paused process resumes");
+        if world.has_obstacles() || has_faults && pace == SchedulingMode::Free {
+            hidden.push("some ways in which an earlier fault could end (for example, a paused process resumes)");
         }
         let is_sampled = has_draws || reads_clock || !hidden.is_empty();
         phrases.extend(hidden.into_iter().chain(ruled_out_by_settings(&settings, is_timed)).map(str::to_owned));
@@ -132,13 +136,26 @@ pub fn unexplored(world: &World, properties: &[u8], searches: &[SearchLeeway]) -
     phrases
 }
 
+fn by_the_clock(plan: &Plan, hints: &SearchHints) -> Vec<String> {
+    let mut phrases = vec!["timers that fire early or late, and messages that arrive late".to_owned()];
+    if plan.shortest_delay() > 0 {
+        let shortest = Time(plan.shortest_delay());
+        phrases.push(format!("messages that take less than {shortest} (the network's shortest delay)"));
+    }
+    phrases.extend(GAPS_BY_THE_CLOCK.map(str::to_owned));
+    if !hints.always_ends {
+        phrases.push("events that are due after a loop in which no time passes, if there is such a loop".to_owned());
+    }
+    phrases
+}
+
 fn in_requests(world: &World, leeway: SearchLeeway) -> Vec<String> {
     // By the clock, the script makes its own requests, and only a budget adds others.
     let script = &world.plan().script;
     let follows_script =
         leeway.pace == SchedulingMode::Clock && script.iter().any(|entry| Act::of(&entry.act).is_request());
     if follows_script && !leeway.budget.allows(BudgetItem::Requests) {
-        return vec!["other requests than the script's, and other moments for them".to_owned()];
+        return vec!["requests that aren't in this run, and other times for those that are".to_owned()];
     }
 
     let mut phrases = Vec::new();

@@ -17,6 +17,12 @@ pub(super) const MAX_PROCESSES_IN_EVERY_SPLIT: u32 = 5;
 pub(super) const MAX_ISOLATED_PROCESSES: u32 = u64::BITS;
 /// What a grade has left out if it has skipped a timer for which `World::is_last_timeout` is true.
 pub(crate) const LAST_TIMEOUT: &str = "timeouts that are set for more than a year and cause an overflow";
+/// What every search by the clock leaves out.
+pub(super) const GAPS_BY_THE_CLOCK: [&str; 2] = [
+    "most moments at which a request, a fault, a restart, or an early message could come, and other orders of events \
+     that are due together",
+    "delivering, losing, or duplicating the later of two equal messages first",
+];
 
 impl WorldSystem {
     /// Steps of a replay that make a choice in this state; `None` if it is not enabled.

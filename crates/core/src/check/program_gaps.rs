@@ -24,7 +24,10 @@ pub(super) fn shortcuts_in_program(
     if has_crashes {
         phrases.extend(in_crashes(hints, risks));
     }
-    phrases.extend(in_clients(algorithm, risks));
+    phrases.extend(ignored_results(algorithm, risks));
+    if risks.reports_at_start {
+        phrases.push("other orders of any indications that processes give while they start".to_owned());
+    }
     phrases
 }
 
@@ -34,10 +37,10 @@ pub(super) fn outside_properties(algorithm: &dyn DynAlgorithm, risks: &ProgramRi
 
     // The first property of every program says that no line fails.
     if algorithm.relevance().is_some() && !properties.contains(&0) {
-        phrases.push("whether a line fails and stops its process (check all properties to find out)".to_owned());
+        phrases.push("runtime errors (only the property “no mistake in the program” looks for them)".to_owned());
     }
     if risks.has_transactions {
-        phrases.push("the reads of transactions that don't report “commit” (they may see anything)".to_owned());
+        phrases.push("the values read by transactions that never report “commit”".to_owned());
     }
     phrases
 }
@@ -76,7 +79,8 @@ fn in_crashes(hints: &SearchHints, risks: &ProgramRisks) -> Vec<String> {
     phrases
 }
 
-fn in_clients(algorithm: &dyn DynAlgorithm, risks: &ProgramRisks) -> Vec<String> {
+/// The results of clients that aren't judged in any run.
+pub(crate) fn ignored_results(algorithm: &dyn DynAlgorithm, risks: &ProgramRisks) -> Vec<String> {
     let mut phrases = Vec::new();
     if let Some(offer) = update_without_value(algorithm).filter(|_| algorithm.relevance().is_some()) {
         phrases.push(format!(
@@ -85,9 +89,6 @@ fn in_clients(algorithm: &dyn DynAlgorithm, risks: &ProgramRisks) -> Vec<String>
     }
     if risks.has_ignored_reads {
         phrases.push("the results of “scan” and “select” (a causal store only judges “read”)".to_owned());
-    }
-    if risks.reports_at_start {
-        phrases.push("other orders of any indications that processes give while they start".to_owned());
     }
     phrases
 }

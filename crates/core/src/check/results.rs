@@ -1,6 +1,6 @@
 //! What a [`StagedCheck`](super::StagedCheck) reports about one property.
 
-use super::budget::Budget;
+use super::budget::{Budget, BudgetItem};
 use super::query::SchedulingMode;
 use super::schedule::Schedule;
 use super::search::StopReason;
@@ -35,6 +35,8 @@ pub struct SearchCoverage {
     pub(super) has_unfired_timer: bool,
     /// Whether there are requests, but none could be made.
     pub(super) has_unmade_request: bool,
+    /// Whether the budget allows forgeries, but no process can make one.
+    pub(super) has_no_forger: bool,
     /// Why the property wasn't judged in some state, in this round or an earlier one.
     pub(super) unjudged: Option<Unjudged>,
     /// Whether no later round remains that would allow more.
@@ -44,9 +46,12 @@ pub struct SearchCoverage {
 impl SearchCoverage {
     /// Descriptions of the behaviour that the budget excluded.
     pub fn coverage_gaps(&self) -> Vec<&'static str> {
+        let has_idle_timer_budget = self.pace == SchedulingMode::Clock && self.budget.allows(BudgetItem::Timers);
         let gaps = [
             (self.has_unfired_timer, "no timer fires"),
+            (has_idle_timer_budget, "timers only fire on schedule"),
             (self.has_unmade_request, "no request is made"),
+            (self.has_no_forger, "no process can forge a message"),
             (self.unjudged.is_some(), "some states couldn't be checked"),
         ];
         gaps.into_iter().filter_map(|(applies, gaps)| applies.then_some(gaps)).collect()

@@ -375,6 +375,8 @@ impl StagedCheck {
         let covers_requests = query.budget.allows(Budgeted::Requests)
             || query.requests.is_empty()
             || (query.pace == SchedulingMode::Clock && has_scripted_request(&self.world));
+        let has_forger =
+            self.world.hosts().iter().any(|host| host.is_byzantine()) && !self.world.algorithm().forgeries().is_empty();
         let finds_shortest =
             purpose != RoundPurpose::FollowPlan && !matches!(self.request.order, SearchOrder::Random { .. });
         for (index, &goal) in goals.iter().enumerate() {
@@ -394,6 +396,7 @@ impl StagedCheck {
                 stop,
                 has_unfired_timer,
                 has_unmade_request: !covers_requests,
+                has_no_forger: budget.allows(Budgeted::Forgeries) && !has_forger,
                 unjudged,
                 is_last_round,
             });

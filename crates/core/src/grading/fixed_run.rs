@@ -7,7 +7,10 @@ use super::run::StageRun;
 use super::stage::Stage;
 use super::words::counted_with_commas;
 use crate::check::ReplayStep;
+use crate::check::program_gaps::ignored_results;
+use crate::model::words::listed;
 use crate::program_run::algorithm_of;
+use crate::sim::program_risks::ProgramRisks;
 use crate::sim::verdict::RunVerdict;
 use crate::sim::{Action, Plan, PropertyStatus, ScriptEntryStatus, Step, World};
 
@@ -121,6 +124,12 @@ impl FixedRun {
     }
 
     fn passed(&self, summary: String) -> StageOutcome {
+        let unjudged = unjudged_results(&self.world);
+        let summary = if unjudged.is_empty() {
+            summary
+        } else {
+            format!("{summary}, but the stage didn't check {}", listed(&unjudged))
+        };
         if self.world.is_over() {
             return StageOutcome::passed(summary);
         }
@@ -128,4 +137,18 @@ impl FixedRun {
         let summary = format!("in the first {steps}, {summary} (the rest of the run wasn't checked)");
         StageOutcome { is_unfinished: true, ..StageOutcome::passed(summary) }
     }
+}
+
+/// The results of clients that this run hasn't put to the test. A missing result fits every history.
+fn unjudged_results(world: &World) -> Vec<String> {
+    let algorithm = &**world.algorithm();
+    let mut phrases = ignored_results(algorithm, &ProgramRisks::of(algorithm));
+    let Some(monitor) = (0..=u8::MAX).find_map(|property| world.monitor_of(property)) else { return phrases };
+    let gaps = [
+        (monitor.has_unanswered_operation(), "an operation that got no answer"),
+        (monitor.has_stray_answer(), "an answer for which no operation was waiting"),
+        (monitor.has_judged_read() == Some(false), "the result of any read"),
+    ];
+    phrases.extend(gaps.into_iter().filter(|(applies, _)| *applies).map(|(_, phrase)| phrase.to_owned()));
+    phrases
 }

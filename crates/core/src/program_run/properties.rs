@@ -241,7 +241,9 @@ impl ProgramAlgorithm {
                 _ => LivenessProgress::NotYet(unmet_requirement(declaration)),
             });
         }
-        let Evaluation { result, crashed_read, values_text, .. } = self.eval_property(property, declaration, global);
+        let Evaluation { result, crashed_read, reads_observer, values_text, .. } =
+            self.eval_property(property, declaration, global);
+        let reads_stopped_observer = reads_observer && observer_error(global).is_some();
         let describe = || self.describe_values(declaration, global);
         let down = |process| Skip::Down(self.setup.name_of(self.program(), process));
         let skip = match (result, crashed_read) {
@@ -257,7 +259,9 @@ impl ProgramAlgorithm {
                 });
             }
             (Err(error), _) => match skip_for(&error) {
-                Skip::Fails { .. } => return Some(LivenessProgress::NotYet(failure_sentence(&error))),
+                Skip::Fails { .. } if !reads_stopped_observer => {
+                    return Some(LivenessProgress::NotYet(failure_sentence(&error)));
+                }
                 skip => skip,
             },
         };

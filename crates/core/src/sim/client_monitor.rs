@@ -28,6 +28,10 @@ pub trait ClientMonitor {
     fn has_stray_answer(&self) -> bool {
         false
     }
+    /// Whether an operation of a program hasn't got its answer. The fingerprint doesn't include this.
+    fn has_unanswered_operation(&self) -> bool {
+        false
+    }
     /// For each process and kind of request that began an operation of a program: whether one has surely ended. The
     /// fingerprint doesn't include this.
     fn operations(&self) -> Option<&Map<(ProcessId, u8), bool>> {
@@ -105,9 +109,14 @@ impl World {
         self.client_monitor = Some(monitor);
     }
 
+    /// The monitor, if it judges this property.
+    pub(crate) fn monitor_of(&self, property: u8) -> Option<&dyn ClientMonitor> {
+        self.client_monitor.as_deref().filter(|monitor| monitor.property() == property)
+    }
+
     /// The reason why the monitor has stopped judging this property, if it has.
     pub(super) fn reason_not_judged(&self, property: u8) -> Option<&'static str> {
-        match self.client_monitor.as_ref().filter(|monitor| monitor.property() == property)?.verdict() {
+        match self.monitor_of(property)?.verdict() {
             ClientVerdict::Unknown(reason) => Some(reason),
             ClientVerdict::Holds | ClientVerdict::Violated(_) => None,
         }
@@ -115,17 +124,17 @@ impl World {
 
     /// Whether the monitor of this property has ignored an answer of a program.
     pub(crate) fn has_stray_answer(&self, property: u8) -> bool {
-        self.client_monitor.as_ref().is_some_and(|monitor| monitor.has_stray_answer() && monitor.property() == property)
+        self.monitor_of(property).is_some_and(|monitor| monitor.has_stray_answer())
     }
 
     /// The [`ClientMonitor::operations`] of the monitor of this property.
     pub(crate) fn operations(&self, property: u8) -> Option<&Map<(ProcessId, u8), bool>> {
-        self.client_monitor.as_ref().filter(|monitor| monitor.property() == property)?.operations()
+        self.monitor_of(property)?.operations()
     }
 
     /// The [`ClientMonitor::has_judged_read`] of the monitor of this property.
     pub(crate) fn has_judged_read(&self, property: u8) -> Option<bool> {
-        self.client_monitor.as_ref().filter(|monitor| monitor.property() == property)?.has_judged_read()
+        self.monitor_of(property)?.has_judged_read()
     }
 
     /// A copy of this world whose monitor guesses, if it can.

@@ -253,6 +253,10 @@ impl ClientMonitor for Monitor {
         self.has_stray_answer
     }
 
+    fn has_unanswered_operation(&self) -> bool {
+        self.unanswered > 0
+    }
+
     fn operations(&self) -> Option<&Map<(ProcessId, u8), bool>> {
         Some(&self.operations)
     }

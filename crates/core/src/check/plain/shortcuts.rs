@@ -17,7 +17,7 @@ use super::trace::messages;
 use super::values::{MAX_LARGE_RANGE, MAX_TIMES_MEAN, Width};
 use crate::check::SchedulingMode;
 use crate::check::cycles::MAX_PROPERTIES_IN_LOOPS;
-use crate::check::open_choices::LAST_TIMEOUT;
+use crate::check::open_choices::{GAPS_BY_THE_CLOCK, LAST_TIMEOUT};
 use crate::check::program_gaps::shortcuts_in_program;
 use crate::model::ProcessId;
 use crate::model::words::listed;
@@ -149,12 +149,7 @@ fn in_counters(rules: &Rules, searches: &[&Explored]) -> Vec<String> {
 
 fn in_time(rules: &Rules) -> Vec<String> {
     if rules.pace == SchedulingMode::Clock {
-        let phrase = "most moments at which a request, a fault, a restart, or an early message could come, and other \
-                      orders of events that are due together";
-        return vec![
-            phrase.to_owned(),
-            "delivering, losing, or duplicating the later of two equal messages first".to_owned(),
-        ];
+        return GAPS_BY_THE_CLOCK.map(str::to_owned).into();
     }
     let Some(longest) = rules.jumps.last() else { return Vec::new() };
     let count = rules.jumps.len();
