@@ -97,7 +97,8 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
     let mut report = Report::new(reports, staged_check.totals(), seconds, world.plan(), &**world.algorithm());
     report.alike = staged_check.query().symmetry.as_ref().map(Symmetry::names);
     let has_found = results.iter().any(|answer| matches!(answer, PropertyResult::Found(_)));
-    if !has_found {
+    let has_violation = has_found && !witness;
+    if !has_violation {
         let reply = |(result, (property, _)): (_, &(u8, SearchGoal))| narrow_reply(result, None, &world, *property);
         let replies: Vec<PropertyReply> = results.iter().zip(&goals).map(reply).collect();
         report.unexplored = unexplored_in(&world, &properties, &replies, staged_check.query().repeats);
@@ -113,7 +114,8 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
         if let (Some((_, counterexample)), Some(document)) = (shortest_found, &forked_document) {
             counterexample::write(document, start_event, counterexample, out)?;
             counterexample::write_saved(document, options.save.as_deref(), out)?;
-        } else if !has_found {
+        }
+        if !has_violation {
             plain_check::write_list("unexplored   ", &report.unexplored, out)?;
             if !witness {
                 writeln!(out, "             {DEFAULT_SEARCH_TRIES_MORE}")?;
@@ -124,7 +126,7 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
     if options.open {
         serve::open_counterexample(forked_document.as_ref(), options, out)?;
     }
-    Ok(ExitOutcome::of(!witness && has_found, report.is_undecided()))
+    Ok(ExitOutcome::of(has_violation, report.is_undecided()))
 }
 
 /// Searches for at most `max_seconds`, and reports on standard error meanwhile. Returns the seconds taken, and whether
@@ -230,8 +232,8 @@ fn property_report(
         coverage.limit = Some("time".to_owned());
     }
     let mut verdict = Verdict { is_witness: goal == SearchGoal::Witness, is_out_of_time, ..Verdict::of(&reply) };
-    if is_out_of_time && *result == PropertyResult::Unknown(None) {
-        verdict.undecided = Some("the time ran out before the search got to it; raise --seconds, or use --property");
+    if *result == PropertyResult::Unknown(None) {
+        verdict.undecided = Some("the search stopped before it got to this property; check it alone with --property");
     }
     let coverage = match result {
         PropertyResult::Found(found) => return PropertyReport::found(world, property, verdict, found),

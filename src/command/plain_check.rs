@@ -21,7 +21,7 @@ use crate::document::Document;
 use crate::model::{ProcessId, name_processes};
 use crate::session::analysis::check_options::MAX_BYTES;
 use crate::session::analysis::check_verdict::{Verdict, describe_no_violation, explored_lists};
-use crate::session::analysis::plain_check::{FoundRun, plain_reply, scenarios_to_play};
+use crate::session::analysis::plain_check::{FoundRun, has_fork, plain_reply, scenarios_to_play};
 use crate::sim::{DynAlgorithm, Plan};
 
 const DEFAULT_SECONDS: u64 = 5;
@@ -53,7 +53,14 @@ pub fn check(
     let algorithm = build(&document.plan);
     let (plan, scenarios) = (document.plan.clone(), scenarios_to_play(entry, &document.plan));
     let is_external = is_external(entry.card.id);
-    let subject = Subject { plan, build: Arc::new(build), properties: properties.clone(), scenarios, is_external };
+    let subject = Subject {
+        plan,
+        build: Arc::new(build),
+        properties: properties.clone(),
+        scenarios,
+        is_external,
+        has_fork: has_fork(document),
+    };
     let states = options.states.map_or(u64::MAX, u64::from);
     let default_seconds = if options.states.is_some() { DEFAULT_MAX_SECONDS } else { DEFAULT_SECONDS };
     let max_seconds = options.seconds.unwrap_or(default_seconds);

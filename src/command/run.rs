@@ -19,6 +19,7 @@ use super::error::CommandError;
 use super::measures::report::{self, Object};
 use super::narrated::{NarratedStep, Narrator};
 use super::outcome::{ExitOutcome, print_stderr};
+use super::plain_check::write_list;
 use super::walker::{RunWalker, WalkedEvent};
 use super::{source, values};
 
@@ -313,7 +314,7 @@ impl Summary {
 
     fn finish(&mut self, walker: &RunWalker, cutoff: Option<Limit>) {
         let world = walker.world();
-        self.open = world.open_questions(cutoff);
+        self.open = world.open_questions(cutoff).with_loose_ends(world);
         let statuses = world.algorithm().properties().iter().zip(world.property_statuses());
         self.violations = statuses
             .filter_map(|(info, status)| match status {
@@ -401,6 +402,7 @@ fn write_summary(
         let violation = summary.violations.iter().find(|violation| violation.property == info.name);
         write_not_promised(violation.map_or(&[], |violation| &violation.not_promised), out)?;
     }
+    write_list("unchecked    ", &summary.open.unchecked, out)?;
     // Read from the world, because the summary's map loses the order in which the variables are declared.
     for process in ProcessId::all(world.plan().processes).filter(|_| summary.states.is_some()) {
         let variables = world.variables(process).into_iter();

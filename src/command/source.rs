@@ -70,9 +70,7 @@ pub fn load_document(
     apply_options(options, seed, network, &mut document)?;
     let entry = document.entry().map_err(|error| document_error(&options.subject, error))?;
     document.validate().map_err(|error| document_error(&options.subject, error))?;
-    if let Ok(program) = definition_of(&document.plan) {
-        program_warnings(&program).iter().for_each(|warning| print_stderr(&format!("orrery: warning: {warning}")));
-    }
+    warn_about_program(&document.plan);
     let algorithm = entry.algorithm(&document.plan);
     name_processes(algorithm.process_names().unwrap_or_else(|| document.plan.process_names()));
     for id in &document.plan.variants {
@@ -81,6 +79,13 @@ pub fn load_document(
         }
     }
     Ok((document, default_events))
+}
+
+/// Prints the warnings about the plan's program, if it has one.
+pub fn warn_about_program(plan: &Plan) {
+    if let Ok(program) = definition_of(plan) {
+        program_warnings(&program).iter().for_each(|warning| print_stderr(&format!("orrery: warning: {warning}")));
+    }
 }
 
 /// Applies the options to a document's plan, and validates the plan against its algorithm.

@@ -207,6 +207,11 @@ impl Remarks {
             }
             return;
         }
+        for phrase in open.unchecked.iter().chain(&open.refused_entries) {
+            if self.made.insert(phrase.clone()) {
+                print_stderr(&format!("orrery: {run}: the run didn't check {phrase}"));
+            }
+        }
         let undecided = open.undecided.iter().map(|remark| (remark, "is undecided:"));
         for (remark, verdict) in undecided.chain(open.skipped.iter().map(|remark| (remark, "holds,"))) {
             let subject = format!("“{}” {verdict}", remark.property);

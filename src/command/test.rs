@@ -9,6 +9,7 @@ use super::error::CommandError;
 use super::files::display_name;
 use super::outcome::{ExitOutcome, print_stderr};
 use super::programs::read_scenarios;
+use super::source::warn_about_program;
 use crate::catalog::CatalogEntry;
 use crate::document::questions_of;
 use crate::question::{GivenAnswer, Question};
@@ -17,9 +18,10 @@ use crate::trace::Recording;
 
 pub fn test(path: &str, out: &mut impl Write) -> Result<ExitOutcome, CommandError> {
     let (entry, scenarios) = read_scenarios(path)?;
-    if scenarios.is_empty() {
+    let Some(first) = scenarios.first() else {
         return Err(CommandError::NoScenarios { path: display_name(path).to_owned() });
-    }
+    };
+    warn_about_program(&first.plan);
     let mut outcome = ExitOutcome::Success;
     for scenario in &scenarios {
         let algorithm = entry.algorithm(&scenario.plan);

@@ -115,7 +115,12 @@ impl SweepPlan {
         // A program's first property is the built-in one that no line fails.
         let mistake = run.world.violations().iter().find(|first| self.plan.program.is_some() && first.property == 0);
         let mistake = mistake.map(|first| first.violation.sentence.clone());
-        MeasuredSeed { open: run.world.open_questions(run.cutoff), outcome: run.outcome(), summary, mistake }
+        MeasuredSeed {
+            open: run.world.open_questions(run.cutoff).with_loose_ends(&run.world),
+            outcome: run.outcome(),
+            summary,
+            mistake,
+        }
     }
 }
 

@@ -135,3 +135,103 @@ fn a_property_that_a_narrower_search_never_got_to_is_undecided() {
     let words = ["check", &file("never-searched.orr", &text), "--order", "random", "--seconds", "0", "--json"];
     assert_eq!(json(&words, 3)[0]["properties"][1]["verdict"], "undecided");
 }
+
+#[test]
+fn a_narrower_search_names_the_past_and_the_directives_that_it_starts_with() {
+    let subject = file("given-start.orr", &format!("{START}{QUIET}"));
+    let said = |options: &[&str]| printed(&[&["check", &subject, "--pace", "clock"], options].concat());
+    let directive = |name: &str, offer: u8, argument: u32| {
+        let request = format!(r#"{{"process":0,"offer":{offer},"argument":{argument}}}"#);
+        file(name, &format!(r#"[{{"when":{{"at":0}},"act":{{"request":{request}}}}},"1ms go at A"]"#))
+    };
+    let automatic = directive("automatic-requests.json", 246, 10);
+    let lossy = directive("lossy-link.json", 248, 65_892);
+    let without_options = said(&[]);
+    for (options, phrase) in [
+        (["--from", "1"], "other ways to reach event 1"),
+        (["--replace-script", &automatic], "this run's automatic requests"),
+        (["--replace-script", &lossy], "the script's changes to links"),
+    ] {
+        let said = said(&options);
+        assert!(said.contains(phrase) && !without_options.contains(phrase), "{phrase}: {said}");
+    }
+}
+
+#[test]
+fn a_witness_for_one_property_doesnt_hide_the_gaps_of_another() {
+    let text =
+        format!("{START}on request go(n in 1..3): x = n\neventually \"a\": A.x > 0\neventually \"b\": A.x == 2\n");
+    let said = answer(&["check", &file("two-witnesses.orr", &text), "--witness"]);
+    assert!(said.contains("a: witnessed") && said.contains("other request values"), "{said}");
+}
+
+#[test]
+fn a_random_search_notices_a_run_that_only_a_request_could_rescue() {
+    let text = format!("{START}on request kick: x = 1\neventually \"done\": A.x + B.x > 0\n");
+    let subject = file("only-a-request.orr", &text);
+    let words = ["check", &subject, "--pace", "free", "--order", "random", "--property", "done", "--seconds", "0"];
+    assert_eq!(json(&[&words[..], &["--json"]].concat(), 1)[0]["verdict"], "violated");
+}
+
+#[test]
+fn a_depth_first_search_without_any_states_proves_nothing() {
+    let subject = file("no-states.orr", &format!("{START}{QUIET}"));
+    let words = ["check", &subject, "--pace", "free", "--order", "depth", "--max-states", "0", "--json"];
+    assert_eq!(json(&words, 0)[0]["verdict"], "bounded");
+}
+
+#[test]
+fn a_narrower_search_is_undecided_once_the_clients_cant_be_judged() {
+    let script: Vec<String> = ('A'..='L').zip(1..).map(|(at, x)| format!("1ms enqueue x={x} at {at}")).collect();
+    let text = "language 2\nassumes synchronous\nclients see queue\nrun 12 processes\n\
+                on request enqueue(x in 1..20): timer t in 10 ms\non timer t: answer\non request dequeue: answer 42\n";
+    let subject = file("too-many-orders.orr", text);
+    let words = ["check", &subject, "--replace-script", &script.join("; "), "--pace", "clock", "--json"];
+    assert_eq!(json(&words, 3)[0]["properties"][1]["searched"]["limit"], "history");
+}
+
+#[test]
+fn the_last_process_that_a_partition_can_reach_is_cut_off_alone() {
+    let text = "language 2\nassumes synchronous, fair-loss links\nrole S:\n    on start: send M to [W[63], W[64]]\n\
+                role W * 64:\n    state: got = False\n    on M: got = True\nalways \"ok\": W[63].got or not W[64].got\n";
+    json(&["check", &file("sixty-five.orr", text), "--budget", "partitions=1", "--json"], 1);
+}
+
+#[test]
+fn a_very_long_counterexample_is_reported_as_it_is() {
+    let text = format!(
+        "{START}on start when me == A: send M(1) to B\non M(n) from q:\n    x = n\n    send M(n + 1) to q\n\
+         always \"ok\": A.x < 1200\n"
+    );
+    let words = ["check", &file("long-way.orr", &text), "--network", "unordered", "--property", "ok", "--json"];
+    let property = json(&words, 1).remove(0)["properties"][0].take();
+    assert!(property["steps"] == 1200 && property["minimal"] != true, "{property}");
+}
+
+#[test]
+fn the_default_search_names_the_rules_of_an_object_and_the_parts_of_a_run_that_it_doesnt_play() {
+    let check =
+        |subject: &str, options: &[&str]| printed(&[&["check", subject, "--max-states", "2000"], options].concat());
+    let lock = format!(
+        "{START}assumes crash-recovery\nclients see lock\non request acquire when me == A and x == 0:\n    x = 1\n    timer t in 1 s\non timer t: answer\n"
+    );
+    let said = check(&file("lock-rules.orr", &lock), &[]);
+    for phrase in ["which operation an answer is meant for", "a crash counts as a release", "a disk that loses"] {
+        assert!(said.contains(phrase), "{phrase}: {said}");
+    }
+
+    let busy = file(
+        "busy-before-entry.orr",
+        &format!("{START}{QUIET}on start: timer t in 1 ms\non timer t: timer t in 1 ms\n"),
+    );
+    assert!(check(&busy, &["--script", "60s go at B"]).contains("the last entries of a script"));
+    assert!(!check(&busy, &[]).contains("the last entries of a script"));
+
+    // The saved counterexample of one property is a fork, and the other property holds.
+    let text = format!("{START}{QUIET}always \"zero\": A.x == 0\nalways \"small\": A.x < 2\n");
+    let subject = file("with-fork.orr", &text);
+    let saved = file("with-fork.orrery.json", "");
+    check(&subject, &["--property", "zero", "--save", &saved]);
+    assert!(check(&saved, &["--property", "small"]).contains("the steps that were added to this run"));
+    assert!(!check(&subject, &["--property", "small"]).contains("the steps that were added to this run"));
+}

@@ -77,12 +77,10 @@ fn a_pass_says_what_its_searches_left_out() {
     assert_says(&printed(&["grade", &teacher, &student], 0), "that isn't a proof. Add --explored");
 
     let text = printed(&["grade", &teacher, &student, "--explored"], 0);
-    assert_says(
-        &text,
-        "Stage “first”: Plays one run: 1 ms ask x=1 at A.\n\nStage “order”: Searches up to 5,000 states.",
-    );
+    assert_says(&text, "Stage “first”: Plays one run: 1 ms ask x=1 at A.\nFully explored   one run of the script\n");
+    assert_says(&text, "\n\nStage “order”: Searches up to 5,000 states.");
     let stages = shell::json(&["grade", &teacher, &student, "--json"], 0).remove(0)["stages"].take();
-    assert_eq!(stages[0]["explored"], Value::Null);
+    assert_says(&stages[0]["explored"]["not"].to_string(), "undone within the same handler");
     for (list, heading) in [("fully", "Fully explored   "), ("not", "NOT explored     ")] {
         assert_says(&text, &format!("{heading}{}", stages[1]["explored"][list][0].as_str().unwrap()));
     }

@@ -16,6 +16,7 @@ mod examples;
 mod grade;
 mod incidents;
 mod linearizable;
+mod loose_ends;
 mod measures;
 mod mistakes;
 mod overload;

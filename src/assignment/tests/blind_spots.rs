@@ -312,10 +312,10 @@ fn a_passed_search_names_what_the_assignment_and_the_start_keep_it_from_seeing()
 fn a_scripted_stage_says_if_it_stopped_before_the_end_of_the_run() {
     let assignment = own("True", "1 ms ask at A\n    expect at most 1 message");
     let outcome = grade(&assignment, "on request ask: timer t in 1 ms\non timer t: timer t in 1 ms", "only");
-    assert!(outcome.is_passed() && outcome.is_unfinished);
+    assert!(outcome.is_passed() && outcome.has_caveat);
     assert_says(&outcome.summary, "in the first 5,001 steps, every property held");
     assert_says(&outcome.summary, "the rest of the run wasn't checked");
-    assert!(!grade(&assignment, "on request ask: pass", "only").is_unfinished);
+    assert!(!grade(&assignment, "on request ask: pass", "only").has_caveat);
 }
 
 #[test]

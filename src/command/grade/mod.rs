@@ -13,7 +13,7 @@ pub use class::grade_programs;
 use super::download::start_of_file;
 use super::error::CommandError;
 use super::files::{STANDARD_INPUT, display_name, read_saved_text};
-use super::outcome::ExitOutcome;
+use super::outcome::{ExitOutcome, print_stderr};
 use super::outputs::Output;
 use super::progress::Progress;
 use super::source::with_quoted_line;
@@ -39,7 +39,7 @@ pub struct GradeArguments {
     /// Print one JSON object per program.
     #[arg(long, overrides_with = "json")]
     json: bool,
-    /// Also print which runs each stage tried, and what each passed search left out.
+    /// Also print which runs each stage tried, and what each passed stage left out.
     #[arg(long, overrides_with = "explored")]
     explored: bool,
     /// Save the run that fails a stage to this file.
@@ -77,6 +77,9 @@ pub fn grade(options: &GradeArguments, out: &mut impl Write) -> Result<ExitOutco
     let text = assignment_text(&options.assignment)?;
     let assignment =
         Assignment::read(&text).map_err(|errors| refusal(options, &options.assignment, &text, &errors, out))?;
+    for warning in assignment.warnings() {
+        print_stderr(&format!("orrery: warning: {}: {warning}", display_name(&options.assignment)));
+    }
     match &options.submissions[..] {
         [path] if options.out.is_none() && is_one_program(path) => grade_one(options, &assignment, path, out),
         _ if options.explored || options.save.is_some() || options.open => Err(CommandError::RunOfClass),

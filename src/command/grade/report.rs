@@ -37,7 +37,7 @@ impl Report<'_> {
             let result = match self.outcomes.get(index) {
                 None => "not run".to_owned(),
                 Some(outcome) if !outcome.is_passed() => format!("FAILED: {}", outcome.summary),
-                Some(outcome) if outcome.states == 0 && !outcome.is_unfinished => "passed".to_owned(),
+                Some(outcome) if outcome.states == 0 && !outcome.has_caveat => "passed".to_owned(),
                 Some(outcome) => format!("passed: {}", outcome.summary),
             };
             writeln!(out, "{:width$}  {result}", stage.id)?;
@@ -57,7 +57,7 @@ impl Report<'_> {
         }
     }
 
-    /// Writes what each passed search explored. The lists are long, so by default a pass only says how to get them.
+    /// Writes what each passed stage explored. The lists are long, so by default a pass only says how to get them.
     fn write_coverage(&self, is_wanted: bool, out: &mut impl Write) -> Result<(), CommandError> {
         if is_wanted {
             for (stage, outcome) in self.assignment.stages.iter().zip(self.outcomes) {

@@ -100,7 +100,11 @@ pub enum Source {
 /// What is at a path.
 enum Content {
     Program(String),
-    Links(Vec<FoundLink>),
+    Links {
+        links: Vec<FoundLink>,
+        /// Whether the text around them looks like a program that could be graded.
+        has_code: bool,
+    },
     Skipped(Skip),
     Folder,
 }
@@ -184,7 +188,8 @@ impl Download {
         let ending = ending_of(path);
         let may_be_program = source == Source::Chosen || PROGRAM_ENDINGS.contains(&ending.as_str());
         // A line of prose can look like a handler, so a text with links is never taken for a program.
-        let is_program = ending == "orr" || may_be_program && looks_like_program(&text) && find_links(&text).is_empty();
+        let has_code = may_be_program && looks_like_program(&text);
+        let is_program = ending == "orr" || has_code && find_links(&text).is_empty();
         if self.assignment.is_some() && is_program {
             return if is_assignment(&text) {
                 Content::Skipped(Skip::Assignment)
@@ -195,7 +200,7 @@ impl Download {
             };
         }
         match find_links(&text) {
-            links if !links.is_empty() => Content::Links(links),
+            links if !links.is_empty() => Content::Links { links, has_code: has_code && self.assignment.is_some() },
             _ if self.assignment.is_some() => Content::Skipped(Skip::NoWork),
             _ => Content::Skipped(Skip::NoLink),
         }

@@ -30,6 +30,7 @@ const COURSE_FILES: [&str; 13] = [
 ];
 
 const SEVERAL_PROGRAMS: &str = "this student submitted several programs, and each one has its own row";
+const CODE_BESIDE_LINK: &str = "only the link was graded, but the file may also contain a program";
 
 /// Where a row's work came from.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -49,6 +50,8 @@ pub struct Origin {
 pub struct Submitted {
     origin: Origin,
     work: Work,
+    /// Whether a file with links also has code, which isn't graded.
+    has_ignored_code: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -92,7 +95,7 @@ impl Submitted {
 
 impl Entry {
     fn has_work(&self) -> bool {
-        matches!(self.content, Content::Program(_) | Content::Links(_))
+        matches!(self.content, Content::Program(_) | Content::Links { .. })
     }
 }
 
@@ -241,12 +244,12 @@ impl Download {
             (Some(Content::Program(source)), Some(assignment)) => {
                 Work::Program(ProgramWork { assignment: assignment.clone(), source: source.clone() })
             }
-            (Some(Content::Links(links)), _) => Work::Links(links.clone(), self.assignment.clone()),
+            (Some(Content::Links { links, .. }), _) => Work::Links(links.clone(), self.assignment.clone()),
             _ if let Some((_, skip)) = own_skip => Work::Missing(format!("{file}: {skip}")),
             (_, Some(_)) => Work::Missing("no program was found".to_owned()),
             (_, None) => Work::Missing("no submission link was found".to_owned()),
         };
-        Submitted { origin, work }
+        Submitted { origin, work, has_ignored_code: matches!(main, Some(Content::Links { has_code: true, .. })) }
     }
 }
 
@@ -262,7 +265,7 @@ impl Gradebook {
         let mut gradebook = Gradebook::default();
         for submitted in submissions {
             let is_one_of_several = submitted.author_of_program().is_some_and(|key| program_counts[key] > 1);
-            let Submitted { mut origin, work } = submitted;
+            let Submitted { mut origin, work, has_ignored_code } = submitted;
             let first = gradebook.rows.len();
             match work {
                 Work::Program(work) => gradebook.add_program(&origin.name, work),
@@ -275,6 +278,8 @@ impl Gradebook {
                 origin.skipped.clear();
                 if is_one_of_several {
                     row.warning = Some(SEVERAL_PROGRAMS);
+                } else if has_ignored_code {
+                    row.warning.get_or_insert(CODE_BESIDE_LINK);
                 }
             }
         }

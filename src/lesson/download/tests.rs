@@ -240,3 +240,11 @@ fn a_damaged_zip_file_is_never_dropped() {
         }
     }
 }
+
+#[test]
+fn a_text_with_a_link_and_a_program_gets_a_warning() {
+    let link = ProgramWork { assignment: assignment(), source: PROGRAM.to_owned() }.to_link("").unwrap();
+    let files = vec![file("ann.txt", format!("# earlier: {link}\n{PROGRAM}")), file("bo.txt", link)];
+    let is_warned = |row: &Row| row.remarks().iter().any(|remark| remark.contains("may also contain a program"));
+    assert_eq!(rows(&files).iter().map(is_warned).collect::<Vec<_>>(), [true, false]);
+}

@@ -161,8 +161,14 @@ pub(super) fn subject_of(document: &str, properties: &[u8]) -> Result<Subject, S
         properties: properties.to_vec(),
         scenarios: scenarios_to_play(entry, &document.plan),
         is_external: is_external(entry.card.id),
+        has_fork: has_fork(&document),
         plan: document.plan,
     })
+}
+
+/// Whether the document opens at a run that its plan doesn't describe.
+pub(crate) fn has_fork(document: &Document) -> bool {
+    document.view.branch > 0 || document.branches.first().is_some_and(|main| !main.decisions.is_empty())
 }
 
 impl RunningPlainCheck {

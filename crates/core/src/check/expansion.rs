@@ -105,6 +105,12 @@ impl<S: TransitionSystem> Search<S> {
         if depth >= self.limits.depth {
             return true;
         }
+
+        // A run may also end where only requests and faults are left, because those need not happen.
+        if !choices.iter().any(|choice| self.system.must(*choice)) {
+            self.check_terminal(&state);
+        }
+
         let mut draw = 0;
         while !choices.is_empty() {
             let choice = choices.swap_remove(random_index(depth << 8 | draw, choices.len()));

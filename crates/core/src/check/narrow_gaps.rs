@@ -3,17 +3,19 @@
 //! Such a search keeps the run's own links, requests, and random draws. A plain check has its own list, in
 //! `plain/exemptions.rs`, and the gaps that they share are in `program_gaps.rs`.
 
-use super::budget::{Budget, BudgetItem, UNLIMITED};
+use super::budget::{BUDGET_ITEMS, Budget, BudgetItem, UNLIMITED};
+use super::initial_faults::apply_initial_faults;
 use super::open_choices::{GAPS_BY_THE_CLOCK, MAX_ISOLATED_PROCESSES, MAX_PROCESSES_IN_EVERY_SPLIT};
 use super::plain::script_so_far;
 use super::plain::settings::{hidden_by_settings, ruled_out_by_settings};
 use super::program_gaps::{outside_properties, shortcuts_in_program};
 use super::query::{SchedulingMode, SearchQuery, possible_requests};
-use crate::model::{LinkGuarantee, ProcessId, Time};
+use crate::model::{LinkGuarantee, ProcessId};
 use crate::sim::act::Act;
 use crate::sim::assumptions::has_fifo_link;
+use crate::sim::directive::{Directive, wait_text};
 use crate::sim::program_risks::ProgramRisks;
-use crate::sim::{Action, Plan, PropertyKind, SearchHints, World};
+use crate::sim::{Action, Plan, PropertyKind, SearchHints, Step, World};
 
 /// How far a narrower search may depart from the run.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -55,6 +57,7 @@ impl NarrowGaps {
         let has_crashes = budget.allows(BudgetItem::Crashes);
         let has_partitions = budget.allows(BudgetItem::Partitions);
         let limits_timers = pace == SchedulingMode::Free && budget.of(BudgetItem::Timers) != UNLIMITED;
+        let is_unlimited = BUDGET_ITEMS.iter().any(|item| budget.of(*item) == UNLIMITED);
         let gaps = [
             (keeps_order, "messages that overtake each other"),
             (algorithm.offers().iter().any(|kind| kind.argument.is_some()), "other request values"),
@@ -65,7 +68,7 @@ impl NarrowGaps {
                 "whether the clients get any results (the check ignores missing results, and answers that no client is \
                  waiting for)",
             ),
-            (has_liveness && (repeats || !hints.always_ends), "most infinite runs"),
+            (has_liveness && (repeats || is_unlimited || !hints.always_ends), "most infinite runs"),
             (has_liveness && limits_timers, "liveness in runs that need more timeouts than the budget allows"),
             (has_liveness && repeats, "runs that get stuck because the network stops repeating a message"),
             (
@@ -78,10 +81,13 @@ impl NarrowGaps {
                 has_crashes,
                 "some crashes in the middle of a handler (for example, during a restart, or between two writes to disk)",
             ),
-            (has_partitions, "partitions that are one-way, have more than two groups, or spare the messages in flight"),
+            (
+                has_partitions,
+                "partitions that are one-way, have more than two groups, or still deliver the messages in flight",
+            ),
             (
                 budget.allows(BudgetItem::Forgeries),
-                "forgeries that the algorithm doesn't list, or by a process that isn't Byzantine when the search starts",
+                "forgeries that the algorithm doesn't list, or by a process that this run doesn't make Byzantine",
             ),
             (
                 has_partitions && u32::from(plan.processes) > MAX_PROCESSES_IN_EVERY_SPLIT,
@@ -97,6 +103,7 @@ impl NarrowGaps {
             phrases.extend(by_the_clock(plan, &hints));
         }
         phrases.extend(in_requests(world, leeway));
+        phrases.extend(before_start(world));
         phrases.extend(shortcuts_in_program(algorithm, &hints, &risks, has_crashes));
         phrases.extend(outside_properties(algorithm, &risks, properties));
 
@@ -107,6 +114,14 @@ impl NarrowGaps {
         let has_faults = script.iter().any(|entry| matches!(entry.act, Action::Fault(_)));
         if has_faults {
             hidden.push("runs without the script's faults");
+        }
+        let is_automatic = |directive| matches!(directive, Directive::AutomaticRequests { .. });
+        let directives = || script.iter().filter_map(|entry| Act::of(&entry.act).directive());
+        if directives().any(|directive| !is_automatic(directive)) {
+            hidden.push("runs without the script's changes to links, time, and random draws");
+        }
+        if directives().any(is_automatic) || world.clone().stop_automatic_requests().is_some() {
+            hidden.push("this run's automatic requests");
         }
         if world.has_obstacles() || has_faults && pace == SchedulingMode::Free {
             hidden.push("some ways in which an earlier fault could end (for example, a paused process resumes)");
@@ -136,10 +151,18 @@ pub fn unexplored(world: &World, properties: &[u8], searches: &[SearchLeeway]) -
     phrases
 }
 
+/// The events that the search takes as given, if it starts in the middle of a run.
+fn before_start(world: &World) -> Option<String> {
+    let mut first = World::new(world.algorithm().clone(), world.plan().clone(), &mut Step::default());
+    apply_initial_faults(&mut first);
+    (world.events() > first.events())
+        .then(|| format!("other ways to reach event {}, where the search starts", world.events() - 1))
+}
+
 fn by_the_clock(plan: &Plan, hints: &SearchHints) -> Vec<String> {
     let mut phrases = vec!["timers that fire early or late, and messages that arrive late".to_owned()];
     if plan.shortest_delay() > 0 {
-        let shortest = Time(plan.shortest_delay());
+        let shortest = wait_text(plan.shortest_delay());
         phrases.push(format!("messages that take less than {shortest} (the network's shortest delay)"));
     }
     phrases.extend(GAPS_BY_THE_CLOCK.map(str::to_owned));

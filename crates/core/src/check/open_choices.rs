@@ -43,7 +43,7 @@ impl WorldSystem {
             SearchChoice::Part(second_group_bits) => {
                 let all = ProcessId::all(state.world.plan().processes);
                 let (second_group, first_group) =
-                    all.partition(|process| second_group_bits >> process.0.min(63) & 1 == 1);
+                    all.partition(|process| second_group_bits.unbounded_shr(process.0.into()) & 1 == 1);
                 Fault::Partition {
                     groups: vec![first_group, second_group],
                     one_way: false,

@@ -3,7 +3,9 @@
 //! A plain check, a narrower search, and a graded stage all report these gaps, so add a new one here if it applies to
 //! more than one of them.
 
-use crate::sim::linearizable::update_without_value;
+use crate::history::SequentialSpec;
+use crate::model::FailureModel;
+use crate::sim::loose_ends::ignored_results;
 use crate::sim::program_risks::ProgramRisks;
 use crate::sim::{DynAlgorithm, SearchHints};
 
@@ -24,7 +26,7 @@ pub(super) fn shortcuts_in_program(
     if has_crashes {
         phrases.extend(in_crashes(hints, risks));
     }
-    phrases.extend(ignored_results(algorithm, risks));
+    phrases.extend(ignored_results(algorithm));
     if risks.reports_at_start {
         phrases.push("other orders of any indications that processes give while they start".to_owned());
     }
@@ -32,12 +34,19 @@ pub(super) fn shortcuts_in_program(
 }
 
 /// What the chosen properties say nothing about. These aren't shortcuts, so a property can still hold.
-pub(super) fn outside_properties(algorithm: &dyn DynAlgorithm, risks: &ProgramRisks, properties: &[u8]) -> Vec<String> {
+pub(crate) fn outside_properties(algorithm: &dyn DynAlgorithm, risks: &ProgramRisks, properties: &[u8]) -> Vec<String> {
     let mut phrases = Vec::new();
 
     // The first property of every program says that no line fails.
     if algorithm.relevance().is_some() && !properties.contains(&0) {
         phrases.push("runtime errors (only the property “no mistake in the program” looks for them)".to_owned());
+    }
+    if let Some(object) = algorithm.clients_see().filter(|_| algorithm.relevance().is_some()) {
+        phrases.push("which operation an answer is meant for, if several are waiting at one process".to_owned());
+        if object.spec == SequentialSpec::Mutex && algorithm.card().failures != FailureModel::None {
+            phrases
+                .push("whether a process still holds the lock after a crash (a crash counts as a release)".to_owned());
+        }
     }
     if risks.has_transactions {
         phrases.push("the values read by transactions that never report “commit”".to_owned());
@@ -75,20 +84,6 @@ fn in_crashes(hints: &SearchHints, risks: &ProgramRisks) -> Vec<String> {
             "a crash between durable writes that were treated as one, as may happen on {lines} (put “fsync” between \
              them to try it)"
         ));
-    }
-    phrases
-}
-
-/// The results of clients that aren't judged in any run.
-pub(crate) fn ignored_results(algorithm: &dyn DynAlgorithm, risks: &ProgramRisks) -> Vec<String> {
-    let mut phrases = Vec::new();
-    if let Some(offer) = update_without_value(algorithm).filter(|_| algorithm.relevance().is_some()) {
-        phrases.push(format!(
-            "whether the answers are linearizable (give the request “{offer}” an argument for its value)"
-        ));
-    }
-    if risks.has_ignored_reads {
-        phrases.push("the results of “scan” and “select” (a causal store only judges “read”)".to_owned());
     }
     phrases
 }

@@ -116,6 +116,8 @@ pub struct Search<S: TransitionSystem> {
     pub(super) depth: u32,
     /// Whether there are states beyond the limit of depth.
     pub(super) has_deeper_states: bool,
+    /// Whether the last step left anything to expand. An empty stack doesn't tell, because each round begins with one.
+    has_more: bool,
     /// Whether a liveness property is unmet in some state.
     pub(super) has_unmet_liveness: bool,
     /// Whether the graph had a fair cycle that real steps didn't repeat.
@@ -154,6 +156,7 @@ impl<S: TransitionSystem> Search<S> {
             generated_count: 0,
             depth: 1,
             has_deeper_states: false,
+            has_more: true,
             has_unmet_liveness: false,
             has_lost_cycle: false,
             had_cycle: false,
@@ -190,6 +193,7 @@ impl<S: TransitionSystem> Search<S> {
     pub(super) fn finish_step(&mut self, has_more: bool) {
         let all_found = !self.found_at.is_empty() && self.found_at.iter().all(Option::is_some);
         self.limit_reached = self.exceeded_limit();
+        self.has_more = has_more;
         self.is_over = !has_more || all_found || self.limit_reached.is_some();
         if self.is_over && !all_found {
             self.look_for_cycles();
@@ -222,10 +226,11 @@ impl<S: TransitionSystem> Search<S> {
 
     /// Whether every state within the limit of depth has been seen.
     pub fn is_complete_to_depth(&self) -> bool {
-        self.is_over
-            && self.queued_count() == 0
-            && self.stack.is_empty()
-            && !matches!(self.order, SearchOrder::Random { .. })
+        match self.order {
+            SearchOrder::Breadth => self.is_over && self.queued_count() == 0,
+            SearchOrder::Deepening => !self.has_more,
+            SearchOrder::Random { .. } => false,
+        }
     }
 
     /// Limit that ended the search.

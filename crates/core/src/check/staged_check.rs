@@ -17,6 +17,7 @@ use thiserror::Error;
 
 use super::budget::{BUDGET_FAULTS, Budget, BudgetItem as Budgeted};
 use super::choice::{ReplayStep, SearchChoice};
+use super::plain::settings::is_byzantine;
 use super::query::{SchedulingMode, SearchGoal, SearchQuery};
 use super::results::{Counterexample, PropertyResult, SearchCoverage};
 use super::schedule::Schedule;
@@ -242,7 +243,7 @@ impl StagedCheck {
             let Some(final_round) = self.rounds.iter().rfind(|round| round.goals.contains(&goal)).cloned() else {
                 continue;
             };
-            if final_round.query.pace != SchedulingMode::Free {
+            if final_round.query.pace != SchedulingMode::Free || counterexample.schedule.choices.len() > MAX_SHORTENED {
                 continue;
             }
             let (property, search_goal) = self.request.goals[goal];
@@ -375,8 +376,6 @@ impl StagedCheck {
         let covers_requests = query.budget.allows(Budgeted::Requests)
             || query.requests.is_empty()
             || (query.pace == SchedulingMode::Clock && has_scripted_request(&self.world));
-        let has_forger =
-            self.world.hosts().iter().any(|host| host.is_byzantine()) && !self.world.algorithm().forgeries().is_empty();
         let finds_shortest =
             purpose != RoundPurpose::FollowPlan && !matches!(self.request.order, SearchOrder::Random { .. });
         for (index, &goal) in goals.iter().enumerate() {
@@ -396,7 +395,7 @@ impl StagedCheck {
                 stop,
                 has_unfired_timer,
                 has_unmade_request: !covers_requests,
-                has_no_forger: budget.allows(Budgeted::Forgeries) && !has_forger,
+                has_no_forger: budget.allows(Budgeted::Forgeries) && !has_forger(&self.world, pace),
                 unjudged,
                 is_last_round,
             });
@@ -429,6 +428,9 @@ impl StagedCheck {
         let found = self.search.found_path(index)?;
         let mut schedule = self.schedule_of_path(query, &found.way, found.round)?;
         let (property, search_goal) = query.goals[index];
+        if query.pace == SchedulingMode::Free && found.way.len() > MAX_SHORTENED {
+            return Some((schedule, budget_used(&found.way, query.pace)));
+        }
         if matches!(self.request.order, SearchOrder::Random { .. }) || query.pace == SchedulingMode::Clock {
             schedule = schedule.minimised(&self.world, property, search_goal);
         }
@@ -452,6 +454,12 @@ impl StagedCheck {
         }
         Some(Schedule { choices, round: cycle_start })
     }
+}
+
+/// Whether some process can forge a message, now or after an entry of the script.
+fn has_forger(world: &World, pace: SchedulingMode) -> bool {
+    let is_scripted = pace == SchedulingMode::Clock && world.plan().script.iter().any(is_byzantine);
+    (is_scripted || world.hosts().iter().any(|host| host.is_byzantine())) && !world.algorithm().forgeries().is_empty()
 }
 
 fn budget_used(path: &[SearchChoice], mode: SchedulingMode) -> Budget {
@@ -554,5 +562,7 @@ fn is_liveness_goal(world: &World, (property, goal): (u8, SearchGoal)) -> bool {
     goal == SearchGoal::Violation && info.is_some_and(|info| info.kind != PropertyKind::Always)
 }
 
+/// A longer run isn't shortened in any order, because that takes time that grows with the square of its length.
+const MAX_SHORTENED: usize = 1_000;
 /// Least depth of a search by the clock, in events.
 const MIN_CLOCK_DEPTH: u32 = 5_000;

@@ -15,6 +15,8 @@ pub enum Unjudged {
     /// For example, a process is down until it restarts. The result only mentions that.
     Excused,
     CrashedForGood,
+    /// The monitor of the clients has given up.
+    History,
     TooCostly,
 }
 
@@ -26,6 +28,7 @@ impl Unjudged {
             Skip::Down(_) if is_safety_property(world, property) && is_down_for_good(world, query) => {
                 Unjudged::CrashedForGood
             }
+            Skip::Monitor(_) => Unjudged::History,
             _ => Unjudged::Excused,
         })
     }
@@ -36,7 +39,9 @@ impl Unjudged {
 
     /// The reason that has this name as a search's `limit`.
     pub fn named(limit: &str) -> Option<Unjudged> {
-        [Unjudged::CrashedForGood, Unjudged::TooCostly].into_iter().find(|it| it.limit_name() == Some(limit))
+        [Unjudged::CrashedForGood, Unjudged::History, Unjudged::TooCostly]
+            .into_iter()
+            .find(|it| it.limit_name() == Some(limit))
     }
 
     /// The name in JSON of a reason that leaves the property undecided.
@@ -44,6 +49,7 @@ impl Unjudged {
         match self {
             Unjudged::Excused => None,
             Unjudged::CrashedForGood => Some("crash"),
+            Unjudged::History => Some("history"),
             Unjudged::TooCostly => Some("work"),
         }
     }
@@ -60,6 +66,10 @@ impl Unjudged {
             Unjudged::CrashedForGood => Some(
                 "it reads the variables of a process that has crashed for good; to look at the copies that survive, use \
                  a form such as “any(x in p.data for p in processes)”",
+            ),
+            Unjudged::History => Some(
+                "in some runs, the clients' operations couldn't be checked, because too many of them overlap or a \
+                 process is Byzantine",
             ),
             Unjudged::TooCostly => Some("in some states, it takes too much work to evaluate; try to simplify it"),
         }

@@ -13,6 +13,8 @@ use crate::program::assignment::teacher::parse_specification;
 use crate::program::assignment::{Declared, Specification};
 use crate::program::margin::unindented_lines;
 use crate::program::setup::Setup;
+use crate::program::vacuous::vacuous_properties;
+use crate::program::warning::ProgramWarning;
 use crate::program::{ErrorKind, ProgramText};
 use crate::program_run::algorithm::algorithm;
 use crate::program_run::settings::default_plan;
@@ -88,6 +90,11 @@ impl Assignment {
             starter: format!("language 2\n\n{}\n", specification.starter.trim_start_matches("language 2").trim_start()),
             specification: Rc::new(specification),
         })
+    }
+
+    /// Warnings about properties that probably accept more than the teacher meant them to.
+    pub fn warnings(&self) -> Vec<ProgramWarning> {
+        vacuous_properties(&self.specification.definition)
     }
 
     /// Checks that every stage can grade this submission, without running it.

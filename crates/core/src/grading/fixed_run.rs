@@ -7,9 +7,11 @@ use super::run::StageRun;
 use super::stage::Stage;
 use super::words::counted_with_commas;
 use crate::check::ReplayStep;
-use crate::check::program_gaps::ignored_results;
+use crate::check::plain::Coverage;
+use crate::check::program_gaps::outside_properties;
 use crate::model::words::listed;
 use crate::program_run::algorithm_of;
+use crate::sim::loose_ends::loose_ends;
 use crate::sim::program_risks::ProgramRisks;
 use crate::sim::verdict::RunVerdict;
 use crate::sim::{Action, Plan, PropertyStatus, ScriptEntryStatus, Step, World};
@@ -123,32 +125,30 @@ impl FixedRun {
         }
     }
 
-    fn passed(&self, summary: String) -> StageOutcome {
-        let unjudged = unjudged_results(&self.world);
-        let summary = if unjudged.is_empty() {
-            summary
-        } else {
-            format!("{summary}, but the stage didn't check {}", listed(&unjudged))
-        };
-        if self.world.is_over() {
-            return StageOutcome::passed(summary);
+    fn passed(&self, mut summary: String) -> StageOutcome {
+        let unchecked = loose_ends(&self.world);
+        if !unchecked.is_empty() {
+            summary += &format!(", but the stage didn't check {}", listed(&unchecked));
         }
-        let steps = counted_with_commas(self.last_event().into(), "step");
-        let summary = format!("in the first {steps}, {summary} (the rest of the run wasn't checked)");
-        StageOutcome { is_unfinished: true, ..StageOutcome::passed(summary) }
+        if !self.world.is_over() {
+            let steps = counted_with_commas(self.last_event().into(), "step");
+            summary = format!("in the first {steps}, {summary} (the rest of the run wasn't checked)");
+        }
+        StageOutcome { has_caveat: !unchecked.is_empty() || !self.world.is_over(), ..StageOutcome::passed(summary) }
     }
-}
 
-/// The results of clients that this run hasn't put to the test. A missing result fits every history.
-fn unjudged_results(world: &World) -> Vec<String> {
-    let algorithm = &**world.algorithm();
-    let mut phrases = ignored_results(algorithm, &ProgramRisks::of(algorithm));
-    let Some(monitor) = (0..=u8::MAX).find_map(|property| world.monitor_of(property)) else { return phrases };
-    let gaps = [
-        (monitor.has_unanswered_operation(), "an operation that got no answer"),
-        (monitor.has_stray_answer(), "an answer for which no operation was waiting"),
-        (monitor.has_judged_read() == Some(false), "the result of any read"),
-    ];
-    phrases.extend(gaps.into_iter().filter(|(applies, _)| *applies).map(|(_, phrase)| phrase.to_owned()));
-    phrases
+    /// What the run of a stage's script has explored.
+    pub fn coverage(&self) -> Coverage {
+        let algorithm = &**self.world.algorithm();
+        let properties: Vec<u8> = (0..=u8::MAX).take(algorithm.properties().len()).collect();
+        let mut coverage = Coverage::default();
+        let list = if self.world.is_over() { &mut coverage.fully } else { &mut coverage.partly };
+        list.push(
+            if self.stage.entries.is_empty() { "one run without requests" } else { "one run of the script" }.into(),
+        );
+        coverage.not.push("any other order of events, and other requests, faults, and random draws".to_owned());
+        coverage.not.extend(loose_ends(&self.world));
+        coverage.not.extend(outside_properties(algorithm, &ProgramRisks::of(algorithm), &properties));
+        coverage
+    }
 }

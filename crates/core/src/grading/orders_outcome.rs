@@ -2,18 +2,18 @@
 
 use super::outcome::StageOutcome;
 use super::run::first_world;
-use super::sampled_orders::RUNS;
+use super::sampled_orders::{RUNS, SampledOrders};
 use crate::check::narrow_gaps::{NarrowGaps, SearchLeeway};
 use crate::check::open_choices::LAST_TIMEOUT;
 use crate::check::plain::Coverage;
 use crate::check::unjudged::Unjudged;
 use crate::check::{BudgetItem, PropertyResult, StagedCheck};
 use crate::model::words::counted;
-use crate::sim::Plan;
 use crate::sim::assumptions::has_fifo_link;
 
-/// The outcome after the search and the sample runs of this plan, which includes the script.
-pub(super) fn outcome_of_orders(check: &mut StagedCheck, plan: &Plan) -> StageOutcome {
+/// The outcome after the search and the sample runs.
+pub(super) fn outcome_of_orders(check: &mut StagedCheck, samples: &SampledOrders) -> StageOutcome {
+    let plan = samples.plan();
     let world = first_world(plan);
 
     // A property that couldn't be judged may hide a violation.
@@ -61,6 +61,7 @@ pub(super) fn outcome_of_orders(check: &mut StagedCheck, plan: &Plan) -> StageOu
     if check.has_skipped_timeout {
         coverage.not.push(LAST_TIMEOUT.to_owned());
     }
+    coverage.not.extend(samples.unmade().map(|entry| format!("“{entry}” (no sample run could make that request)")));
     coverage.not.extend(gaps.phrases);
     coverage.not.extend(unjudged);
     StageOutcome::no_violation(check.totals().0, coverage)

@@ -25,10 +25,10 @@ pub struct StageOutcome {
     /// What a passed search had no budget left to cover, such as "crashes".
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub uncovered: Vec<String>,
-    /// Whether a fixed run has passed, but was stopped before its end.
+    /// Whether a fixed run has passed, but its summary names something that wasn't checked.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub is_unfinished: bool,
-    /// What a passed search explored fully, partly, and not at all.
+    pub has_caveat: bool,
+    /// What a passed stage explored fully, partly, and not at all.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub explored: Option<Coverage>,
 }

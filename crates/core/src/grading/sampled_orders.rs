@@ -21,18 +21,25 @@ pub(super) struct SampledOrders {
     stage: Stage,
     run: FixedRun,
     number: u32,
-    has_requests: bool,
+    /// Each entry of the script as it is written, and whether some run has made its request.
+    entries: Vec<(String, bool)>,
 }
 
 impl SampledOrders {
     pub fn new(plan: Plan, stage: &Stage) -> SampledOrders {
+        let entries = stage.entries.iter().map(|entry| (entry.clone(), false)).collect();
         let stage = Stage { entries: Vec::new(), ..stage.clone() };
-        SampledOrders { run: FixedRun::new(plan.clone(), &stage), plan, stage, number: 0, has_requests: false }
+        SampledOrders { run: FixedRun::new(plan.clone(), &stage), plan, stage, number: 0, entries }
     }
 
     /// The plan with its script.
     pub fn plan(&self) -> &Plan {
         &self.plan
+    }
+
+    /// The entries of the script whose request no run has made.
+    pub fn unmade(&self) -> impl Iterator<Item = &str> {
+        self.entries.iter().filter(|(_, is_made)| !is_made).map(|(entry, _)| entry.as_str())
     }
 
     /// Makes up to this many steps of the clock. Once all runs are played, returns the failure if there is one.
@@ -43,14 +50,17 @@ impl SampledOrders {
         if is_going && (is_open || world.next_entry().is_some()) {
             return None;
         }
-        self.has_requests |= world.script_status().iter().any(|status| matches!(status, ScriptEntryStatus::Done));
+        for ((_, is_made), status) in self.entries.iter_mut().zip(world.script_status()) {
+            *is_made |= status == ScriptEntryStatus::Done;
+        }
         let outcome = self.run.outcome();
         if !outcome.is_passed() {
             return Some(Err(outcome));
         }
         self.number += 1;
         if self.number == RUNS {
-            return Some(if self.has_requests { Ok(()) } else { Err(StageOutcome::without_requests()) });
+            let has_requests = self.entries.iter().any(|(_, is_made)| *is_made);
+            return Some(if has_requests { Ok(()) } else { Err(StageOutcome::without_requests()) });
         }
         self.begin_random_run();
         None
@@ -58,7 +68,7 @@ impl SampledOrders {
 
     fn begin_random_run(&mut self) {
         self.run = FixedRun::new(Plan { script: Vec::new(), ..self.plan.clone() }, &self.stage);
-        let mut requests: Vec<Action> = self.plan.script.iter().map(|entry| entry.act.clone()).collect();
+        let mut requests: Vec<(usize, Action)> = self.plan.script.iter().map(|it| it.act.clone()).enumerate().collect();
         let (mut dice, mut timeouts_left) = (digest_of(&self.number), self.number % (MAX_TIMEOUTS + 1));
         for _ in 0..=dice % (MOVES_PER_REQUEST * requests.len() as u64) {
             let world = &self.run.world;
@@ -69,14 +79,15 @@ impl SampledOrders {
                     can_fire.then_some(Action::Fire { process, timer })
                 }
             });
-            let mut possible: Vec<Action> = events.chain(requests.iter().cloned()).collect();
+            let mut possible: Vec<Action> = events.chain(requests.iter().map(|(_, request)| request.clone())).collect();
             possible.retain(|action| world.refusal(action).is_none());
             dice = splitmix64(dice);
             let Some(index) = dice.checked_rem(possible.len() as u64) else { return };
             let action = possible.swap_remove(index as usize);
-            if let Some(position) = requests.iter().position(|request| *request == action) {
-                requests.remove(position);
-                self.has_requests = true;
+            if let Some(position) = requests.iter().position(|(_, request)| *request == action)
+                && let Some((_, is_made)) = self.entries.get_mut(requests.remove(position).0)
+            {
+                *is_made = true;
             }
             timeouts_left -= u32::from(matches!(action, Action::Fire { .. }));
             if !self.run.apply(&ReplayStep::Act(action)) {

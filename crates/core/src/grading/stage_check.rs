@@ -18,6 +18,7 @@ use crate::model::Synchrony;
 use crate::model::id::with_process_names;
 use crate::model::words::listed;
 use crate::program::assignment::error::AssignmentError;
+use crate::program::warning::ProgramWarning;
 use crate::program_run::algorithm_of;
 use crate::sim::{DynAlgorithm, Plan};
 
@@ -56,7 +57,7 @@ pub struct StageCheck {
     /// The budget of states, which is 0 for a fixed run.
     max_states: u64,
     fuel_used: u64,
-    /// The phrases that the assignment adds to the list of what a search hasn't explored.
+    /// The phrases that the assignment adds to the list of what a stage hasn't explored.
     left_out: Vec<String>,
 }
 
@@ -75,6 +76,7 @@ impl StageCheck {
                     properties,
                     scenarios: Vec::new(),
                     is_external: false,
+                    has_fork: false,
                 };
                 let limits = PlainLimits { states: states.into(), bytes: usize::MAX, threads: 1 };
                 Method::Search(Box::new(PlainCheck::new(subject, limits)))
@@ -90,7 +92,7 @@ impl StageCheck {
         let fuel_before = self.algorithm.fuel_used();
         let outcome =
             with_process_names(self.algorithm.process_names().unwrap_or_default(), || match &mut self.method {
-                Method::Run(run) => (!(0..SLICE).all(|_| run.advance())).then(|| run.outcome()),
+                Method::Run(run) => advance_run(run),
                 Method::Search(check) => advance_search(check, !self.algorithm.offers().is_empty()),
                 Method::Orders(orders) => advance_orders(orders),
             });
@@ -137,7 +139,7 @@ impl StageCheck {
     }
 }
 
-/// What a search in this stage doesn't try or judge, whatever the submission is.
+/// What this stage doesn't try or judge, whatever the submission is.
 fn left_out_of(stage: &Stage, assignment: &Assignment) -> Vec<String> {
     let mut phrases = Vec::new();
     for request in assignment.requests.iter().filter(|request| !request.condition.is_empty()) {
@@ -147,6 +149,11 @@ fn left_out_of(stage: &Stage, assignment: &Assignment) -> Vec<String> {
     for property in &assignment.properties {
         if !property.stages.is_empty() && !property.stages.contains(&stage.id) {
             phrases.push(format!("whether “{}” holds (only other stages check it)", property.name));
+        }
+    }
+    for warning in assignment.warnings() {
+        if let ProgramWarning::At(location, concern) = warning {
+            phrases.push(format!("what line {} of the assignment means to check ({concern})", location.line));
         }
     }
     phrases.push("a violation that is undone within the same handler (properties are judged after it)".to_owned());
@@ -164,6 +171,14 @@ fn search_orders(plan: Plan, stage: &Stage, algorithm: &dyn DynAlgorithm, proper
     let check = StagedCheck::new(first_world(&plan), request);
     let samples = SampledOrders::new(plan.clone(), stage);
     Method::Orders(Box::new(Orders { check, plan: Plan { script: Vec::new(), ..plan }, is_searched: false, samples }))
+}
+
+fn advance_run(run: &mut FixedRun) -> Option<StageOutcome> {
+    if (0..SLICE).all(|_| run.advance()) {
+        return None;
+    }
+    let outcome = run.outcome();
+    Some(StageOutcome { explored: outcome.is_passed().then(|| run.coverage()), ..outcome })
 }
 
 fn advance_search(check: &mut PlainCheck, needs_requests: bool) -> Option<StageOutcome> {
@@ -207,7 +222,7 @@ fn outcome_of_finding(finding: &Finding) -> StageOutcome {
 fn advance_orders(Orders { check, plan, is_searched, samples }: &mut Orders) -> Option<StageOutcome> {
     if *is_searched {
         return Some(match samples.advance(SLICE)? {
-            Ok(()) => outcome_of_orders(check, samples.plan()),
+            Ok(()) => outcome_of_orders(check, samples),
             Err(failure) => failure,
         });
     }

@@ -70,7 +70,7 @@ mod scan;
 mod spares;
 pub(crate) mod scenario_text;
 pub(crate) mod setup;
-mod vacuous;
+pub(crate) mod vacuous;
 pub(crate) mod warning;
 pub(crate) mod counters;
 pub(crate) mod decisions;

@@ -53,6 +53,12 @@ struct Memories {
     error: Option<String>,
 }
 
+impl Memories {
+    fn size(&self) -> u32 {
+        self.variables.iter().map(Datum::size).sum()
+    }
+}
+
 /// One state of the observer.
 pub struct Observation {
     rulebook: Rc<Rulebook>,
@@ -356,7 +362,10 @@ impl AssignmentObserver {
         let (after, work) = transitions.get(&key).cloned().unwrap_or_else(|| {
             let mut memories = before.memories.clone();
             let work = change(&mut memories);
-            let size: u32 = memories.variables.iter().map(Datum::size).sum();
+            // Every step copies and hashes the state, so what the submission has added to it counts as work.
+            let size = memories.size();
+            let growth = if size > MAX_CACHED_SIZE { size.saturating_sub(self.initial.memories.size()) } else { 0 };
+            let work = work.saturating_add(growth);
             let mut after = Rc::new(Observation::new(&before.rulebook, memories));
             if transitions.len() >= MAX_CACHED {
                 transitions.clear();

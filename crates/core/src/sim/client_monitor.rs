@@ -110,7 +110,7 @@ impl World {
     }
 
     /// The monitor, if it judges this property.
-    pub(crate) fn monitor_of(&self, property: u8) -> Option<&dyn ClientMonitor> {
+    fn monitor_of(&self, property: u8) -> Option<&dyn ClientMonitor> {
         self.client_monitor.as_deref().filter(|monitor| monitor.property() == property)
     }
 

@@ -69,6 +69,16 @@ pub(crate) fn update_without_value(algorithm: &dyn DynAlgorithm) -> Option<&str>
     })
 }
 
+/// Whether the clients see an object, but none of their requests has a result that could be wrong.
+pub(crate) fn has_only_blind_updates(algorithm: &dyn DynAlgorithm) -> bool {
+    let Some(object) = algorithm.clients_see() else { return false };
+    (0..=u8::MAX).zip(algorithm.offers()).all(|(offer, kind)| {
+        let argument = kind.argument.map_or(0, |argument| argument.default);
+        let call = requested_call(algorithm, object.spec, (offer, argument)).map(|(_, call)| call);
+        matches!(call, None | Some(Call::Write(_) | Call::Add(_) | Call::Insert(_)))
+    })
+}
+
 /// The values of the arguments of a program's request.
 pub fn operands(algorithm: &dyn DynAlgorithm, offer: u8, number: u32) -> Option<Vec<i64>> {
     Some(algorithm.declared_arguments(offer)?.iter().map(|argument| i64::from(argument.value_in(number))).collect())

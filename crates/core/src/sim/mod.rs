@@ -49,6 +49,7 @@ mod narration;
 mod parts;
 mod plan;
 pub(crate) mod play;
+pub(crate) mod loose_ends;
 pub(crate) mod program_risks;
 mod property;
 pub(crate) mod property_subject;

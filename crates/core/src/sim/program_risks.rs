@@ -35,8 +35,6 @@ pub(crate) struct ProgramRisks {
     pub has_transactions: bool,
     /// The kinds of requests that only read the object that the clients see.
     pub reads: Vec<u8>,
-    /// Whether some indication looks like a read, but the program's store doesn't judge it.
-    pub has_ignored_reads: bool,
     /// Whether a process may give an indication that is judged while it starts.
     pub reports_at_start: bool,
 }
@@ -59,7 +57,6 @@ impl ProgramRisks {
             has_clients: program.client_object.is_some() || program.client_store.is_some(),
             has_transactions: program.client_store.as_ref().is_some_and(|store| store.guarantee != Guarantee::Causal),
             reads: (0..=u8::MAX).take(algorithm.offers().len()).filter(is_read).collect(),
-            has_ignored_reads: program.has_ignored_reads(),
             reports_at_start: reports_at_start(program),
         }
     }

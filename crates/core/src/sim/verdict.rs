@@ -65,6 +65,12 @@ pub struct OpenQuestions {
     /// The properties that hold at the end, but weren't judged after some events.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub skipped: Vec<PropertyRemark>,
+    /// What the run hasn't put to the test, such as an operation that got no answer.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub unchecked: Vec<String>,
+    /// The entries of the script that were refused, as phrases of the same kind.
+    #[serde(skip)]
+    pub refused_entries: Vec<String>,
 }
 
 #[derive(Clone, Debug, Serialize)]

@@ -12,8 +12,9 @@ use super::stages::Stage;
 use crate::check::program_gaps::outside_properties;
 use crate::check::{SchedulingMode, UNLIMITED};
 use crate::faults::Fault;
-use crate::model::{FailureModel, LinkGuarantee, ProcessId, Synchrony, Time};
+use crate::model::{FailureModel, LinkGuarantee, ProcessId, Synchrony};
 use crate::sim::assumptions::has_fifo_link;
+use crate::sim::directive::wait_text;
 use crate::sim::{Action, Cause, LivenessProgress, Step, World};
 
 /// The phrases under "NOT explored".
@@ -91,11 +92,11 @@ impl List<'_> {
         self.add(!rules.duplicates, format!("{network_faults} messages (reliable links are assumed)"));
         let has_one_network = plan.networks().count() == 1;
         let longest = if has_one_network { plan.network.delay.bounds().1 } else { None };
-        let longest = longest.map_or_else(|| "their link's normal delay".to_owned(), |micros| Time(micros).to_string());
+        let longest = longest.map_or_else(|| "their link's normal delay".to_owned(), wait_text);
         self.add(is_timed, format!("messages that take longer than {longest} (a synchronous system is assumed)"));
         self.add(
             rules.hints.has_minimum_delay && rules.shortest_delay > 0 && (is_timed || rules.reads_clock),
-            format!("messages that take less than {} (a minimum delay is assumed)", Time(rules.shortest_delay)),
+            format!("messages that take less than {} (a minimum delay is assumed)", wait_text(rules.shortest_delay)),
         );
         let is_graded = self.world.referee().is_some();
         let crashes = bound_text(rules.max_crashes, "crash", "crashes");
@@ -123,6 +124,7 @@ impl List<'_> {
             "restarts while other events are pending",
         );
         self.add(can_crash && !rules.recovers(), "restarts after a crash");
+        self.add(can_crash && rules.recovers(), "a disk that loses what was saved on it");
         self.add(
             can_crash && is_graded,
             "a crash before a request's handler has had any effect (that request counts as not made)",

@@ -106,7 +106,12 @@ pub(super) fn play(
         return None;
     }
     // The run goes on forever. It may be in a loop, or it may just not have come far enough.
-    let (steps, after_script) = after_script?;
+    let Some((steps, after_script)) = after_script else {
+        if long_steps.is_none() {
+            notes.remarks().caps.insert(Cap::LateEntry);
+        }
+        return None;
+    };
     let mut unreached = None;
     for &property in &subject.properties {
         if unsettled.contains(&property) || matches!(world.property_status(property), PropertyStatus::Open(_)) {

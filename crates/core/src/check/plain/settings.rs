@@ -55,7 +55,7 @@ pub(in crate::check) fn ruled_out_by_settings(plan: &Plan, is_timed: bool) -> Ve
     phrases
 }
 
-fn is_byzantine(entry: &ScriptEntry) -> bool {
+pub(in crate::check) fn is_byzantine(entry: &ScriptEntry) -> bool {
     matches!(entry.act, Action::Fault(Fault::Byzantine { .. }))
 }
 

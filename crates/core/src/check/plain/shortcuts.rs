@@ -50,6 +50,8 @@ pub(super) enum Cap {
     LostLoop,
     /// A timer is due after the longest wait, so the search has fired it early.
     DistantTimer,
+    /// An ordinary run was stopped before its script was over.
+    LateEntry,
 }
 
 /// Something that was left out.
@@ -249,6 +251,7 @@ fn in_caps(remarks: &Remarks) -> Vec<String> {
         Cap::LongTail => Some(format!("exponential draws of more than {MAX_TIMES_MEAN} times their mean")),
         Cap::FrozenClock => Some("events that are due after a loop in which no time passes".to_owned()),
         Cap::DistantTimer => Some("waiting more than 100 years for a timer (it fires early instead)".to_owned()),
+        Cap::LateEntry => Some("the last entries of a script (its run was stopped before they were due)".to_owned()),
         Cap::LargeDraw | Cap::TimerInLoop | Cap::LostLoop => None,
     };
     remarks.caps.iter().filter_map(phrase).collect()

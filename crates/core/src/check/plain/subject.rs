@@ -27,6 +27,8 @@ pub struct Subject {
     pub scenarios: Vec<(String, Plan)>,
     /// Whether the algorithm comes from another package, where it can't declare a `Premise`.
     pub is_external: bool,
+    /// Whether the user is looking at a run with steps that aren't in the plan. The check doesn't replay those.
+    pub has_fork: bool,
 }
 
 impl Subject {

@@ -122,9 +122,11 @@ impl StageDeclaration {
         self.max_crashes = stage.max_crashes.or(assignment.max_crashes.filter(|_| own.failures.is_none()));
         // The failures are always stated, so that a student's durable variable doesn't imply any.
         let implied = if self.max_crashes > Some(0) { FailureModel::CrashStop } else { FailureModel::None };
+        let inherited =
+            shared.failures.filter(|failures| *failures != FailureModel::None || stage.max_crashes.is_none());
         self.assumptions = Assumptions {
             timing: own.timing.or(shared.timing),
-            failures: own.failures.or(shared.failures).or(Some(implied)),
+            failures: own.failures.or(inherited).or(Some(implied)),
             links: own.links.or(shared.links),
         };
         Ok(())

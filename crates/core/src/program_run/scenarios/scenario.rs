@@ -121,7 +121,7 @@ pub struct ScenarioReport {
     pub errors: Vec<ScenarioError>,
     /// The expectations that the run neither meets nor contradicts.
     pub undecided: Vec<ScenarioError>,
-    /// For each property that holds but wasn't always judged, a sentence that says so.
+    /// Sentences about what the run leaves open, or shows without being expected to.
     pub caveats: Vec<String>,
     pub is_cut_short: bool,
 }
@@ -258,8 +258,7 @@ impl ProgramScenario {
             statistics.push((quantity.text.clone(), shown));
         }
         errors.sort_by_key(|error| error.line);
-        let skipped = world.open_questions(cutoff).skipped.into_iter();
-        let caveats = skipped.map(|remark| format!("“{}” holds, {}", remark.property, remark.why)).collect();
+        let caveats = self.caveats(&world, cutoff);
         let undecided = self.undecided(&world, cutoff);
         ScenarioReport {
             events: world.events(),
@@ -270,6 +269,29 @@ impl ProgramScenario {
             caveats,
             is_cut_short: cutoff.is_some(),
         }
+    }
+
+    fn caveats(&self, world: &World, cutoff: Option<Limit>) -> Vec<String> {
+        let open = world.open_questions(cutoff).with_loose_ends(world);
+        let mut caveats: Vec<String> =
+            open.skipped.iter().map(|remark| format!("“{}” holds, {}", remark.property, remark.why)).collect();
+        caveats.extend(open.unchecked.iter().map(|phrase| format!("the run didn't check {phrase}")));
+
+        // Name each property that the `expect` line lets pass, although it neither holds nor is reached.
+        let expected = self.expected.as_ref().map(|(_, expected)| expected);
+        for (info, status) in world.algorithm().properties().iter().zip(world.property_statuses()) {
+            let is_passed_over = match (expected, &status) {
+                (Some(Expectation::Violates(name) | Expectation::Blocks(name)), _) if name == info.name => false,
+                (Some(Expectation::Reaches(names)), _) if names.iter().any(|name| name == info.name) => false,
+                (_, PropertyStatus::Broken { .. }) => matches!(expected, Some(Expectation::Violates(_))),
+                (_, PropertyStatus::Open(_) | PropertyStatus::Blocked(_)) => true,
+                (_, PropertyStatus::Holds | PropertyStatus::Reached) => false,
+            };
+            if is_passed_over {
+                caveats.push(format!("no “expect” line mentions “{}”, and {}", info.name, told(&status)));
+            }
+        }
+        caveats
     }
 
     fn undecided(&self, world: &World, cutoff: Option<Limit>) -> Vec<ScenarioError> {
