@@ -69,7 +69,6 @@ pub fn check(
         PlainCheck::new(subject, PlainLimits { states, bytes: MAX_BYTES, threads: thread_count(options.threads) })
             .racing_the_clock(options.states.is_none());
     let (seconds, limit) = measuring(|| search(&mut check, max_seconds));
-    drop(watchdog);
 
     let reports = properties.iter().map(|&property| property_report(&check, &*algorithm, property, limit)).collect();
     let mut report = Report::new(reports, check.totals(), seconds, &document.plan, &*algorithm);
@@ -77,6 +76,9 @@ pub fn check(
         Some(finding) => (report.freedoms, report.scenario) = (finding.freedoms.clone(), finding.scenario.clone()),
         None => report.explored = Some(check.coverage()),
     }
+    // Listing the shortcuts runs some of the program again, so the time limit covers that too.
+    drop(watchdog);
+
     let finding = check.finding().or(check.endless_run()).filter(|finding| !finding.counterexample.is_at_start());
     let found = finding.map(|finding| {
         let kind = if finding.is_violation { "Counterexample" } else { "Not reached" };

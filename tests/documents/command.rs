@@ -392,8 +392,16 @@ fn a_sweep_is_one_object_a_seed_in_order_and_a_summary() {
         let bin = |time: &&u64| (**time - first) / width == place as u64;
         assert_eq!(*count, sorted.iter().filter(bin).count());
     }
-    assert_eq!(answer(&words), answer(&words), "the cores change nothing");
-    let people = answer(&words[..6]);
+
+    // The script was written for another seed, and the sweep says so once.
+    let printed = |words: &[&str]| {
+        let output = orrery(words);
+        let remark = "orrery: seed 3: the run didn't check script entry 1 (it couldn't be played)\n";
+        assert_eq!((output.status.code(), String::from_utf8_lossy(&output.stderr).as_ref()), (Some(0), remark));
+        String::from_utf8(output.stdout).expect("text")
+    };
+    assert_eq!(printed(&words), printed(&words), "the cores change nothing");
+    let people = printed(&words[..6]);
     assert!(people.starts_with("Raft: The first election, 40 runs\noutcomes     reached 40\n"), "{people}");
     assert!(people.contains("time to the first decision (40 runs): min "));
 }

@@ -3,7 +3,6 @@
 //! A plain check, a narrower search, and a graded stage all report these gaps, so add a new one here if it applies to
 //! more than one of them.
 
-use crate::history::SequentialSpec;
 use crate::model::FailureModel;
 use crate::sim::loose_ends::ignored_results;
 use crate::sim::program_risks::ProgramRisks;
@@ -41,12 +40,11 @@ pub(crate) fn outside_properties(algorithm: &dyn DynAlgorithm, risks: &ProgramRi
     if algorithm.relevance().is_some() && !properties.contains(&0) {
         phrases.push("runtime errors (only the property “no mistake in the program” looks for them)".to_owned());
     }
-    if let Some(object) = algorithm.clients_see().filter(|_| algorithm.relevance().is_some()) {
+    if risks.has_object {
         phrases.push("which operation an answer is meant for, if several are waiting at one process".to_owned());
-        if object.spec == SequentialSpec::Mutex && algorithm.card().failures != FailureModel::None {
-            phrases
-                .push("whether a process still holds the lock after a crash (a crash counts as a release)".to_owned());
-        }
+    }
+    if risks.has_lock && algorithm.card().failures != FailureModel::None {
+        phrases.push("whether a process still holds the lock after a crash (a crash counts as a release)".to_owned());
     }
     if risks.has_transactions {
         phrases.push("the values read by transactions that never report “commit”".to_owned());

@@ -4,7 +4,7 @@
 //! the methods of [`DynAlgorithm`], and only the checker needs these analyses.
 
 use super::DynAlgorithm;
-use crate::history::OperationKind;
+use crate::history::{OperationKind, SequentialSpec};
 use crate::model::Set;
 use crate::program::client_store::Guarantee;
 use crate::program::counters::limited_counter;
@@ -31,6 +31,9 @@ pub(crate) struct ProgramRisks {
     pub joint_writes: Option<[u16; 2]>,
     /// Whether the program has a `clients see` line.
     pub has_clients: bool,
+    /// Whether that line names an object, such as a register.
+    pub has_object: bool,
+    pub has_lock: bool,
     /// Whether that line promises something about transactions.
     pub has_transactions: bool,
     /// The kinds of requests that only read the object that the clients see.
@@ -55,6 +58,8 @@ impl ProgramRisks {
             limited_counter: limited_counter(program, &setup.parameters),
             joint_writes: joint_writes(program),
             has_clients: program.client_object.is_some() || program.client_store.is_some(),
+            has_object: program.client_object.is_some(),
+            has_lock: algorithm.clients_see().is_some_and(|object| object.spec == SequentialSpec::Mutex),
             has_transactions: program.client_store.as_ref().is_some_and(|store| store.guarantee != Guarantee::Causal),
             reads: (0..=u8::MAX).take(algorithm.offers().len()).filter(is_read).collect(),
             reports_at_start: reports_at_start(program),
