@@ -235,3 +235,35 @@ fn the_default_search_names_the_rules_of_an_object_and_the_parts_of_a_run_that_i
     assert!(check(&saved, &["--property", "small"]).contains("the steps that were added to this run"));
     assert!(!check(&subject, &["--property", "small"]).contains("the steps that were added to this run"));
 }
+
+/// The two ways to get ready merge, although `roll` gives another number after each. That leads to a violation which
+/// doesn't replay, and a search only keeps the first one, so it can't vouch for the real bug at T.
+#[test]
+fn a_violation_that_doesnt_replay_leaves_a_narrower_search_undecided() {
+    let text = r#"language 2
+role S:
+    state: ready = False, x = 0, done = False
+    def roll(): return random(0, 1)
+    on request a when not ready:
+        _ = roll()
+        ready = True
+        send M(0) to T
+    on request b when not ready:
+        _ = random(5, 6)
+        ready = True
+        send M(1) to T
+    on request c when ready and not done:
+        x = roll()
+        done = True
+role T:
+    state: y = 0, n = 0
+    on M(v): y = v
+    on request tick when n < 4: n += 1
+always "p": not (S.done and S.x == 0 and T.y == 1) and T.n < 4
+"#;
+    let subject = file("lost-violation.orr", text);
+    let options = ["--pace", "free", "--budget", "requests=any", "--network", "unordered", "--threads", "1", "--json"];
+    let verdict = json(&[&["check", &subject][..], &options].concat(), 3).remove(0);
+    assert_eq!(verdict["properties"][1]["searched"]["limit"], "replay");
+    assert!(verdict["unexplored"].to_string().contains("some that this seed gives"), "{verdict}");
+}

@@ -61,7 +61,7 @@ impl NarrowGaps {
         let gaps = [
             (keeps_order, "messages that overtake each other"),
             (algorithm.offers().iter().any(|kind| kind.argument.is_some()), "other request values"),
-            (has_draws, "other random draws"),
+            (has_draws, "other random draws, including some that this seed gives in another order of events"),
             (is_timed, "other delays between events"),
             (
                 risks.has_clients,

@@ -412,6 +412,11 @@ impl StagedCheck {
                 self.counterexamples[goal] =
                     Some(Counterexample { schedule, pace: query.pace, used, shortest, minimal: false });
                 self.is_settled[goal] = at_start || (finds_shortest && purpose == RoundPurpose::Search);
+            } else if self.search.has_found(index) || may_be_cyclic && self.search.has_lost_cycle {
+                if let Some(coverage) = &mut self.coverage[goal] {
+                    coverage.whole = false;
+                    coverage.unjudged = coverage.unjudged.max(Some(Unjudged::LostViolation));
+                }
             } else if self.search.is_complete_to_depth()
                 && let Some(counterexample) = &mut self.counterexamples[goal]
             {

@@ -9,6 +9,9 @@ use crate::model::{FailureModel, ProcessId};
 use crate::sim::verdict::Skip;
 use crate::sim::{Action, World};
 
+pub(crate) const LOST_VIOLATION: &str =
+    "the search reached a violation, but its steps don't lead there when they are replayed";
+
 /// A search keeps the greatest of these, so it doesn't matter which thread came first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Unjudged {
@@ -17,6 +20,8 @@ pub enum Unjudged {
     CrashedForGood,
     /// The monitor of the clients has given up.
     History,
+    /// The search has reached a violation, but its steps didn't lead there again. It ignores all later ones.
+    LostViolation,
     TooCostly,
 }
 
@@ -39,7 +44,7 @@ impl Unjudged {
 
     /// The reason that has this name as a search's `limit`.
     pub fn named(limit: &str) -> Option<Unjudged> {
-        [Unjudged::CrashedForGood, Unjudged::History, Unjudged::TooCostly]
+        [Unjudged::CrashedForGood, Unjudged::History, Unjudged::LostViolation, Unjudged::TooCostly]
             .into_iter()
             .find(|it| it.limit_name() == Some(limit))
     }
@@ -50,6 +55,7 @@ impl Unjudged {
             Unjudged::Excused => None,
             Unjudged::CrashedForGood => Some("crash"),
             Unjudged::History => Some("history"),
+            Unjudged::LostViolation => Some("replay"),
             Unjudged::TooCostly => Some("work"),
         }
     }
@@ -71,6 +77,7 @@ impl Unjudged {
                 "in some runs, the clients' operations couldn't be checked, because too many of them overlap or a \
                  process is Byzantine",
             ),
+            Unjudged::LostViolation => Some(LOST_VIOLATION),
             Unjudged::TooCostly => Some("in some states, it takes too much work to evaluate; try to simplify it"),
         }
     }

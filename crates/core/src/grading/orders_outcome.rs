@@ -6,7 +6,7 @@ use super::sampled_orders::{RUNS, SampledOrders};
 use crate::check::narrow_gaps::{NarrowGaps, SearchLeeway};
 use crate::check::open_choices::LAST_TIMEOUT;
 use crate::check::plain::Coverage;
-use crate::check::unjudged::Unjudged;
+use crate::check::unjudged::{LOST_VIOLATION, Unjudged};
 use crate::check::{BudgetItem, PropertyResult, StagedCheck};
 use crate::model::words::counted;
 use crate::sim::assumptions::has_fifo_link;
@@ -33,6 +33,7 @@ pub(super) fn outcome_of_orders(check: &mut StagedCheck, samples: &SampledOrders
             Some(Unjudged::TooCostly) => {
                 return StageOutcome::undecided(&format!("“{}” takes too much work to evaluate", info.name), None);
             }
+            Some(Unjudged::LostViolation) => return StageOutcome::undecided(LOST_VIOLATION, None),
             Some(_) => unjudged.push(format!("“{}” in the states where it couldn't be checked", info.name)),
             None => {}
         }

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::rules::{Goal, Rules};
 use super::shortcuts::Cap;
 use super::values::MAX_LARGE_RANGE;
+use crate::check::unjudged::LOST_VIOLATION;
 use crate::check::world_system::is_safety_property;
 use crate::model::{Map, ProcessId, Set};
 use crate::sim::verdict::{RunVerdict, Skip, Undecided};
@@ -172,8 +173,7 @@ impl Remarks {
             self.caps.insert(Cap::LostLoop);
             return;
         }
-        let reason = "the search reached a violation, but its steps don't lead there when they are replayed";
-        self.keep_reason(property, reason.to_owned());
+        self.keep_reason(property, LOST_VIOLATION.to_owned());
     }
 
     /// Keeps the first reason in alphabetical order, so that it doesn't matter which thread came first.

@@ -1,5 +1,7 @@
 //! The rules of a search: what an algorithm's assumptions allow a run to do.
 
+use std::sync::OnceLock;
+
 use super::awaited::needed_requests;
 use super::settings::hidden_by_settings;
 use super::stages::Bounds;
@@ -77,6 +79,8 @@ pub(super) struct Rules {
     pub restarts_when_quiet: bool,
     /// The requests in the plan's script, as their kinds and arguments.
     pub scripted_arguments: Vec<(u8, u32)>,
+    /// Whether a crash could fall between the effects of `on start`, once a report has asked.
+    pub may_crash_while_starting: OnceLock<bool>,
 }
 
 impl Rules {
@@ -169,6 +173,7 @@ impl Rules {
             restarts_when_quiet: hints.restarts_when_quiet && world.pending().is_empty(),
             hints,
             risks,
+            may_crash_while_starting: OnceLock::new(),
             scripted_arguments: plan.script.iter().filter_map(scripted_argument).collect(),
         }
     }

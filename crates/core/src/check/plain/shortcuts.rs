@@ -178,7 +178,15 @@ fn in_crashes(world: &World, rules: &Rules) -> Vec<String> {
         return phrases;
     }
 
-    // Every process has started before the first choice of a search. Another draw might have made it act.
+    // Working this out starts every process again, so it is only done once.
+    if *rules.may_crash_while_starting.get_or_init(|| may_crash_while_starting(world, rules)) {
+        phrases.push("a crash before a process has finished starting".to_owned());
+    }
+    phrases
+}
+
+/// Every process has started before the first choice of a search. Another draw might have made it act.
+fn may_crash_while_starting(world: &World, rules: &Rules) -> bool {
     let draws = watch_all_draws(|| drop(with_initial_draws(world, &[])));
     let has_acted = |process: ProcessId| {
         rules.risks.reports_at_start
@@ -188,10 +196,7 @@ fn in_crashes(world: &World, rules: &Rules) -> Vec<String> {
                 .any(|(drawer, draw)| *drawer == process && (!draw.is_only_a_delay || rules.hints.delay_draws_matter))
             || world.host(process).is_some_and(|host| host.stable.is_some())
     };
-    if ProcessId::all(world.plan().processes).any(|process| rules.can_crash(process) && has_acted(process)) {
-        phrases.push("a crash before a process has finished starting".to_owned());
-    }
-    phrases
+    ProcessId::all(world.plan().processes).any(|process| rules.can_crash(process) && has_acted(process))
 }
 
 /// An operation that never ends fits any history, so a forgotten `answer` would make a program linearizable.
