@@ -3,10 +3,11 @@
 use std::io::Write;
 use std::time::Duration;
 
-use orrery_core::internal::{SearchThreads, position_of_words, script_so_far, set_fifo};
+use orrery_core::internal::{SearchThreads, end_round, position_of_words, script_so_far, set_fifo};
 
 use crate::check::{
-    BudgetItem as Budgeted, Counterexample, PropertyResult, SchedulingMode, SearchGoal, StagedCheck, Symmetry,
+    BudgetItem as Budgeted, Counterexample, PropertyResult, SchedulingMode, SearchGoal, SearchOrder, StagedCheck,
+    Symmetry,
 };
 use crate::document::Document;
 use crate::session::PropertyReply;
@@ -34,6 +35,8 @@ const QUICK_SLICE: Duration = Duration::from_millis(200);
 /// Limits of a search, unless options set others.
 const DEFAULT_MAX_STATES: u32 = 20_000_000;
 pub const DEFAULT_MAX_SECONDS: u64 = 60;
+/// The time limit of the default search, unless it has a limit of states.
+const QUICK_SECONDS: u64 = 5;
 
 pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutcome, CommandError> {
     let links = options.network.as_deref().and_then(SearchedLinks::named);
@@ -42,10 +45,19 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
     if let Some(links) = links {
         set_fifo(&mut document.plan, links == SearchedLinks::Ordered);
     }
+    let CheckArguments { from, pace, budget, order, depth, witness, reduce, .. } = *options;
+    let [symmetry, sleep] =
+        [Reduction::Symmetry, Reduction::Sleep].map(|kind| reduce == kind || reduce == Reduction::All);
+    let repeats = links.map(|links| links == SearchedLinks::Duplicating);
+    let search = SearchOptions { from, pace, budget, order, depth, symmetry, sleep, witness, repeats };
+    let is_quick = search.is_plain() && options.states.is_none();
+    let max_seconds = options.seconds.unwrap_or(if is_quick { QUICK_SECONDS } else { DEFAULT_MAX_SECONDS });
+
+    // From here until the report is ready, any step may run the program's slow code.
+    let watchdog = Watchdog::for_search(max_seconds);
     let replayed = source::replay_and_warn(&document, &options.plan.subject)?;
     let branch = document.view.branch;
     let mut recording = replayed.branches.get(branch as usize).recording.clone();
-    let CheckArguments { from, pace, budget, order, depth, witness, reduce, .. } = *options;
     let world = start_world(&mut recording, from);
     let start_event = world.events() - 1;
     if let Some(at) = from.filter(|at| *at > recording.last()) {
@@ -53,27 +65,25 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
     }
     let property_infos = recording.algorithm().properties();
     let properties = chosen_properties(options, property_infos)?;
-    let [symmetry, sleep] =
-        [Reduction::Symmetry, Reduction::Sleep].map(|kind| reduce == kind || reduce == Reduction::All);
-    let repeats = links.map(|links| links == SearchedLinks::Duplicating);
-    let search = SearchOptions { from, pace, budget, order, depth, symmetry, sleep, witness, repeats };
     let request = search.request(&properties, options.states.unwrap_or(DEFAULT_MAX_STATES));
     let goals = request.goals.clone();
     if let Some(request_error) = StagedCheck::no_goal_error(&world, &request) {
         return Err(request_error.into());
     }
     if search.is_plain() {
-        return plain_check::check(options, &document, properties, out);
+        return plain_check::check(options, &document, properties, max_seconds, watchdog, out);
     }
     if let Some(request_error) = StagedCheck::symmetry_error(&world, &request).filter(|_| symmetry) {
         return Err(request_error.into());
     }
+    let shares_time = matches!(request.order, SearchOrder::Random { .. });
     let new_check = if options.depth.is_some() { StagedCheck::with_strict_depth } else { StagedCheck::new };
     let mut staged_check = new_check(world.clone(), request);
     threads_for(options, &document).help(&mut staged_check);
-    let max_seconds = options.seconds.unwrap_or(DEFAULT_MAX_SECONDS);
     let (seconds, timed_out) = measuring(|| {
-        search_with_progress(&mut staged_check, max_seconds, |check| found_so_far(check, property_infos, &goals))
+        search_with_progress(&mut staged_check, max_seconds, shares_time, |check| {
+            found_so_far(check, property_infos, &goals)
+        })
     });
     let results: Vec<PropertyResult> = (0..goals.len()).map(|goal| staged_check.answer(goal)).collect();
     // The shortest counterexample. One that holds already where the search begins has no steps to show.
@@ -103,6 +113,8 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
         let replies: Vec<PropertyReply> = results.iter().zip(&goals).map(reply).collect();
         report.unexplored = unexplored_in(&world, &properties, &replies, staged_check.query().repeats);
     }
+    drop(watchdog);
+
     if options.json {
         if let Some(document) = &forked_document {
             report.events = counterexample::events(document, start_event)?;
@@ -130,13 +142,13 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
 }
 
 /// Searches for at most `max_seconds`, and reports on standard error meanwhile. Returns the seconds taken, and whether
-/// they ran out.
+/// they ran out. With `shares_time`, each round gets an equal part of them.
 fn search_with_progress(
     staged_check: &mut StagedCheck,
     max_seconds: u64,
+    shares_time: bool,
     describe_found: impl Fn(&StagedCheck) -> String,
 ) -> (f64, bool) {
-    let _watchdog = Watchdog::for_search(max_seconds);
     let mut progress = Progress::begin();
     let mut timed_out = false;
     let mut announced = String::new();
@@ -149,6 +161,11 @@ fn search_with_progress(
             slice = MAX_SLICE.min(4 * slice);
         }
         slice_began = elapsed;
+        let (round, rounds) = staged_check.round();
+        let is_turn_over = elapsed.as_secs_f64() * rounds as f64 >= max_seconds as f64 * round as f64;
+        if shares_time && is_turn_over && staged_check.progress().generated > 0 {
+            end_round(staged_check);
+        }
 
         let found = describe_found(staged_check);
         if found != announced {
@@ -184,7 +201,13 @@ fn chosen_properties(options: &CheckArguments, property_infos: &[PropertyInfo<&s
         let known = || property_infos.iter().map(|info| info.name).collect::<Vec<_>>().join(", ");
         found.ok_or_else(|| CommandError::UnknownProperty { name: name.clone(), known: known() })
     };
-    let indices: Vec<usize> = options.properties.iter().map(index).collect::<Result<_, _>>()?;
+    let chosen: Vec<usize> = options.properties.iter().map(index).collect::<Result<_, _>>()?;
+
+    // A program may give a property of its own the name of the built-in one.
+    let namesakes = |chosen: usize| {
+        (0..property_infos.len()).filter(move |&other| property_infos[other].name == property_infos[chosen].name)
+    };
+    let indices: Vec<usize> = chosen.into_iter().flat_map(namesakes).collect();
     let default_indices = (0..property_infos.len())
         .filter(|&index| !options.witness || property_infos[index].kind != PropertyKind::Always);
     let indices = if indices.is_empty() { default_indices.collect() } else { indices };

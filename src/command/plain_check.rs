@@ -4,7 +4,6 @@ use std::io::Write;
 use std::sync::Arc;
 use std::time::Duration;
 
-use orrery_atlas::internal::is_external;
 use orrery_core::internal::{Coverage, Finding, Freedom, PlainCheck, PlainLimits, Subject, with_commas};
 
 use super::arguments::CheckArguments;
@@ -21,10 +20,10 @@ use crate::document::Document;
 use crate::model::{ProcessId, name_processes};
 use crate::session::analysis::check_options::MAX_BYTES;
 use crate::session::analysis::check_verdict::{Verdict, describe_no_violation, explored_lists};
-use crate::session::analysis::plain_check::{FoundRun, has_fork, plain_reply, scenarios_to_play};
+use crate::session::analysis::plain_check::{FoundRun, plain_reply};
+use crate::session::analysis::plain_subject::plain_subject;
 use crate::sim::{DynAlgorithm, Plan};
 
-const DEFAULT_SECONDS: u64 = 5;
 /// The work between two looks at the time, in states.
 const STATES_PER_SLICE: u32 = 200;
 
@@ -39,6 +38,8 @@ pub fn check(
     options: &CheckArguments,
     document: &Document,
     properties: Vec<u8>,
+    max_seconds: u64,
+    watchdog: Option<Watchdog>,
     out: &mut impl Write,
 ) -> Result<ExitOutcome, CommandError> {
     let entry = document.entry().map_err(|error| source::document_error(&options.plan.subject, error))?;
@@ -51,20 +52,8 @@ pub fn check(
         entry.algorithm(plan)
     };
     let algorithm = build(&document.plan);
-    let (plan, scenarios) = (document.plan.clone(), scenarios_to_play(entry, &document.plan));
-    let is_external = is_external(entry.card.id);
-    let subject = Subject {
-        plan,
-        build: Arc::new(build),
-        properties: properties.clone(),
-        scenarios,
-        is_external,
-        has_fork: has_fork(document),
-    };
+    let subject = Subject { build: Arc::new(build), ..plain_subject(entry, document, &properties) };
     let states = options.states.map_or(u64::MAX, u64::from);
-    let default_seconds = if options.states.is_some() { DEFAULT_MAX_SECONDS } else { DEFAULT_SECONDS };
-    let max_seconds = options.seconds.unwrap_or(default_seconds);
-    let watchdog = Watchdog::for_search(max_seconds);
     let mut check =
         PlainCheck::new(subject, PlainLimits { states, bytes: MAX_BYTES, threads: thread_count(options.threads) })
             .racing_the_clock(options.states.is_none());

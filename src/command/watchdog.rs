@@ -29,7 +29,7 @@ impl Watchdog {
             // A terminal may be showing a line of progress.
             print_stderr("");
             print_stderr(&format!(
-                "orrery: undecided: the search was still busy after {seconds} s, so it was ended without a report; \
+                "orrery: undecided: the check was still busy after {seconds} s, so it was ended without a report; \
                  simplify the program's slowest handler, condition, or property, or raise --seconds"
             ));
             std::process::exit(EXIT_UNDECIDED.into());

@@ -23,7 +23,7 @@ fn subject(id: &str, variant: Option<&str>) -> Subject {
         properties,
         scenarios: Vec::new(),
         is_external: false,
-        has_fork: false,
+        unplayed: Vec::new(),
     }
 }
 

@@ -267,3 +267,54 @@ always "p": not (S.done and S.x == 0 and T.y == 1) and T.n < 4
     assert_eq!(verdict["properties"][1]["searched"]["limit"], "replay");
     assert!(verdict["unexplored"].to_string().contains("some that this seed gives"), "{verdict}");
 }
+
+#[test]
+fn a_search_says_so_if_timers_leave_no_room_for_a_message() {
+    let text = "language 2\nrun 70 processes\nstate: hit = False, went = False\non start:\n    \
+                for i in range(936): timer lease[i] in 1000 d\non timer lease[i]: pass\n\
+                on request go when me == A and not went:\n    went = True\n    \
+                for i in range(20): timer lease[1000 + i] in 1000 d\n    send HIT to B\non HIT: hit = True\n\
+                always \"p\": not B.hit\n";
+    let subject = file("no-room.orr", text);
+    let narrow = ["check", &subject, "--pace", "free", "--budget", "requests=1", "--property", "p", "--json"];
+    assert_eq!(json(&narrow, 3).remove(0)["properties"][0]["searched"]["limit"], "pending");
+}
+
+#[test]
+fn the_default_search_names_the_scenarios_that_it_didnt_play() {
+    let text = "language 2\nrun 2 processes\nstate: got = {}\non start: send HI to others\non HI from q: got.add(q)\n\
+                always \"few\": all(len(p.got) <= 2 for p in processes)\nscenario four \"Four\": processes 4";
+    let subject = file("unplayed-scenario.orr", text);
+    fails(&subject, &["--max-states", "2000"]);
+    let said = answer(&["check", &subject, "--max-states", "2000", "--seed", "2"]);
+    assert!(said.contains("the scenarios (they are only played if"), "{said}");
+
+    let subject = file("charted-scenario.orr", &format!("{text}; open as charts"));
+    let said = answer(&["check", &subject, "--max-states", "2000"]);
+    assert!(said.contains("the scenarios that open as charts"), "{said}");
+}
+
+#[test]
+fn random_order_gets_to_every_property() {
+    let text = format!("{START}on request go: x += 1\nalways \"a\": A.x >= 0\neventually \"b\": A.x >= 0\n");
+    let words = ["check", &file("shared-time.orr", &text), "--order", "random", "--seconds", "4", "--json"];
+    let verdict = json(&words, 0).remove(0);
+    assert_eq!(verdict["verdict"], "bounded", "{verdict}");
+}
+
+#[test]
+fn a_check_of_one_property_includes_its_namesake_and_mentions_the_others() {
+    let name = "no mistake in the program";
+    let subject = file("namesake.orr", &format!("{START}{QUIET}always \"{name}\": A.x == 0\nalways \"p\": A.x < 2\n"));
+    fails(&subject, &["--property", name]);
+    let said = answer(&["check", &subject, "--property", "p", "--max-states", "2000"]);
+    assert!(said.contains("the properties that aren't part of this check"), "{said}");
+}
+
+#[test]
+fn a_check_says_that_an_answer_has_to_be_a_number() {
+    let text = "language 2\nrun 2 processes\nclients see kv\non request get(key in 1..2): answer \"junk\"\n";
+    let said = answer(&["check", &file("junk-answer.orr", text), "--max-states", "2000"]);
+    assert!(said.contains("an answer that isn't a number"), "{said}");
+    assert!(!said.contains("aren't part of this check"), "{said}");
+}

@@ -118,3 +118,38 @@ fn an_observer_that_keeps_growing_counts_as_the_submissions_work() {
     assert_says(&said, "first  FAILED: undecided");
     assert_says(&said, "work");
 }
+
+#[test]
+fn a_submission_cant_hide_behind_a_timeout_that_overflows() {
+    let parked = "state: big = 2 ** 62\non request ask(x):\n    if x == 1: indicate tell(x)\n    \
+                  else: timer park in 400 d\non timer park: big *= 4\n";
+    assert_says(&graded(ECHO, parked, &[], 1), "order  FAILED");
+}
+
+#[test]
+fn a_timeout_that_doubles_from_the_start_doesnt_fail_a_search() {
+    let doubling = "state: wait = 1 s\non start: timer t in wait\non timer t:\n    wait *= 2\n    timer t in wait\n";
+    assert_says(&graded(ECHO, &format!("{doubling}{RIGHT}"), &[], 0), "order  passed");
+    let timed = ECHO.replace("indication tell(x)\n", "indication tell(x)\nassumes synchronous\n");
+    assert_says(&graded(&timed, &format!("{doubling}{RIGHT}"), &[], 0), "order  passed");
+}
+
+#[test]
+fn a_large_default_value_isnt_copied_without_end() {
+    let lines = |item: &str| vec![item.repeat(100); 6].join("\n    ");
+    let text = format!("language 2\ndef f(x=[{}]): return 1\non start: _ = [{}]\n", lines("1,"), lines("f(),"));
+    assert_says(&output_of("run", &text, &[], 2), "too many calls use a large default value");
+}
+
+#[test]
+fn a_search_that_skips_a_timeout_isnt_complete() {
+    let assignment = format!("{ECHO}stage both \"Both\":\n    1 ms ask x=1 at A\n    search 1000 states\n");
+    let parked = "state: big = 2 ** 62\non request ask(x):\n    indicate tell(x)\n    timer park in 400 d\n\
+                  on timer park: big *= 4\n";
+    let result: serde_json::Value = serde_json::from_str(&graded(&assignment, parked, &["--json"], 0)).unwrap();
+    let searched = &result["stages"][1]["explored"];
+    assert!(!result["stages"][1]["summary"].to_string().contains("too small"), "{result}");
+    assert_says(&searched["not"].to_string(), "more than a year");
+    assert!(!searched["fully"].to_string().contains("any number of timeouts"), "{searched}");
+    assert_eq!(result["stages"][2]["explored"]["fully"], serde_json::json!([]));
+}

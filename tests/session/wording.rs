@@ -55,7 +55,7 @@ fn rewording_changes_no_result_of_a_check() {
                 properties,
                 scenarios: Vec::new(),
                 is_external: false,
-                has_fork: false,
+                unplayed: Vec::new(),
             };
             let mut check = PlainCheck::new(subject, PlainLimits { states: 200, bytes: 1 << 26, threads: 1 });
             while !check.run_for(1_000) {}

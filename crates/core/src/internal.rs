@@ -9,6 +9,7 @@ pub use crate::check::plain::{
     Coverage, Extent, Finding, Freedom, PlainAssistant, PlainCheck, PlainLimits, ReportInbox, Subject, script_so_far,
     with_commas,
 };
+pub use crate::check::staged_check::end_round;
 pub use crate::check::threads::{MAX_SEARCH_THREADS, SearchThreads};
 pub use crate::check::unjudged::Unjudged;
 pub use crate::former::contract::HasBehaviour;

@@ -5,6 +5,7 @@ pub(crate) mod check_options;
 pub(crate) mod check_panel;
 pub(crate) mod check_verdict;
 pub(crate) mod plain_check;
+pub(crate) mod plain_subject;
 pub(in crate::session) mod client_history;
 pub(crate) mod compare;
 #[cfg(test)]

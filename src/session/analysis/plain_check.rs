@@ -1,44 +1,17 @@
-//! The plain check as the app and the command use it: the scenarios that it plays, its progress, and its
-//! counterexample as a run.
+//! The plain check as the app and the command use it: its progress, and its counterexample as a run.
 
-use std::sync::Arc;
-
-use orrery_atlas::internal::{is_external, listed_scenario};
 use orrery_core::internal::{Coverage, Finding, Freedom, PlainCheck, PlainLimits, Subject};
 use serde::{Deserialize, Serialize};
 
 use super::check::found_reply;
 use super::check_options::MAX_BYTES;
-use crate::catalog::CatalogEntry;
-use crate::document::{self, Document, scenarios_of};
+use super::plain_subject::plain_subject;
+use crate::document::{self, Document};
 use crate::session::message::{CheckProgress, CoverageReply, PropertyReply};
-use crate::sim::{Action, ExpectedOutcome, Plan, ScriptEntry};
+use crate::sim::{Action, Plan, ScriptEntry};
 
 /// The work between two looks at the time, in states.
 const STATES_PER_SLICE: u32 = 100;
-
-/// The scenarios that a plain check plays before it searches, with their titles. They only stand in for a run that has
-/// the default settings, and only if they keep the same rules and meet the algorithm's assumptions.
-/// A scenario that opens as charts is left out, because it is so long that it would look like a livelock.
-pub(crate) fn scenarios_to_play(entry: &CatalogEntry, plan: &Plan) -> Vec<(String, Plan)> {
-    let of_program = plan.program.as_ref().and_then(|program| Document::of_program(&program.text).ok());
-    let default_plan = of_program.map_or_else(|| Plan::new(entry.card), |document| document.plan);
-    if *plan != (Plan { variants: plan.variants.clone(), ..default_plan }) {
-        return Vec::new();
-    }
-    if plan.program.is_some() {
-        let watched = scenarios_of(plan).into_iter().filter(|scenario| !scenario.opens_as_charts);
-        let own = watched.filter(|scenario| scenario.plan.variants == plan.variants);
-        return own.map(|scenario| (scenario.title, scenario.plan)).collect();
-    }
-    let is_watched = |id: &str| listed_scenario(entry.card.id, id).is_none_or(|found| !found.declared.opens_as_charts);
-    let scenarios = (entry.scenarios)().into_iter().filter(|scenario| is_watched(scenario.id)).filter(|scenario| {
-        let is_promised = !matches!(scenario.expected, ExpectedOutcome::Unpromised(_));
-        let meets_assumptions = || scenario.plan.all_unmet_assumptions(&*entry.algorithm(&scenario.plan)).is_empty();
-        scenario.plan.variants == plan.variants && is_promised && (!plan.variants.is_empty() || meets_assumptions())
-    });
-    scenarios.map(|scenario| (scenario.title.to_owned(), scenario.plan)).collect()
-}
 
 /// The settings that a counterexample of a plain check needs, and what it depends on.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -156,19 +129,7 @@ pub(super) struct RunningPlainCheck {
 pub(super) fn subject_of(document: &str, properties: &[u8]) -> Result<Subject, String> {
     let document = document::open(document).map_err(|error| error.to_string())?.document;
     let entry = document.entry().map_err(|error| error.to_string())?;
-    Ok(Subject {
-        build: Arc::new(|plan: &Plan| entry.algorithm(plan)),
-        properties: properties.to_vec(),
-        scenarios: scenarios_to_play(entry, &document.plan),
-        is_external: is_external(entry.card.id),
-        has_fork: has_fork(&document),
-        plan: document.plan,
-    })
-}
-
-/// Whether the document opens at a run that its plan doesn't describe.
-pub(crate) fn has_fork(document: &Document) -> bool {
-    document.view.branch > 0 || document.branches.first().is_some_and(|main| !main.decisions.is_empty())
+    Ok(plain_subject(entry, &document, properties))
 }
 
 impl RunningPlainCheck {

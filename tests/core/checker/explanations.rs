@@ -64,7 +64,7 @@ fn checked(text: &str, states: u64) -> PlainCheck {
         properties,
         scenarios: Vec::new(),
         is_external: false,
-        has_fork: false,
+        unplayed: Vec::new(),
     };
     let mut check = PlainCheck::new(subject, PlainLimits { states, bytes: 1 << 28, threads: 1 });
     while !check.run_for(1_000) {}

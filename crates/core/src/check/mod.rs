@@ -33,7 +33,7 @@ mod sketch;
 mod schedule;
 mod shorten;
 mod results;
-mod staged_check;
+pub(crate) mod staged_check;
 pub(crate) mod unjudged;
 pub(crate) mod program_gaps;
 pub(crate) mod narrow_gaps;

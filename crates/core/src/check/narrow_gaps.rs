@@ -4,18 +4,17 @@
 //! `plain/exemptions.rs`, and the gaps that they share are in `program_gaps.rs`.
 
 use super::budget::{BUDGET_ITEMS, Budget, BudgetItem, UNLIMITED};
-use super::initial_faults::apply_initial_faults;
 use super::open_choices::{GAPS_BY_THE_CLOCK, MAX_ISOLATED_PROCESSES, MAX_PROCESSES_IN_EVERY_SPLIT};
-use super::plain::script_so_far;
 use super::plain::settings::{hidden_by_settings, ruled_out_by_settings};
+use super::plain::{script_so_far, start_world};
 use super::program_gaps::{outside_properties, shortcuts_in_program};
-use super::query::{SchedulingMode, SearchQuery, possible_requests};
+use super::query::{SchedulingMode, SearchQuery, makes_scripted_requests, possible_requests};
 use crate::model::{LinkGuarantee, ProcessId};
 use crate::sim::act::Act;
 use crate::sim::assumptions::has_fifo_link;
 use crate::sim::directive::{Directive, wait_text};
 use crate::sim::program_risks::ProgramRisks;
-use crate::sim::{Action, Plan, PropertyKind, SearchHints, Step, World};
+use crate::sim::{Action, Plan, PropertyKind, SearchHints, World};
 
 /// How far a narrower search may depart from the run.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -153,8 +152,7 @@ pub fn unexplored(world: &World, properties: &[u8], searches: &[SearchLeeway]) -
 
 /// The events that the search takes as given, if it starts in the middle of a run.
 fn before_start(world: &World) -> Option<String> {
-    let mut first = World::new(world.algorithm().clone(), world.plan().clone(), &mut Step::default());
-    apply_initial_faults(&mut first);
+    let first = start_world(world.algorithm().clone(), Plan::clone(world.plan()));
     (world.events() > first.events())
         .then(|| format!("other ways to reach event {}, where the search starts", world.events() - 1))
 }
@@ -173,10 +171,7 @@ fn by_the_clock(plan: &Plan, hints: &SearchHints) -> Vec<String> {
 }
 
 fn in_requests(world: &World, leeway: SearchLeeway) -> Vec<String> {
-    // By the clock, the script makes its own requests, and only a budget adds others.
-    let script = &world.plan().script;
-    let follows_script =
-        leeway.pace == SchedulingMode::Clock && script.iter().any(|entry| Act::of(&entry.act).is_request());
+    let follows_script = makes_scripted_requests(world, leeway.pace);
     if follows_script && !leeway.budget.allows(BudgetItem::Requests) {
         return vec!["requests that aren't in this run, and other times for those that are".to_owned()];
     }

@@ -16,7 +16,7 @@ pub(super) const MAX_PROCESSES_IN_EVERY_SPLIT: u32 = 5;
 /// Only this many of the processes are ever cut off, because a choice has one bit for each.
 pub(super) const MAX_ISOLATED_PROCESSES: u32 = u64::BITS;
 /// What a grade has left out if it has skipped a timer for which `World::is_last_timeout` is true.
-pub(crate) const LAST_TIMEOUT: &str = "timeouts that are set for more than a year and cause an overflow";
+pub(crate) const LAST_TIMEOUT: &str = "timeouts that are due more than a year into the run and cause an overflow";
 /// What every search by the clock leaves out.
 pub(super) const GAPS_BY_THE_CLOCK: [&str; 2] = [
     "most moments at which a request, a fault, a restart, or an early message could come, and other orders of events \
@@ -83,7 +83,9 @@ impl WorldSystem {
     pub(super) fn add_handler_choices(&mut self, state: &SearchState, choices: &mut Vec<SearchChoice>) {
         let (world, budget) = (&state.world, state.budget);
         let is_any_order = self.query.pace == SchedulingMode::Free;
-        if !is_any_order {
+        if !is_any_order && world.is_out_of_time() {
+            self.has_skipped_timeout = true;
+        } else if !is_any_order {
             choices.push(SearchChoice::Run(HandlerTrigger::Clock));
         }
         if is_any_order || budget.allows(BudgetItem::Early) {

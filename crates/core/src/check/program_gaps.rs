@@ -37,10 +37,22 @@ pub(crate) fn outside_properties(algorithm: &dyn DynAlgorithm, risks: &ProgramRi
     let mut phrases = Vec::new();
 
     // The first property of every program says that no line fails.
-    if algorithm.relevance().is_some() && !properties.contains(&0) {
+    let is_program = algorithm.relevance().is_some();
+    if is_program && !properties.contains(&0) {
         phrases.push("runtime errors (only the property “no mistake in the program” looks for them)".to_owned());
     }
+    let mut others = (0..=u8::MAX).take(algorithm.properties().len()).skip(usize::from(is_program));
+    if others.any(|property| !properties.contains(&property)) {
+        phrases.push("the properties that aren't part of this check".to_owned());
+    }
+
+    // The monitor of the clients only sees a part of what they do.
     if risks.has_object {
+        phrases.push(
+            "the value of an answer that isn't a number (it counts as “None”, or as 1 or 0 if it's a Boolean in a \
+             “cas-register”)"
+                .to_owned(),
+        );
         phrases.push("which operation an answer is meant for, if several are waiting at one process".to_owned());
     }
     if risks.has_lock && algorithm.card().failures != FailureModel::None {

@@ -124,3 +124,8 @@ pub(super) fn possible_requests(world: &World) -> Vec<(ProcessId, u8, u32)> {
     }
     requests
 }
+
+/// Whether the script makes requests during a search. It only does by the clock, where only a budget adds others.
+pub(super) fn makes_scripted_requests(world: &World, pace: SchedulingMode) -> bool {
+    pace == SchedulingMode::Clock && world.plan().script.iter().any(|entry| Act::of(&entry.act).is_request())
+}

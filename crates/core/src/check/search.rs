@@ -200,6 +200,11 @@ impl<S: TransitionSystem> Search<S> {
         }
     }
 
+    /// Ends the search where it is.
+    pub(super) fn give_up(&mut self) {
+        self.is_over = true;
+    }
+
     /// Ends the search because a thread had no memory left for the next waiting state.
     pub(super) fn run_out_of_memory(&mut self) {
         (self.limit_reached, self.is_over) = (Some(StopReason::Bytes), true);

@@ -18,7 +18,7 @@ use thiserror::Error;
 use super::budget::{BUDGET_FAULTS, Budget, BudgetItem as Budgeted};
 use super::choice::{ReplayStep, SearchChoice};
 use super::plain::settings::is_byzantine;
-use super::query::{SchedulingMode, SearchGoal, SearchQuery};
+use super::query::{SchedulingMode, SearchGoal, SearchQuery, makes_scripted_requests};
 use super::results::{Counterexample, PropertyResult, SearchCoverage};
 use super::schedule::Schedule;
 use super::search::{Search, SearchLimits, SearchOrder, SearchProgress, StopReason};
@@ -27,7 +27,6 @@ use super::transition_system::TransitionSystem;
 use super::unjudged::Unjudged;
 use super::world_system::{WorldSystem, is_safety_property};
 use crate::model::interned;
-use crate::sim::act::Act;
 use crate::sim::{Action, PropertyKind, World};
 
 /// Request for a check. Options that are `None` are chosen automatically.
@@ -371,11 +370,9 @@ impl StagedCheck {
         let is_exhausted = self.search.is_exhausted() && !self.is_flooded();
         self.has_skipped_timeout |= self.search.system.has_skipped_timeout;
         let has_unfired_timer = self.search.system.has_unfired_timer.get();
-        let has_scripted_request =
-            |world: &World| world.plan().script.iter().any(|entry| Act::of(&entry.act).is_request());
         let covers_requests = query.budget.allows(Budgeted::Requests)
             || query.requests.is_empty()
-            || (query.pace == SchedulingMode::Clock && has_scripted_request(&self.world));
+            || makes_scripted_requests(&self.world, query.pace);
         let finds_shortest =
             purpose != RoundPurpose::FollowPlan && !matches!(self.request.order, SearchOrder::Random { .. });
         for (index, &goal) in goals.iter().enumerate() {
@@ -459,6 +456,11 @@ impl StagedCheck {
         }
         Some(Schedule { choices, round: cycle_start })
     }
+}
+
+/// Makes the check go on to its next round. A round in random order never runs out of runs to try.
+pub fn end_round(check: &mut StagedCheck) {
+    check.search.give_up();
 }
 
 /// Whether some process can forge a message, now or after an entry of the script.

@@ -20,6 +20,8 @@ pub enum Unjudged {
     CrashedForGood,
     /// The monitor of the clients has given up.
     History,
+    /// So many events were pending that the simulator had to lose messages.
+    OutOfRoom,
     /// The search has reached a violation, but its steps didn't lead there again. It ignores all later ones.
     LostViolation,
     TooCostly,
@@ -44,7 +46,7 @@ impl Unjudged {
 
     /// The reason that has this name as a search's `limit`.
     pub fn named(limit: &str) -> Option<Unjudged> {
-        [Unjudged::CrashedForGood, Unjudged::History, Unjudged::LostViolation, Unjudged::TooCostly]
+        [Unjudged::CrashedForGood, Unjudged::History, Unjudged::OutOfRoom, Unjudged::LostViolation, Unjudged::TooCostly]
             .into_iter()
             .find(|it| it.limit_name() == Some(limit))
     }
@@ -55,6 +57,7 @@ impl Unjudged {
             Unjudged::Excused => None,
             Unjudged::CrashedForGood => Some("crash"),
             Unjudged::History => Some("history"),
+            Unjudged::OutOfRoom => Some("pending"),
             Unjudged::LostViolation => Some("replay"),
             Unjudged::TooCostly => Some("work"),
         }
@@ -77,6 +80,9 @@ impl Unjudged {
                 "in some runs, the clients' operations couldn't be checked, because too many of them overlap or a \
                  process is Byzantine",
             ),
+            Unjudged::OutOfRoom => {
+                Some("in some runs, so many timers and messages were pending that there was no room for new messages")
+            }
             Unjudged::LostViolation => Some(LOST_VIOLATION),
             Unjudged::TooCostly => Some("in some states, it takes too much work to evaluate; try to simplify it"),
         }

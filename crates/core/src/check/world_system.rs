@@ -63,6 +63,8 @@ pub struct WorldSystem {
     pub(super) is_flooded: bool,
     /// Whether a timer of a submission wasn't fired, because it has backed off until its handler overflows.
     pub(super) has_skipped_timeout: bool,
+    /// Whether some world had no room for more messages. Then the search has followed runs that lose them.
+    pub(super) is_out_of_room: bool,
     crowding: u32,
     pub(super) memo: Memo,
     pub(super) sketches: Sketches,
@@ -104,6 +106,7 @@ impl WorldSystem {
             observer_reads_states,
             is_flooded: false,
             has_skipped_timeout: false,
+            is_out_of_room: false,
             crowding: 0,
             memo: Memo::default(),
             sketches: Sketches::default(),
@@ -113,6 +116,7 @@ impl WorldSystem {
         if let Some(start) = Rc::get_mut(&mut system.initial_state) {
             (start.names_sum, start.messages) = (names_sum(&messages), messages);
         }
+        system.note_room(&system.start().world);
         system
     }
 
@@ -122,7 +126,18 @@ impl WorldSystem {
 
     /// Applies these steps. Returns whether all of them could happen.
     pub(super) fn apply_steps(&mut self, world: &mut World, steps: &[ReplayStep]) -> bool {
-        steps.iter().all(|step| step.apply(world, &mut self.last_step))
+        let has_applied = steps.iter().all(|step| step.apply(world, &mut self.last_step));
+        self.note_room(world);
+        has_applied
+    }
+
+    fn note_room(&mut self, world: &World) {
+        if world.is_out_of_room() {
+            self.is_out_of_room = true;
+            for known in &self.unjudged {
+                known.set(known.get().max(Some(Unjudged::OutOfRoom)));
+            }
+        }
     }
 
     /// State after these steps, in which `budget` is left. Returns `None` if a step can't happen.

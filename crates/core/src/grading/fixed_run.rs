@@ -106,6 +106,9 @@ impl FixedRun {
                 ScriptEntryStatus::Done => continue,
                 ScriptEntryStatus::Refused { refusal, .. } => refusal.to_string(),
                 ScriptEntryStatus::Waiting if world.is_over() => "the run ends before that entry is due".to_owned(),
+                ScriptEntryStatus::Waiting if world.is_out_of_time() => {
+                    "the run reaches a timeout that overflows before that entry is due; try shorter timers".to_owned()
+                }
                 ScriptEntryStatus::Waiting => {
                     "the run takes too many steps before that entry is due; try longer timers".to_owned()
                 }

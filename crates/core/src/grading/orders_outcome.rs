@@ -3,6 +3,7 @@
 use super::outcome::StageOutcome;
 use super::run::first_world;
 use super::sampled_orders::{RUNS, SampledOrders};
+use super::stage_check::TOO_MANY_MESSAGES;
 use crate::check::narrow_gaps::{NarrowGaps, SearchLeeway};
 use crate::check::open_choices::LAST_TIMEOUT;
 use crate::check::plain::Coverage;
@@ -34,6 +35,7 @@ pub(super) fn outcome_of_orders(check: &mut StagedCheck, samples: &SampledOrders
                 return StageOutcome::undecided(&format!("“{}” takes too much work to evaluate", info.name), None);
             }
             Some(Unjudged::LostViolation) => return StageOutcome::undecided(LOST_VIOLATION, None),
+            Some(Unjudged::OutOfRoom) => return StageOutcome::undecided(TOO_MANY_MESSAGES, None),
             Some(_) => unjudged.push(format!("“{}” in the states where it couldn't be checked", info.name)),
             None => {}
         }
@@ -46,7 +48,7 @@ pub(super) fn outcome_of_orders(check: &mut StagedCheck, samples: &SampledOrders
     let requests = counted(check.query().budget.of(BudgetItem::Requests).into(), "request", "requests");
     let links = if has_fifo_link(plan) { "FIFO links" } else { "messages in any order" };
     let bounds = format!("{} processes, the script's {requests}, {links}", plan.processes);
-    if is_finished && unjudged.is_empty() && !gaps.is_sampled {
+    if is_finished && unjudged.is_empty() && !gaps.is_sampled && !check.has_skipped_timeout {
         coverage.fully.push(bounds);
     } else {
         coverage.partly.push(bounds);

@@ -31,7 +31,7 @@ const FUEL_PER_STATE: u64 = 400;
 /// The transitions that a search may try for each state of its budget.
 const TRANSITIONS_PER_STATE: u64 = 50;
 
-const TOO_MANY_MESSAGES: &str = "the program has too many messages and timers to search";
+pub(super) const TOO_MANY_MESSAGES: &str = "the program has too many messages and timers to search";
 
 enum Method {
     Run(Box<FixedRun>),
@@ -76,7 +76,7 @@ impl StageCheck {
                     properties,
                     scenarios: Vec::new(),
                     is_external: false,
-                    has_fork: false,
+                    unplayed: Vec::new(),
                 };
                 let limits = PlainLimits { states: states.into(), bytes: usize::MAX, threads: 1 };
                 Method::Search(Box::new(PlainCheck::new(subject, limits)))
@@ -156,7 +156,9 @@ fn left_out_of(stage: &Stage, assignment: &Assignment) -> Vec<String> {
             phrases.push(format!("what line {} of the assignment means to check ({concern})", location.line));
         }
     }
-    phrases.push("a violation that is undone within the same handler (properties are judged after it)".to_owned());
+    let undone = "a violation that is undone within the same handler, while the processes start, or by the first handler \
+                  after a “busy for” (properties are only judged after that)";
+    phrases.push(undone.to_owned());
     phrases
 }
 

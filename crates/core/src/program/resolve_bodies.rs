@@ -185,6 +185,7 @@ impl Scope<'_> {
 
     /// Resolves the names in an expression, and records any error.
     pub fn resolve_expr(&mut self, expr: &mut Expr) {
+        self.found.copied_expressions += u32::from(self.in_default);
         let result = self.try_resolve_expr(expr);
         self.report_if_err(result);
     }

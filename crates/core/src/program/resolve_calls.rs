@@ -18,6 +18,8 @@ use super::syntax::{DrawCall, Expr, ExprKind, Local, Name, OrderedCall};
 
 /// The parameter of the lambda that `key=function` stands for. No program can spell this name.
 const KEY_PARAMETER: &str = "the element";
+/// The most expressions that may be copied from default values. A small program could fill the memory with them.
+const MAX_COPIED_EXPRESSIONS: u32 = 200_000;
 
 impl Scope<'_> {
     /// Resolves `name(arguments)` where the name isn't one of the functions that no program can replace.
@@ -90,8 +92,7 @@ impl Scope<'_> {
         check_arity(callee, given, if has_keywords { 0 } else { fewest }, most)?;
         let mut ordered = Vec::new();
         for (position, (slot, name)) in slots.into_iter().zip(names).enumerate() {
-            let default = || defaults.get(position)?.clone();
-            ordered.push(match (slot, default()) {
+            ordered.push(match (slot, defaults.get(position).and_then(Option::as_ref)) {
                 (Some(value), _) => value,
                 (None, Some(default)) => self.resolve_default(default, callee.location)?,
                 (None, None) => {
@@ -103,11 +104,15 @@ impl Scope<'_> {
     }
 
     /// Resolves a copy of a default value. One default may not need another, or they could expand without end.
-    fn resolve_default(&mut self, mut default: Expr, call: SourceLocation) -> ParseResult<Expr> {
+    fn resolve_default(&mut self, default: &Expr, call: SourceLocation) -> ParseResult<Expr> {
+        if self.found.copied_expressions > MAX_COPIED_EXPRESSIONS {
+            return fail(call, Problem::Message("too many calls use a large default value, so make it a constant"));
+        }
         if std::mem::replace(&mut self.in_default, true) {
             let message = "this call is part of a default value, so it must pass every argument explicitly";
             return fail(call, Problem::Message(message));
         }
+        let mut default = default.clone();
         self.resolve_expr(&mut default);
         self.in_default = false;
         Ok(default)

@@ -25,6 +25,8 @@ pub struct Findings {
     /// Whether a random draw is used for anything but a delay.
     pub random_reaches_state: bool,
     pub takes_time: bool,
+    /// The number of expressions in the copies of default values, of which each call gets its own.
+    pub copied_expressions: u32,
     /// The calls that aren't inside a function: the caller's region, the index of the function, and the location.
     pub calls: Vec<(CodeRegion, u16, SourceLocation)>,
 }

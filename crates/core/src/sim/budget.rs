@@ -148,6 +148,11 @@ impl World {
         self.account.exceeded.is_some_and(|limit| limit != Limit::Pending)
     }
 
+    /// Whether a message has been lost for lack of room, or the next one would be.
+    pub(crate) fn is_out_of_room(&self) -> bool {
+        self.account.exceeded == Some(Limit::Pending) || self.pending.len() >= MAX_PENDING
+    }
+
     /// Whether there is room for another message in flight. If not, the caller has to lose the message.
     pub(super) fn claim_room_for_message(&mut self) -> bool {
         let has_room = self.pending.len() < MAX_PENDING;

@@ -5,7 +5,6 @@ use super::linearizable::{has_only_blind_updates, update_without_value};
 use super::verdict::OpenQuestions;
 use super::{DynAlgorithm, ScriptEntryStatus, World};
 use crate::model::ProcessId;
-use crate::model::id::with_process_names;
 
 impl OpenQuestions {
     /// Fills in `unchecked` and `refused_entries`. That is a step of its own so that a link to a run needn't download it.
@@ -30,7 +29,8 @@ pub(crate) fn ignored_results(algorithm: &dyn DynAlgorithm) -> Vec<String> {
         ));
     } else if has_only_blind_updates(algorithm) {
         phrases.push(
-            "whether any result is right (no request reads the object, so look for a misspelled name)".to_owned(),
+            "the values that were written (no request reads the object; check the spelling of the request that should)"
+                .to_owned(),
         );
     }
     if relevance.definition().has_ignored_reads() {
@@ -54,11 +54,10 @@ pub(crate) fn loose_ends(world: &World) -> Vec<String> {
     }
 
     // An entry such as "crash A after 3 sends" counts as played once the crash is armed.
-    let names = || world.algorithm().process_names().unwrap_or_else(|| world.plan().process_names());
     for (process, host) in (0..).map(ProcessId).zip(world.hosts()) {
         if host.armed_crash().is_some() {
             phrases
-                .push(with_process_names(names(), || format!("the planned crash of {process}, which never happened")));
+                .push(world.with_names(|| format!("the planned crash of {process} (it hadn't happened by the end)")));
         }
     }
     phrases

@@ -22,6 +22,7 @@ use super::verdict::SkippedEvents;
 use crate::clocks;
 use crate::faults::Fault;
 use crate::links::Network;
+use crate::model::id::with_process_names;
 use crate::model::{Digest, Map, ProcessId, Role, RoleStyle, StateHasher, Time, Variable, digest_of, interned};
 
 /// World: every process's state, every message in flight, every pending timer, every fault in force. Cheap to clone.
@@ -222,6 +223,12 @@ impl World {
 
     pub fn plan(&self) -> &Rc<Plan> {
         &self.plan
+    }
+
+    /// Writes a report with the names of this world's processes. A worker in the page has shown no run, so it doesn't
+    /// know them otherwise.
+    pub(crate) fn with_names<T>(&self, write: impl FnOnce() -> T) -> T {
+        with_process_names(self.algorithm.process_names().unwrap_or_else(|| self.plan.process_names()), write)
     }
 
     /// Copy of this world that goes on with another seed. Messages in flight keep their times of arrival.

@@ -8,7 +8,6 @@ use super::exemptions::not_explored;
 use super::notes::Remarks;
 use super::rules::{Goal, Rules};
 use super::stages::{Bounds, Stage};
-use super::subject::with_names_of;
 use super::values::{self, Width};
 use crate::check::{Budget, SchedulingMode, UNLIMITED};
 use crate::model::argument::Argument;
@@ -29,16 +28,18 @@ pub(super) struct Explored {
     pub is_complete: bool,
     pub wants_values: bool,
     pub wants_timers: bool,
+    /// Whether it has left out a submission's timeout that overflows.
+    pub has_skipped_timeout: bool,
     pub states: u32,
     pub depth: u32,
 }
 
 impl Explored {
-    /// Whether the search only tried a sample of the values in some range. The seed's draws are such a sample too,
-    /// because two states count as one even if the seed would give them different numbers next.
+    /// Whether the search only tried a sample of the values in some range, or of the timeouts. The seed's draws are such
+    /// a sample too, because two states count as one even if the seed would give them different numbers next.
     fn is_sampled(&self, rules: &Rules) -> bool {
         let is_seeded = rules.draws_in_program && self.asked.width == Width::Seeded;
-        is_seeded || (self.wants_values && self.asked.width >= Width::Ends)
+        is_seeded || self.has_skipped_timeout || (self.wants_values && self.asked.width >= Width::Ends)
     }
 
     /// Whether this search makes one within these bounds unnecessary.
@@ -259,7 +260,7 @@ impl Coverage {
             let place = on_line(line);
             coverage.partly.push(format!("the random draw{place} ({tried} of {} values)", with_commas(count)));
         }
-        coverage.not = with_names_of(world, || not_explored(world, all_rules, explored, remarks));
+        coverage.not = world.with_names(|| not_explored(world, all_rules, explored, remarks));
         coverage
     }
 

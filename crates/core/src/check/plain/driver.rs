@@ -468,7 +468,7 @@ impl PlainCheck {
         let rules = self.rules[track.rules].clone();
         self.add_totals(totals_of(outcome.progress));
         self.notes.add(&outcome.notes);
-        if let Some(trace) = outcome.trace(&self.subject, &rules) {
+        if let Some(trace) = outcome.trace(&self.subject, &rules, &self.notes) {
             self.record_trace(trace, &rules);
         }
         self.explored.push(outcome.explored(&rules, track.stage, self.round));

@@ -137,12 +137,16 @@ impl SearchOutcome {
         u64::from(self.progress.states) + self.notes.steps().div_ceil(STEPS_PER_STATE)
     }
 
-    /// The run that violates a property, if the search found one.
-    pub fn trace(&self, subject: &Arc<Subject>, rules: &Arc<Rules>) -> Option<Trace> {
+    /// The run that violates a property, if the search found one. If it can't be retraced, `check_notes` will say so.
+    pub fn trace(&self, subject: &Arc<Subject>, rules: &Arc<Rules>, check_notes: &Notes) -> Option<Trace> {
         let ((index, path), bounds, notes) = (self.found.as_ref()?, self.bounds, Arc::new(self.notes.clone()));
         let spec = SearchSpec { subject: subject.clone(), rules: rules.clone(), bounds, notes: notes.clone() };
         let mut system = PlainSystem::new(spec);
-        let (goal, (start, moves)) = (system.goals()[*index], system.replay(path)?);
+        let goal = system.goals()[*index];
+        let Some((start, moves)) = system.replay(path) else {
+            check_notes.remarks().note_lost_violation(goal);
+            return None;
+        };
         let is_everything = bounds.reorders == rules.reorders && !notes.wants_values.get() && rules.jumps.is_empty();
         let budget = (bounds.budget(rules), goal.is_safety && is_everything && !bounds.loops);
         Some(Trace { start, moves, goal, loop_start: path.round, budget })
@@ -169,6 +173,7 @@ impl SearchOutcome {
             is_complete,
             wants_values: notes.wants_values.get(),
             wants_timers: notes.wants_timers.get(),
+            has_skipped_timeout: notes.remarks().caps.contains(&Cap::LastTimeout),
             states: self.progress.states,
             depth: self.progress.depth,
         }

@@ -5,7 +5,7 @@ use super::notes::Notes;
 use super::rules::Rules;
 use super::settle::{Ending, MAX_STEPS, Patience, is_open, max_steps_from, settle};
 use super::shortcuts::Cap;
-use super::subject::{Subject, script_so_far, with_names_of};
+use super::subject::{Subject, script_so_far};
 use super::trace::{Finding, replays, with_ending};
 use crate::check::{
     Budget, CheckRequest, Counterexample, PropertyResult, ReplayStep, Schedule, SchedulingMode, SearchGoal,
@@ -90,6 +90,10 @@ pub(super) fn play(
                 }
             }
         }
+        if world.is_out_of_time() {
+            notes.remarks().caps.insert(Cap::LastTimeout);
+            break;
+        }
         notes.add_steps(1);
         let is_too_slow =
             long_steps.is_some() && start.algorithm().fuel_used().wrapping_sub(fuel_before) > MAX_LONG_FUEL;
@@ -120,7 +124,7 @@ pub(super) fn play(
             if ending == Ending::Fine && unsettled.contains(&property) {
                 (steps, ending) = (max_steps + 1, settle(&world, property, Patience::FULL, rules, notes));
             }
-            let schedule = with_ending(clock_steps(steps), ending);
+            let schedule = with_ending(&start, clock_steps(steps), ending);
             if ending.is_violation() && replays(&schedule, &start, property) {
                 return Some(found(property, schedule));
             } else if ending.is_violation() {
@@ -164,7 +168,7 @@ impl OrdinaryViolation {
         let plan = Plan::clone(start.plan());
         let script =
             if counterexample.pace == SchedulingMode::Free { script_so_far(&start) } else { plan.script.clone() };
-        let freedoms = with_names_of(&start, || freedoms(&start, &counterexample.schedule, rules));
+        let freedoms = start.with_names(|| freedoms(&start, &counterexample.schedule, rules));
         Finding { property, is_violation, plan, script, start, counterexample, freedoms, scenario }
     }
 }

@@ -22,6 +22,7 @@ use crate::check::program_gaps::shortcuts_in_program;
 use crate::model::ProcessId;
 use crate::model::words::listed;
 use crate::sim::World;
+use crate::sim::budget::Limit;
 use crate::sim::directive::wait_text;
 use crate::sim::draw::watch_all_draws;
 
@@ -29,6 +30,8 @@ use crate::sim::draw::watch_all_draws;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) enum Cap {
     CrowdedState,
+    /// So many events were pending that the simulator had to lose messages.
+    OutOfRoom,
     /// The moves from one state took so much work that the rest of them were left out.
     CostlyState,
     ManyRequests,
@@ -246,6 +249,7 @@ fn in_reports(world: &World, rules: &Rules, remarks: &Remarks) -> Option<Shortcu
 fn in_caps(remarks: &Remarks) -> Vec<String> {
     let phrase = |cap: &Cap| match cap {
         Cap::CrowdedState => Some(format!("states with more than {MAX_MESSAGES} messages in flight")),
+        Cap::OutOfRoom => Some(format!("runs in which {}", Limit::Pending)),
         Cap::CostlyState => Some("the remaining steps from a state that took too much work to explore".to_owned()),
         Cap::ManyRequests => Some("some requests (there are too many combinations of processes and values)".to_owned()),
         Cap::ManyDraws => Some("some combinations of the random draws in one step (there are too many)".to_owned()),

@@ -6,7 +6,6 @@ use std::sync::Arc;
 use super::values::Pick;
 use crate::check::{SchedulingMode, apply_initial_faults};
 use crate::faults::{Fault, When};
-use crate::model::id::with_process_names;
 use crate::model::{ProcessId, Time};
 use crate::sim::act::Act;
 use crate::sim::assumptions::set_fifo;
@@ -27,8 +26,8 @@ pub struct Subject {
     pub scenarios: Vec<(String, Plan)>,
     /// Whether the algorithm comes from another package, where it can't declare a `Premise`.
     pub is_external: bool,
-    /// Whether the user is looking at a run with steps that aren't in the plan. The check doesn't replay those.
-    pub has_fork: bool,
+    /// Phrases for the forks and scenarios that the check doesn't play.
+    pub unplayed: Vec<String>,
 }
 
 impl Subject {
@@ -90,7 +89,7 @@ pub(super) fn is_checker_step(entry: &ScriptEntry) -> bool {
     Act::of(&entry.act).directive().is_some_and(|directive| !matches!(directive, Directive::Link { .. }))
 }
 
-pub(super) fn start_world(algorithm: Rc<dyn DynAlgorithm>, plan: Plan) -> World {
+pub(crate) fn start_world(algorithm: Rc<dyn DynAlgorithm>, plan: Plan) -> World {
     let mut world = World::new(algorithm, Rc::new(plan), &mut Step::default());
     apply_initial_faults(&mut world);
     world
@@ -104,12 +103,6 @@ pub(super) fn with_initial_draws(start: &World, picks: &[Pick]) -> World {
     };
     let script = picks.iter().map(entry).chain(start.plan().script.iter().cloned()).collect();
     start_world(start.algorithm().clone(), Plan { script, ..Plan::clone(start.plan()) })
-}
-
-/// Writes a report with the names of this world's processes. A worker in the page has shown no run, so it doesn't know
-/// them otherwise.
-pub(super) fn with_names_of<T>(world: &World, write: impl FnOnce() -> T) -> T {
-    with_process_names(world.algorithm().process_names().unwrap_or_else(|| world.plan().process_names()), write)
 }
 
 /// The entries of the script that have already had their turn in this world.

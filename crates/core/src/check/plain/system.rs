@@ -318,6 +318,13 @@ impl PlainSystem {
         }
     }
 
+    /// Notes whether a step has had to lose messages. Each thread has its own world system, so only the notes can tell.
+    fn note_room(&mut self) {
+        if std::mem::take(&mut self.inner.is_out_of_room) {
+            self.spec.notes.note_gap(Cap::OutOfRoom);
+        }
+    }
+
     /// Notes that a state has too many messages to be expanded. That leaves a submission undecided, unless they have
     /// piled up slowly, as the retries of a correct program do in a deep search.
     fn note_skipped(&self, state: &SearchState) {
@@ -373,6 +380,7 @@ impl TransitionSystem for PlainSystem {
     }
 
     fn choices(&mut self, state: &Rc<SearchState>, moves: &mut Vec<Move>) {
+        self.note_room();
         if state.messages.len() > MAX_MESSAGES {
             self.note_skipped(state);
             return;
@@ -423,7 +431,9 @@ impl TransitionSystem for PlainSystem {
 
     fn after(&mut self, state: &Rc<SearchState>, next: Move) -> Option<Rc<SearchState>> {
         if let Some(choice) = self.as_plain(next) {
-            return self.inner.after(state, choice);
+            let after = self.inner.after(state, choice);
+            self.note_room();
+            return after;
         }
         let (state, pace) = (&self.inner.real(state), self.spec.rules.pace);
         let budget = match next {
@@ -437,7 +447,9 @@ impl TransitionSystem for PlainSystem {
             }
         };
         let steps = self.steps(state, next)?;
-        self.inner.after_steps(state, &steps, budget)
+        let after = self.inner.after_steps(state, &steps, budget);
+        self.note_room();
+        after
     }
 
     fn foresee(&mut self, state: &Rc<SearchState>, next: Move) -> Foresight<Stored> {

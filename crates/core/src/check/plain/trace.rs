@@ -4,7 +4,7 @@ use super::freedoms::{Freedom, freedoms, slow_network};
 use super::notes::Notes;
 use super::rules::{Goal, Rules};
 use super::settle::{Ending, FEW_STEPS, MAX_STEPS, Patience, settle};
-use super::subject::{Subject, is_checker_step, start_world, with_names_of};
+use super::subject::{Subject, is_checker_step, start_world};
 use super::values::Pick;
 use crate::check::{Budget, Counterexample, ReplayStep, Schedule, SchedulingMode, SearchGoal};
 use crate::faults::Fault;
@@ -22,7 +22,7 @@ const MAX_SHORTENING_STEPS: u64 = 200_000;
 /// Only a run with at most this many moves is tried without each of its blocks.
 const MAX_MOVES_TO_CUT: usize = 60;
 
-/// The number of steps that are shown of a run that neither ends nor repeats itself.
+/// The most steps that are shown of a run that neither ends nor repeats itself.
 const STEPS_OF_ENDLESS_RUN: u32 = 12;
 
 /// A violation, with everything that it takes to replay it.
@@ -301,17 +301,27 @@ impl Shortener<'_> {
 }
 
 /// The schedule of these moves, followed by the steps that the clock takes until the run stops or has looped once.
-pub(super) fn with_ending(mut choices: Vec<Vec<ReplayStep>>, ending: Ending) -> Schedule {
+pub(super) fn with_ending(start: &World, mut choices: Vec<Vec<ReplayStep>>, ending: Ending) -> Schedule {
     let (stem, period) = match ending {
         Ending::Loops { stem, period, .. } => (stem, period),
         Ending::Stops(steps) => (steps, 0),
-        Ending::Unreached => (STEPS_OF_ENDLESS_RUN, 0),
+        Ending::Unreached => (shown_steps_after(start, &choices), 0),
         Ending::Fine => (0, 0),
     };
     let loop_start = (period > 0).then_some(choices.len() + stem as usize);
     choices.extend((0..stem + period).map(|_| vec![ReplayStep::Clock]));
     let is_exact = !matches!(ending, Ending::Loops { is_exact: false, .. });
     with_marks(choices, loop_start, if is_exact { Directive::LoopRepeats } else { Directive::LoopContinues })
+}
+
+/// How many steps of the clock are shown after these moves. A submission may soon reach a timeout that grading skips.
+fn shown_steps_after(start: &World, choices: &[Vec<ReplayStep>]) -> u32 {
+    let mut world = start.clone();
+    let mut step = Step::default();
+    for next in choices.iter().flatten() {
+        next.apply(&mut world, &mut step);
+    }
+    (0..STEPS_OF_ENDLESS_RUN).take_while(|_| !world.is_out_of_time() && world.advance(&mut step)).count() as u32
 }
 
 /// The schedule of these moves, with the start and the end of its loop marked.
@@ -385,7 +395,7 @@ impl Trace {
         let is_minimal = is_minimal && goal.is_safety && !quick.is_tired() && in_order.is_none();
         let (moves, ending) = in_order.unwrap_or(shorter);
         let is_minimal = is_minimal && !self.is_shorter_when_reordered(&moves, rules);
-        let schedule = with_ending(moves.into_iter().map(|made| made.steps).collect(), ending);
+        let schedule = with_ending(start, moves.into_iter().map(|made| made.steps).collect(), ending);
         let is_timed = rules.reads_clock || schedule.moves().any(|step| *step == ReplayStep::Clock);
         let order = if is_timed { SchedulingMode::Clock } else { rules.pace };
         let schedule = schedule.in_causal_order(start, order, goal.property, SearchGoal::Violation);
@@ -410,7 +420,7 @@ impl Trace {
         let own_script = subject.plan.script.iter().filter(|entry| !is_directive(entry));
         let full_script = script.iter().filter(is_directive).chain(own_script).cloned().collect();
         let plan = Plan { script: full_script, ..Plan::clone(start.plan()) };
-        let mut freedoms = with_names_of(&start, || freedoms(&start, &schedule, rules));
+        let mut freedoms = start.with_names(|| freedoms(&start, &schedule, rules));
         freedoms.extend(slow_network(start.plan(), &subject.plan));
         let (used, is_shortest) = self.budget;
         let shortest = (is_shortest && schedule.choices.len() <= self.moves.len()).then_some(used);

@@ -15,9 +15,7 @@ impl PlainCheck {
         let remarks: Remarks = self.notes.remarks().clone();
         let random_runs = self.random_runs + self.scouts.run_count() + self.extremes.run_count();
         let mut coverage = Coverage::new(&self.starts[0], &self.rules, &self.explored, &remarks, random_runs);
-        if self.subject.has_fork {
-            coverage.not.push("the steps that were added to this run by hand or in a fork".to_owned());
-        }
+        coverage.not.extend_from_slice(&self.subject.unplayed);
         coverage
     }
 

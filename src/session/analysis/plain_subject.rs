@@ -1,0 +1,79 @@
+//! What a plain check of a document is about: its plan, the scenarios that it plays, and the runs that it doesn't.
+
+use std::sync::Arc;
+
+use orrery_atlas::internal::{is_external, listed_scenario};
+use orrery_core::internal::Subject;
+
+use crate::catalog::CatalogEntry;
+use crate::document::{Document, scenarios_of};
+use crate::sim::{ExpectedOutcome, Plan};
+
+/// A scenario in which a violation would be a counterexample for the checked run too.
+struct RelatedScenario {
+    title: String,
+    plan: Plan,
+    opens_as_charts: bool,
+}
+
+pub(crate) fn plain_subject(entry: &'static CatalogEntry, document: &Document, properties: &[u8]) -> Subject {
+    let plan = &document.plan;
+    let mut unplayed = Vec::new();
+    if has_fork(document) {
+        unplayed.push("the steps that were added to this run by hand or in a fork".to_owned());
+    }
+
+    // A scenario only stands in for a run with the default settings, and a very long one would look like a livelock.
+    let mut scenarios = related_scenarios(entry, plan);
+    if !scenarios.is_empty() && !has_default_settings(entry, plan) {
+        unplayed.push("the scenarios (they are only played if you check a run with the default settings)".to_owned());
+        scenarios.clear();
+    }
+    if scenarios.iter().any(|scenario| scenario.opens_as_charts) {
+        unplayed.push("the scenarios that open as charts (they are too long)".to_owned());
+        scenarios.retain(|scenario| !scenario.opens_as_charts);
+    }
+
+    Subject {
+        plan: plan.clone(),
+        build: Arc::new(|plan: &Plan| entry.algorithm(plan)),
+        properties: properties.to_vec(),
+        scenarios: scenarios.into_iter().map(|scenario| (scenario.title, scenario.plan)).collect(),
+        is_external: is_external(entry.card.id),
+        unplayed,
+    }
+}
+
+/// Whether the document opens at a run that its plan doesn't describe.
+fn has_fork(document: &Document) -> bool {
+    document.view.branch > 0 || document.branches.first().is_some_and(|main| !main.decisions.is_empty())
+}
+
+/// Whether the plan differs from the default one only in the rules that it disables.
+fn has_default_settings(entry: &CatalogEntry, plan: &Plan) -> bool {
+    let of_program = plan.program.as_ref().and_then(|program| Document::of_program(&program.text).ok());
+    let default_plan = of_program.map_or_else(|| Plan::new(entry.card), |document| document.plan);
+    *plan == Plan { variants: plan.variants.clone(), ..default_plan }
+}
+
+/// The scenarios that keep the plan's rules. Those of a built-in algorithm also have to meet its assumptions.
+fn related_scenarios(entry: &CatalogEntry, plan: &Plan) -> Vec<RelatedScenario> {
+    if plan.program.is_some() {
+        let own = scenarios_of(plan).into_iter().filter(|scenario| scenario.plan.variants == plan.variants);
+        return own
+            .map(|it| RelatedScenario { title: it.title, plan: it.plan, opens_as_charts: it.opens_as_charts })
+            .collect();
+    }
+
+    let mut related = Vec::new();
+    for scenario in (entry.scenarios)().into_iter().filter(|scenario| scenario.plan.variants == plan.variants) {
+        let is_promised = !matches!(scenario.expected, ExpectedOutcome::Unpromised(_));
+        let meets_assumptions = || scenario.plan.all_unmet_assumptions(&*entry.algorithm(&scenario.plan)).is_empty();
+        if is_promised && (!plan.variants.is_empty() || meets_assumptions()) {
+            let listed = listed_scenario(entry.card.id, scenario.id);
+            let opens_as_charts = listed.is_some_and(|found| found.declared.opens_as_charts);
+            related.push(RelatedScenario { title: scenario.title.to_owned(), plan: scenario.plan, opens_as_charts });
+        }
+    }
+    related
+}
