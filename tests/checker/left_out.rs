@@ -318,3 +318,39 @@ fn a_check_says_that_an_answer_has_to_be_a_number() {
     assert!(said.contains("an answer that isn't a number"), "{said}");
     assert!(!said.contains("aren't part of this check"), "{said}");
 }
+
+#[test]
+fn a_check_names_the_reports_that_its_monitor_lets_pass() {
+    let go = "on request go when x == 0:\n    x = 1\n    indicate begin\n    indicate read(1, None)\n";
+    for (index, (text, phrase)) in [
+        ("clients see counter\non request add(n in 1..1): answer 99\n".to_owned(), "the value that an update"),
+        (format!("clients see serializable transactions\n{go}    indicate commit\n    indicate abort\n"), "an “abort”"),
+        (format!("clients see causal kv\n{go}"), "before its latest “begin”"),
+    ]
+    .into_iter()
+    .enumerate()
+    {
+        let subject = file(&format!("lenient-monitor-{index}.orr"), &format!("{START}{text}"));
+        let said = printed(&["check", &subject, "--max-states", "2000"]);
+        assert!(said.contains(phrase), "{phrase}: {said}");
+    }
+}
+
+#[test]
+fn a_request_can_set_the_limit_of_a_counter() {
+    let text = format!(
+        "{START}state: limit = 0\non request set(k in 400000..400000): limit = k\non request copy: limit = x\n\
+         on request tick:\n    x += 1\n    assert x != limit\n"
+    );
+    let said = answer(&["check", &file("requested-limit.orr", &text), "--max-states", "2000"]);
+    assert!(said.contains("could wrap around or reach a limit"), "{said}");
+}
+
+#[test]
+fn a_crash_after_a_busy_period_doesnt_claim_to_save_an_old_value() {
+    let text = "language 2\nrun 2 processes\ndurable: a = 0, b = 0\nstate: torn = False\non request go:\n    \
+                busy for 1 ms\n    a = 1\n    fsync\n    b = 1\non recover: torn = a != b\n\
+                always \"p\": not any(p.torn for p in processes)\n";
+    let said = printed(&["check", &file("busy-writes.orr", text), "--max-states", "20000"]);
+    assert!(said.contains("before it can save b = 1") && !said.contains("saves b = 0"), "{said}");
+}

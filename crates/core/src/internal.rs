@@ -46,6 +46,7 @@ pub use crate::program::traced_line::{LineRole, TracedLine};
 pub use crate::program::warning::{ProgramWarning, program_warnings};
 pub use crate::program_run::algorithm::algorithm as program_algorithm;
 pub use crate::program_run::planned::definition_of;
+pub use crate::program_run::process::ProcessState;
 pub use crate::program_run::scenarios::{
     FormerProgram, LAST_EVENT, ListedProgram, ListedScenario, ListedScenarios, Opening, ProgramScenario, ScenarioError,
     ScenarioProblem, ScenarioQuestion, ScenarioReport, quantity_variable, scenarios,

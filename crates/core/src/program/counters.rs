@@ -8,7 +8,7 @@
 use super::datum::Datum;
 use super::definition::{Definition, Event};
 use super::influence::{Factor, Influence, kept_values};
-use super::keywords::{BuiltinFunction, MutatingMethod, Operator};
+use super::keywords::{BuiltinFunction, BuiltinName, MutatingMethod, Operator};
 use super::syntax::{AssignTarget, Expr, ExprKind, Handler, Local, StatementKind};
 use super::walk::{Node, expressions, operands, walk_code};
 
@@ -65,7 +65,7 @@ struct Flow<'p> {
     readers: Influence,
     /// The results that may be larger than their operands, with their lines.
     steps: Vec<(Factor, u16)>,
-    /// The numbers and parameters other than 0 and 1.
+    /// The numbers and parameters other than 0 and 1, and those that only a run decides.
     numbers: Vec<Factor>,
     /// The sides of each comparison.
     comparisons: Vec<Vec<Factor>>,
@@ -88,7 +88,7 @@ impl<'p> Flow<'p> {
             expression_count: 0,
         };
 
-        // Add the code, in which a handler's parameters come from its message or its timer.
+        // Add the code, in which a handler's parameters come from its message, its timer, or a client.
         for function in &program.functions {
             flow.add_code(&function.code);
         }
@@ -97,6 +97,7 @@ impl<'p> Flow<'p> {
                 match handler.event {
                     Event::Message(kind) => flow.connect(Factor::Field(kind, position), flow.local(parameter)),
                     Event::Timer(index) => flow.connect(Factor::TimerValue(index), flow.local(parameter)),
+                    Event::Request(_) => flow.numbers.push(flow.local(parameter)),
                     _ => {}
                 }
             }
@@ -264,7 +265,9 @@ impl<'p> Flow<'p> {
                 self.steps.push((value, expr.location.line));
                 self.comparisons.push(vec![value, LIMIT]);
             }
-            ExprKind::Constant(Datum::Number(..0 | 2..)) => self.numbers.push(value),
+            ExprKind::Constant(Datum::Number(..0 | 2..))
+            | ExprKind::BuiltinName(BuiltinName::Majority | BuiltinName::Now)
+            | ExprKind::MajorityOf(_) => self.numbers.push(value),
             ExprKind::Parameter(index) if !matches!(self.parameters.get(usize::from(*index)), Some(0 | 1)) => {
                 self.numbers.push(value);
             }

@@ -14,6 +14,7 @@ use super::parse_statements::{BlockParser, start_location};
 use super::problem::Problem;
 use super::suggestion::nearest_name;
 use super::syntax::{Expr, Name, PropertyDeclaration, TemporalOperator};
+use super::warning::{Concern, ProgramWarning};
 
 /// The keywords that begin a section, besides [`SECTION_KEYWORDS`]. Elsewhere they are ordinary names.
 const SOFT_KEYWORDS: [&str; 9] =
@@ -338,7 +339,10 @@ impl<'l, 'a> SectionParser<'l, 'a> {
         if initial.is_some() && object == ObjectKind::Kv {
             return fail(name.location, Problem::Message("“kv” can't have an initial value; every key starts as None"));
         }
-        self.program.client_object = Some((object, initial, location));
+        if self.program.client_object.replace((object, initial, location)).is_some() {
+            let concern = Concern::ReplacedAssumption { about: "what the clients see" };
+            self.program.warnings.push(ProgramWarning::At(location, concern));
+        }
         cursor.expect_end()
     }
 }

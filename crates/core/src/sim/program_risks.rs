@@ -36,6 +36,8 @@ pub(crate) struct ProgramRisks {
     pub has_lock: bool,
     /// Whether that line promises something about transactions.
     pub has_transactions: bool,
+    /// Whether the client of a causal store may start a new session.
+    pub has_sessions: bool,
     /// The kinds of requests that only read the object that the clients see.
     pub reads: Vec<u8>,
     /// Whether a process may give an indication that is judged while it starts.
@@ -61,6 +63,7 @@ impl ProgramRisks {
             has_object: program.client_object.is_some(),
             has_lock: algorithm.clients_see().is_some_and(|object| object.spec == SequentialSpec::Mutex),
             has_transactions: program.client_store.as_ref().is_some_and(|store| store.guarantee != Guarantee::Causal),
+            has_sessions: program.has_sessions(),
             reads: (0..=u8::MAX).take(algorithm.offers().len()).filter(is_read).collect(),
             reports_at_start: reports_at_start(program),
         }

@@ -1,6 +1,6 @@
 //! What a handler that is cut off by a crash has written to disk, and what it hasn't.
 
-use orrery_core::internal::{typed_stable_variables, typed_variables};
+use orrery_core::internal::{ProcessState, typed_stable_variables, typed_variables};
 
 use crate::model::Variable;
 use crate::sim::{Effect, flags};
@@ -31,7 +31,11 @@ impl CrashWrites {
             Effect::Store(stable) => Some(typed_stable_variables(after, &**stable)),
             _ => None,
         });
-        let writes = CrashWrites { saved: changes(&old, &new), lost: changes(&new, &intended.unwrap_or_default()) };
+
+        // The memory of a busy process is ahead of its disk, so it doesn't show what the first write has changed.
+        let is_ahead = host.stable.is_none() && ProcessState::of_host(host).is_some_and(|state| state.is_busy);
+        let saved = if is_ahead { Vec::new() } else { changes(&old, &new) };
+        let writes = CrashWrites { saved, lost: changes(&new, &intended.unwrap_or_default()) };
         (!writes.saved.is_empty() || !writes.lost.is_empty()).then_some(writes)
     }
 
