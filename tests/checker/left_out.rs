@@ -289,6 +289,11 @@ fn the_default_search_names_the_scenarios_that_it_didnt_play() {
     let said = answer(&["check", &subject, "--max-states", "2000", "--seed", "2"]);
     assert!(said.contains("the scenarios (they are only played if"), "{said}");
 
+    let expecting =
+        format!("{START}{QUIET}gauge g = x\nscenario s \"S\": 1 ms go at A; expect max(g) between 5 and 6\n");
+    let said = answer(&["check", &file("expecting.orr", &expecting), "--max-states", "2000"]);
+    assert!(said.contains("the “expect” lines"), "{said}");
+
     let subject = file("charted-scenario.orr", &format!("{text}; open as charts"));
     let said = answer(&["check", &subject, "--max-states", "2000"]);
     assert!(said.contains("the scenarios that open as charts"), "{said}");
@@ -323,9 +328,9 @@ fn a_check_says_that_an_answer_has_to_be_a_number() {
 fn a_check_names_the_reports_that_its_monitor_lets_pass() {
     let go = "on request go when x == 0:\n    x = 1\n    indicate begin\n    indicate read(1, None)\n";
     for (index, (text, phrase)) in [
-        ("clients see counter\non request add(n in 1..1): answer 99\n".to_owned(), "the value that an update"),
+        ("clients see counter\non request add(n in 1..1): answer 99\n".to_owned(), "or a similar update"),
         (format!("clients see serializable transactions\n{go}    indicate commit\n    indicate abort\n"), "an “abort”"),
-        (format!("clients see causal kv\n{go}"), "before its latest “begin”"),
+        (format!("clients see causal kv\n{go}"), "before the latest “begin”"),
     ]
     .into_iter()
     .enumerate()

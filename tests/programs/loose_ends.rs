@@ -153,3 +153,14 @@ fn a_search_that_skips_a_timeout_isnt_complete() {
     assert!(!searched["fully"].to_string().contains("any number of timeouts"), "{searched}");
     assert_eq!(result["stages"][2]["explored"]["fully"], serde_json::json!([]));
 }
+
+#[test]
+fn a_teacher_is_warned_of_a_slip_in_an_after_block() {
+    for (slip, warning) in [
+        ("owde = {(p, x)}", "never used"),
+        ("if p == A and (q == p for q in processes): owed.add((p, x))", "write all("),
+    ] {
+        let assignment = ECHO.replace(" owed.add((p, x))", &format!("\n    {slip}"));
+        assert_says(&graded(&assignment, RIGHT, &[], 0), warning);
+    }
+}

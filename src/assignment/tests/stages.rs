@@ -111,3 +111,10 @@ fn an_outcome_does_not_depend_on_how_the_files_were_saved() {
     let other = grade(&on_windows(assignment), &on_windows(&program), "order");
     assert_eq!((plain.states, plain.summary), (other.states, other.summary));
 }
+
+#[test]
+fn no_shipped_assignment_has_a_warning() {
+    for built_in in &crate::assignment::BUILT_IN {
+        assert_eq!(super::Assignment::read(built_in.source).unwrap().warnings(), [], "{}", built_in.id);
+    }
+}

@@ -14,6 +14,7 @@ struct RelatedScenario {
     title: String,
     plan: Plan,
     opens_as_charts: bool,
+    has_expectations: bool,
 }
 
 pub(crate) fn plain_subject(entry: &'static CatalogEntry, document: &Document, properties: &[u8]) -> Subject {
@@ -32,6 +33,9 @@ pub(crate) fn plain_subject(entry: &'static CatalogEntry, document: &Document, p
     if scenarios.iter().any(|scenario| scenario.opens_as_charts) {
         unplayed.push("the scenarios that open as charts (they are too long)".to_owned());
         scenarios.retain(|scenario| !scenario.opens_as_charts);
+    }
+    if scenarios.iter().any(|scenario| scenario.has_expectations) {
+        unplayed.push("the “expect” lines of the scenarios (“orrery test” checks them)".to_owned());
     }
 
     Subject {
@@ -60,9 +64,13 @@ fn has_default_settings(entry: &CatalogEntry, plan: &Plan) -> bool {
 fn related_scenarios(entry: &CatalogEntry, plan: &Plan) -> Vec<RelatedScenario> {
     if plan.program.is_some() {
         let own = scenarios_of(plan).into_iter().filter(|scenario| scenario.plan.variants == plan.variants);
-        return own
-            .map(|it| RelatedScenario { title: it.title, plan: it.plan, opens_as_charts: it.opens_as_charts })
-            .collect();
+        let related = own.map(|scenario| RelatedScenario {
+            has_expectations: scenario.has_expectations(),
+            opens_as_charts: scenario.opens_as_charts,
+            title: scenario.title,
+            plan: scenario.plan,
+        });
+        return related.collect();
     }
 
     let mut related = Vec::new();
@@ -72,7 +80,12 @@ fn related_scenarios(entry: &CatalogEntry, plan: &Plan) -> Vec<RelatedScenario> 
         if is_promised && (!plan.variants.is_empty() || meets_assumptions()) {
             let listed = listed_scenario(entry.card.id, scenario.id);
             let opens_as_charts = listed.is_some_and(|found| found.declared.opens_as_charts);
-            related.push(RelatedScenario { title: scenario.title.to_owned(), plan: scenario.plan, opens_as_charts });
+            related.push(RelatedScenario {
+                title: scenario.title.to_owned(),
+                plan: scenario.plan,
+                opens_as_charts,
+                has_expectations: false,
+            });
         }
     }
     related

@@ -53,7 +53,8 @@ pub(crate) fn outside_properties(algorithm: &dyn DynAlgorithm, risks: &ProgramRi
              “cas-register”)"
                 .to_owned(),
         );
-        phrases.push("the value that an update such as “write” answers (any answer counts as success)".to_owned());
+        phrases
+            .push("the value in the answer to “write”, “add”, or a similar update (any value is accepted)".to_owned());
         phrases.push("which operation an answer is meant for, if several are waiting at one process".to_owned());
     }
     if risks.has_lock && algorithm.card().failures != FailureModel::None {
@@ -61,10 +62,15 @@ pub(crate) fn outside_properties(algorithm: &dyn DynAlgorithm, risks: &ProgramRi
     }
     if risks.has_transactions {
         phrases.push("the values read by transactions that never report “commit”".to_owned());
+    }
+    if risks.has_aborts {
         phrases.push("an “abort” when no transaction is open, even right after a “commit” (it is ignored)".to_owned());
     }
     if risks.has_sessions {
-        phrases.push("what a client read or wrote before its latest “begin” (that starts a new session)".to_owned());
+        phrases.push(
+            "whether a read agrees with its client's operations before the latest “begin” (which starts a new session)"
+                .to_owned(),
+        );
     }
     phrases
 }

@@ -13,8 +13,7 @@ use crate::program::assignment::teacher::parse_specification;
 use crate::program::assignment::{Declared, Specification};
 use crate::program::margin::unindented_lines;
 use crate::program::setup::Setup;
-use crate::program::vacuous::vacuous_properties;
-use crate::program::warning::ProgramWarning;
+use crate::program::warning::{ProgramWarning, warnings_in_text};
 use crate::program::{ErrorKind, ProgramText};
 use crate::program_run::algorithm::algorithm;
 use crate::program_run::settings::default_plan;
@@ -92,9 +91,9 @@ impl Assignment {
         })
     }
 
-    /// Warnings about properties that probably accept more than the teacher meant them to.
+    /// Warnings about slips in the teacher's file, which may let a faulty submission pass.
     pub fn warnings(&self) -> Vec<ProgramWarning> {
-        vacuous_properties(&self.specification.definition)
+        warnings_in_text(&self.specification.definition, &self.specification.hooks)
     }
 
     /// Checks that every stage can grade this submission, without running it.

@@ -153,7 +153,10 @@ fn left_out_of(stage: &Stage, assignment: &Assignment) -> Vec<String> {
     }
     for warning in assignment.warnings() {
         if let ProgramWarning::At(location, concern) = warning {
-            phrases.push(format!("what line {} of the assignment means to check ({concern})", location.line));
+            phrases.push(format!(
+                "what line {} of the assignment means to check, if it is a mistake ({concern})",
+                location.line
+            ));
         }
     }
     let undone = "a violation that is undone within the same handler, while the processes start, or by the first handler \

@@ -109,12 +109,6 @@ impl Definition {
         is_causal && self.indications.iter().any(is_search)
     }
 
-    /// Whether the client of a causal store may start a new session.
-    pub(crate) fn has_sessions(&self) -> bool {
-        let is_causal = self.client_store.as_ref().is_some_and(|store| store.guarantee == Guarantee::Causal);
-        is_causal && self.indications.iter().any(|name| self.client_verb(name) == Some(Verb::Begin))
-    }
-
     /// Checks that an indication has the values that its meaning requires.
     pub(super) fn check_client_report(&self, name: &Name, value_count: usize) -> ParseResult<()> {
         let formals = match self.client_verb(&name.name) {

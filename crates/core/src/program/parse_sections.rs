@@ -340,8 +340,7 @@ impl<'l, 'a> SectionParser<'l, 'a> {
             return fail(name.location, Problem::Message("“kv” can't have an initial value; every key starts as None"));
         }
         if self.program.client_object.replace((object, initial, location)).is_some() {
-            let concern = Concern::ReplacedAssumption { about: "what the clients see" };
-            self.program.warnings.push(ProgramWarning::At(location, concern));
+            self.program.warnings.push(ProgramWarning::At(location, Concern::ReplacedClients));
         }
         cursor.expect_end()
     }

@@ -138,6 +138,12 @@ impl Resolver<'_> {
 
     fn resolve_handler(&mut self, [guard_region, region]: [CodeRegion; 2], role: Owner, handler: &mut Handler) {
         let Handler { parameters, condition, body, local_count, .. } = handler;
+        for (index, local) in parameters.iter().enumerate() {
+            if !local.name.starts_with('_') && parameters[..index].iter().any(|earlier| earlier.name == local.name) {
+                self.found.warnings.push(ProgramWarning::At(local.location, Concern::HiddenParameter));
+            }
+        }
+
         // The condition sees the handler's parameters, but no local of its body.
         let guard = condition.as_mut().map(|condition| {
             self.resolve_region(guard_region, role, |scope| {

@@ -1,10 +1,11 @@
 //! Warns about properties that would pass every check, because they don't say what their author meant.
 
 use super::Datum;
+use super::assignment::Hook;
 use super::definition::Definition;
 use super::keywords::{BuiltinFunction, BuiltinName};
 use super::syntax::{Comprehension, Expr, ExprKind, Handler, StatementKind};
-use super::walk::{Node, operands, walk_code, walk_expr};
+use super::walk::{Node, expressions, operands, walk_code, walk_expr};
 use super::warning::{Concern, ProgramWarning};
 use crate::model::Set;
 
@@ -15,15 +16,33 @@ impl Definition {
     }
 }
 
-pub fn vacuous_properties(program: &Definition) -> Vec<ProgramWarning> {
+/// `hooks` are the `after` blocks, if the program is an assignment.
+pub fn vacuous_properties<'p>(program: &'p Definition, hooks: &'p [Hook]) -> Vec<ProgramWarning> {
     // A submission's properties and observer are in the teacher's file.
     let mut warnings = Vec::new();
     if program.specification.is_some() {
         return warnings;
     }
 
-    // Follow each property down to the expressions that give it its truth value, through each function only once.
+    // Start at the properties, the assertions, and any list of tests that is used as a truth value.
     let mut conditions: Vec<&Expr> = program.properties.iter().map(|property| &property.condition).collect();
+    let is_list_of_tests = |expr: &&Expr| matches!(&expr.kind, ExprKind::Comprehension(it) if is_test(&it.value));
+    let mut add_conditions = |node: Node<'p>| match node {
+        Node::Statement(StatementKind::Assert(assertion)) => conditions.push(&assertion.condition),
+        Node::Statement(kind @ (StatementKind::If { .. } | StatementKind::While(..))) => {
+            conditions.extend(expressions(kind).into_iter().filter(is_list_of_tests));
+        }
+        Node::Expr(Expr { kind: kind @ (ExprKind::And(_) | ExprKind::Not(_)), .. }) => {
+            conditions.extend(operands(kind).into_iter().filter(is_list_of_tests));
+        }
+        _ => {}
+    };
+    program.walk(&mut add_conditions);
+    for hook in hooks {
+        walk_code(&hook.code, &mut add_conditions);
+    }
+
+    // Follow each one down to the expressions that give it its truth value, through each function only once.
     let mut followed = Set::new();
     while let Some(condition) = conditions.pop() {
         warnings.extend(concern_of(condition).map(|concern| ProgramWarning::At(condition.location, concern)));
@@ -129,6 +148,20 @@ mod tests {
     fn warns(text: &str, words: &str) -> bool {
         let program = parse_definition(&format!("{text}\nstate: x = 0\non start: x = 1\n")).unwrap();
         program_warnings(&program).iter().any(|warning| warning.to_string().contains(words))
+    }
+
+    #[test]
+    fn assertions_and_observers_get_the_warning_too() {
+        for code in [
+            "on request go: assert [p == A for p in processes]",
+            "on request go: assert x == 0 and (p == A for p in processes)",
+            "on request go:\n    if (p == A for p in processes): x = 2",
+            "observer: ok = True\nafter every event: ok = ok and (p.x == 0 for p in processes)",
+        ] {
+            assert!(warns(&format!("language 2\n{code}"), "write all("), "{code}");
+        }
+        assert!(!warns("language 2\non request go: x = x or [p == A for p in processes]", "write all("));
+        assert!(!warns("language 2\non request go: assert [p for p in processes if p == A]", "write all("));
     }
 
     #[test]

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use thiserror::Error;
 
+use super::assignment::Hook;
 use super::characters::{code_point, plain_spelling};
 use super::definition::Definition;
 use super::lexer::{Token, tokenise};
@@ -54,6 +55,10 @@ pub enum Concern {
     HiddenHandler { by_line: u16 },
     #[error("this assumption about {about} overrides an earlier one; delete one of them")]
     ReplacedAssumption { about: &'static str },
+    #[error("this “clients see” line overrides an earlier one; delete one of them")]
+    ReplacedClients,
+    #[error("this parameter hides an earlier one with the same name; rename one of them")]
+    HiddenParameter,
     #[error("{role} has no handler for {message}, so it ignores the message; add “on {message}” to that role")]
     Unhandled { message: String, role: String },
     #[error(
@@ -83,17 +88,23 @@ fn differing_character(name: &str, other: &str) -> String {
     differing.map_or(String::new(), |character| format!(" because it contains {}", code_point(character)))
 }
 
-/// Warnings about this program, in the order of its text. Of several about one place, only the most specific is kept.
 pub fn program_warnings(program: &Definition) -> Vec<ProgramWarning> {
-    let unused = program.unused.iter().map(|it| ProgramWarning::At(it.location, Concern::Unused(it.problem.clone())));
-    let mut warnings = lookalike_names(&program.text);
-    warnings.extend(program.warnings.iter().cloned().chain(unused).chain(vacuous_properties(program)));
-    warnings.sort_by_key(ProgramWarning::location);
-    warnings.dedup_by_key(|warning| warning.location());
-    warnings.truncate(MAX_ERRORS);
+    let mut warnings = warnings_in_text(program, &[]);
     if program.lines_of_handlers().is_empty() {
         warnings.push(ProgramWarning::NoHandlers);
     }
+    warnings
+}
+
+/// Warnings about a program, or about an assignment with these hooks, in the order of its text. Of several about one
+/// place, only the most specific is kept.
+pub(crate) fn warnings_in_text(program: &Definition, hooks: &[Hook]) -> Vec<ProgramWarning> {
+    let unused = program.unused.iter().map(|it| ProgramWarning::At(it.location, Concern::Unused(it.problem.clone())));
+    let mut warnings = lookalike_names(&program.text);
+    warnings.extend(program.warnings.iter().cloned().chain(unused).chain(vacuous_properties(program, hooks)));
+    warnings.sort_by_key(ProgramWarning::location);
+    warnings.dedup_by_key(|warning| warning.location());
+    warnings.truncate(MAX_ERRORS);
     warnings
 }
 

@@ -6,7 +6,7 @@
 use super::DynAlgorithm;
 use crate::history::{OperationKind, SequentialSpec};
 use crate::model::Set;
-use crate::program::client_store::Guarantee;
+use crate::program::client_store::{Guarantee, Verb};
 use crate::program::counters::limited_counter;
 use crate::program::delays::{greatest_computed_count, mentions_clock};
 use crate::program::joint_writes::joint_writes;
@@ -36,6 +36,8 @@ pub(crate) struct ProgramRisks {
     pub has_lock: bool,
     /// Whether that line promises something about transactions.
     pub has_transactions: bool,
+    /// Whether a client may report that its transaction has aborted.
+    pub has_aborts: bool,
     /// Whether the client of a causal store may start a new session.
     pub has_sessions: bool,
     /// The kinds of requests that only read the object that the clients see.
@@ -51,6 +53,8 @@ impl ProgramRisks {
         let setup = relevance.setup();
         let is_read =
             |offer: &u8| matches!(algorithm.call(*offer, 0), Some((OperationKind::Read | OperationKind::Get, _)));
+        let guarantee = program.client_store.as_ref().map(|store| store.guarantee);
+        let has_report = |verb: Verb| program.indications.iter().any(|name| program.client_verb(name) == Some(verb));
         ProgramRisks {
             mentions_clock: mentions_clock(program),
             drifting_value: drifting_value(program),
@@ -62,8 +66,9 @@ impl ProgramRisks {
             has_clients: program.client_object.is_some() || program.client_store.is_some(),
             has_object: program.client_object.is_some(),
             has_lock: algorithm.clients_see().is_some_and(|object| object.spec == SequentialSpec::Mutex),
-            has_transactions: program.client_store.as_ref().is_some_and(|store| store.guarantee != Guarantee::Causal),
-            has_sessions: program.has_sessions(),
+            has_transactions: guarantee.is_some_and(|guarantee| guarantee != Guarantee::Causal),
+            has_aborts: has_report(Verb::Abort),
+            has_sessions: guarantee == Some(Guarantee::Causal) && has_report(Verb::Begin),
             reads: (0..=u8::MAX).take(algorithm.offers().len()).filter(is_read).collect(),
             reports_at_start: reports_at_start(program),
         }

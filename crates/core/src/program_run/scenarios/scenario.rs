@@ -54,6 +54,13 @@ pub struct ProgramScenario {
     pub(crate) script_lines: Vec<u16>,
 }
 
+impl ProgramScenario {
+    /// Whether it has an `expect` line, which only a test judges.
+    pub fn has_expectations(&self) -> bool {
+        self.expected.is_some() || !self.ranges.is_empty()
+    }
+}
+
 /// Why a step matters in this scenario. A handler can't always say that, because it sees only its own process, and
 /// it doesn't run at all for a fault.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -24,7 +24,11 @@ fn code_that_does_nothing_gets_one_warning() {
         ("on start: send M to others\non M: pass\non M when holder == me: pass", "the one on line 3 comes first"),
         ("role X:\n  on start: send M to Y\n  on M: pass\nrole Y: pass", "Y has no handler for M"),
         ("when jobs: jobs.pop()", "causes an error unless “jobs” is True or False"),
-        ("clients see register = 0\nclients see register = 5\non request read: answer 5", "the clients see overrides"),
+        (
+            "clients see register = 0\nclients see register = 5\non request read: answer 5",
+            "“clients see” line overrides",
+        ),
+        ("on start: send M(1, 2) to others\non M(x, x): holder = x", "hides an earlier one"),
         ("assumes fair-loss links, fifo links\non start: pass", "about links overrides an earlier one"),
         ("on M: pass", "M is never sent"),
     ] {
