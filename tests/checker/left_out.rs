@@ -278,6 +278,16 @@ fn a_search_says_so_if_timers_leave_no_room_for_a_message() {
     let subject = file("no-room.orr", text);
     let narrow = ["check", &subject, "--pace", "free", "--budget", "requests=1", "--property", "p", "--json"];
     assert_eq!(json(&narrow, 3).remove(0)["properties"][0]["searched"]["limit"], "pending");
+
+    let filling = "language 2\nrun 9 processes\nstate: went = False\non request idle when False: pass\n\
+                   on request go when me == A and not went:\n    went = True\n    send FILL(0) to myself\n\
+                   on FILL(n):\n    for i in range(980): timer lease[(n, i)] in 10 s\n    \
+                   send FILL(n + 1) to sorted(processes)[(n + 1) % 9]\non timer lease[k]: pass\n";
+    let said = printed(&["check", &file("filling.orr", filling), "--max-states", "300"]);
+    assert!(
+        said.contains("more than 65536 messages and timers") && said.contains("Fully explored   nothing"),
+        "{said}"
+    );
 }
 
 #[test]
@@ -285,7 +295,7 @@ fn the_default_search_names_the_scenarios_that_it_didnt_play() {
     let text = "language 2\nrun 2 processes\nstate: got = {}\non start: send HI to others\non HI from q: got.add(q)\n\
                 always \"few\": all(len(p.got) <= 2 for p in processes)\nscenario four \"Four\": processes 4";
     let subject = file("unplayed-scenario.orr", text);
-    fails(&subject, &["--max-states", "2000"]);
+    fails(&subject, &[]);
     let said = answer(&["check", &subject, "--max-states", "2000", "--seed", "2"]);
     assert!(said.contains("the scenarios (they are only played if"), "{said}");
 

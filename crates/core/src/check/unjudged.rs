@@ -20,7 +20,7 @@ pub enum Unjudged {
     CrashedForGood,
     /// The monitor of the clients has given up.
     History,
-    /// So many events were pending that the simulator had to lose messages.
+    /// `MAX_PENDING` events were pending, so the simulator had to lose any new messages.
     OutOfRoom,
     /// The search has reached a violation, but its steps didn't lead there again. It ignores all later ones.
     LostViolation,

@@ -30,7 +30,7 @@ use crate::sim::draw::watch_all_draws;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) enum Cap {
     CrowdedState,
-    /// So many events were pending that the simulator had to lose messages.
+    /// `MAX_PENDING` events were pending, so the simulator had to lose any new messages.
     OutOfRoom,
     /// The moves from one state took so much work that the rest of them were left out.
     CostlyState,
