@@ -369,3 +369,23 @@ fn a_crash_after_a_busy_period_doesnt_claim_to_save_an_old_value() {
     let said = printed(&["check", &file("busy-writes.orr", text), "--max-states", "20000"]);
     assert!(said.contains("before it can save b = 1") && !said.contains("saves b = 0"), "{said}");
 }
+
+#[test]
+fn a_draw_with_a_rounded_outcome_isnt_fully_explored() {
+    let text = format!(
+        "{START}on request go when x == 0 and me == A: x = random(2147483000, 2147483648)\nalways \"p\": A.x < 2 ** 31\n"
+    );
+    let said = answer(&["check", &file("rounded-end.orr", &text), "--max-states", "50000"]);
+    assert!(said.contains("648 of 649 values"), "{said}");
+    assert!(!said.contains("every random draw") && !said.contains("first and last outcomes"), "{said}");
+}
+
+#[test]
+fn a_check_that_stops_early_mentions_the_remaining_scenarios() {
+    let text =
+        format!("{START}{QUIET}on start: timer t in 1 s\non timer t: timer t in 1 s\nscenario s \"S\": 1 ms go at A\n");
+    let subject = file("late-scenario.orr", &text);
+    let phrase = "the check was stopped before it got to them";
+    assert!(printed(&["check", &subject, "--max-states", "100"]).contains(phrase));
+    assert!(!printed(&["check", &subject, "--max-states", "10000"]).contains(phrase));
+}

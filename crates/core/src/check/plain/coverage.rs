@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::exemptions::not_explored;
 use super::notes::Remarks;
 use super::rules::{Goal, Rules};
+use super::shortcuts::Cap;
 use super::stages::{Bounds, Stage};
 use super::values::{self, Width};
 use crate::check::{Budget, SchedulingMode, UNLIMITED};
@@ -188,12 +189,13 @@ impl Describer<'_> {
             parts.push(up_to(bounds.timers, "timeout", "timeouts"));
         }
         if self.has_draws || (rules.draws_in_program && bounds.width == Width::Seeded) {
+            let has_exact_ends = [Cap::RoundedDraw, Cap::LongTail].iter().all(|cap| !self.remarks.caps.contains(cap));
             parts.push(
                 match bounds.width {
                     _ if !search.wants_values && bounds.width > Width::Seeded => "every random draw",
                     Width::Seeded => "the seed's random draws",
-                    Width::One | Width::Ends => "the first and last outcomes of each random draw",
-                    Width::Edges | Width::All | Width::Every => "selected random draws",
+                    Width::One | Width::Ends if has_exact_ends => "the first and last outcomes of each random draw",
+                    _ => "selected random draws",
                 }
                 .to_owned(),
             );

@@ -16,6 +16,7 @@ use super::ordinary::{self, OrdinaryViolation};
 use super::random_share::RandomShare;
 use super::rules::Rules;
 use super::settle::MAX_STEPS;
+use super::shortcuts::Cap;
 use super::stages::{MAX_LEVEL, Stage};
 use super::subject::Subject;
 use super::system::{MAX_MESSAGES, SearchSpec};
@@ -207,6 +208,9 @@ impl PlainCheck {
                 self.finish_workers()
             }
             Activity::Shortening(mut shortening) => self.finish_ordinary(shortening.0, Some(&mut shortening.1)),
+            Activity::Ordinary(number) if self.round == 0 && number.max(1) <= self.subject.scenarios.len() => {
+                self.notes.remarks().caps.insert(Cap::LateScenario);
+            }
             _ => {}
         }
         self.cancel_jobs();

@@ -199,6 +199,8 @@ pub(super) fn combinations(
         }
         if open.is_empty() || width == Width::One {
             for (draw, count) in tried {
+                // Two numbers may be rounded to the same outcome, so even a list of the full length misses one.
+                let count = if draw.is_rounded() { count.min(draw.count - 1) } else { count };
                 notes.remarks().note_draw(draw.line, count.max(1), draw.count);
                 if count < draw.count {
                     notes.wants_values.set();
