@@ -376,7 +376,7 @@ fn a_draw_with_a_rounded_outcome_isnt_fully_explored() {
         "{START}on request go when x == 0 and me == A: x = random(2147483000, 2147483648)\nalways \"p\": A.x < 2 ** 31\n"
     );
     let said = answer(&["check", &file("rounded-end.orr", &text), "--max-states", "50000"]);
-    assert!(said.contains("648 of 649 values"), "{said}");
+    assert!(said.contains("648 of 649 values") && said.contains("Fully explored   nothing"), "{said}");
     assert!(!said.contains("every random draw") && !said.contains("first and last outcomes"), "{said}");
 }
 

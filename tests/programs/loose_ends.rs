@@ -158,9 +158,15 @@ fn a_search_that_skips_a_timeout_isnt_complete() {
 fn a_teacher_is_warned_of_a_slip_in_an_after_block() {
     for (slip, warning) in [
         ("owde = {(p, x)}", "never used"),
+        (
+            "owed.add((p, x))\ncharts:\n    always \"no\" \"No.\": False",
+            "line 7, column 1: an assignment has no charts",
+        ),
         ("if p == A and (q == p for q in processes): owed.add((p, x))", "write all("),
     ] {
         let assignment = ECHO.replace(" owed.add((p, x))", &format!("\n    {slip}"));
         assert_says(&graded(&assignment, RIGHT, &[], 0), warning);
     }
+    let hidden = format!("{} # note\rstage more \"More\": 1 ms ask x=2 at A\n", ECHO.trim_end());
+    assert_says(&graded(&hidden, RIGHT, &[], 0), "at this U+000D");
 }

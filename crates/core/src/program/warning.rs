@@ -57,6 +57,13 @@ pub enum Concern {
     ReplacedAssumption { about: &'static str },
     #[error("this “clients see” line overrides an earlier one; delete one of them")]
     ReplacedClients,
+    #[error(
+        "some editors start a new line at this {}, but it doesn't end a comment; replace it with a normal line break",
+        code_point(*.0)
+    )]
+    BreakInComment(char),
+    #[error("an assignment has no charts, so this section is ignored; delete it, or move its code out of it")]
+    ChartsInAssignment,
     #[error("this parameter hides an earlier one with the same name; rename one of them")]
     HiddenParameter,
     #[error("{role} has no handler for {message}, so it ignores the message; add “on {message}” to that role")]
@@ -89,7 +96,7 @@ fn differing_character(name: &str, other: &str) -> String {
 }
 
 pub fn program_warnings(program: &Definition) -> Vec<ProgramWarning> {
-    let mut warnings = warnings_in_text(program, &[]);
+    let mut warnings = warnings_in_text(&program.text, program, &[]);
     if program.lines_of_handlers().is_empty() {
         warnings.push(ProgramWarning::NoHandlers);
     }
@@ -97,14 +104,29 @@ pub fn program_warnings(program: &Definition) -> Vec<ProgramWarning> {
 }
 
 /// Warnings about a program, or about an assignment with these hooks, in the order of its text. Of several about one
-/// place, only the most specific is kept.
-pub(crate) fn warnings_in_text(program: &Definition, hooks: &[Hook]) -> Vec<ProgramWarning> {
+/// place, only the most specific is kept. `text` is the whole file, because an assignment's definition lacks its stages.
+pub(crate) fn warnings_in_text(text: &str, program: &Definition, hooks: &[Hook]) -> Vec<ProgramWarning> {
     let unused = program.unused.iter().map(|it| ProgramWarning::At(it.location, Concern::Unused(it.problem.clone())));
     let mut warnings = lookalike_names(&program.text);
+    warnings.extend(breaks_in_comments(text));
     warnings.extend(program.warnings.iter().cloned().chain(unused).chain(vacuous_properties(program, hooks)));
     warnings.sort_by_key(ProgramWarning::location);
     warnings.dedup_by_key(|warning| warning.location());
     warnings.truncate(MAX_ERRORS);
+    warnings
+}
+
+/// A warning for each comment that seems to end before some code, as it can in a file with mixed line endings.
+fn breaks_in_comments(text: &str) -> Vec<ProgramWarning> {
+    let is_break = |character: char| matches!(character, '\u{b}'..='\r' | '\u{85}' | '\u{2028}' | '\u{2029}');
+    let mut warnings = Vec::new();
+    for (line, code) in (1..=u16::MAX).zip(text.lines()) {
+        let mut comment = (1..=u16::MAX).zip(code.trim_end().chars()).skip_while(|(_, character)| *character != '#');
+        if let Some((column, found)) = comment.find(|(_, character)| is_break(*character)) {
+            warnings
+                .push(ProgramWarning::At(SourceLocation { line, column, length: 1 }, Concern::BreakInComment(found)));
+        }
+    }
     warnings
 }
 

@@ -282,7 +282,9 @@ impl Coverage {
                     && (search.is_sampled(describer.rules) || !other.is_sampled(describer.rules))
             };
             let phrase = describer.describe(search);
-            let is_partial = search.is_sampled(describer.rules) || !describer.rules.hidden_by_settings.is_empty();
+            let is_rounded = search.wants_values && describer.remarks.caps.contains(&Cap::RoundedDraw);
+            let is_partial =
+                search.is_sampled(describer.rules) || is_rounded || !describer.rules.hidden_by_settings.is_empty();
             let list = if is_partial { &mut self.partly } else { &mut self.fully };
             if !complete.iter().any(is_covered) && !list.contains(&phrase) {
                 list.push(phrase);

@@ -263,7 +263,7 @@ fn in_caps(remarks: &Remarks) -> Vec<String> {
         Cap::FrozenClock => Some("events that are due after a loop in which no time passes".to_owned()),
         Cap::DistantTimer => Some("waiting more than 100 years for a timer (it fires early instead)".to_owned()),
         Cap::LateEntry => Some("the last entries of a script (its run was stopped before they were due)".to_owned()),
-        Cap::LateScenario => Some("some of the scenarios (the check was stopped before it got to them)".to_owned()),
+        Cap::LateScenario => Some("any remaining scenarios (the check was stopped before it got to them)".to_owned()),
         Cap::LargeDraw | Cap::TimerInLoop | Cap::LostLoop => None,
     };
     remarks.caps.iter().filter_map(phrase).collect()

@@ -30,6 +30,8 @@ fn code_that_does_nothing_gets_one_warning() {
         ),
         ("on start: send M(1, 2) to others\non M(x, x): holder = x", "hides an earlier one"),
         ("assumes fair-loss links, fifo links\non start: pass", "about links overrides an earlier one"),
+        ("on start: pass # note\ralways \"p\": False", "line 2, column 22: some editors start a new line"),
+        ("on start: pass\r\r\n# note\u{2028}always \"p\": False", "line 3, column 7: some editors start a new line"),
         ("on M: pass", "M is never sent"),
     ] {
         let found = warnings(handlers);
