@@ -95,7 +95,7 @@ fn a_searched_script_names_a_request_that_it_could_never_make() {
 fn a_teacher_is_warned_of_a_property_that_is_always_true() {
     let said = graded(&ECHO.replace("not owed", "(not owed, 1)"), RIGHT, &["--explored"], 0);
     assert_says(&said, "always counts as true");
-    assert_says(&said, "what line 7 of the assignment means to check");
+    assert_says(&said, "a likely mistake on line 7 of the assignment");
 }
 
 #[test]
@@ -169,4 +169,14 @@ fn a_teacher_is_warned_of_a_slip_in_an_after_block() {
     }
     let hidden = format!("{} # note\rstage more \"More\": 1 ms ask x=2 at A\n", ECHO.trim_end());
     assert_says(&graded(&hidden, RIGHT, &[], 0), "at this U+000D");
+}
+
+#[test]
+fn a_graded_process_can_crash_right_after_it_has_saved_the_time() {
+    let assignment = ECHO.replace("\"All\": search", "\"All\":\n    assumes crash-recovery\n    search");
+    for (value, status) in [("0", 0), ("1", 1), ("now", 1)] {
+        let submission = format!("durable: began = 0\non request ask(x):\n    began = {value}\n    indicate tell(x)\n");
+        let said = graded(&assignment, &submission, &[], status);
+        assert_eq!(said.contains("order  FAILED"), status == 1, "{said}");
+    }
 }

@@ -73,6 +73,11 @@ fn a_time_that_only_an_overflow_makes_matter_is_named() {
 }
 
 #[test]
+fn a_write_that_only_the_time_causes_is_named() {
+    assert_admits("language 2\ndurable: began = 0\non request go: began = now\n", "because “now” has changed");
+}
+
+#[test]
 fn timers_that_slowly_drift_apart_are_no_loop() {
     let text = "language 2\nassumes synchronous\nrun 2 processes\nstate: is_due = False, done = False\n\
                 on start:\n    timer fast in 1 s\n    timer slow in 1500 ms\n\

@@ -25,6 +25,9 @@ pub(super) fn shortcuts_in_program(
     if has_crashes {
         phrases.extend(in_crashes(hints, risks));
     }
+    if has_crashes && risks.saves_clock && !hints.reads_clock(algorithm) {
+        phrases.push("a crash after a write to disk that only happens because “now” has changed".to_owned());
+    }
     phrases.extend(ignored_results(algorithm));
     if risks.reports_at_start {
         phrases.push("other orders of any indications that processes give while they start".to_owned());
@@ -78,7 +81,7 @@ pub(crate) fn outside_properties(algorithm: &dyn DynAlgorithm, risks: &ProgramRi
 fn in_time(algorithm: &dyn DynAlgorithm, hints: &SearchHints, risks: &ProgramRisks) -> Vec<String> {
     let mut phrases = Vec::new();
     if risks.mentions_clock && !hints.reads_clock(algorithm) {
-        let phrase = "times at which a sum overflows or an event exceeds its limits (nothing else depends on “now”)";
+        let phrase = "times at which a sum overflows or an event exceeds its limits (no condition depends on “now”)";
         phrases.push(phrase.to_owned());
     }
     if let Some(line) = risks.drifting_value {

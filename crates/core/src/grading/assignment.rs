@@ -93,7 +93,7 @@ impl Assignment {
 
     /// Warnings about slips in the teacher's file, which may let a faulty submission pass.
     pub fn warnings(&self) -> Vec<ProgramWarning> {
-        warnings_in_text(&self.source, &self.specification.definition, &self.specification.hooks)
+        warnings_in_text(&self.source, &self.specification.definition, Some(&self.specification))
     }
 
     /// Checks that every stage can grade this submission, without running it.

@@ -154,7 +154,7 @@ fn left_out_of(stage: &Stage, assignment: &Assignment) -> Vec<String> {
     for warning in assignment.warnings() {
         if let ProgramWarning::At(location, concern) = warning {
             phrases.push(format!(
-                "what line {} of the assignment means to check, if it is a mistake ({concern})",
+                "bugs that a likely mistake on line {} of the assignment could hide ({concern})",
                 location.line
             ));
         }

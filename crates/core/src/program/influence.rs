@@ -94,6 +94,13 @@ impl Influence {
         self.behind([Factor::Behavior, Factor::Liveness, Factor::Safety, Factor::Delays])
     }
 
+    /// Whether the time can reach a durable variable. Only a changed value is saved, so the time then decides whether
+    /// there is a write for a crash to follow, even if nothing reads that variable.
+    pub fn saves_clock(&self, program: &Definition) -> bool {
+        let durable = program.variables.iter().filter(|variable| variable.declaration.is_durable);
+        self.behind(durable.map(|variable| Factor::Variable(variable.slot))).contains(&Factor::Clock)
+    }
+
     /// These factors, and everything that they depend on.
     pub fn behind(&self, factors: impl IntoIterator<Item = Factor>) -> Set<Factor> {
         let (mut found, mut open) = (Set::new(), Vec::from_iter(factors));

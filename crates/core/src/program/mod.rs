@@ -44,6 +44,7 @@ pub(crate) mod characters;
 mod check_declarations;
 pub(crate) mod client_store;
 mod datum_text;
+mod dead_code;
 mod declarations;
 pub(crate) mod definition;
 mod dispatch;

@@ -4,7 +4,7 @@ use super::assignment::{Hook, joined};
 use super::characters::position_of_words;
 use super::check_declarations::declaration_errors;
 use super::declarations::Declarations;
-use super::definition::{Definition, Event, Owner, is_visible};
+use super::definition::{Definition, Event, Owner};
 use super::delays::DelayDraws;
 use super::durations::Durations;
 use super::keywords::BuiltinName;
@@ -76,8 +76,7 @@ pub(super) fn resolve_names(program: &mut Definition, hooks: &mut [Hook]) -> Res
         }
     }
     sort_and_dedup(&mut found.unused);
-    let hidden = hidden_handlers(program);
-    program.warnings.extend(found.warnings.into_iter().chain(hidden));
+    program.warnings.extend(found.warnings);
     (program.unused, program.symbol_names) = (found.unused, found.symbol_names);
     (program.indications, program.measures) = (found.indications, found.measures);
     (program.random_reaches_state, program.takes_time) = (found.random_reaches_state, found.takes_time);
@@ -85,20 +84,6 @@ pub(super) fn resolve_names(program: &mut Definition, hooks: &mut [Hook]) -> Res
     program.durations = Durations::of(program);
     program.delay_draws = DelayDraws::of(program);
     Ok(())
-}
-
-/// A warning for each handler that can't run because an earlier one takes all of its events.
-fn hidden_handlers(program: &Definition) -> Vec<ProgramWarning> {
-    let mut warnings = Vec::new();
-    for (index, handler) in program.handlers.iter().enumerate() {
-        let is_exclusive = matches!(handler.event, Event::Request(_) | Event::Message(_) | Event::Timer(_));
-        let mut earlier = program.handlers[..index].iter().filter(|it| is_exclusive && it.event == handler.event);
-        if let Some(first) = earlier.find(|it| it.code.condition.is_none() && is_visible(it.owner, handler.owner)) {
-            let concern = Concern::HiddenHandler { by_line: first.code.location.line };
-            warnings.push(ProgramWarning::At(handler.code.location, concern));
-        }
-    }
-    warnings
 }
 
 struct Resolver<'d> {

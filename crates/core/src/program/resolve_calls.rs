@@ -106,7 +106,9 @@ impl Scope<'_> {
     /// Resolves a copy of a default value. One default may not need another, or they could expand without end.
     fn resolve_default(&mut self, default: &Expr, call: SourceLocation) -> ParseResult<Expr> {
         if self.found.copied_expressions > MAX_COPIED_EXPRESSIONS {
-            return fail(call, Problem::Message("too many calls use a large default value, so make it a constant"));
+            let message = "too many calls use a large default value (the limit is 200,000 expressions in all), so \
+                           make it a constant";
+            return fail(call, Problem::Message(message));
         }
         if std::mem::replace(&mut self.in_default, true) {
             let message = "this call is part of a default value, so it must pass every argument explicitly";

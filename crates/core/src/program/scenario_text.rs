@@ -31,6 +31,11 @@ pub fn charts_header(line: &str) -> Option<&str> {
     line.strip_prefix("charts:")
 }
 
+/// The number of the line that begins the section `charts:`.
+pub fn charts_line(lines: &[&str]) -> Option<u16> {
+    (1..).zip(lines).find(|(_, line)| charts_header(line).is_some()).map(|(number, _)| number)
+}
+
 /// Whether this line still belongs to the scenario or the section `charts:` above it.
 pub fn continues_scenario(line: &str) -> bool {
     line.is_empty() || line.starts_with(char::is_whitespace) || line.starts_with('#')

@@ -45,13 +45,13 @@ pub fn vacuous_properties<'p>(program: &'p Definition, hooks: &'p [Hook]) -> Vec
     // Follow each one down to the expressions that give it its truth value, through each function only once.
     let mut followed = Set::new();
     while let Some(condition) = conditions.pop() {
-        warnings.extend(concern_of(condition).map(|concern| ProgramWarning::At(condition.location, concern)));
+        warnings.extend(concern_of(program, condition).map(|concern| ProgramWarning::At(condition.location, concern)));
         conditions.extend(inner_conditions(condition));
         if let ExprKind::Call(_, function, _) = condition.kind
             && followed.insert(function)
             && let Some(function) = program.functions.get(usize::from(function))
         {
-            conditions.extend(returned_conditions(&function.code));
+            conditions.extend(results_of(&function.code).into_iter().filter(|result| may_have_tests(result)));
         }
     }
 
@@ -73,14 +73,21 @@ pub fn vacuous_properties<'p>(program: &'p Definition, hooks: &'p [Hook]) -> Vec
 
 /// What is wrong with using this expression as a truth value. A comprehension that only filters its items may well be
 /// meant as a test for emptiness.
-fn concern_of(condition: &Expr) -> Option<Concern> {
+fn concern_of(program: &Definition, condition: &Expr) -> Option<Concern> {
     match &condition.kind {
         ExprKind::Comprehension(it) => {
             let only_filters = is_filtered(it) && matches!(it.value.kind, ExprKind::Variable(_) | ExprKind::List(_));
             if only_filters { None } else { Some(Concern::CollectionAsCondition) }
         }
         ExprKind::List(items) | ExprKind::Set(items) if !items.is_empty() => Some(Concern::AlwaysTrue),
-        ExprKind::Constant(Datum::Symbol(_)) => Some(Concern::AlwaysTrue),
+        ExprKind::Constant(Datum::Symbol(_) | Datum::Process(_) | Datum::Number(1..)) => Some(Concern::AlwaysTrue),
+        ExprKind::BuiltinCall(BuiltinFunction::All | BuiltinFunction::Any, arguments) => {
+            arguments.iter().any(is_map_of_tests).then_some(Concern::MapOfTests)
+        }
+        ExprKind::Call(name, function, _) => {
+            let function = program.functions.get(usize::from(*function))?;
+            results_of(&function.code).is_empty().then(|| Concern::NoResult { name: name.name.clone() })
+        }
         _ => None,
     }
 }
@@ -110,12 +117,19 @@ fn asks_for_a_match(function: BuiltinFunction, items: &Comprehension) -> bool {
     function == BuiltinFunction::Any && is_filtered(items) && !is_nested && !may_have_tests(&items.value)
 }
 
-fn returned_conditions(function: &Handler) -> Vec<&Expr> {
+fn is_map_of_tests(expr: &Expr) -> bool {
+    match &expr.kind {
+        ExprKind::Comprehension(it) => it.key.is_some() && is_test(&it.value),
+        ExprKind::Map(entries) => entries.iter().any(|(_, value)| is_test(value)),
+        _ => false,
+    }
+}
+
+/// The values of a function's `return` statements.
+fn results_of(function: &Handler) -> Vec<&Expr> {
     let mut results = Vec::new();
     walk_code(function, &mut |node| {
-        if let Node::Statement(StatementKind::Return(Some(result))) = node
-            && may_have_tests(result)
-        {
+        if let Node::Statement(StatementKind::Return(Some(result))) = node {
             results.push(result);
         }
     });
@@ -189,6 +203,10 @@ mod tests {
             ("(A.x == 0, B.x == 0)", true),
             ("\"A.x == 0\"", true),
             ("A.x == \"idle\" or \"busy\"", true),
+            ("A.x == 0 or 1", true),
+            ("A.x == A or B", true),
+            ("(A.x or 1) == 1", false),
+            ("any(1 for p in processes if p.x == 0)", false),
             ("(A.x, B.x) == (0, 0)", false),
             ("any((p, A) for p in processes if p.x == A.x)", false),
             ("not (\"bad\" if A.x > 1 else None)", false),

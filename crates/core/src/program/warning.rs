@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use thiserror::Error;
 
-use super::assignment::Hook;
+use super::assignment::Specification;
 use super::characters::{code_point, plain_spelling};
+use super::dead_code::{hidden_handlers, idle_observer_variables};
 use super::definition::Definition;
 use super::lexer::{Token, tokenise};
 use super::limits::MAX_ERRORS;
@@ -53,6 +54,10 @@ pub enum Concern {
     GuardedStartup { event: String },
     #[error("this handler never runs, because the one on line {by_line} comes first and has no “when” condition")]
     HiddenHandler { by_line: u16 },
+    #[error("this handler never runs, because every role has its own that comes first and has no “when” condition")]
+    HiddenInEveryRole,
+    #[error("nothing ever changes “{name}”; update it in an “after” block, or declare it with “const”")]
+    IdleObserverVariable { name: String },
     #[error("this assumption about {about} overrides an earlier one; delete one of them")]
     ReplacedAssumption { about: &'static str },
     #[error("this “clients see” line overrides an earlier one; delete one of them")]
@@ -80,8 +85,12 @@ pub enum Concern {
     MajorityOfAllRoles { role: String },
     #[error("this expression only builds a collection and doesn't test its items; write all(… for …) or any(… for …)")]
     CollectionAsCondition,
-    #[error("a string or a collection like this always counts as true; write comparisons, joined with “and” or “or”")]
+    #[error("a value like this always counts as true; write comparisons, joined with “and” or “or”")]
     AlwaysTrue,
+    #[error("“all” and “any” only test the keys of a map; remove the keys, as in all(… for …)")]
+    MapOfTests,
+    #[error("“{name}” doesn't return a value, so this call always counts as false; add “return” to the function")]
+    NoResult { name: String },
     #[error(
         "the observer isn't a process, so “me” and “others” act here as if it were the first process; name the processes that you mean"
     )]
@@ -96,20 +105,26 @@ fn differing_character(name: &str, other: &str) -> String {
 }
 
 pub fn program_warnings(program: &Definition) -> Vec<ProgramWarning> {
-    let mut warnings = warnings_in_text(&program.text, program, &[]);
+    let mut warnings = warnings_in_text(&program.text, program, None);
     if program.lines_of_handlers().is_empty() {
         warnings.push(ProgramWarning::NoHandlers);
     }
     warnings
 }
 
-/// Warnings about a program, or about an assignment with these hooks, in the order of its text. Of several about one
+/// Warnings about a program, which may be that of an assignment, in the order of its text. Of several about one
 /// place, only the most specific is kept. `text` is the whole file, because an assignment's definition lacks its stages.
-pub(crate) fn warnings_in_text(text: &str, program: &Definition, hooks: &[Hook]) -> Vec<ProgramWarning> {
+pub(crate) fn warnings_in_text(
+    text: &str,
+    program: &Definition,
+    assignment: Option<&Specification>,
+) -> Vec<ProgramWarning> {
     let unused = program.unused.iter().map(|it| ProgramWarning::At(it.location, Concern::Unused(it.problem.clone())));
     let mut warnings = lookalike_names(&program.text);
     warnings.extend(breaks_in_comments(text));
-    warnings.extend(program.warnings.iter().cloned().chain(unused).chain(vacuous_properties(program, hooks)));
+    warnings.extend(program.warnings.iter().cloned().chain(hidden_handlers(program)).chain(unused));
+    warnings.extend(vacuous_properties(program, assignment.map_or(&[], |assignment| &assignment.hooks)));
+    warnings.extend(idle_observer_variables(program, assignment));
     warnings.sort_by_key(ProgramWarning::location);
     warnings.dedup_by_key(|warning| warning.location());
     warnings.truncate(MAX_ERRORS);

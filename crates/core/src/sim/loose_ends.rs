@@ -29,7 +29,7 @@ pub(crate) fn ignored_results(algorithm: &dyn DynAlgorithm) -> Vec<String> {
         ));
     } else if has_only_blind_updates(algorithm) {
         phrases.push(
-            "the values that were written (no request reads the object; check the spelling of the request that should)"
+            "whether updates take effect (no request reads the object, so check that the requests are spelled correctly)"
                 .to_owned(),
         );
     }

@@ -9,6 +9,7 @@ use crate::model::Set;
 use crate::program::client_store::{Guarantee, Verb};
 use crate::program::counters::limited_counter;
 use crate::program::delays::{greatest_computed_count, mentions_clock};
+use crate::program::influence::Influence;
 use crate::program::joint_writes::joint_writes;
 use crate::program::reach::{drifting_value, may_crash_in_broadcast, reports_at_start, requests_with_blind_guards};
 
@@ -17,6 +18,8 @@ use crate::program::reach::{drifting_value, may_crash_in_broadcast, reports_at_s
 pub(crate) struct ProgramRisks {
     /// Whether a program has `now` anywhere, even in a gauge or its observer.
     pub mentions_clock: bool,
+    /// Whether the time can reach a durable variable.
+    pub saves_clock: bool,
     /// The line of a constant, or of a durable variable's initial value, that reads the clock.
     pub drifting_value: Option<u16>,
     /// Whether it is known that no crash can fall between the receivers of one `send`.
@@ -55,8 +58,10 @@ impl ProgramRisks {
             |offer: &u8| matches!(algorithm.call(*offer, 0), Some((OperationKind::Read | OperationKind::Get, _)));
         let guarantee = program.client_store.as_ref().map(|store| store.guarantee);
         let has_report = |verb: Verb| program.indications.iter().any(|name| program.client_verb(name) == Some(verb));
+        let mentions_clock = mentions_clock(program);
         ProgramRisks {
-            mentions_clock: mentions_clock(program),
+            mentions_clock,
+            saves_clock: mentions_clock && Influence::of(program).saves_clock(program),
             drifting_value: drifting_value(program),
             has_whole_broadcasts: !may_crash_in_broadcast(program, setup.process_count),
             blind_guards: requests_with_blind_guards(program),

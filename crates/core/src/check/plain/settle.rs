@@ -9,6 +9,7 @@
 
 use super::notes::Notes;
 use super::rules::Rules;
+use super::shortcuts::Cap;
 use super::unending::{Prover, pending_digest};
 use crate::check::{ReplayStep, SchedulingMode};
 use crate::model::{Map, Time};
@@ -169,6 +170,7 @@ impl Undisturbed<'_> {
                 return Ending::Fine;
             }
             if world.is_out_of_time() {
+                notes.remarks().caps.insert(Cap::LastTimeout);
                 return if is_open(world, property) && is_owed(world) { Ending::Unreached } else { Ending::Fine };
             }
             notes.add_step_in(world);

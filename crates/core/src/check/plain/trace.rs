@@ -316,11 +316,8 @@ pub(super) fn with_ending(start: &World, mut choices: Vec<Vec<ReplayStep>>, endi
 
 /// How many steps of the clock are shown after these moves. A submission may soon reach a timeout that grading skips.
 fn shown_steps_after(start: &World, choices: &[Vec<ReplayStep>]) -> u32 {
-    let mut world = start.clone();
+    let (mut world, _) = Schedule { choices: choices.to_vec(), round: None }.replay_possible(start);
     let mut step = Step::default();
-    for next in choices.iter().flatten() {
-        next.apply(&mut world, &mut step);
-    }
     (0..STEPS_OF_ENDLESS_RUN).take_while(|_| !world.is_out_of_time() && world.advance(&mut step)).count() as u32
 }
 

@@ -11,7 +11,7 @@ use crate::program::limits::MAX_ERRORS;
 use crate::program::mistake::{ErrorKind, ProgramError, SourceLocation};
 use crate::program::parse_sections::SectionParser;
 use crate::program::resolve::resolve_names;
-use crate::program::scenario_text::charts_header;
+use crate::program::scenario_text::charts_line;
 use crate::program::syntax::{Local, Name, Statement, StatementKind};
 
 type Admitted<T> = Result<T, Box<AssignmentError>>;
@@ -52,7 +52,7 @@ pub fn parse_submission(text: &str, specification: &Specification) -> Result<Def
     }
     let StudentParser { sections, mut judge } = parser;
     // The lexer skips this section.
-    if let Some((line, _)) = (1..).zip(&sections.source_lines).find(|(_, line)| charts_header(line).is_some()) {
+    if let Some(line) = charts_line(&sections.source_lines) {
         judge.note(refuse(start_of_line(line), AssignmentProblem::NotInSubmission { word: "charts".to_owned() }));
     }
     let mut program = sections.finish().unwrap_or_else(|errors| {

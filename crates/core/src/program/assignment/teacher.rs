@@ -16,7 +16,7 @@ use crate::program::parse_sections::{SectionParser, push_bounded};
 use crate::program::problem::Problem;
 use crate::program::requests::parse_signature;
 use crate::program::resolve::resolve_names;
-use crate::program::scenario_text::charts_header;
+use crate::program::scenario_text::charts_line;
 use crate::program::suggestion::nearest_name;
 use crate::program::syntax::{Expr, ExprKind, Handler, Local, Name, TemporalOperator, VariableDeclaration};
 use crate::program::warning::{Concern, ProgramWarning};
@@ -64,8 +64,8 @@ pub fn parse_specification(text: &str) -> Result<Specification, Vec<ProgramError
         parser.sections.block_parser.report(error.location, error.problem);
     }
     let TeacherParser { sections, mut specification, .. } = parser;
-    let charts = (1..).zip(&sections.source_lines).find(|(_, line)| charts_header(line).is_some());
-    let warning = charts.map(|(line, _)| ProgramWarning::At(start_of_line(line), Concern::ChartsInAssignment));
+    let charts = charts_line(&sections.source_lines);
+    let warning = charts.map(|line| ProgramWarning::At(start_of_line(line), Concern::ChartsInAssignment));
     specification.definition = sections.finish()?;
     specification.definition.warnings.extend(warning);
     resolve_names(&mut specification.definition, &mut specification.hooks)?;

@@ -33,6 +33,13 @@ fn code_that_does_nothing_gets_one_warning() {
         ("on start: pass # note\ralways \"p\": False", "line 2, column 22: some editors start a new line"),
         ("on start: pass\r\r\n# note\u{2028}always \"p\": False", "line 3, column 7: some editors start a new line"),
         ("on M: pass", "M is never sent"),
+        (
+            "role X:\n  on request go: pass\nrole Y:\n  on request go: pass\non request go: holder = me",
+            "every role has its own",
+        ),
+        ("on start: pass\nobserver: seen = {}\nalways \"p\": len(seen) < 2", "nothing ever changes “seen”"),
+        ("on start: pass\nalways \"p\": all({p: p.jobs == [] for p in processes})", "only test the keys"),
+        ("on start: pass\ndef clash(): pass\nalways \"p\": not clash()", "“clash” doesn't return a value"),
     ] {
         let found = warnings(handlers);
         assert!(matches!(found.as_slice(), [only] if only.contains(expected)), "{handlers}: {found:?}");
@@ -47,6 +54,17 @@ fn a_changed_copy_that_is_used_gets_no_warning() {
         "def drain(items):\n  while items != []:\n    holder = items.pop()\non start: drain(jobs)",
         "on start:\n  for _ in range(3): jobs.append(1)",
         "language 2\nwhen jobs: jobs.pop()",
+    ] {
+        assert_eq!(warnings(handlers), [""; 0], "{handlers}");
+    }
+}
+
+#[test]
+fn a_declaration_that_comes_into_play_gets_no_warning() {
+    for handlers in [
+        "role X:\n  on request go: pass\nrole Y: pass\non request go: holder = me",
+        "on start: pass\nobserver: a = {}, b = 0, c = {}\nafter every event:\n  a.add(1)\n  b += 1\n  c[1] = 2",
+        "on start: pass\nalways \"p\": all({p: p.jobs == [] for p in processes}.values())",
     ] {
         assert_eq!(warnings(handlers), [""; 0], "{handlers}");
     }
