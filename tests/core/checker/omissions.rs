@@ -431,3 +431,8 @@ fn the_ends_of_an_unsorted_list_are_not_called_its_lowest_and_highest_values() {
     let fully = assert_verdict(text, STATES, Verdict::Passes).check.coverage().fully.join("\n");
     assert!(fully.contains("the first and last outcomes"), "{fully}");
 }
+
+#[test]
+fn a_search_does_not_reuse_what_an_earlier_one_drew() {
+    assert_verdict(&text_of("remembered-draw", &[]), 400_000, Verdict::Violated);
+}

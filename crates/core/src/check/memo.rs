@@ -142,15 +142,19 @@ impl WorldSystem {
         self.memo.steps.get(self.local_step(state, choice)?.key).map(|result| &**result)
     }
 
-    /// Caches the step that has just led from `state` to `next`.
+    /// Caches the step that has just led from `state` to `next`, unless another draw could give it another result.
     pub(super) fn memoize(&mut self, state: &SearchState, choice: SearchChoice, next: &SearchState) {
         let Some(local) = self.local_step(state, choice) else { return };
+        let before = &state.world.hosts()[local.process.index()];
+        if self.draws_reach_state && before.draw_count != next.world.hosts()[local.process.index()].draw_count {
+            return;
+        }
+
         let result = self.memo.steps.get(local.key).cloned().unwrap_or_else(|| {
             let result = Rc::new(self.last_result(state, choice, local.process, next));
             self.memo.steps.insert(local.key, result.clone());
             result
         });
-        let before = &state.world.hosts()[local.process.index()];
         if let Some(handler) = &result.handler
             && handler.variants.borrow().len() < MAX_VARIANTS
             && handler.with_change_of(before, |_| ()).is_none()

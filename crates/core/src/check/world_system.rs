@@ -59,6 +59,8 @@ pub struct WorldSystem {
     unobserved_cache: (Option<Rc<SearchState>>, Vec<(SearchChoice, bool)>),
     /// Whether the order of any two events can matter to an observer.
     observer_reads_states: bool,
+    /// Whether a draw can change a program's state. Equal fingerprints don't mean that the next draws are equal too.
+    pub(super) draws_reach_state: bool,
     /// Whether a state had too many messages to be expanded, so that the search has no verdict.
     pub(super) is_flooded: bool,
     /// Whether a timer of a submission wasn't fired, because it has backed off until its handler overflows.
@@ -82,7 +84,12 @@ impl WorldSystem {
         // unless it blocks a FIFO link. But liveness assumes that every message arrives, so the search would be forced
         // to deliver it later, and would miss the runs in which it arrived without effect.
         let skips_idle_handlers = query.elide && !is_fifo && query.pace == SchedulingMode::Free && has_only_safety;
-        let observer_reads_states = world.algorithm().search_hints().observer_reads_states;
+        let algorithm = world.algorithm();
+        let hints = algorithm.search_hints();
+        // A delay that waits behind a `busy for` is part of the state until then.
+        let may_keep_delays = hints.delay_draws_matter || hints.processing_timer.is_some();
+        let draws_reach_state =
+            algorithm.relevance().is_some() && (algorithm.random_reaches_state() || may_keep_delays);
         let all = ProcessId::all(world.plan().processes);
         let process_digests = all.map(|process| world.process_fingerprint(process)).collect();
         let surroundings_digest = world.surroundings_fingerprint();
@@ -103,7 +110,8 @@ impl WorldSystem {
             wait_reasons,
             unjudged,
             unobserved_cache: unobserved,
-            observer_reads_states,
+            observer_reads_states: hints.observer_reads_states,
+            draws_reach_state,
             is_flooded: false,
             has_skipped_timeout: false,
             is_out_of_room: false,

@@ -49,7 +49,7 @@ pub struct Host {
     #[doc(hidden)]
     pub quirks: Option<Rc<FaultState>>,
     /// Number of random numbers that the process has drawn.
-    pub(super) draw_count: u32,
+    pub(crate) draw_count: u32,
     /// Ends of links, by receiver in ascending order. Links that were never used have no entry.
     pub(super) links: Vec<LinkEnd>,
     /// Time until which the sender's end of a link of limited bandwidth is busy, by receiver.
