@@ -112,7 +112,10 @@ fn a_counterexample_has_no_harmless_round() {
 #[test]
 fn the_verdict_names_the_stages_that_it_didnt_reach() {
     let said = not_explored(&passes(&variant("stuck-with-a-counter", &[FIX]), "1"));
-    assert!(said.contains("crashes, except in sample runs (the search didn't get that far)"), "{said}");
+    assert!(
+        said.contains("crashes, unless a sample run happened to have them (the search didn't get that far)"),
+        "{said}"
+    );
 }
 
 #[test]

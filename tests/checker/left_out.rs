@@ -389,3 +389,29 @@ fn a_check_that_stops_early_mentions_the_remaining_scenarios() {
     assert!(printed(&["check", &subject, "--max-states", "100"]).contains(phrase));
     assert!(!printed(&["check", &subject, "--max-states", "10000"]).contains(phrase));
 }
+
+#[test]
+fn a_later_request_of_the_script_doesnt_rescue_a_stuck_run() {
+    let text = format!("{START}on request undo when x == 1: x = 0\non request go: x = 1\neventually \"p\": A.x == 0\n");
+    fails(&file("rescued.orr", &text), &["--script", "1s undo at A"]);
+}
+
+#[test]
+fn a_check_names_the_runs_that_it_stopped_or_skipped_ahead_in() {
+    let ticking =
+        "on start: timer t in 1 s\non timer t:\n    if now % (1 s) >= 500 ms: x = 1\n    else: timer t in 1 s\n";
+    let flood = "language 2\nrun 20 processes\non start: send M to others\non M: send N to others\non N: pass\n";
+    let late = "on request go: pass\nscenario s \"S\": once A times out + 9000 s: go at A\n";
+    for (number, (text, phrase)) in [
+        (format!("{START}assumes synchronous\n{ticking}eventually \"p\": A.x == 1\n"), "moved the clock far ahead"),
+        (format!("{START}{ticking}{late}"), "the last entries of a script"),
+        (flood.to_owned(), "runs of more than 4,000 steps"),
+        (flood.to_owned(), "more than 200 messages in flight"),
+    ]
+    .into_iter()
+    .enumerate()
+    {
+        let said = answer(&["check", &file(&format!("stopped-{number}.orr"), &text), "--max-states", "5000"]);
+        assert!(said.contains(phrase), "{text}\n{said}");
+    }
+}

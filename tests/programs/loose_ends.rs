@@ -8,7 +8,7 @@ const REGISTER: &str = "language 2\nrun 2 processes\nclients see register = 0\n"
 
 /// What `orrery grade` prints about a submission to this assignment.
 #[track_caller]
-fn graded(assignment: &str, submission: &str, options: &[&str], status: i32) -> String {
+pub fn graded(assignment: &str, submission: &str, options: &[&str], status: i32) -> String {
     let path =
         file(&format!("loose-{:x}.orr", orrery::model::digest_of(&(assignment, submission, options))), submission);
     output_of("grade", assignment, &[&[path.as_str()], options].concat(), status)

@@ -14,6 +14,7 @@ mod documents;
 mod downloads;
 mod examples;
 mod grade;
+mod graded_gaps;
 mod incidents;
 mod linearizable;
 mod loose_ends;

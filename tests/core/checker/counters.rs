@@ -59,3 +59,19 @@ fn naming_a_part_of_a_modulus_does_not_shorten_the_runs() {
         assert_verdict(&text.replace("BITS", bits), 40_000, Verdict::Violated);
     }
 }
+
+#[test]
+fn a_counter_of_restarts_prevents_holds() {
+    let text = "language 2\nrole S:\n    assumes crash-recovery\n    durable: epoch = 1\n    \
+                on recover: epoch = (epoch + 1) % 256\nrole T: pass\nalways \"p\": S.epoch > 0\n";
+    assert!(!assert_verdict(text, 100_000, Verdict::Passes).holds);
+}
+
+#[test]
+fn longer_runs_are_named_unless_a_search_has_seen_every_state() {
+    for (code, is_named) in [("n += 36500 d", true), ("log.append(me)", true), ("n = 1", false)] {
+        let outcome = assert_verdict(&format!("{TWO}on request go: {code}\n"), 100_000, Verdict::Passes);
+        let not_explored = outcome.check.coverage().not.join("\n");
+        assert_eq!(not_explored.contains("could wrap around or reach a limit"), is_named, "{code}\n{not_explored}");
+    }
+}

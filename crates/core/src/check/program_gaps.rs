@@ -86,7 +86,7 @@ fn in_time(algorithm: &dyn DynAlgorithm, hints: &SearchHints, risks: &ProgramRis
     }
     if let Some(line) = risks.drifting_value {
         phrases
-            .push(format!("bugs that depend on when line {line} reads “now” (to keep a time, assign it in a handler)"));
+            .push(format!("bugs that depend on when line {line} reads “now”, or on a similar line (to keep a time, assign it in a handler)"));
     }
     phrases
 }

@@ -61,6 +61,9 @@ pub(super) fn outcome_of_orders(check: &mut StagedCheck, samples: &SampledOrders
     if !is_finished {
         coverage.not.push("the remaining orders of events (the search reached its limit)".to_owned());
     }
+    if samples.has_unfinished_run {
+        coverage.not.push("the later steps of some sample runs (they were stopped before they had ended)".to_owned());
+    }
     if check.has_skipped_timeout {
         coverage.not.push(LAST_TIMEOUT.to_owned());
     }

@@ -21,6 +21,8 @@ pub(super) struct SampledOrders {
     stage: Stage,
     run: FixedRun,
     number: u32,
+    /// Whether some run was judged while it still had events pending.
+    pub has_unfinished_run: bool,
     /// Each entry of the script as it is written, and whether some run has made its request.
     entries: Vec<(String, bool)>,
 }
@@ -29,7 +31,14 @@ impl SampledOrders {
     pub fn new(plan: Plan, stage: &Stage) -> SampledOrders {
         let entries = stage.entries.iter().map(|entry| (entry.clone(), false)).collect();
         let stage = Stage { entries: Vec::new(), ..stage.clone() };
-        SampledOrders { run: FixedRun::new(plan.clone(), &stage), plan, stage, number: 0, entries }
+        SampledOrders {
+            run: FixedRun::new(plan.clone(), &stage),
+            plan,
+            stage,
+            number: 0,
+            has_unfinished_run: false,
+            entries,
+        }
     }
 
     /// The plan with its script.
@@ -47,9 +56,12 @@ impl SampledOrders {
         let is_going = (0..steps).all(|_| self.run.advance());
         let world = &self.run.world;
         let is_open = world.property_statuses().iter().any(|status| matches!(status, PropertyStatus::Open(_)));
-        if is_going && (is_open || world.next_entry().is_some()) {
+
+        // The script as it is written gets as many steps as in a stage without a search.
+        if is_going && (is_open || self.number == 0) {
             return None;
         }
+        self.has_unfinished_run |= !world.is_over();
         for ((_, is_made), status) in self.entries.iter_mut().zip(world.script_status()) {
             *is_made |= status == ScriptEntryStatus::Done;
         }

@@ -194,7 +194,10 @@ fn advance_search(check: &mut PlainCheck, needs_requests: bool) -> Option<StageO
     match check.first_undecided() {
         Some(why) => Some(StageOutcome::undecided(&why, None)),
         None if is_over && needs_requests && !check.has_made_requests() => Some(StageOutcome::without_requests()),
-        None => is_over.then(|| passed_search(check)),
+        None if is_over => {
+            Some(check.last_undecided().map_or_else(|| passed_search(check), |why| StageOutcome::undecided(&why, None)))
+        }
+        None => None,
     }
 }
 

@@ -89,6 +89,13 @@ impl World {
         self.begin_event(kind, event_process, cause, step);
         self.digest.mix(digest_of(fault));
         let mut changed_process = fault.process();
+        if let Fault::Crash { process }
+        | Fault::CrashAfterSends { process, .. }
+        | Fault::CrashAfterEffects { process, .. } = fault
+            && self.hosts[process.index()].armed_crash().is_some()
+        {
+            self.overtaken_crash = Some(*process);
+        }
         match fault {
             Fault::Crash { process } => self.crash(*process),
             Fault::CrashAfterSends { process, sends, kind } => {

@@ -60,5 +60,10 @@ pub(crate) fn loose_ends(world: &World) -> Vec<String> {
                 .push(world.with_names(|| format!("the planned crash of {process} (it hadn't happened by the end)")));
         }
     }
+    if let Some(process) = world.overtaken_crash {
+        phrases.push(
+            world.with_names(|| format!("planned crashes that a later crash replaced, such as that of {process}")),
+        );
+    }
     phrases
 }

@@ -234,25 +234,29 @@ impl World {
             if let Some(SkippedEntry { event, refusal, .. }) = self.skipped_entries.find(index) {
                 return ScriptEntryStatus::Refused { event: *event, refusal: refusal.clone() };
             }
-            let (is_waiting, is_scheduled) = match entry.when {
-                When::At(_) | When::After(_) => (index >= self.script_index, index >= self.script_index),
-                When::Once(_) => {
-                    let watch = self.pattern_watch.as_deref();
-                    let is_scheduled = watch.is_some_and(|watch| watch.due.iter().any(|(_, other)| *other == index));
-                    (
-                        is_scheduled
-                            || watch.is_some_and(|watch| watch.waiting.iter().any(|(other, _)| *other == index)),
-                        is_scheduled,
-                    )
-                }
-            };
             match self.refusal(&entry.act) {
-                Some(refusal) if is_scheduled && is_over => ScriptEntryStatus::Refused { event: last_event, refusal },
-                _ if is_waiting => ScriptEntryStatus::Waiting,
+                Some(refusal) if is_over && self.is_scheduled(index, entry) => {
+                    ScriptEntryStatus::Refused { event: last_event, refusal }
+                }
+                _ if self.awaits_turn(index, entry) => ScriptEntryStatus::Waiting,
                 _ => ScriptEntryStatus::Done,
             }
         };
         self.plan.script.iter().enumerate().map(status_of).collect()
+    }
+
+    /// Whether this entry of the script has neither been played nor skipped yet.
+    pub(crate) fn awaits_turn(&self, index: u32, entry: &ScriptEntry) -> bool {
+        let mut watched = self.pattern_watch.iter().flat_map(|watch| &watch.waiting);
+        self.is_scheduled(index, entry) || watched.any(|(other, _)| *other == index)
+    }
+
+    /// Whether this entry is still to come, and doesn't wait for a pattern.
+    fn is_scheduled(&self, index: u32, entry: &ScriptEntry) -> bool {
+        match entry.when {
+            When::At(_) | When::After(_) => index >= self.script_index,
+            When::Once(_) => self.pattern_watch.iter().flat_map(|watch| &watch.due).any(|(_, other)| *other == index),
+        }
     }
 }
 

@@ -73,6 +73,8 @@ pub struct World {
     /// What directives have prescribed, if there were any.
     pub(super) directions: Option<Rc<Directions>>,
     pub(super) past_requests: PastRequests,
+    /// The last process whose armed crash was overtaken by another crash, or replaced by one.
+    pub(super) overtaken_crash: Option<ProcessId>,
     pub(super) account: Account,
     /// The safety properties that weren't judged after some event, if there are any.
     pub(super) skips: Option<Rc<Vec<SkippedEvents>>>,
@@ -116,6 +118,7 @@ impl World {
             expectation: None,
             directions: None,
             past_requests: PastRequests::default(),
+            overtaken_crash: None,
             account: Account::new(),
             skips: None,
         };

@@ -118,6 +118,9 @@ impl PlainCheck {
         let tracks_of = |stage| (0..rules.len()).map(move |rules| Track { rules, stage, level: 0 });
         let tracks = Stage::ALL.into_iter().filter(|_| is_searchable).flat_map(tracks_of).collect();
         let notes = Notes::default();
+        if !is_searchable {
+            notes.note_gap(Cap::CrowdedState);
+        }
         rules.iter().for_each(|rules| note_initial_skips(&starts[0], rules, &mut notes.remarks()));
         let is_graded = starts[0].referee().is_some();
         let random_share = if is_graded { RandomShare::for_assignment(limits.states) } else { RandomShare::default() };

@@ -61,6 +61,8 @@ pub(super) struct Remarks {
     pub slow: Set<u8>,
     /// The properties that said in some state that they aren't guaranteed there.
     pub excused: Set<u8>,
+    /// The safety properties that were violated while a run was only followed to see whether it makes progress.
+    pub late_violations: Set<u8>,
     /// Why a property has no verdict, apart from a run that didn't reach it.
     pub undecided: Map<u8, String>,
     /// Each property that wasn't judged in some state, with a clause that says when.
@@ -72,6 +74,8 @@ pub(super) struct Remarks {
     pub answered: Set<(ProcessId, u8)>,
     /// Whether some sample run has a read that a store's property has judged.
     pub has_judged_read: bool,
+    /// Whether an ordinary run was stopped because it had taken too many steps.
+    pub has_unfinished_run: bool,
     /// The most requests that a random run was allowed to make.
     pub most_requests: u32,
 }
@@ -231,12 +235,14 @@ impl Remarks {
 
     pub fn extend(&mut self, other: &Remarks) {
         self.slow.extend(other.slow.iter().copied());
+        self.late_violations.extend(other.late_violations.iter().copied());
         self.excused.extend(other.excused.iter().copied());
         self.skipped.extend(other.skipped.iter().cloned());
         self.caps.extend(other.caps.iter().copied());
         self.begun.extend(other.begun.iter().copied());
         self.answered.extend(other.answered.iter().copied());
         self.has_judged_read |= other.has_judged_read;
+        self.has_unfinished_run |= other.has_unfinished_run;
         self.note_requests(other.most_requests);
         for (property, reason) in &other.undecided {
             self.keep_reason(*property, reason.clone());

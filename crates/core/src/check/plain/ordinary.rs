@@ -110,12 +110,11 @@ pub(super) fn play(
         return None;
     }
     // The run goes on forever. It may be in a loop, or it may just not have come far enough.
-    let Some((steps, after_script)) = after_script else {
-        if long_steps.is_none() {
-            notes.remarks().caps.insert(Cap::LateEntry);
-        }
-        return None;
-    };
+    notes.remarks().has_unfinished_run = true;
+    if long_steps.is_none() && (after_script.is_none() || script_so_far(&world).len() < plan.script.len()) {
+        notes.remarks().caps.insert(Cap::LateEntry);
+    }
+    let (steps, after_script) = after_script?;
     let mut unreached = None;
     for &property in &subject.properties {
         if unsettled.contains(&property) || matches!(world.property_status(property), PropertyStatus::Open(_)) {

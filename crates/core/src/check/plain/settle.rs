@@ -96,6 +96,7 @@ pub(super) fn settle(start: &World, property: u8, patience: Patience, rules: &Ru
     let (run, patience) = (Undisturbed { property, rules, notes }, Patience { steps, calm });
     let mut world = start.clone();
     let ending = run.play(&mut world, DENSE_STEPS, patience);
+    run.note_late_violations(start, &world);
     if ending != Ending::Unreached {
         return ending;
     }
@@ -182,6 +183,16 @@ impl Undisturbed<'_> {
         if is_owed(world) && !world.has_obstacles() { Ending::Unreached } else { Ending::Fine }
     }
 
+    /// Notes the safety properties that were violated between these worlds, because no search may get that far. One that
+    /// tolerates fewer failures than the algorithm may not be guaranteed in this run.
+    fn note_late_violations(&self, start: &World, end: &World) {
+        for goal in self.rules.goals.iter().filter(|goal| goal.is_safety && goal.failures >= self.rules.failures) {
+            if end.has_violated(goal.property) && !start.has_violated(goal.property) {
+                self.notes.remarks().late_violations.insert(goal.property);
+            }
+        }
+    }
+
     /// Whether the run has lost messages that the algorithm relies on. If so, the report will say so.
     fn note_excuse(&self, world: &World) -> bool {
         let is_excused = world.liveness_excuse().is_some();
@@ -234,7 +245,10 @@ impl Undisturbed<'_> {
             return Some(Ending::Unreached);
         }
         match self.play(&mut world.clone(), DENSE_STEPS, patience) {
-            Ending::Fine => Some(Ending::Fine),
+            Ending::Fine => {
+                self.notes.remarks().caps.insert(Cap::SkippedAhead);
+                Some(Ending::Fine)
+            }
             Ending::Unreached if self.find_loop(&world, patience.steps).is_some() => None,
             _ => Some(Ending::Unreached),
         }

@@ -26,6 +26,8 @@ use crate::sim::budget::Limit;
 use crate::sim::directive::wait_text;
 use crate::sim::draw::watch_all_draws;
 
+pub(super) const LONGER_RUNS: &str = "longer runs in which a value could wrap around or reach a limit";
+
 /// A cap that a search has run into.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) enum Cap {
@@ -51,6 +53,8 @@ pub(super) enum Cap {
     TimerInLoop,
     /// A run looked stuck in a search, but real steps didn't repeat it.
     LostLoop,
+    /// A run repeated itself, but it made progress once its clock had been moved far ahead.
+    SkippedAhead,
     /// A timer is due after the longest wait, so the search has fired it early.
     DistantTimer,
     /// An ordinary run was stopped before its script was over.
@@ -93,17 +97,17 @@ pub(super) fn shortcuts(world: &World, rules: &Rules, explored: &[Explored], rem
         in_caps(remarks),
     ];
     let general = general.into_iter().flatten().map(|phrase| Shortcut { scope: Scope::All, phrase });
-    let in_liveness = [in_progress(world, rules), in_merging(rules, &searches), in_loops(rules, &searches, remarks)]
-        .into_iter()
-        .flatten()
-        .map(|phrase| Shortcut { scope: Scope::Liveness, phrase });
-    let lost_loop = remarks.caps.contains(&Cap::LostLoop).then(|| Shortcut {
-        scope: Scope::Liveness,
-        phrase: "a run that looked stuck in the search, but not when it was replayed".to_owned(),
-    });
+    let in_liveness = [
+        in_progress(world, rules),
+        in_merging(rules, &searches),
+        in_loops(rules, &searches, remarks),
+        in_stuck_runs(remarks),
+    ]
+    .into_iter()
+    .flatten()
+    .map(|phrase| Shortcut { scope: Scope::Liveness, phrase });
     general
         .chain(in_liveness)
-        .chain(lost_loop)
         .chain(in_answers(world, rules, remarks))
         .chain(in_reports(world, rules, remarks))
         .chain(in_judging(world, remarks))
@@ -144,14 +148,18 @@ fn in_values(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<St
 /// search that has run out of new states can.
 fn in_counters(rules: &Rules, searches: &[&Explored]) -> Vec<String> {
     let Some(line) = rules.risks.limited_counter else { return Vec::new() };
-    let widest = Stage::Everything.bounds(MAX_LEVEL, rules);
-    if widest.is_some_and(|bounds| searches.iter().any(|search| search.settles(rules, &bounds))) {
+    if has_seen_every_state(rules, searches.iter().copied()) {
         return Vec::new();
     }
-    vec![format!(
-        "longer runs in which the value that changes on line {line} could wrap around or reach a limit (no search \
-         covered all of its values)"
-    )]
+    vec![format!("{LONGER_RUNS}, such as the value that changes on line {line}")]
+}
+
+/// Whether a search has run out of new states with no bound that could have held a run back. Even the largest one has a
+/// bound on faults and on jumps in time.
+pub(super) fn has_seen_every_state<'a>(rules: &Rules, mut searches: impl Iterator<Item = &'a Explored>) -> bool {
+    let Some(widest) = Stage::Everything.bounds(MAX_LEVEL, rules) else { return false };
+    let is_bounded = widest.crashes < rules.max_crashes || widest.drops > 0 || widest.jumps > 0;
+    !is_bounded && searches.any(|search| search.settles(rules, &widest))
 }
 
 fn in_time(rules: &Rules) -> Vec<String> {
@@ -264,9 +272,23 @@ fn in_caps(remarks: &Remarks) -> Vec<String> {
         Cap::DistantTimer => Some("waiting more than 100 years for a timer (it fires early instead)".to_owned()),
         Cap::LateEntry => Some("the last entries of a script (its run was stopped before they were due)".to_owned()),
         Cap::LateScenario => Some("any remaining scenarios (the check was stopped before it got to them)".to_owned()),
-        Cap::LargeDraw | Cap::TimerInLoop | Cap::LostLoop => None,
+        Cap::LargeDraw | Cap::TimerInLoop | Cap::LostLoop | Cap::SkippedAhead => None,
     };
     remarks.caps.iter().filter_map(phrase).collect()
+}
+
+/// The runs that looked stuck, but that got the benefit of the doubt.
+fn in_stuck_runs(remarks: &Remarks) -> Vec<String> {
+    let mut phrases = Vec::new();
+    if remarks.caps.contains(&Cap::LostLoop) {
+        phrases.push("a run that looked stuck in the search, but not when it was replayed".to_owned());
+    }
+    if remarks.caps.contains(&Cap::SkippedAhead) {
+        let phrase = "whether a run that kept repeating itself is stuck for good (it made progress, but only after the \
+                      checker had moved the clock far ahead)";
+        phrases.push(phrase.to_owned());
+    }
+    phrases
 }
 
 /// The runs in which the checker expects no progress, although the author hasn't said so.

@@ -10,7 +10,7 @@ use crate::model::{ProcessId, Time};
 use crate::sim::act::Act;
 use crate::sim::assumptions::set_fifo;
 use crate::sim::directive::Directive;
-use crate::sim::{Action, DynAlgorithm, Plan, ScriptEntry, ScriptEntryStatus, SearchHints, Step, World};
+use crate::sim::{Action, DynAlgorithm, Plan, ScriptEntry, SearchHints, Step, World};
 
 type BuildAlgorithm = dyn Fn(&Plan) -> Rc<dyn DynAlgorithm> + Send + Sync;
 
@@ -107,6 +107,6 @@ pub(super) fn with_initial_draws(start: &World, picks: &[Pick]) -> World {
 
 /// The entries of the script that have already had their turn in this world.
 pub fn script_so_far(world: &World) -> Vec<ScriptEntry> {
-    let entries = world.plan().script.iter().zip(world.script_status());
-    entries.filter(|(_, status)| *status != ScriptEntryStatus::Waiting).map(|(entry, _)| entry.clone()).collect()
+    let entries = (0..).zip(&world.plan().script);
+    entries.filter(|(index, entry)| !world.awaits_turn(*index, entry)).map(|(_, entry)| entry.clone()).collect()
 }

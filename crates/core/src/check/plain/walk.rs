@@ -28,6 +28,7 @@ use super::values::{self, Pick, Probe, Width};
 use crate::check::{ReplayStep, SchedulingMode, UNLIMITED};
 use crate::faults::Fault;
 use crate::model::{Map, ProcessId, Set, digest_of, splitmix64};
+use crate::sim::act::Act;
 use crate::sim::directive::Directive;
 use crate::sim::draw::{DrawKind, watch_all_draws};
 use crate::sim::{Action, LivenessProgress, PendingEvent, Plan, Refusal, Step, World};
@@ -200,9 +201,6 @@ pub(super) fn walk(number: u64, starts: &[World; 2], rules: &Rules, notes: &Note
     let goals = rules.goals_within(&bounds);
     notes.remarks().note_requests(walk.requests_left);
     let goal = walk.play(&goals, notes);
-    if walk.moves.iter().flatten().any(|step| matches!(step, ReplayStep::Act(Action::Request { .. }))) {
-        notes.has_requests.set();
-    }
     Some(Trace { moves: walk.moves, start, goal: goal?, loop_start: None, budget: (bounds.budget(rules), false) })
 }
 
@@ -296,12 +294,24 @@ impl<'a> Walk<'a> {
         }
         let missing = self.rules.missing_in(self.moves.iter().flatten());
         let calm = if self.salt.is_multiple_of(PATIENT_RUNS) { FEW_STEPS } else { Patience::SHORT_CALM };
+        let own_notes = Notes::giving_up_on(&notes.remarks().unreached);
         let is_stuck = |goal: &Goal| {
             !goal.is_safety
                 && goal.awaited & missing == 0
-                && looks_stuck(&self.world, goal.property, calm, self.rules, notes)
+                && looks_stuck(&self.world, goal.property, calm, self.rules, &own_notes)
         };
-        violated(&self.world).or_else(|| goals.iter().copied().find(is_stuck))
+        let found = violated(&self.world).or_else(|| goals.iter().copied().find(is_stuck));
+        notes.add(&own_notes);
+        if found.is_some() || own_notes.remarks().late_violations.is_empty() {
+            return found;
+        }
+
+        // The run violates safety on its way, so those steps belong in the counterexample.
+        while violated(&self.world).is_none() && self.moves.len() < MAX_DEPTH as usize && self.world.advance(step) {
+            notes.add_step_in(&self.world);
+            self.moves.push(vec![ReplayStep::Clock]);
+        }
+        violated(&self.world)
     }
 
     /// The run so far, if it violates a safety property.
@@ -330,6 +340,9 @@ impl<'a> Walk<'a> {
         steps.retain(|next| next.apply(&mut self.world, step));
         if matches!(steps.last(), Some(ReplayStep::Act(Action::Fault(Fault::Recover { .. })))) {
             notes.note_restart(step, self.rules);
+        }
+        if matches!(steps.last(), Some(ReplayStep::Act(action)) if Act::of(action).is_request()) {
+            notes.has_requests.set();
         }
         self.is_saturated = false;
         if let Some(refused) = self.refused.get_mut(step.row.process.index()) {

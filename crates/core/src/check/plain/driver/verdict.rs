@@ -8,6 +8,8 @@ use crate::check::plain::stages::Stage;
 use crate::check::plain::system::MAX_MESSAGES;
 
 const MAX_NAMED_VARIABLES: usize = 3;
+const LATE_VIOLATION: &str = "the checker saw a violation late in a long run, but it needs a larger budget to show you \
+                              that run";
 
 impl PlainCheck {
     /// What was and wasn't explored.
@@ -35,7 +37,8 @@ impl PlainCheck {
         // On a busy machine, a check may be stopped before it has had the chance to notice anything.
         let stuck = extent.unreached.map(|steps| self.describe_stuck_run(property, steps));
         let starved = self.is_starved.then(|| "the check was stopped before its first pass was over".to_owned());
-        let undecided = stuck.or_else(|| remarks.undecided.get(&property).cloned()).or(starved);
+        let late = remarks.late_violations.contains(&property).then(|| LATE_VIOLATION.to_owned());
+        let undecided = stuck.or_else(|| remarks.undecided.get(&property).cloned()).or(late).or(starved);
         extent.undecided = undecided.filter(|_| self.finding.is_none());
         extent.holds &= extent.undecided.is_none() && self.finding.is_none();
         extent
@@ -62,6 +65,22 @@ impl PlainCheck {
         let is_frozen = remarks.caps.contains(&Cap::FrozenClock);
         let frozen = is_frozen.then(|| "the program seems to get into a loop in which no time passes".to_owned());
         remarks.undecided.values().next().cloned().or(crowded).or(frozen)
+    }
+
+    /// Why a submission can't pass although the check has ended without a counterexample.
+    pub(crate) fn last_undecided(&self) -> Option<String> {
+        let remarks = self.notes.remarks();
+        if !remarks.late_violations.is_empty() {
+            return Some(LATE_VIOLATION.to_owned());
+        }
+        if remarks.has_judged_read {
+            return None;
+        }
+
+        // A program could turn off a store's property by exceeding one of its limits before the first read.
+        let is_store = |property: u8| self.starts[0].has_judged_read(property).is_some();
+        let (_, when) = remarks.skipped.iter().find(|(property, _)| is_store(*property))?;
+        Some(format!("no read was checked, because Orrery stops checking them {when}"))
     }
 
     /// Whether a finished search or a random run has made a request.

@@ -142,7 +142,7 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
         Extreme::BareQuorums => walk.play_bare_quorums(has_crash, notes, &mut step),
     }
     let goals = rules.goals_within(&bounds);
-    let goal = if extreme == Extreme::SlowNetwork {
+    let goal = if extreme == Extreme::SlowNetwork && walk.world.violations().is_empty() {
         goals.into_iter().filter(is_owed_at_any_speed).find(|goal| is_livelocked(&walk.world, *goal, rules, notes))?
     } else {
         walk.finish(&goals, notes, &mut step)?
