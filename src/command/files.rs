@@ -9,6 +9,7 @@ use crate::model::NotText;
 use crate::recorded::{MAX_RECORD_BYTES, file_text};
 
 use super::error::CommandError;
+use super::outcome::print_stderr;
 use super::subject::did_you_mean;
 
 /// File with its text.
@@ -125,4 +126,13 @@ pub fn read_bytes(path: &str, limit: usize) -> Result<Vec<u8>, CommandError> {
         return Err(CommandError::FileTooLarge { path: name(), limit });
     }
     Ok(bytes)
+}
+
+/// Warns if a file has this built-in ID as its name, because the command uses the built-in one.
+pub fn warn_of_namesake(id: &str) {
+    if Path::new(id).is_file() {
+        print_stderr(&format!(
+            "orrery: warning: using the built-in {id}; to use the file with that name, write ./{id}"
+        ));
+    }
 }

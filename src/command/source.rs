@@ -29,7 +29,11 @@ pub fn load_document(
     seed: Option<u64>,
     network: Option<&str>,
 ) -> Result<(Document, u32), CommandError> {
-    let (mut document, default_events) = match catalog::find(&options.subject) {
+    let built_in = catalog::find(&options.subject);
+    if built_in.is_some() {
+        files::warn_of_namesake(&options.subject);
+    }
+    let (mut document, default_events) = match built_in {
         Some(_) if !options.fields.is_empty() => return Err(CommandError::FieldWithoutLog),
         Some(entry) => match &options.scenario {
             None => (Document::of_plan(entry.card.id, "Free run", Plan::new(entry.card)), DEFAULT_EVENT_LIMIT),

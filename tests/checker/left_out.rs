@@ -242,7 +242,7 @@ fn the_default_search_names_the_rules_of_an_object_and_the_parts_of_a_run_that_i
 fn a_violation_that_doesnt_replay_leaves_a_narrower_search_undecided() {
     let text = r#"language 2
 role S:
-    state: ready = False, x = 0, done = False
+    state: ready = False, armed = False, x = 0, done = False
     def roll(): return random(0, 1)
     on request a when not ready:
         _ = roll()
@@ -252,14 +252,15 @@ role S:
         _ = random(5, 6)
         ready = True
         send M(1) to T
-    on request c when ready and not done:
+    on request arm when ready: armed = True
+    on request c when armed and not done:
         x = roll()
         done = True
 role T:
     state: y = 0, n = 0
     on M(v): y = v
-    on request tick when n < 4: n += 1
-always "p": not (S.done and S.x == 0 and T.y == 1) and T.n < 4
+    on request tick when n < 5: n += 1
+always "p": not (S.done and S.x == 0 and T.y == 1) and T.n < 5
 "#;
     let subject = file("lost-violation.orr", text);
     let options = ["--pace", "free", "--budget", "requests=any", "--network", "unordered", "--threads", "1", "--json"];
@@ -413,5 +414,27 @@ fn a_check_names_the_runs_that_it_stopped_or_skipped_ahead_in() {
     {
         let said = answer(&["check", &file(&format!("stopped-{number}.orr"), &text), "--max-states", "5000"]);
         assert!(said.contains(phrase), "{text}\n{said}");
+    }
+}
+
+#[test]
+fn a_property_only_holds_within_a_budget_that_was_searched_with_every_value() {
+    let text = "language 2\nrole S:\n    state: last = [0] * 5\n    on request put(x in 0..39): last = [x, last[0], last[1], last[2], last[3]]\n\
+                role T: pass\nalways \"p\": S.last != [17, 4, 33, 8, 29]\n";
+    let verdict = json(&["check", &file("five-values.orr", text), "--max-states", "30000", "--json"], 0).remove(0);
+    let within = verdict["properties"][1]["within"].as_str().unwrap_or_else(|| panic!("{verdict}"));
+    let requests: u8 = within.split_once("requests=").unwrap().1.parse().unwrap();
+    assert!(requests < 5, "{within}");
+}
+
+#[test]
+fn a_file_that_is_named_like_something_built_in_isnt_ignored_silently() {
+    for (id, words) in
+        [("fuse", ["check", "fuse", "--max-states=1"]), ("consensus", ["grade", "consensus", "./consensus"])]
+    {
+        let path = file(id, START);
+        let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_orrery"));
+        let output = command.args(words).current_dir(std::path::Path::new(&path).parent().unwrap()).output().unwrap();
+        assert!(String::from_utf8_lossy(&output.stderr).contains(&format!("write ./{id}")), "{output:?}");
     }
 }

@@ -49,13 +49,35 @@ fn adding_a_search_to_a_script_doesnt_shorten_its_run() {
 #[test]
 fn a_planned_crash_that_another_one_replaces_is_named() {
     let assignment = with_stage("assumes crash-stop\n    1 ms crash A after 3 sends; 2 ms ask x=1 at A; 1 s crash A");
-    assert_says(&graded(&assignment, RIGHT, &[], 0), "a later crash replaced, such as that of A");
+    assert_says(&graded(&assignment, RIGHT, &[], 0), "a later one replaced (as happened at A)");
 }
 
 #[test]
-fn a_submission_cant_turn_off_the_check_of_its_reads() {
+fn a_submission_cant_silently_turn_off_the_check_of_its_reads() {
     let assignment = "assignment store \"Store\"\nclients see causal kv\nrequest look when times(look) == 0\n\
                       indication read(key, value)\nindication write(key, value)\nstage all \"All\": search 5000 states\n";
     let submission = "on request look:\n    indicate write(0, [0] * 300)\n    indicate read(1, 42)\n";
     assert_says(&graded(assignment, submission, &[], 1), "no read was checked");
+    let later =
+        format!("on start: indicate read(1, None)\n{submission}").replace("look:\n", "look:\n    if me == A: return\n");
+    assert_says(&graded(assignment, &later, &[], 0), "Orrery stops checking reads when");
+}
+
+#[test]
+fn saving_the_time_doesnt_hide_a_loop() {
+    let looping = "durable: _began = 0\nstate: early = False\ndef go(x):\n    send X(x) to myself\n    send Y to myself\n\
+                   on request ask(x):\n    _began = now\n    go(x)\non Y: early = True\non X(x) when early:\n    \
+                   early = False\n    go(x)\non X(x): indicate tell(x)\n";
+    let assignment = with_stage("assumes crash-stop\n    search 50000 states");
+    let for_survivors = assignment.replace("not owed", "all(p in crashed for p, _ in owed)");
+    assert_says(&graded(&for_survivors, looping, &[], 1), "“echo” is violated");
+}
+
+#[test]
+fn a_violation_on_a_slow_network_counts() {
+    let impatient = "state: a = 0, b = 0\non request ask(x):\n    send P(x) to (B if me == A else A)\n    timer t in 1 s\n\
+                     on P(x) from q: send Q(x) to q\non Q(x):\n    cancel t\n    indicate tell(x)\non timer t:\n    \
+                     a, b = (a + 1) % 16, (b + 1) % 17\n    if a == 6 and b == 14: indicate tell(3)\n    \
+                     else: timer t in 1 s\n";
+    assert_says(&graded(&with_stage("search 20000 states"), impatient, &[], 1), "“once” is violated");
 }

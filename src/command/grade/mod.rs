@@ -12,7 +12,7 @@ pub use class::grade_programs;
 
 use super::download::start_of_file;
 use super::error::CommandError;
-use super::files::{STANDARD_INPUT, display_name, read_saved_text};
+use super::files::{STANDARD_INPUT, display_name, read_saved_text, warn_of_namesake};
 use super::outcome::{ExitOutcome, print_stderr};
 use super::outputs::Output;
 use super::progress::Progress;
@@ -93,7 +93,10 @@ fn assignment_text(name: &str) -> Result<String, CommandError> {
         None if built_in(name).is_none() && (name == STANDARD_INPUT || Path::new(name).exists()) => {
             return read_saved_text(name, MAX_PROGRAM_BYTES);
         }
-        None => AssignmentSource::BuiltIn(name.to_owned()),
+        None => {
+            warn_of_namesake(name);
+            AssignmentSource::BuiltIn(name.to_owned())
+        }
     };
     let known = BUILT_IN.each_ref().map(|assignment| assignment.id).join(", ");
     source.text().map(str::to_owned).ok_or(CommandError::UnknownAssignment { name: source.key(), known })

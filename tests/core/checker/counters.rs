@@ -66,12 +66,3 @@ fn a_counter_of_restarts_prevents_holds() {
                 on recover: epoch = (epoch + 1) % 256\nrole T: pass\nalways \"p\": S.epoch > 0\n";
     assert!(!assert_verdict(text, 100_000, Verdict::Passes).holds);
 }
-
-#[test]
-fn longer_runs_are_named_unless_a_search_has_seen_every_state() {
-    for (code, is_named) in [("n += 36500 d", true), ("log.append(me)", true), ("n = 1", false)] {
-        let outcome = assert_verdict(&format!("{TWO}on request go: {code}\n"), 100_000, Verdict::Passes);
-        let not_explored = outcome.check.coverage().not.join("\n");
-        assert_eq!(not_explored.contains("could wrap around or reach a limit"), is_named, "{code}\n{not_explored}");
-    }
-}

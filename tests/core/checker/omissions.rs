@@ -91,9 +91,9 @@ fn timers_that_slowly_drift_apart_are_no_loop() {
 #[test]
 fn a_random_delay_behind_processing_time_does_not_lose_a_violation() {
     let rest = "    on timer idle: pass\n    def work(): busy for 1 ms\nalways \"p\": Client.n < 12\n";
-    for (work, verdict) in [("busy for 1 ms", Verdict::Violated), ("work()", Verdict::Undecided)] {
+    for work in ["busy for 1 ms", "work()"] {
         let handler = format!("{work}\n        timer idle in random(1 s, 2 s)");
-        assert_verdict(&(text_of("rare-order", &[("pass", &handler)]) + rest), STATES, verdict);
+        assert_verdict(&(text_of("rare-order", &[("pass", &handler)]) + rest), STATES, Verdict::Violated);
     }
 }
 

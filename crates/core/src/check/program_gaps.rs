@@ -26,7 +26,10 @@ pub(super) fn shortcuts_in_program(
         phrases.extend(in_crashes(hints, risks));
     }
     if has_crashes && risks.saves_clock && !hints.reads_clock(algorithm) {
-        phrases.push("a crash after a write to disk that only happens because “now” has changed".to_owned());
+        phrases.push(
+            "a crash after a write to disk that only happens because “now” has changed, except in sample runs"
+                .to_owned(),
+        );
     }
     phrases.extend(ignored_results(algorithm));
     if risks.reports_at_start {
@@ -85,8 +88,10 @@ fn in_time(algorithm: &dyn DynAlgorithm, hints: &SearchHints, risks: &ProgramRis
         phrases.push(phrase.to_owned());
     }
     if let Some(line) = risks.drifting_value {
-        phrases
-            .push(format!("bugs that depend on when line {line} reads “now”, or on a similar line (to keep a time, assign it in a handler)"));
+        phrases.push(format!(
+            "bugs that depend on when line {line} reads “now”, or when any other constant or initial value does \
+             (to keep a time, assign it in a handler)"
+        ));
     }
     phrases
 }

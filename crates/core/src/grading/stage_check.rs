@@ -210,6 +210,9 @@ fn passed_search(check: &PlainCheck) -> StageOutcome {
         outcome.summary +=
             &format!(", but the stage's budget is too small to cover {}, even for one request", listed(&untried));
     }
+    if let Some(clause) = check.unchecked_reads() {
+        outcome.summary += &format!(" (some runs weren't fully checked, because {clause})");
+    }
     StageOutcome { uncovered: untried, ..outcome }
 }
 

@@ -53,7 +53,7 @@ pub fn idle_observer_variables(program: &Definition, assignment: Option<&Specifi
     let mut warnings = Vec::new();
     for (index, variable) in (0..).zip(&program.observer_variables) {
         let is_built_in = assignment.is_some() && usize::from(index) == CRASHED;
-        if !is_built_in && !changed.contains(&Storage::Observer(index)) {
+        if !is_built_in && !variable.name.name.starts_with('_') && !changed.contains(&Storage::Observer(index)) {
             let concern = Concern::IdleObserverVariable { name: variable.name.name.clone() };
             warnings.push(ProgramWarning::At(variable.name.location, concern));
         }

@@ -114,7 +114,8 @@ fn inner_conditions(condition: &Expr) -> Vec<&Expr> {
 /// Whether a call such as `any((p, q) for … if …)` only asks whether some item passes the filter.
 fn asks_for_a_match(function: BuiltinFunction, items: &Comprehension) -> bool {
     let is_nested = matches!(items.value.kind, ExprKind::Comprehension(_));
-    function == BuiltinFunction::Any && is_filtered(items) && !is_nested && !may_have_tests(&items.value)
+    let only_counts = is_filtered(items) || matches!(items.value.kind, ExprKind::Constant(Datum::Number(_)));
+    function == BuiltinFunction::Any && only_counts && !is_nested && !may_have_tests(&items.value)
 }
 
 fn is_map_of_tests(expr: &Expr) -> bool {
@@ -206,7 +207,7 @@ mod tests {
             ("A.x == 0 or 1", true),
             ("A.x == A or B", true),
             ("(A.x or 1) == 1", false),
-            ("any(1 for p in processes if p.x == 0)", false),
+            ("any(1 for p in processes)", false),
             ("(A.x, B.x) == (0, 0)", false),
             ("any((p, A) for p in processes if p.x == A.x)", false),
             ("not (\"bad\" if A.x > 1 else None)", false),

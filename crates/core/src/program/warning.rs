@@ -54,9 +54,14 @@ pub enum Concern {
     GuardedStartup { event: String },
     #[error("this handler never runs, because the one on line {by_line} comes first and has no “when” condition")]
     HiddenHandler { by_line: u16 },
-    #[error("this handler never runs, because every role has its own that comes first and has no “when” condition")]
+    #[error(
+        "this handler never runs, because every role has its own handler that comes first and has no “when” \
+         condition"
+    )]
     HiddenInEveryRole,
-    #[error("nothing ever changes “{name}”; update it in an “after” block, or declare it with “const”")]
+    #[error(
+        "nothing ever changes “{name}”; update it in an “after” block, or start its name with “_” if that is intended"
+    )]
     IdleObserverVariable { name: String },
     #[error("this assumption about {about} overrides an earlier one; delete one of them")]
     ReplacedAssumption { about: &'static str },

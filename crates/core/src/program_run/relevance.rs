@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 
 use super::algorithm::ProgramAlgorithm;
 use super::process::{ObserverState, ProcessState, StoredRecord};
-use crate::model::{Digest, FailureModel, Set, Synchrony, fingerprint_of};
+use crate::model::{Digest, Set, Synchrony, fingerprint_of};
 use crate::program::decisions::Round;
 use crate::program::definition::{Definition, Event, Owner};
 use crate::program::delays::computed_durations;
@@ -40,14 +40,10 @@ impl Matters {
             .behind([Factor::Behavior, Factor::Liveness].into_iter().chain(delays).chain(read_by_liveness(program)));
         let draws = program.random_reaches_state.then_some(Factor::Draws);
         let ignores_values = kept_values(program).chain(draws).any(|factor| !to_progress.contains(&factor));
-
-        // A graded request only counts once it has had an effect, and a write to disk is one.
-        let is_graded_with_crashes = program.specification.is_some() && program.worst_failures() != FailureModel::None;
-        let decides_crashes = is_graded_with_crashes && influence.saves_clock(program);
         Matters {
             to_progress,
             ignores_values,
-            includes_clock: decides_crashes || influence.behind_anything().contains(&Factor::Clock),
+            includes_clock: influence.behind_anything().contains(&Factor::Clock),
             always_ends: always_ends(program),
             computed_durations: computed_durations(program, parameters),
         }

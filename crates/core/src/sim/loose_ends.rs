@@ -62,7 +62,7 @@ pub(crate) fn loose_ends(world: &World) -> Vec<String> {
     }
     if let Some(process) = world.overtaken_crash {
         phrases.push(
-            world.with_names(|| format!("planned crashes that a later crash replaced, such as that of {process}")),
+            world.with_names(|| format!("any planned crash that a later one replaced (as happened at {process})")),
         );
     }
     phrases

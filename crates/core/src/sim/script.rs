@@ -252,7 +252,7 @@ impl World {
     }
 
     /// Whether this entry is still to come, and doesn't wait for a pattern.
-    fn is_scheduled(&self, index: u32, entry: &ScriptEntry) -> bool {
+    pub(crate) fn is_scheduled(&self, index: u32, entry: &ScriptEntry) -> bool {
         match entry.when {
             When::At(_) | When::After(_) => index >= self.script_index,
             When::Once(_) => self.pattern_watch.iter().flat_map(|watch| &watch.due).any(|(_, other)| *other == index),

@@ -59,7 +59,7 @@ pub struct Extent {
     /// a shortcut.
     pub holds: bool,
     pub is_by_clock: bool,
-    /// The budget of the largest search without faults that was completed, or else of the last one that was tried.
+    /// The budget of a search without faults. If one was completed with every value, it is such a one.
     pub budget: Budget,
     pub is_complete: bool,
     pub states: u32,
@@ -75,13 +75,22 @@ pub struct Extent {
 impl Extent {
     pub(super) fn new(rules: &Rules, goal: Goal, explored: &[Explored]) -> Extent {
         let is_settled = |stage: &Stage| stage.is_settled(rules, explored.iter());
-        let own = explored.iter().filter(|search| search.pace == rules.pace && search.stage == Stage::AnyOrder);
-        let best = own.max_by_key(|search| (search.is_complete, search.states));
+
+        // A budget says nothing about values or links, so a search only covers one if it has tried all of those.
+        let is_whole = |search: &Explored| {
+            search.is_complete
+                && !search.wants_values
+                && !search.is_sampled(rules)
+                && rules.hidden_by_settings.is_empty()
+        };
+        let is_plain = |bounds: &Bounds| bounds.reorders == rules.reorders && !bounds.has_faults() && !bounds.loops;
+        let own = explored.iter().filter(|search| search.pace == rules.pace && is_plain(&search.asked));
+        let best = own.max_by_key(|it| (is_whole(it), it.stage == Stage::AnyOrder, it.is_complete, it.states));
         Extent {
             holds: Stage::ALL.iter().filter(|stage| stage.is_required(goal.is_safety)).all(is_settled),
             is_by_clock: rules.pace == SchedulingMode::Clock,
             budget: best.map_or_else(Budget::default, |search| search.covered.budget(rules)),
-            is_complete: best.is_some_and(|search| search.is_complete),
+            is_complete: best.is_some_and(is_whole),
             states: best.map_or(0, |search| search.states),
             depth: best.map_or(0, |search| search.depth),
             ..Extent::default()

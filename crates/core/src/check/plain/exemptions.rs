@@ -7,7 +7,7 @@ use super::coverage::{Explored, bound_text, quoted_name, with_commas};
 use super::notes::Remarks;
 use super::one_search::MAX_DEPTH;
 use super::rules::{Goal, Rules};
-use super::shortcuts::{LONGER_RUNS, has_seen_every_state, shortcuts};
+use super::shortcuts::shortcuts;
 use super::stages::Stage;
 use crate::check::program_gaps::outside_properties;
 use crate::check::{SchedulingMode, UNLIMITED};
@@ -34,10 +34,6 @@ pub(super) fn not_explored(
         list.add_properties(rules);
         list.add_liveness(rules, explored);
         list.add_stages(rules, explored);
-
-        // No analysis can recognize every counter. If it has found one, that is a shortcut with its own line.
-        let may_hide_counter = world.algorithm().relevance().is_some() && rules.risks.limited_counter.is_none();
-        list.add(may_hide_counter && !has_seen_every_state(rules, explored.iter()), LONGER_RUNS);
     }
     let longest = with_commas(MAX_DEPTH.into());
     let may_go_on = remarks.has_unfinished_run || all_rules.iter().any(|rules| !rules.hints.always_ends);

@@ -111,7 +111,8 @@ pub(super) fn play(
     }
     // The run goes on forever. It may be in a loop, or it may just not have come far enough.
     notes.remarks().has_unfinished_run = true;
-    if long_steps.is_none() && (after_script.is_none() || script_so_far(&world).len() < plan.script.len()) {
+    let has_entry_to_come = (0..).zip(&plan.script).any(|(index, entry)| world.is_scheduled(index, entry));
+    if long_steps.is_none() && (after_script.is_none() || has_entry_to_come) {
         notes.remarks().caps.insert(Cap::LateEntry);
     }
     let (steps, after_script) = after_script?;

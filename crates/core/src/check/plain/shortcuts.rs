@@ -26,8 +26,6 @@ use crate::sim::budget::Limit;
 use crate::sim::directive::wait_text;
 use crate::sim::draw::watch_all_draws;
 
-pub(super) const LONGER_RUNS: &str = "longer runs in which a value could wrap around or reach a limit";
-
 /// A cap that a search has run into.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) enum Cap {
@@ -148,18 +146,21 @@ fn in_values(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<St
 /// search that has run out of new states can.
 fn in_counters(rules: &Rules, searches: &[&Explored]) -> Vec<String> {
     let Some(line) = rules.risks.limited_counter else { return Vec::new() };
-    if has_seen_every_state(rules, searches.iter().copied()) {
+    if has_seen_every_state(rules, searches) {
         return Vec::new();
     }
-    vec![format!("{LONGER_RUNS}, such as the value that changes on line {line}")]
+    vec![format!(
+        "longer runs in which a value could wrap around or reach a limit, such as the value that changes on line \
+         {line}"
+    )]
 }
 
 /// Whether a search has run out of new states with no bound that could have held a run back. Even the largest one has a
 /// bound on faults and on jumps in time.
-pub(super) fn has_seen_every_state<'a>(rules: &Rules, mut searches: impl Iterator<Item = &'a Explored>) -> bool {
+fn has_seen_every_state(rules: &Rules, searches: &[&Explored]) -> bool {
     let Some(widest) = Stage::Everything.bounds(MAX_LEVEL, rules) else { return false };
     let is_bounded = widest.crashes < rules.max_crashes || widest.drops > 0 || widest.jumps > 0;
-    !is_bounded && searches.any(|search| search.settles(rules, &widest))
+    !is_bounded && searches.iter().any(|search| search.settles(rules, &widest))
 }
 
 fn in_time(rules: &Rules) -> Vec<String> {

@@ -19,7 +19,7 @@ use super::frozen_clock::note_frozen_clock;
 use super::notes::Notes;
 use super::one_search::MAX_DEPTH;
 use super::rules::{Goal, Rules};
-use super::settle::{FEW_STEPS, Patience, looks_stuck};
+use super::settle::{FEW_STEPS, Patience, looks_stuck, max_steps_from};
 use super::stages::Bounds;
 use super::subject::{start_world, with_initial_draws};
 use super::system::{count_effects, crash_after};
@@ -27,7 +27,7 @@ use super::trace::{Trace, draws_of, messages, with_picks};
 use super::values::{self, Pick, Probe, Width};
 use crate::check::{ReplayStep, SchedulingMode, UNLIMITED};
 use crate::faults::Fault;
-use crate::model::{Map, ProcessId, Set, digest_of, splitmix64};
+use crate::model::{MILLISECOND, Map, ProcessId, Set, digest_of, splitmix64};
 use crate::sim::act::Act;
 use crate::sim::directive::Directive;
 use crate::sim::draw::{DrawKind, watch_all_draws};
@@ -136,6 +136,11 @@ fn long_run_size(number: u64, rules: &Rules) -> Option<u32> {
     let is_long = number.is_multiple_of(LONG_RUNS) && greatest > u64::from(MAX_REQUESTS / 2);
     let size = (2 << number.trailing_zeros().min(16)).min(greatest.saturating_mul(4)).min(u64::from(MAX_DEPTH));
     is_long.then_some(size as u32)
+}
+
+/// Whether the event of this move is a client's request, and not a directive that is encoded as one.
+fn is_request(steps: &[ReplayStep]) -> bool {
+    matches!(steps.last(), Some(ReplayStep::Act(action)) if Act::of(action).is_request())
 }
 
 /// Chooses the outcomes of a step's draws, one after another.
@@ -305,9 +310,16 @@ impl<'a> Walk<'a> {
         if found.is_some() || own_notes.remarks().late_violations.is_empty() {
             return found;
         }
+        self.continue_to_violation(goals, notes, step)
+    }
 
-        // The run violates safety on its way, so those steps belong in the counterexample.
-        while violated(&self.world).is_none() && self.moves.len() < MAX_DEPTH as usize && self.world.advance(step) {
+    /// Adds the steps of the clock that have led `settle` to a violation of safety, because a counterexample needs them.
+    fn continue_to_violation(&mut self, goals: &[Goal], notes: &Notes, step: &mut Step) -> Option<Goal> {
+        let violated = |world: &World| goals.iter().copied().find(|goal| world.has_violated(goal.property));
+        for _ in 0..max_steps_from(&self.world) + FEW_STEPS {
+            if violated(&self.world).is_some() || self.world.is_out_of_time() || !self.world.advance(step) {
+                break;
+            }
             notes.add_step_in(&self.world);
             self.moves.push(vec![ReplayStep::Clock]);
         }
@@ -321,7 +333,20 @@ impl<'a> Walk<'a> {
         Some(Trace { start: start.clone(), moves: self.moves.clone(), goal, loop_start: None, budget })
     }
 
+    /// Lets a moment pass before a request, if the program saves a time that nothing reads. A clock that stands still would
+    /// leave it nothing new to write, and so no write to crash after.
+    fn tick_before(&mut self, steps: &[ReplayStep], step: &mut Step) {
+        let is_clock_still = self.rules.jumps.is_empty();
+        if self.rules.risks.saves_clock && is_clock_still && self.left.crashes > 0 && is_request(steps) {
+            let tick = ReplayStep::Act(Directive::Wait { micros: MILLISECOND }.action());
+            if tick.apply(&mut self.world, step) {
+                self.moves.push(vec![tick]);
+            }
+        }
+    }
+
     fn make(&mut self, mut steps: Vec<ReplayStep>, notes: &Notes, step: &mut Step) {
+        self.tick_before(&steps, step);
         let wait = steps.last().map(|event| self.rules.wait_before(&self.world, event));
         steps.splice(..0, wait.into_iter().flatten());
         if self.rules.searches_draws {
@@ -341,7 +366,7 @@ impl<'a> Walk<'a> {
         if matches!(steps.last(), Some(ReplayStep::Act(Action::Fault(Fault::Recover { .. })))) {
             notes.note_restart(step, self.rules);
         }
-        if matches!(steps.last(), Some(ReplayStep::Act(action)) if Act::of(action).is_request()) {
+        if is_request(&steps) {
             notes.has_requests.set();
         }
         self.is_saturated = false;

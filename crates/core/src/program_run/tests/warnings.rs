@@ -63,7 +63,7 @@ fn a_changed_copy_that_is_used_gets_no_warning() {
 fn a_declaration_that_comes_into_play_gets_no_warning() {
     for handlers in [
         "role X:\n  on request go: pass\nrole Y: pass\non request go: holder = me",
-        "on start: pass\nobserver: a = {}, b = 0, c = {}\nafter every event:\n  a.add(1)\n  b += 1\n  c[1] = 2",
+        "on start: pass\nobserver: a = {}, b = 0, c = {}, _spare = 0\nafter every event:\n  a.add(1)\n  b += 1\n  c[1] = 2",
         "on start: pass\nalways \"p\": all({p: p.jobs == [] for p in processes}.values())",
     ] {
         assert_eq!(warnings(handlers), [""; 0], "{handlers}");

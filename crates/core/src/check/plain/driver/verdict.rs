@@ -8,8 +8,7 @@ use crate::check::plain::stages::Stage;
 use crate::check::plain::system::MAX_MESSAGES;
 
 const MAX_NAMED_VARIABLES: usize = 3;
-const LATE_VIOLATION: &str = "the checker saw a violation late in a long run, but it needs a larger budget to show you \
-                              that run";
+const LATE_VIOLATION: &str = "the checker saw a violation late in a long run, but it couldn't find that run again";
 
 impl PlainCheck {
     /// What was and wasn't explored.
@@ -69,18 +68,21 @@ impl PlainCheck {
 
     /// Why a submission can't pass although the check has ended without a counterexample.
     pub(crate) fn last_undecided(&self) -> Option<String> {
-        let remarks = self.notes.remarks();
-        if !remarks.late_violations.is_empty() {
+        if !self.notes.remarks().late_violations.is_empty() {
             return Some(LATE_VIOLATION.to_owned());
         }
-        if remarks.has_judged_read {
+        if self.notes.remarks().has_judged_read {
             return None;
         }
+        Some(format!("no read was checked, because {}", self.unchecked_reads()?))
+    }
 
-        // A program could turn off a store's property by exceeding one of its limits before the first read.
+    /// A clause that says when reads go unchecked, if some run has exceeded a limit of the clients' store.
+    pub(crate) fn unchecked_reads(&self) -> Option<String> {
+        let remarks = self.notes.remarks();
         let is_store = |property: u8| self.starts[0].has_judged_read(property).is_some();
         let (_, when) = remarks.skipped.iter().find(|(property, _)| is_store(*property))?;
-        Some(format!("no read was checked, because Orrery stops checking them {when}"))
+        Some(format!("Orrery stops checking reads {when}"))
     }
 
     /// Whether a finished search or a random run has made a request.

@@ -143,7 +143,10 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
     }
     let goals = rules.goals_within(&bounds);
     let goal = if extreme == Extreme::SlowNetwork && walk.world.violations().is_empty() {
-        goals.into_iter().filter(is_owed_at_any_speed).find(|goal| is_livelocked(&walk.world, *goal, rules, notes))?
+        let mut owed = goals.iter().copied().filter(is_owed_at_any_speed);
+        let stuck = owed.find(|goal| is_livelocked(&walk.world, *goal, rules, notes));
+        let is_unsafe = stuck.is_none() && !notes.remarks().late_violations.is_empty();
+        if is_unsafe { walk.continue_to_violation(&goals, notes, &mut step)? } else { stuck? }
     } else {
         walk.finish(&goals, notes, &mut step)?
     };
@@ -173,6 +176,11 @@ fn is_livelocked(world: &World, goal: Goal, rules: &Rules, notes: &Notes) -> boo
     let patience = Patience { steps: FEW_STEPS, calm: Patience::SHORT_CALM };
     let ending = settle(world, goal.property, patience, rules, &ignored);
     notes.add_steps(ignored.steps() as u32);
+
+    // The first property says that no line fails, which includes exceeding a limit. Any other violation counts.
+    let violated = std::mem::take(&mut ignored.remarks().late_violations);
+    notes.remarks().late_violations.extend(violated.iter().copied().filter(|property| *property != 0));
+
     let Ending::Loops { stem, period, .. } = ending else { return ending.is_violation() };
 
     let mut world = world.clone();
