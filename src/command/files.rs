@@ -132,7 +132,7 @@ pub fn read_bytes(path: &str, limit: usize) -> Result<Vec<u8>, CommandError> {
 pub fn warn_of_namesake(id: &str) {
     if Path::new(id).is_file() {
         print_stderr(&format!(
-            "orrery: warning: using the built-in {id}; to use the file with that name, write ./{id}"
+            "orrery: warning: “{id}” is a built-in ID; to use the file with that name, write ./{id}"
         ));
     }
 }

@@ -114,8 +114,12 @@ fn inner_conditions(condition: &Expr) -> Vec<&Expr> {
 /// Whether a call such as `any((p, q) for … if …)` only asks whether some item passes the filter.
 fn asks_for_a_match(function: BuiltinFunction, items: &Comprehension) -> bool {
     let is_nested = matches!(items.value.kind, ExprKind::Comprehension(_));
-    let only_counts = is_filtered(items) || matches!(items.value.kind, ExprKind::Constant(Datum::Number(_)));
-    function == BuiltinFunction::Any && only_counts && !is_nested && !may_have_tests(&items.value)
+    let may_be_empty = items.loops.iter().any(|it| !matches!(it.iterable.kind, ExprKind::BuiltinName(_)));
+    let asks_for_any_item = may_be_empty && matches!(items.value.kind, ExprKind::Constant(Datum::Number(_)));
+    function == BuiltinFunction::Any
+        && (is_filtered(items) || asks_for_any_item)
+        && !is_nested
+        && !may_have_tests(&items.value)
 }
 
 fn is_map_of_tests(expr: &Expr) -> bool {
@@ -207,7 +211,9 @@ mod tests {
             ("A.x == 0 or 1", true),
             ("A.x == A or B", true),
             ("(A.x or 1) == 1", false),
-            ("any(1 for p in processes)", false),
+            ("any(1 for p in processes)", true),
+            ("any(1 for p in processes if p.x == 0)", false),
+            ("any(1 for _ in range(A.x))", false),
             ("(A.x, B.x) == (0, 0)", false),
             ("any((p, A) for p in processes if p.x == A.x)", false),
             ("not (\"bad\" if A.x > 1 else None)", false),

@@ -59,7 +59,7 @@ pub struct Extent {
     /// a shortcut.
     pub holds: bool,
     pub is_by_clock: bool,
-    /// The budget of a search without faults. If one was completed with every value, it is such a one.
+    /// The budget of a search without faults, preferably one that was completed with every value.
     pub budget: Budget,
     pub is_complete: bool,
     pub states: u32,

@@ -145,8 +145,9 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
     let goal = if extreme == Extreme::SlowNetwork && walk.world.violations().is_empty() {
         let mut owed = goals.iter().copied().filter(is_owed_at_any_speed);
         let stuck = owed.find(|goal| is_livelocked(&walk.world, *goal, rules, notes));
-        let is_unsafe = stuck.is_none() && !notes.remarks().late_violations.is_empty();
-        if is_unsafe { walk.continue_to_violation(&goals, notes, &mut step)? } else { stuck? }
+        let mut late = goals.clone();
+        late.retain(|goal| notes.remarks().late_violations.contains(&goal.property));
+        if stuck.is_none() && !late.is_empty() { walk.continue_to_violation(&late, notes, &mut step)? } else { stuck? }
     } else {
         walk.finish(&goals, notes, &mut step)?
     };
