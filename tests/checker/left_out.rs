@@ -438,3 +438,31 @@ fn a_file_that_is_named_like_something_built_in_isnt_ignored_silently() {
         assert!(String::from_utf8_lossy(&output.stderr).contains(&format!("write ./{id}")), "{output:?}");
     }
 }
+
+#[test]
+fn liveness_only_holds_within_a_budget_that_was_searched_for_loops() {
+    let text = "language 2\nrole S:\n    state: n = 0, open = False\n    on request go when n < 129:\n        n += 1\n        \
+                open = n == 129\n        if open: ask()\n    def ask():\n        send X to R\n        send Y to R\n    \
+                on AGAIN: ask()\n    on DONE: open = False\nrole R:\n    state: x = False, y = False\n    \
+                on X when y:\n        y = False\n        send AGAIN to S\n    on X: x = True\n    \
+                on Y when x: send DONE to S\n    on Y: y = True\neventually \"p\": not S.open\n";
+    let verdict = json(&["check", &file("late-loop.orr", text), "--max-states", "200000", "--json"], 0).remove(0);
+    assert_eq!(verdict["properties"][0]["within"], "timers=any,requests=any");
+    assert_eq!(verdict["properties"][1]["within"], "timers=any,requests=128");
+}
+
+#[test]
+fn a_search_by_the_clock_keeps_states_apart_that_the_script_will_tell_apart() {
+    let numbered = "assumes fair-loss links\nrole S:\n    on start: timer t in 100 ms\n    on request idle: pass\n    \
+                    on request ping: send PING to R\n    on timer t:\n        send DATA to R\n        send COMMIT to R\n\
+                    role R:\n    state: got = False\n    on PING: pass\n    on DATA: got = True\n    on COMMIT: assert got\n";
+    let counted = "role S:\n    state: early = True\n    durable: paid = False\n    on start:\n        timer t in 100 ms\n        \
+                   timer e in 50 ms\n    on timer e: early = False\n    on request idle when early: pass\n    \
+                   on request ping when early: timer p in 1 ms\n    on timer p: pass\n    on timer t:\n        \
+                   paid = True\n        timer u in 10 ms\n    on timer u: paid = False\nrole R: pass\n\
+                   always \"p\": S in processes or not S.paid\n";
+    for (text, script) in [(numbered, "105ms drop S->R #2"), (counted, "after 4 crash S")] {
+        let subject = file("told-apart.orr", &format!("language 2\n{text}"));
+        fails(&subject, &["--pace", "clock", "--budget", "requests=1", "--replace-script", script]);
+    }
+}

@@ -4,12 +4,15 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use super::Action;
+use super::act::Act;
 use super::assumptions::has_fifo_link;
 use super::client_monitor::ClientMonitor;
 use super::dyn_value::DynValue;
 use super::parts::{Host, InFlight, PendingEvent};
 use super::referee::ghost_fingerprint;
 use super::world::World;
+use crate::faults::{Fault, When};
 use crate::links::Network;
 use crate::model::{Digest, ProcessId, digest_of, renamed_process};
 
@@ -191,6 +194,7 @@ impl World {
         let mut digest = Digest::new();
         digest.mix(self.now.0);
         digest.mix(u64::from(self.script_index));
+        self.hash_counts_for_script(&mut digest);
         if let Some(watch) = &self.pattern_watch {
             digest.mix(watch.fingerprint());
         }
@@ -213,12 +217,49 @@ impl World {
         digest.value()
     }
 
+    /// Adds the numbers that no process can see, but that the rest of the script goes by, as in `after 4` or `A->B #2`.
+    fn hash_counts_for_script(&self, digest: &mut Digest) {
+        let mut counts_events = false;
+        let mut counts_messages = false;
+        for (_, entry) in (0..).zip(&self.plan.script).filter(|(index, entry)| self.awaits_turn(*index, entry)) {
+            counts_events |= matches!(entry.when, When::After(_));
+            counts_messages |= goes_by_message_numbers(&entry.act);
+        }
+        if counts_events {
+            digest.mix(u64::from(self.event_count));
+        }
+        if !counts_messages {
+            return;
+        }
+
+        // These decide the numbers of future messages, and which message in flight has which.
+        for (from, host) in (0u16..).zip(&self.hosts) {
+            for link in &host.links {
+                digest.mix(digest_of(&(from, link.to, link.sent_count)));
+            }
+        }
+        for pending in &self.pending {
+            if let PendingEvent::Message(message) = &pending.what {
+                digest.mix(digest_of(&message.id));
+            }
+        }
+    }
+
     /// Whether chance or the time of sending decides the fate of messages: loss, doubling, damage, omission or a
     /// byzantine sender.
     pub fn uses_randomness(&self) -> bool {
         let Network { loss, duplicate, corrupt, .. } = self.plan.network;
         let sends_by_chance = |host: &Rc<Host>| host.is_byzantine() || host.omission() != (0, 0);
         self.has_unusual_links || loss > 0 || duplicate > 0 || corrupt > 0 || self.hosts.iter().any(sends_by_chance)
+    }
+}
+
+/// Whether an action names a message, or may start random faults, whose draws belong to the numbers of the messages.
+fn goes_by_message_numbers(action: &Action) -> bool {
+    match action {
+        Action::Deliver { .. } | Action::Fault(Fault::Omit { .. } | Fault::Byzantine { .. }) => true,
+        Action::Fault(fault) => fault.message().is_some(),
+        Action::Fire { .. } | Action::Request { .. } => Act::of(action).directive().is_some(),
     }
 }
 

@@ -76,14 +76,16 @@ impl Extent {
     pub(super) fn new(rules: &Rules, goal: Goal, explored: &[Explored]) -> Extent {
         let is_settled = |stage: &Stage| stage.is_settled(rules, explored.iter());
 
-        // A budget says nothing about values or links, so a search only covers one if it has tried all of those.
+        // A budget says nothing about values, links, or loops, so a search only covers one if it has tried all of those.
+        let needs_loops = !goal.is_safety && !rules.hints.always_ends;
         let is_whole = |search: &Explored| {
             search.is_complete
+                && search.asked.loops == needs_loops
                 && !search.wants_values
                 && !search.is_sampled(rules)
                 && rules.hidden_by_settings.is_empty()
         };
-        let is_plain = |bounds: &Bounds| bounds.reorders == rules.reorders && !bounds.has_faults() && !bounds.loops;
+        let is_plain = |bounds: &Bounds| bounds.reorders == rules.reorders && !bounds.has_faults();
         let own = explored.iter().filter(|search| search.pace == rules.pace && is_plain(&search.asked));
         let best = own.max_by_key(|it| (is_whole(it), it.stage == Stage::AnyOrder, it.is_complete, it.states));
         Extent {
