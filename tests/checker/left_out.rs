@@ -466,3 +466,22 @@ fn a_search_by_the_clock_keeps_states_apart_that_the_script_will_tell_apart() {
         fails(&subject, &["--pace", "clock", "--budget", "requests=1", "--replace-script", script]);
     }
 }
+
+#[test]
+fn a_record_ties_with_a_tuple_that_has_the_same_fields() {
+    for claim in ["R(1) < (1,) or (1,) < R(1)", "(R(1), 9) <= ((1,), 0)"] {
+        fails(&file("tie.orr", &format!("{START}{QUIET}record R(a)\nalways \"p\": A.x == 0 or {claim}\n")), &[]);
+    }
+}
+
+#[test]
+fn a_check_names_unreported_operations_and_the_seeds_omissions() {
+    let text = format!(
+        "{START}clients see causal kv\non request go when x == 0:\n    x = 1\n    indicate wirte(1, 1)\n    indicate read(1, None)\n"
+    );
+    let subject = file("misspelled-write.orr", &text);
+    let said = printed(&["check", &subject, "--pace", "free", "--replace-script", "0ms omit 50% of receives at B"]);
+    for phrase in ["under a misspelled name", "depends on a message's number"] {
+        assert!(said.contains(phrase), "{said}");
+    }
+}

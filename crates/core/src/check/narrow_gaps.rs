@@ -5,10 +5,11 @@
 
 use super::budget::{BUDGET_ITEMS, Budget, BudgetItem, UNLIMITED};
 use super::open_choices::{GAPS_BY_THE_CLOCK, MAX_ISOLATED_PROCESSES, MAX_PROCESSES_IN_EVERY_SPLIT};
-use super::plain::settings::{hidden_by_settings, ruled_out_by_settings};
+use super::plain::settings::{has_varying_delay, hidden_by_settings, ruled_out_by_settings};
 use super::plain::{script_so_far, start_world};
 use super::program_gaps::{outside_properties, shortcuts_in_program};
 use super::query::{SchedulingMode, SearchQuery, makes_scripted_requests, possible_requests};
+use crate::faults::Fault;
 use crate::model::{LinkGuarantee, ProcessId};
 use crate::sim::act::Act;
 use crate::sim::assumptions::has_fifo_link;
@@ -124,6 +125,15 @@ impl NarrowGaps {
         }
         if world.has_obstacles() || has_faults && pace == SchedulingMode::Free {
             hidden.push("some ways in which an earlier fault could end (for example, a paused process resumes)");
+        }
+        let has_omissions = script.iter().any(|entry| matches!(entry.act, Action::Fault(Fault::Omit { .. })))
+            || world.hosts().iter().any(|host| host.omission() != (0, 0));
+        let has_random_delays = pace == SchedulingMode::Clock && plan.networks().any(|(_, it)| has_varying_delay(it));
+        if has_omissions || has_random_delays {
+            hidden.push(
+                "some runs that this seed gives (a random loss or delay depends on a message's number, which the search \
+                 ignores when it compares states)",
+            );
         }
         let is_sampled = has_draws || reads_clock || !hidden.is_empty();
         phrases.extend(hidden.into_iter().chain(ruled_out_by_settings(&settings, is_timed)).map(str::to_owned));

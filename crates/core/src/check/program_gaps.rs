@@ -69,6 +69,9 @@ pub(crate) fn outside_properties(algorithm: &dyn DynAlgorithm, risks: &ProgramRi
     if risks.has_transactions {
         phrases.push("the values read by transactions that never report “commit”".to_owned());
     }
+    if risks.may_omit_reports {
+        phrases.push("operations that a client doesn't report, or reports under a misspelled name".to_owned());
+    }
     if risks.has_aborts {
         phrases.push("an “abort” when no transaction is open, even right after a “commit” (it is ignored)".to_owned());
     }

@@ -370,9 +370,12 @@ impl Datum {
             (Datum::Number(a), Datum::Number(b)) => Some(a.cmp(b)),
             (Datum::Process(a), Datum::Process(b)) => Some(a.cmp(b)),
             (Datum::List(a), Datum::List(b)) => {
-                // The first parts that differ decide; parts that are equal need no order.
-                if let Some((a, b)) = a.items.iter().zip(&b.items).find(|(a, b)| a != b) {
-                    return a.compare(b);
+                // Parts that are equal need no order. A record and a tuple are never equal, but they can still tie.
+                for (a, b) in a.items.iter().zip(&b.items).filter(|(a, b)| a != b) {
+                    let order = a.compare(b)?;
+                    if order.is_ne() {
+                        return Some(order);
+                    }
                 }
                 Some(a.items.len().cmp(&b.items.len()))
             }

@@ -401,7 +401,10 @@ pub fn compare(comparison: Comparison, left: &Datum, right: &Datum) -> Option<bo
     if let (Datum::Number(left), Datum::Number(right)) = (left, right) {
         return compare_numbers(comparison, *left, *right);
     }
-    let is_at_most = |a: &Datum, b: &Datum, is_strict: bool| Some(a.is_at_most(b)? && !(is_strict && a == b));
+    let is_at_most = |a: &Datum, b: &Datum, is_strict: bool| match a {
+        Datum::List(_) if is_strict => Some(a.compare(b)?.is_lt()),
+        _ => Some(a.is_at_most(b)? && !(is_strict && a == b)),
+    };
     match comparison {
         Comparison::Equal | Comparison::Unequal => {
             left.is_comparable(right).then(|| (left == right) == (comparison == Comparison::Equal))

@@ -3,7 +3,7 @@
 use super::Datum;
 use super::assignment::Hook;
 use super::definition::Definition;
-use super::keywords::{BuiltinFunction, BuiltinName};
+use super::keywords::{BuiltinFunction, BuiltinName, Comparison, ReadMethod};
 use super::syntax::{Comprehension, Expr, ExprKind, Handler, StatementKind};
 use super::walk::{Node, expressions, operands, walk_code, walk_expr};
 use super::warning::{Concern, ProgramWarning};
@@ -34,6 +34,9 @@ pub fn vacuous_properties<'p>(program: &'p Definition, hooks: &'p [Hook]) -> Vec
         }
         Node::Expr(Expr { kind: kind @ (ExprKind::And(_) | ExprKind::Not(_)), .. }) => {
             conditions.extend(operands(kind).into_iter().filter(is_list_of_tests));
+        }
+        Node::Expr(Expr { kind: ExprKind::Compare(first, rest), location }) if orders_keys(first, rest) => {
+            warnings.push(ProgramWarning::At(*location, Concern::OrderedKeys));
         }
         _ => {}
     };
@@ -120,6 +123,17 @@ fn asks_for_a_match(function: BuiltinFunction, items: &Comprehension) -> bool {
         && (is_filtered(items) || asks_for_any_item)
         && !is_nested
         && !may_have_tests(&items.value)
+}
+
+/// Whether a comparison is like `a.keys() <= b.keys()`, which tests for a subset in Python, but orders two lists here.
+fn orders_keys(first: &Expr, rest: &[(Comparison, Expr)]) -> bool {
+    let lists_keys =
+        |side: &Expr| matches!(side.kind, ExprKind::ReadMethod(_, ReadMethod::Keys | ReadMethod::Items, _));
+    rest.iter().any(|(comparison, side)| {
+        let is_order =
+            matches!(comparison, Comparison::Less | Comparison::AtMost | Comparison::Greater | Comparison::AtLeast);
+        is_order && (lists_keys(first) || lists_keys(side))
+    })
 }
 
 fn is_map_of_tests(expr: &Expr) -> bool {

@@ -94,6 +94,10 @@ pub enum Concern {
     AlwaysTrue,
     #[error("“all” and “any” only test the keys of a map; remove the keys, as in all(… for …)")]
     MapOfTests,
+    #[error("“keys” and “items” return lists, so this doesn't test for a subset; put set(…) around each side")]
+    OrderedKeys,
+    #[error("there are {count} more warnings from here on; fix the earlier ones to see them")]
+    More { count: usize },
     #[error("“{name}” doesn't return a value, so this call always counts as false; add “return” to the function")]
     NoResult { name: String },
     #[error(
@@ -132,7 +136,13 @@ pub(crate) fn warnings_in_text(
     warnings.extend(idle_observer_variables(program, assignment));
     warnings.sort_by_key(ProgramWarning::location);
     warnings.dedup_by_key(|warning| warning.location());
-    warnings.truncate(MAX_ERRORS);
+
+    // The last warning says how many aren't shown.
+    if warnings.len() > MAX_ERRORS {
+        let rest = warnings.split_off(MAX_ERRORS - 1);
+        let concern = Concern::More { count: rest.len() };
+        warnings.extend(rest[0].location().map(|location| ProgramWarning::At(location, concern)));
+    }
     warnings
 }
 

@@ -63,7 +63,7 @@ fn has_own_faults(network: &Network) -> bool {
     network.loss > 0 || network.duplicate > 0 || network.corrupt > 0 || network.flap.is_some()
 }
 
-fn has_varying_delay(network: &Network) -> bool {
+pub(in crate::check) fn has_varying_delay(network: &Network) -> bool {
     let (shortest, longest) = network.delay.bounds();
     longest != Some(shortest) || network.bandwidth > 0
 }

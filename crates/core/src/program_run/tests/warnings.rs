@@ -33,6 +33,7 @@ fn code_that_does_nothing_gets_one_warning() {
         ("on start: pass # note\ralways \"p\": False", "line 2, column 22: some editors start a new line"),
         ("on start: pass\r\r\n# note\u{2028}always \"p\": False", "line 3, column 7: some editors start a new line"),
         ("on M: pass", "M is never sent"),
+        ("on start: holder = {1: 2}.keys() <= {3: 4}.keys()", "doesn't test for a subset"),
         (
             "role X:\n  on request go: pass\nrole Y:\n  on request go: pass\non request go: holder = me",
             "every role has its own",
@@ -68,4 +69,11 @@ fn a_declaration_that_comes_into_play_gets_no_warning() {
     ] {
         assert_eq!(warnings(handlers), [""; 0], "{handlers}");
     }
+}
+
+#[test]
+fn a_long_list_of_warnings_says_how_many_it_leaves_out() {
+    let found = warnings(&format!("on M: pass\non start:{}", "\n  send M to me".repeat(25)));
+    assert_eq!(found.len(), 20);
+    assert!(found[19].contains("there are 6 more warnings"), "{found:?}");
 }
