@@ -113,12 +113,15 @@ test("an experiment doesn't erase a result, and restoring the best version doesn
   await page.getByText("2 of 4 stages passed by an earlier version").waitFor();
   await page.goBack();
   await page.getByText("Your best result is 2 of 4 stages passed.").waitFor();
+  const caveat = page.getByText("The link submits the program in the editor, not your best version.");
+  assert.ok(await caveat.isVisible());
   assert.deepEqual(await axe(page), []);
 
   // This line is typed just before the click, so it hasn't been saved yet.
   await editor(page).fill(`${experiment}# one more idea`);
   await button(page, "Restore my best version").press("Enter");
   assert.match(await notice(page), /saved under Create/);
+  assert.equal(await caveat.count(), 0);
   assert.equal(await editor(page).inputValue(), NO_RELAY);
   assert.ok(await headline(page).evaluate((heading) => heading === document.activeElement));
   await reload(page);

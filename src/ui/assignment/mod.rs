@@ -147,6 +147,9 @@ fn footer(session: &Session, desk: &Desk, dispatch: &Callback<Input>) -> Html {
                 <button type="button" class="wide primary" onclick={on_click_send(dispatch, message)}>{ label }</button>
             </div>
             <p class="foot-hint">{ desk.progress_text() }</p>
+            if session.workspace.assignments.better_than(&desk.solution).is_some() {
+                <p class="link-caveat">{ "The link submits the program in the editor, not your best version." }</p>
+            }
             { name_field(session, dispatch) }
             <button type="button" class="wide" onclick={on_click_send(dispatch, AssignmentMessage::CopyLink(LinkFor::Teacher))}>{ "Copy the submission link" }</button>
         </div>
