@@ -469,7 +469,7 @@ fn a_search_by_the_clock_keeps_states_apart_that_the_script_will_tell_apart() {
 
 #[test]
 fn a_record_ties_with_a_tuple_that_has_the_same_fields() {
-    for claim in ["R(1) < (1,) or (1,) < R(1)", "(R(1), 9) <= ((1,), 0)"] {
+    for claim in ["R(1) < (1,) or (1,) < R(1)", "(R(1), 9) <= ((1,), 0)", "sorted([(R(1), 0), ((1,), 9)])[0][1] == 9"] {
         fails(&file("tie.orr", &format!("{START}{QUIET}record R(a)\nalways \"p\": A.x == 0 or {claim}\n")), &[]);
     }
 }

@@ -5,7 +5,7 @@
 
 use super::budget::{BUDGET_ITEMS, Budget, BudgetItem, UNLIMITED};
 use super::open_choices::{GAPS_BY_THE_CLOCK, MAX_ISOLATED_PROCESSES, MAX_PROCESSES_IN_EVERY_SPLIT};
-use super::plain::settings::{has_varying_delay, hidden_by_settings, ruled_out_by_settings};
+use super::plain::settings::{has_varying_delays, hidden_by_settings, ruled_out_by_settings};
 use super::plain::{script_so_far, start_world};
 use super::program_gaps::{outside_properties, shortcuts_in_program};
 use super::query::{SchedulingMode, SearchQuery, makes_scripted_requests, possible_requests};
@@ -128,7 +128,7 @@ impl NarrowGaps {
         }
         let has_omissions = script.iter().any(|entry| matches!(entry.act, Action::Fault(Fault::Omit { .. })))
             || world.hosts().iter().any(|host| host.omission() != (0, 0));
-        let has_random_delays = pace == SchedulingMode::Clock && plan.networks().any(|(_, it)| has_varying_delay(it));
+        let has_random_delays = pace == SchedulingMode::Clock && has_varying_delays(plan);
         if has_omissions || has_random_delays {
             hidden.push(
                 "some runs that this seed gives (a random loss or delay depends on a message's number, which the search \

@@ -63,8 +63,9 @@ impl<'p> Interpreter<'p, '_> {
         if let Some([a, b]) = keyed.windows(2).find(|pair| pair[0].0.compare(&pair[1].0).is_none()) {
             return self.ordering_error(&a.0, &b.0, location);
         }
-        // The derived `Ord` agrees with the language's order wherever that is defined.
-        keyed.sort_by(|(a, _), (b, _)| if is_reversed { b.cmp(a) } else { a.cmp(b) });
+        // If different kinds of records tie, their kind decides, so that every process gets the same order.
+        let order = |a: &Datum, b: &Datum| by_fields(a, b).then_with(|| a.cmp(b));
+        keyed.sort_by(|(a, _), (b, _)| if is_reversed { order(b, a) } else { order(a, b) });
         with_location(location, Datum::list(keyed.into_iter().map(|(_, item)| item).collect()))
     }
 
@@ -72,4 +73,11 @@ impl<'p> Interpreter<'p, '_> {
         let (left, right) = (self.describe(left), self.describe(right));
         fail(location, ErrorKind::InvalidOperands { sign: "<", left, right })
     }
+}
+
+/// An order of all values that agrees with the language's order wherever that is defined.
+fn by_fields(left: &Datum, right: &Datum) -> Ordering {
+    let (Datum::List(left), Datum::List(right)) = (left, right) else { return left.cmp(right) };
+    let mut orders = left.items.iter().zip(&right.items).map(|(a, b)| by_fields(a, b));
+    orders.find(|order| order.is_ne()).unwrap_or_else(|| left.items.len().cmp(&right.items.len()))
 }

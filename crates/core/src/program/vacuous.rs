@@ -129,10 +129,11 @@ fn asks_for_a_match(function: BuiltinFunction, items: &Comprehension) -> bool {
 fn orders_keys(first: &Expr, rest: &[(Comparison, Expr)]) -> bool {
     let lists_keys =
         |side: &Expr| matches!(side.kind, ExprKind::ReadMethod(_, ReadMethod::Keys | ReadMethod::Items, _));
-    rest.iter().any(|(comparison, side)| {
+    let left_sides = std::iter::once(first).chain(rest.iter().map(|(_, side)| side));
+    left_sides.zip(rest).any(|(left, (comparison, right))| {
         let is_order =
             matches!(comparison, Comparison::Less | Comparison::AtMost | Comparison::Greater | Comparison::AtLeast);
-        is_order && (lists_keys(first) || lists_keys(side))
+        is_order && (lists_keys(left) || lists_keys(right))
     })
 }
 

@@ -186,7 +186,6 @@ fn lookalike_names(text: &str) -> Vec<ProgramWarning> {
     lookalikes.sort_unstable();
     lookalikes
         .into_iter()
-        .take(MAX_ERRORS)
         .map(|((location, name), (other_location, other))| {
             let (name, other, other_line) = (name.to_owned(), other.to_owned(), other_location.line);
             ProgramWarning::At(location, Concern::Lookalike { name, other, other_line })

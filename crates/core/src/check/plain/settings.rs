@@ -32,9 +32,7 @@ pub(in crate::check) fn hidden_by_settings(
     }
 
     // By the clock, a message can arrive before it is due, but never later.
-    let stabilizes = matches!(plan.timing, TimingModel::PartiallySynchronous { .. });
-    let has_varying_delays = stabilizes || plan.networks().any(|(_, it)| has_varying_delay(it));
-    if pace == SchedulingMode::Clock && has_varying_delays {
+    if pace == SchedulingMode::Clock && has_varying_delays(plan) {
         phrases.push("messages that take longer than they do with this seed (use a constant delay to try the longest)");
     }
     phrases
@@ -63,7 +61,12 @@ fn has_own_faults(network: &Network) -> bool {
     network.loss > 0 || network.duplicate > 0 || network.corrupt > 0 || network.flap.is_some()
 }
 
-pub(in crate::check) fn has_varying_delay(network: &Network) -> bool {
+pub(in crate::check) fn has_varying_delays(plan: &Plan) -> bool {
+    let stabilizes = matches!(plan.timing, TimingModel::PartiallySynchronous { .. });
+    stabilizes || plan.networks().any(|(_, it)| has_varying_delay(it))
+}
+
+fn has_varying_delay(network: &Network) -> bool {
     let (shortest, longest) = network.delay.bounds();
     longest != Some(shortest) || network.bandwidth > 0
 }
