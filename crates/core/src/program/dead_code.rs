@@ -1,10 +1,11 @@
-//! Warns about declarations that never come into play, so that a check would pass without testing them.
+//! Warns about declarations and statements that never come into play, so that no check tests them.
 
-use super::assignment::{CRASHED, Specification};
+use super::assignment::{CRASHED, Hook, Specification};
 use super::definition::{Definition, Event, EventHandler, Owner, is_visible};
-use super::syntax::{Expr, ExprKind, StatementKind, Storage};
-use super::walk::{Node, walk_code};
+use super::syntax::{Expr, ExprKind, Name, Statement, StatementKind, Storage};
+use super::walk::{Node, walk_expr};
 use super::warning::{Concern, ProgramWarning};
+use crate::model::Set;
 
 /// A warning for each handler that can't run because earlier ones take all of its events.
 pub fn hidden_handlers(program: &Definition) -> Vec<ProgramWarning> {
@@ -38,17 +39,8 @@ pub fn idle_observer_variables(program: &Definition, assignment: Option<&Specifi
         return Vec::new();
     }
 
-    let mut changed: Vec<Storage> = Vec::new();
-    let mut note_changes = |node: Node<'_>| match node {
-        Node::Statement(StatementKind::Assign(targets, _)) => changed.extend(targets.iter().map(|it| it.storage)),
-        Node::Statement(StatementKind::CompoundAssign(target, ..)) => changed.push(target.storage),
-        Node::Expr(Expr { kind: ExprKind::MutatingMethod(target, ..), .. }) => changed.push(target.storage),
-        _ => {}
-    };
-    program.walk(&mut note_changes);
-    for hook in assignment.iter().flat_map(|assignment| &assignment.hooks) {
-        walk_code(&hook.code, &mut note_changes);
-    }
+    let nodes = program.all_nodes(assignment.map_or(&[], |assignment| &assignment.hooks));
+    let changed: Vec<Storage> = nodes.into_iter().flat_map(Node::targets).map(|target| target.storage).collect();
 
     let mut warnings = Vec::new();
     for (index, variable) in (0..).zip(&program.observer_variables) {
@@ -56,6 +48,69 @@ pub fn idle_observer_variables(program: &Definition, assignment: Option<&Specifi
         if !is_built_in && !variable.name.name.starts_with('_') && !changed.contains(&Storage::Observer(index)) {
             let concern = Concern::IdleObserverVariable { name: variable.name.name.clone() };
             warnings.push(ProgramWarning::At(variable.name.location, concern));
+        }
+    }
+    warnings
+}
+
+/// A warning for each timer that is never set, and for each function that is never called.
+pub fn unused_timers_and_functions(program: &Definition, hooks: &[Hook]) -> Vec<ProgramWarning> {
+    let mut set = Set::new();
+    let mut called = Set::new();
+    for node in program.all_nodes(hooks) {
+        match node {
+            Node::Statement(StatementKind::SetTimer { timer, .. }) => _ = set.insert(timer.index),
+            Node::Expr(Expr { kind: ExprKind::Call(_, function, _), .. }) => _ = called.insert(*function),
+            _ => {}
+        }
+    }
+
+    // A default value that no call needs is never resolved, so it only has names.
+    let mut in_defaults = Set::new();
+    let defaults = program.records.iter().map(|it| &it.defaults).chain(program.functions.iter().map(|it| &it.defaults));
+    for default in defaults.flatten().flatten() {
+        walk_expr(default, &mut |node| {
+            if let Node::Expr(Expr { kind: ExprKind::Call(Name { name, .. }, ..) | ExprKind::Name(name), .. }) = node {
+                in_defaults.insert(name);
+            }
+        });
+    }
+
+    let mut warnings = Vec::new();
+    for (index, Name { name, location }) in (0..).zip(&program.timers) {
+        if !name.starts_with('_') && !set.contains(&index) {
+            warnings.push(ProgramWarning::At(*location, Concern::NeverSet { name: name.clone() }));
+        }
+    }
+    for (index, Name { name, location }) in (0..).zip(program.functions.iter().map(|function| &function.name)) {
+        if !name.starts_with('_') && !called.contains(&index) && !in_defaults.contains(&name) {
+            warnings.push(ProgramWarning::At(*location, Concern::NeverCalled { name: name.clone() }));
+        }
+    }
+    warnings
+}
+
+/// Warnings about statements that can't be reached, or that only compute a value and discard it.
+pub fn idle_statements(program: &Definition, hooks: &[Hook]) -> Vec<ProgramWarning> {
+    let mut warnings = Vec::new();
+    let mut blocks: Vec<&Vec<Statement>> = program.all_code(hooks).map(|code| &code.body).collect();
+    while let Some(block) = blocks.pop() {
+        for (index, statement) in block.iter().enumerate() {
+            match &statement.kind {
+                StatementKind::If { arms, otherwise } => {
+                    blocks.extend(arms.iter().map(|(_, body)| body).chain([otherwise]))
+                }
+                StatementKind::For { body, .. } | StatementKind::While(_, body) => blocks.push(body),
+                StatementKind::Call(Expr { kind: ExprKind::BuiltinCall(..) | ExprKind::Record(..), location }) => {
+                    warnings.push(ProgramWarning::At(*location, Concern::DiscardedResult));
+                }
+                StatementKind::Return(_) | StatementKind::Break | StatementKind::Continue => {
+                    warnings
+                        .extend(block.get(index + 1).map(|it| ProgramWarning::At(it.location, Concern::Unreachable)));
+                    break;
+                }
+                _ => {}
+            }
         }
     }
     warnings

@@ -106,9 +106,9 @@ pub struct DrawStatement {
     name: Name,
     /// What the name stands for, once it is resolved.
     form: Form,
-    arguments: Vec<Expr>,
+    pub(super) arguments: Vec<Expr>,
     style: PartStyle,
-    meaning: Option<Expr>,
+    pub(super) meaning: Option<Expr>,
 }
 
 fn meaning_of<T: Copy>(word: &Name, of: &'static str, table: &[KeywordEntry<T>]) -> ParseResult<T> {

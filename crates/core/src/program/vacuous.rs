@@ -1,11 +1,12 @@
-//! Warns about properties that would pass every check, because they don't say what their author meant.
+//! Warns about properties and other conditions that test nothing, because they don't say what their author meant.
 
 use super::Datum;
 use super::assignment::Hook;
 use super::definition::Definition;
 use super::keywords::{BuiltinFunction, BuiltinName, Comparison, ReadMethod};
-use super::syntax::{Comprehension, Expr, ExprKind, Handler, StatementKind};
-use super::walk::{Node, expressions, operands, walk_code, walk_expr};
+use super::mistake::SourceLocation;
+use super::syntax::{Comprehension, Expr, ExprKind, Handler, StatementKind, Storage};
+use super::walk::{Node, expressions, nodes_of, operands, walk_code, walk_expr};
 use super::warning::{Concern, ProgramWarning};
 use crate::model::Set;
 
@@ -18,44 +19,42 @@ impl Definition {
 
 /// `hooks` are the `after` blocks, if the program is an assignment.
 pub fn vacuous_properties<'p>(program: &'p Definition, hooks: &'p [Hook]) -> Vec<ProgramWarning> {
-    // A submission's properties and observer are in the teacher's file.
+    // Claims are the properties, the assertions, and any list of tests that is used as a truth value.
+    let nodes = program.all_nodes(hooks);
     let mut warnings = Vec::new();
-    if program.specification.is_some() {
-        return warnings;
+    let mut claims: Vec<&Expr> = program.properties.iter().map(|property| &property.condition).collect();
+    let mut branches: Vec<&Expr> = program.all_code(hooks).flat_map(|code| &code.condition).collect();
+    for node in &nodes {
+        match *node {
+            Node::Statement(StatementKind::Assert(assertion)) => claims.push(&assertion.condition),
+            // `while 1:` is meant to be always true.
+            Node::Statement(StatementKind::While(Expr { kind: ExprKind::Constant(_), .. }, _)) => {}
+            Node::Statement(kind @ (StatementKind::If { .. } | StatementKind::While(..))) => {
+                branches.extend(expressions(kind));
+            }
+            Node::Expr(Expr { kind: kind @ (ExprKind::And(_) | ExprKind::Not(_)), .. }) => {
+                claims.extend(operands(kind).into_iter().filter(|operand| is_list_of_tests(program, operand)));
+            }
+            Node::Expr(Expr { kind: ExprKind::Compare(first, rest), location }) if orders_keys(first, rest) => {
+                warnings.push(ProgramWarning::At(*location, Concern::OrderedKeys));
+            }
+            _ => {}
+        }
     }
 
-    // Start at the properties, the assertions, and any list of tests that is used as a truth value.
-    let mut conditions: Vec<&Expr> = program.properties.iter().map(|property| &property.condition).collect();
-    let is_list_of_tests = |expr: &&Expr| matches!(&expr.kind, ExprKind::Comprehension(it) if is_test(&it.value));
-    let mut add_conditions = |node: Node<'p>| match node {
-        Node::Statement(StatementKind::Assert(assertion)) => conditions.push(&assertion.condition),
-        Node::Statement(kind @ (StatementKind::If { .. } | StatementKind::While(..))) => {
-            conditions.extend(expressions(kind).into_iter().filter(is_list_of_tests));
-        }
-        Node::Expr(Expr { kind: kind @ (ExprKind::And(_) | ExprKind::Not(_)), .. }) => {
-            conditions.extend(operands(kind).into_iter().filter(is_list_of_tests));
-        }
-        Node::Expr(Expr { kind: ExprKind::Compare(first, rest), location }) if orders_keys(first, rest) => {
-            warnings.push(ProgramWarning::At(*location, Concern::OrderedKeys));
-        }
-        _ => {}
-    };
-    program.walk(&mut add_conditions);
-    for hook in hooks {
-        walk_code(&hook.code, &mut add_conditions);
-    }
+    // A branch may well ask whether a comprehension is empty, unless its items are tests.
+    let mut conditions = truth_values(program, branches);
+    conditions.retain(|it| !matches!(it.kind, ExprKind::Comprehension(_)) || is_list_of_tests(program, it));
+    conditions.extend(truth_values(program, claims));
 
-    // Follow each one down to the expressions that give it its truth value, through each function only once.
-    let mut followed = Set::new();
-    while let Some(condition) = conditions.pop() {
+    // Look behind the variables among them. A local's slot only has a meaning within its own code.
+    let tested = conditions.iter().filter(|it| variable_of(it).is_some()).map(|it| it.location).collect();
+    conditions.extend(stored_tests(program, &nodes, &tested, |it| !matches!(it, Storage::Local(_))));
+    for code in program.all_code(hooks) {
+        conditions.extend(stored_tests(program, &nodes_of(code), &tested, |it| matches!(it, Storage::Local(_))));
+    }
+    for condition in conditions {
         warnings.extend(concern_of(program, condition).map(|concern| ProgramWarning::At(condition.location, concern)));
-        conditions.extend(inner_conditions(condition));
-        if let ExprKind::Call(_, function, _) = condition.kind
-            && followed.insert(function)
-            && let Some(function) = program.functions.get(usize::from(function))
-        {
-            conditions.extend(results_of(&function.code).into_iter().filter(|result| may_have_tests(result)));
-        }
     }
 
     for variable in &program.observer_variables {
@@ -74,6 +73,58 @@ pub fn vacuous_properties<'p>(program: &'p Definition, hooks: &'p [Hook]) -> Vec
     warnings
 }
 
+/// Follows conditions down to the expressions that give them their truth values, through each function only once.
+fn truth_values<'p>(program: &'p Definition, mut conditions: Vec<&'p Expr>) -> Vec<&'p Expr> {
+    let mut found = Vec::new();
+    let mut followed = Set::new();
+    while let Some(condition) = conditions.pop() {
+        found.push(condition);
+        conditions.extend(inner_conditions(program, condition));
+        if let ExprKind::Call(_, function, _) = condition.kind
+            && followed.insert(function)
+            && let Some(function) = program.functions.get(usize::from(function))
+        {
+            let results = results_of(&function.code).into_iter();
+            conditions.extend(results.filter(|it| may_have_tests(program, it) || variable_of(it).is_some()));
+        }
+    }
+    found
+}
+
+/// The lists of tests that are assigned to a variable that is only used as a truth value, at the `tested` locations.
+fn stored_tests<'p>(
+    program: &Definition,
+    nodes: &[Node<'p>],
+    tested: &Set<SourceLocation>,
+    is_in_scope: fn(Storage) -> bool,
+) -> Vec<&'p Expr> {
+    let mut lists = Vec::new();
+    let mut as_truth = Vec::new();
+    let mut as_value = Vec::new();
+    for node in nodes {
+        match (*node, node.targets()) {
+            (Node::Statement(StatementKind::Assign(_, value)), [target]) if target.path.is_empty() => {
+                if is_in_scope(target.storage) && is_list_of_tests(program, value) {
+                    lists.push((target.storage, value));
+                }
+            }
+            (Node::Expr(expr), []) if tested.contains(&expr.location) => as_truth.extend(variable_of(expr)),
+            (Node::Expr(expr), []) => as_value.extend(variable_of(expr)),
+            (_, targets) => as_value.extend(targets.iter().map(|target| target.storage)),
+        }
+    }
+    lists.retain(|(variable, _)| as_truth.contains(variable) && !as_value.contains(variable));
+    lists.into_iter().map(|(_, list)| list).collect()
+}
+
+fn variable_of(expr: &Expr) -> Option<Storage> {
+    match expr.kind {
+        ExprKind::Variable(storage) => Some(storage),
+        ExprKind::Field { slot, .. } => slot.map(Storage::Process),
+        _ => None,
+    }
+}
+
 /// What is wrong with using this expression as a truth value. A comprehension that only filters its items may well be
 /// meant as a test for emptiness.
 fn concern_of(program: &Definition, condition: &Expr) -> Option<Concern> {
@@ -82,7 +133,10 @@ fn concern_of(program: &Definition, condition: &Expr) -> Option<Concern> {
             let only_filters = is_filtered(it) && matches!(it.value.kind, ExprKind::Variable(_) | ExprKind::List(_));
             if only_filters { None } else { Some(Concern::CollectionAsCondition) }
         }
-        ExprKind::List(items) | ExprKind::Set(items) if !items.is_empty() => Some(Concern::AlwaysTrue),
+        ExprKind::List(items) | ExprKind::Set(items) | ExprKind::Record(_, items) if !items.is_empty() => {
+            Some(Concern::AlwaysTrue)
+        }
+        ExprKind::Map(entries) if !entries.is_empty() => Some(Concern::AlwaysTrue),
         ExprKind::Constant(Datum::Symbol(_) | Datum::Process(_) | Datum::Number(1..)) => Some(Concern::AlwaysTrue),
         ExprKind::BuiltinCall(BuiltinFunction::All | BuiltinFunction::Any, arguments) => {
             arguments.iter().any(is_map_of_tests).then_some(Concern::MapOfTests)
@@ -96,17 +150,19 @@ fn concern_of(program: &Definition, condition: &Expr) -> Option<Concern> {
 }
 
 /// The parts of a condition that are used as truth values too.
-fn inner_conditions(condition: &Expr) -> Vec<&Expr> {
+fn inner_conditions<'p>(program: &Definition, condition: &'p Expr) -> Vec<&'p Expr> {
     match &condition.kind {
         ExprKind::Not(inner) => match &inner.kind {
             ExprKind::Comprehension(it) if is_filtered(it) && !is_test(&it.value) => Vec::new(),
             _ => vec![inner],
         },
         ExprKind::And(_) | ExprKind::Or(_) => operands(&condition.kind),
-        ExprKind::Conditional(parts) => parts.iter().filter(|part| may_have_tests(part)).collect(),
+        ExprKind::Conditional(parts) => parts.iter().filter(|part| may_have_tests(program, part)).collect(),
         ExprKind::BuiltinCall(function @ (BuiltinFunction::All | BuiltinFunction::Any), arguments) => {
             match &arguments[..] {
-                [Expr { kind: ExprKind::Comprehension(it), .. }] if !asks_for_a_match(*function, it) => vec![&it.value],
+                [Expr { kind: ExprKind::Comprehension(it), .. }] if !asks_for_a_match(program, *function, it) => {
+                    vec![&it.value]
+                }
                 _ => Vec::new(),
             }
         }
@@ -115,14 +171,14 @@ fn inner_conditions(condition: &Expr) -> Vec<&Expr> {
 }
 
 /// Whether a call such as `any((p, q) for … if …)` only asks whether some item passes the filter.
-fn asks_for_a_match(function: BuiltinFunction, items: &Comprehension) -> bool {
+fn asks_for_a_match(program: &Definition, function: BuiltinFunction, items: &Comprehension) -> bool {
     let is_nested = matches!(items.value.kind, ExprKind::Comprehension(_));
     let may_be_empty = items.loops.iter().any(|it| !matches!(it.iterable.kind, ExprKind::BuiltinName(_)));
     let asks_for_any_item = may_be_empty && matches!(items.value.kind, ExprKind::Constant(Datum::Number(_)));
     function == BuiltinFunction::Any
         && (is_filtered(items) || asks_for_any_item)
         && !is_nested
-        && !may_have_tests(&items.value)
+        && !may_have_tests(program, &items.value)
 }
 
 /// Whether a comparison is like `a.keys() <= b.keys()`, which tests for a subset in Python, but orders two lists here.
@@ -157,13 +213,24 @@ fn results_of(function: &Handler) -> Vec<&Expr> {
 }
 
 /// Whether one of several possible results is worth following. Any other value may be meant as "something was found."
-fn may_have_tests(result: &Expr) -> bool {
+fn may_have_tests(program: &Definition, result: &Expr) -> bool {
     match &result.kind {
-        ExprKind::Comprehension(it) => is_test(&it.value),
+        ExprKind::Comprehension(_) => is_list_of_tests(program, result),
         ExprKind::List(items) => items.iter().any(is_test),
         ExprKind::Call(..) | ExprKind::BuiltinCall(..) | ExprKind::Conditional(_) => true,
         _ => is_test(result),
     }
+}
+
+/// Whether this is a comprehension of tests, or of calls that return truth values.
+fn is_list_of_tests(program: &Definition, expr: &Expr) -> bool {
+    let ExprKind::Comprehension(items) = &expr.kind else { return false };
+    let tests = |it: &Expr| {
+        is_test(it) || matches!(it.kind, ExprKind::BuiltinCall(BuiltinFunction::All | BuiltinFunction::Any, _))
+    };
+    let ExprKind::Call(_, function, _) = items.value.kind else { return tests(&items.value) };
+    let results = results_of(&program.functions[usize::from(function)].code);
+    results.into_iter().any(|result| tests(result) || matches!(result.kind, ExprKind::Constant(Datum::Bool(_))))
 }
 
 fn is_test(expr: &Expr) -> bool {

@@ -1,13 +1,26 @@
-//! Visits the statements and expressions of a program, for the analyses that the model checker relies on.
+//! Visits the statements and expressions of a program, for warnings and the model checker's analyses.
 
+use super::assignment::Hook;
 use super::definition::Definition;
-use super::syntax::{Expr, ExprKind, Handler, Statement, StatementKind};
+use super::syntax::{AssignTarget, Expr, ExprKind, Handler, Statement, StatementKind};
 
 /// A part of some code.
 #[derive(Clone, Copy)]
 pub enum Node<'p> {
     Statement(&'p StatementKind),
     Expr(&'p Expr),
+}
+
+impl<'p> Node<'p> {
+    /// The variables or entries that this part changes itself.
+    pub fn targets(self) -> &'p [AssignTarget] {
+        match self {
+            Node::Statement(StatementKind::Assign(targets, _)) => targets,
+            Node::Statement(StatementKind::CompoundAssign(target, ..)) => std::slice::from_ref(target),
+            Node::Expr(Expr { kind: ExprKind::MutatingMethod(target, ..), .. }) => std::slice::from_ref(target),
+            _ => &[],
+        }
+    }
 }
 
 impl Definition {
@@ -27,6 +40,48 @@ impl Definition {
             walk_expr(expr, visit);
         }
     }
+
+    /// The handlers, the functions, the observer, the picture, and an assignment's hooks.
+    pub(super) fn all_code<'p>(&'p self, hooks: &'p [Hook]) -> impl Iterator<Item = &'p Handler> {
+        let handlers = self.handlers.iter().map(|handler| &handler.code);
+        let functions = self.functions.iter().map(|function| &function.code);
+        let picture = self.picture.iter().map(|picture| &picture.code);
+        handlers.chain(functions).chain(&self.observer).chain(picture).chain(hooks.iter().map(|hook| &hook.code))
+    }
+
+    /// What [`Definition::walk`] visits, plus the hooks, the store's initial value, and whatever is only displayed.
+    pub(super) fn all_nodes<'p>(&'p self, hooks: &'p [Hook]) -> Vec<Node<'p>> {
+        let mut nodes = Vec::new();
+        self.walk(&mut |node| nodes.push(node));
+        nodes.extend(hooks.iter().flat_map(|hook| nodes_of(&hook.code)));
+        nodes.extend(self.picture.iter().flat_map(|picture| nodes_of(&picture.code)));
+
+        // Add the expressions that a walk skips.
+        let mut skipped: Vec<&Expr> = self.client_store.iter().flat_map(|store| &store.initial).collect();
+        for column in self.columns.iter().chain(&self.lane_captions) {
+            skipped.extend(column.condition.iter().chain([&column.value]));
+        }
+        for node in &nodes {
+            match *node {
+                Node::Statement(StatementKind::Assert(assertion)) => skipped.extend(&assertion.values),
+                Node::Statement(StatementKind::Draw(draw)) => {
+                    skipped.extend(draw.arguments.iter().chain(&draw.meaning))
+                }
+                _ => {}
+            }
+        }
+        for expr in skipped {
+            walk_expr(expr, &mut |node| nodes.push(node));
+        }
+        nodes
+    }
+}
+
+/// What [`walk_code`] visits.
+pub fn nodes_of(code: &Handler) -> Vec<Node<'_>> {
+    let mut nodes = Vec::new();
+    walk_code(code, &mut |node| nodes.push(node));
+    nodes
 }
 
 /// Visits the condition and the body of a handler, but not the functions that it calls.

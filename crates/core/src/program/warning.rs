@@ -6,11 +6,14 @@ use thiserror::Error;
 
 use super::assignment::Specification;
 use super::characters::{code_point, plain_spelling};
-use super::dead_code::{hidden_handlers, idle_observer_variables};
+use super::dead_code::{hidden_handlers, idle_observer_variables, idle_statements, unused_timers_and_functions};
 use super::definition::Definition;
 use super::lexer::{Token, tokenise};
 use super::limits::MAX_ERRORS;
+use super::misread_lines::misread_lines;
+use super::misread_names::{accidental_locals, false_overrides, swapped_names};
 use super::mistake::{ErrorKind, SourceLocation};
+use super::repeated_effects::repeated_effects;
 use super::vacuous::vacuous_properties;
 
 /// Warning about a program.
@@ -106,6 +109,34 @@ pub enum Concern {
     ObserverAsProcess,
     #[error("this value is computed as if there were no processes; add “language 2” so that the observer sees them")]
     ObserverWithoutProcesses,
+    #[error("values are matched by position, but “{name}” has another position in the declaration; use the same order")]
+    SwappedName { name: String },
+    #[error("{0}")]
+    Interface(&'static str),
+    #[error("this comma makes the value a list of one item; delete it, or write […] if you mean a list")]
+    TrailingComma,
+    #[error("this handler never runs, because nothing sets its timer; add “timer {name} in …”")]
+    NeverSet { name: String },
+    #[error("“{name}” is never called; call it, or start its name with “_” if that is intended")]
+    NeverCalled { name: String },
+    #[error("this sets a local variable, not the role's “{name}”; move the code into the role, or use another name")]
+    AccidentalLocal { name: String },
+    #[error("code outside the roles calls the shared function with this name, never this one; rename one of them")]
+    FalseOverride,
+    #[error("this index is computed twice, so its side effect happens twice; assign it to a variable first")]
+    RepeatedEffect,
+    #[error("this line never runs, because it follows “return”, “break”, or “continue”; move it or delete it")]
+    Unreachable,
+    #[error("this call only computes a value, which is then discarded; assign it to a variable")]
+    DiscardedResult,
+    #[error("this changes the original despite “copy()”; assign the copy to a variable first")]
+    ChangesOriginal,
+    #[error("a single name isn't unpacked, so it gets the whole collection; use an index, as in “x = list(xs)[0]”")]
+    UnpacksOneName,
+    #[error("there is already a “{word}” line, and only one of them counts; delete one of them")]
+    RepeatedLine { word: String },
+    #[error("this line is ignored, so the program uses version {version}; retype it as “language 2”")]
+    IgnoredVersion { version: u8 },
 }
 
 fn differing_character(name: &str, other: &str) -> String {
@@ -128,12 +159,20 @@ pub(crate) fn warnings_in_text(
     program: &Definition,
     assignment: Option<&Specification>,
 ) -> Vec<ProgramWarning> {
+    let hooks = assignment.map_or(&[][..], |assignment| &assignment.hooks);
     let unused = program.unused.iter().map(|it| ProgramWarning::At(it.location, Concern::Unused(it.problem.clone())));
     let mut warnings = lookalike_names(&program.text);
     warnings.extend(breaks_in_comments(text));
     warnings.extend(program.warnings.iter().cloned().chain(hidden_handlers(program)).chain(unused));
-    warnings.extend(vacuous_properties(program, assignment.map_or(&[], |assignment| &assignment.hooks)));
+    warnings.extend(vacuous_properties(program, hooks));
     warnings.extend(idle_observer_variables(program, assignment));
+    warnings.extend(misread_lines(program, hooks));
+    warnings.extend(swapped_names(program, assignment));
+    warnings.extend(accidental_locals(program));
+    warnings.extend(false_overrides(program));
+    warnings.extend(repeated_effects(program, hooks));
+    warnings.extend(unused_timers_and_functions(program, hooks));
+    warnings.extend(idle_statements(program, hooks));
     warnings.sort_by_key(ProgramWarning::location);
     warnings.dedup_by_key(|warning| warning.location());
 

@@ -1,7 +1,8 @@
 //! Warnings about code that silently does nothing.
 
+use crate::program::assignment::teacher::parse_specification;
 use crate::program::resolve::parse_definition;
-use crate::program::warning::program_warnings;
+use crate::program::warning::{program_warnings, warnings_in_text};
 
 fn warnings(handlers: &str) -> Vec<String> {
     let text = format!("state: jobs = [], holder = None\n{handlers}\n");
@@ -76,4 +77,117 @@ fn a_long_list_of_warnings_says_how_many_it_leaves_out() {
     let found = warnings(&format!("on M: pass\non start:{}", "\n  send M to me".repeat(25)));
     assert_eq!(found.len(), 20);
     assert!(found[19].contains("there are 6 more warnings"), "{found:?}");
+}
+
+/// Code with a slip, the part to replace, a replacement that makes it fine, and some words of the warning.
+const SLIPS: &[[&str; 4]] = &[
+    ["state: done = False,\non start: pass", "False,", "1, 2,", "list of one item"],
+    ["const K = {1, 2},\non start: pass", "{1, 2},", "(1,)", "list of one item"],
+    [
+        "on start: pass\nobserver: ok = True\nafter every event: ok = (p == A for p in processes)\nalways \"p\": ok",
+        ": ok = (",
+        ": ok = all(",
+        "write all(",
+    ],
+    ["on start:\n  ok = (p == A for p in processes)\n  if ok: pass", "if ok", "if ok and all(ok)", "write all("],
+    [
+        "on request go when (p == A for p in processes): pass",
+        "(p == A for p in processes)",
+        "[[p] + jobs for p in jobs]",
+        "write all(",
+    ],
+    ["def f(p): return p == A\non start:\n  if [f(p) for p in jobs]: pass", "p == A", "p + 1", "write all("],
+    [
+        "def f(p): return False\ndef g(): return (f(p) for p in jobs)\non start: assert g()",
+        "return (",
+        "return all(",
+        "write all(",
+    ],
+    ["on timer t: pass\non start: cancel t", "cancel t", "timer t in 1 s", "nothing sets its timer"],
+    ["def check(): pass\non start: pass", "check", "_check", "never called"],
+    ["record R(x)\non start: pass\nalways \"p\": R(A.holder)", "holder)", "holder).x", "counts as true"],
+    ["on start: pass\nalways \"p\": {1: A.holder}", "}", "}[1]", "counts as true"],
+    ["on start:\n  while holder == 1 or 2: break", "holder == 1 or 2", "1", "counts as true"],
+    ["def f(): pass\nwhen f(): holder = 1", "pass", "return holder == 0", "doesn't return a value"],
+    [
+        "def f():\n  n = 5\n  holder = n\non start: f()\nrole X:\n  state: n = 0\nrole Y: pass",
+        "holder = n",
+        "return n",
+        "sets a local",
+    ],
+    [
+        "on start: pass\nobserver: o = 0\nafter every event:\n  n = 1\n  o = n\nrole X:\n  state: n = 0\nrole Y: pass",
+        "n = 1",
+        "n = X.n",
+        "sets a local",
+    ],
+    ["on start: send M(1, 2) to B\non M(a, b) when a == 0: pass\non M(b, a): pass", "b, a", "c, b", "another position"],
+    ["on request go(a, b) when a == 0: pass\non request go(b, a): pass", "b, a", "a, b", "another position"],
+    ["on start: jobs[holder.pop()].extend([7])", "extend", "append", "computed twice"],
+    ["def f():\n  holder = 1\n  return holder\non start: jobs[f()].sort()", "holder", "index", "computed twice"],
+    ["on start:\n  for job in jobs:\n    break\n    holder = job", "break", "if job == 1: break", "line never runs"],
+    ["on start: reversed(jobs)", "reversed", "jobs = reversed", "discarded"],
+    ["on start: holder = jobs[0].copy().pop()", "copy().pop()", "pop().copy()", "changes the original"],
+    ["on start: jobs.copy()[0] = 1", ".copy()[0] = 1", " = holder.copy()", "changes the original"],
+    ["on start: (holder,) = jobs", ",)", ", _)", "isn't unpacked"],
+    ["on start: [holder] = jobs", "[holder]", "jobs[holder]", "isn't unpacked"],
+    ["run 2 processes\nrun 3 processes\non start: pass", "run 3 processes", "language 2", "already a “run” line"],
+    ["language 2\nlanguage 1\non start: pass", "language 1", "", "already a “language” line"],
+    ["language 2_\non start: pass", "2_", "2", "uses version 1"],
+    [
+        "def f(): pass\nrole X:\n  def f(): pass\n  on start: f()\nrole Y:\n  on start: f()\non recover: f()",
+        "on recover: f()",
+        "",
+        "never this one",
+    ],
+];
+
+#[test]
+fn a_slip_gets_one_warning_and_similar_correct_code_gets_none() {
+    for [code, wrong, right, expected] in SLIPS {
+        let found = warnings(code);
+        assert!(matches!(found.as_slice(), [only] if only.contains(expected)), "{code}: {found:?}");
+        assert_eq!(warnings(&code.replace(wrong, right)), [""; 0], "{code}");
+    }
+}
+
+#[test]
+fn a_call_from_anywhere_counts() {
+    for caller in [
+        "show \"x\": f(1)",
+        "show holder when f(1) == 1",
+        "show me as \"{f(1)}\"",
+        "picture grid \"G\": draw cell(1, 1, \"{f(1)}\")",
+        "on recover: assert True, \"{f(1)}\"",
+        "record R(a=f(1))",
+        "on recover: jobs.sort(key=f)",
+        "language 2\nclients see serializable transactions = {1: f(1)}\non recover: indicate commit",
+    ] {
+        assert_eq!(warnings(&format!("def f(x): return x\non start: pass\n{caller}")), [""; 0], "{caller}");
+    }
+}
+
+const ASSIGNMENT: &str = r#"language 2
+assignment t "T"
+task "t"
+request go(a in 1..2, b in 1..2)
+indication done(a, b)
+observer: last = 0
+def first(items): return items[0]
+after indication done(b, a):
+    (last,) = first([a, b])
+always "p" "P.": last != 3
+stage s "S": search 1000 states
+"#;
+
+#[test]
+fn the_teacher_and_the_student_each_get_their_own_warnings() {
+    let assignment = parse_specification(ASSIGNMENT).unwrap();
+    let found = warnings_in_text(ASSIGNMENT, &assignment.definition, Some(&assignment));
+    assert_eq!(found.iter().map(|it| it.location().unwrap().line).collect::<Vec<_>>(), [8, 9], "{found:?}");
+
+    let submission = "language 2\non request go(b, a):\n  indicate done({a: 1}.keys() <= {b: 1}.keys(), 0)";
+    let found =
+        program_warnings(&parse_definition(&format!("{submission}\n\ngraded in stage s\n{ASSIGNMENT}")).unwrap());
+    assert_eq!(found.iter().map(|it| it.location().unwrap().line).collect::<Vec<_>>(), [2, 3], "{found:?}");
 }
