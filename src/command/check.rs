@@ -3,13 +3,14 @@
 use std::io::Write;
 use std::time::Duration;
 
-use orrery_core::internal::{SearchThreads, end_round, position_of_words, script_so_far, set_fifo};
+use orrery_core::internal::{SearchThreads, end_round, position_of_words, script_so_far, set_fifo, symmetric_queries};
 
 use crate::check::{
     BudgetItem as Budgeted, Counterexample, PropertyResult, SchedulingMode, SearchGoal, SearchOrder, StagedCheck,
     Symmetry,
 };
 use crate::document::Document;
+use crate::model::Set;
 use crate::session::PropertyReply;
 use crate::session::analysis::check::{narrow_reply, unexplored_in};
 use crate::session::analysis::check_options::{SearchOptions, start_world};
@@ -105,13 +106,17 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
     let report_on = |index| property_report(&staged_check, &world, index, goals[index], &results[index], timed_out);
     let reports = (0..goals.len()).map(report_on).collect();
     let mut report = Report::new(reports, staged_check.totals(), seconds, world.plan(), &**world.algorithm());
-    report.alike = staged_check.query().symmetry.as_ref().map(Symmetry::names);
+    report.alike = symmetric_queries(&staged_check).find_map(|query| query.symmetry.as_ref()).map(Symmetry::names);
     let has_found = results.iter().any(|answer| matches!(answer, PropertyResult::Found(_)));
     let has_violation = has_found && !witness;
     if !has_violation {
         let reply = |(result, (property, _)): (_, &(u8, SearchGoal))| narrow_reply(result, None, &world, *property);
         let replies: Vec<PropertyReply> = results.iter().zip(&goals).map(reply).collect();
         report.unexplored = unexplored_in(&world, &properties, &replies, staged_check.query().repeats);
+        if sleep && world.plan().program.is_none() {
+            let phrase = "some orders of steps that an observer could tell apart (--reduce sleep skips them)";
+            report.unexplored.push(phrase.to_owned());
+        }
     }
     drop(watchdog);
 
@@ -207,7 +212,8 @@ fn chosen_properties(options: &CheckArguments, property_infos: &[PropertyInfo<&s
     let namesakes = |chosen: usize| {
         (0..property_infos.len()).filter(move |&other| property_infos[other].name == property_infos[chosen].name)
     };
-    let indices: Vec<usize> = chosen.into_iter().flat_map(namesakes).collect();
+    let mut seen = Set::new();
+    let indices: Vec<usize> = chosen.into_iter().flat_map(namesakes).filter(|index| seen.insert(*index)).collect();
     let default_indices = (0..property_infos.len())
         .filter(|&index| !options.witness || property_infos[index].kind != PropertyKind::Always);
     let indices = if indices.is_empty() { default_indices.collect() } else { indices };
@@ -302,10 +308,9 @@ fn write_totals(
     if let Some(seconds) = timeout_seconds {
         writeln!(out, "             stopped after {seconds} s; use --seconds to change the limit")?;
     }
-    let query = staged_check.query();
     if let Some(symmetric_processes) = &report.alike {
-        let crash_caveat =
-            if query.budget.allows(Budgeted::Crashes) { " (but not while a crash was still possible)" } else { "" };
+        let has_crashes = symmetric_queries(staged_check).any(|query| query.budget.allows(Budgeted::Crashes));
+        let crash_caveat = if has_crashes { " (but not while a crash was still possible)" } else { "" };
         writeln!(
             out,
             "             states were merged if they differed only by swapping {}{crash_caveat}",

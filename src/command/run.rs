@@ -294,7 +294,7 @@ impl Summary {
         for (_, status) in &walked.step.fates {
             self.count_delivery(*status);
         }
-        for (name, _) in walked.indications() {
+        for (_, name, _) in walked.indications() {
             increment(&mut self.indications, name);
         }
     }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use orrery_core::internal::Collector;
+use orrery_core::internal::{Collector, indications_at_start};
 use orrery_scene::internal::{EventDetails, event_sentence};
 
 use crate::causality::{EventTimestamps, TimestampScan};
@@ -35,6 +35,7 @@ pub struct WalkedEvent<'a> {
     pub recording: &'a Recording,
     /// Logical timestamps of the event; `None` if it happens at no process.
     pub stamps: Option<&'a EventTimestamps>,
+    world: &'a World,
     payload: Option<&'a dyn DynValue>,
     timer_key: Option<&'a str>,
 }
@@ -50,7 +51,7 @@ impl RunWalker {
 
     /// The current event. Call it once for each event: it advances the scan of timestamps.
     pub fn current_event(&mut self) -> WalkedEvent<'_> {
-        let RunWalker { recording, step, scan, event, payload, timer_key, .. } = self;
+        let RunWalker { recording, world, step, scan, event, payload, timer_key } = self;
         let stamps = scan.next(
             &step.row,
             |process| recording.clock(*event, process).0,
@@ -62,6 +63,7 @@ impl RunWalker {
             step,
             recording,
             stamps,
+            world,
             payload: payload.as_deref(),
             timer_key: timer_key.as_deref(),
         }
@@ -139,16 +141,21 @@ impl WalkedEvent<'_> {
         if labels.is_empty() { None } else { Some(labels.join(", ")) }
     }
 
-    /// The names and sentences of what processes told the layer above.
-    pub fn indications(&self) -> impl Iterator<Item = (&'static str, String)> + '_ {
+    /// The process, name, and sentence of each indication.
+    pub fn indications(&self) -> Vec<(ProcessId, &'static str, String)> {
+        let describe = |process: ProcessId, indication: &dyn DynValue| {
+            let (name, _, sentence) = self.recording.algorithm().indication(indication);
+            (process, name, sentence)
+        };
+        if self.row.kind == EventKind::Start {
+            return indications_at_start(self.world).iter().map(|(process, it)| describe(*process, &**it)).collect();
+        }
         let applied_effects = self.step.effects.list.iter().take(self.step.done);
-        applied_effects.filter_map(|entry| match &entry.effect {
-            Effect::Indicate { indication, .. } => {
-                let (name, _, sentence) = self.recording.algorithm().indication(&**indication);
-                Some((name, sentence))
-            }
+        let indications = applied_effects.filter_map(|entry| match &entry.effect {
+            Effect::Indicate { indication, .. } => Some(describe(self.row.process, &**indication)),
             _ => None,
-        })
+        });
+        indications.collect()
     }
 
     /// The fields of the event's message, if it has one.
@@ -205,8 +212,8 @@ impl WalkedEvent<'_> {
             detail.push_str(&format!(" Reason: {}.", ignored.reason));
         }
         // For a recorded run the sentence contains the indications already.
-        if let Some(process) = self.row.at_process().filter(|_| self.recording.algorithm().recorded().is_none()) {
-            for (_, sentence) in self.indications() {
+        if self.recording.algorithm().recorded().is_none() {
+            for (process, _, sentence) in self.indications() {
                 detail.push_str(&format!(" {process} {sentence}."));
             }
         }

@@ -10,6 +10,7 @@ mod lasso;
 mod left_out;
 mod memo;
 mod memory;
+mod merging;
 pub mod own_package;
 mod plain;
 mod shortcuts;

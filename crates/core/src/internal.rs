@@ -9,7 +9,7 @@ pub use crate::check::plain::{
     Coverage, Extent, Finding, Freedom, PlainAssistant, PlainCheck, PlainLimits, ReportInbox, Subject, script_so_far,
     with_commas,
 };
-pub use crate::check::staged_check::end_round;
+pub use crate::check::staged_check::{end_round, symmetric_queries};
 pub use crate::check::threads::{MAX_SEARCH_THREADS, SearchThreads};
 pub use crate::check::unjudged::Unjudged;
 pub use crate::former::contract::HasBehaviour;
@@ -26,6 +26,7 @@ pub use crate::measures::{
     Reading, RunLimit, RunSummary, Series, Spread, Statistic, StopReason, SweepPoint, SweepValuesError, SweptSetting,
     Window, duration_text, read_values, round_step, round_values,
 };
+pub use crate::model::added::Undigested;
 pub use crate::model::argument::Argument;
 pub use crate::model::id::with_process_names;
 pub use crate::model::state_picture::{Arrowhead, Part, PictureData, Place};
@@ -51,7 +52,7 @@ pub use crate::program_run::scenarios::{
     FormerProgram, LAST_EVENT, ListedProgram, ListedScenario, ListedScenarios, Opening, ProgramScenario, ScenarioError,
     ScenarioProblem, ScenarioQuestion, ScenarioReport, quantity_variable, scenarios,
 };
-pub use crate::program_run::settings::{default_plan, plan_title};
+pub use crate::program_run::settings::{default_plan, plan_title, with_first_requests};
 pub use crate::program_run::tracing::trace_lines;
 pub use crate::program_run::typed_values::{typed_stable_variables, typed_variables};
 pub use crate::recorded::fields::FieldChoices;
@@ -69,6 +70,7 @@ pub use crate::sim::play::{LoadName, default_interval_ms, main_offer, playground
 pub use crate::sim::property_subject::property_subject;
 pub use crate::sim::setting_label::{SettingLabel, setting_labels};
 pub use crate::sim::settings_assumption::Premise;
+pub use crate::sim::start::indications_at_start;
 pub use crate::sim::state_row::QuorumGoal;
 pub use crate::sim::stored::{StoredItem, versions_value};
 pub use crate::sim::verdict::{CutShort, OpenQuestions, PropertyRemark, RunVerdict, Undecided};

@@ -70,6 +70,10 @@ impl NarrowGaps {
             ),
             (has_liveness && (repeats || is_unlimited || !hints.always_ends), "most infinite runs"),
             (has_liveness && limits_timers, "liveness in runs that need more timeouts than the budget allows"),
+            (
+                has_liveness && pace == SchedulingMode::Clock && algorithm.relevance().is_none(),
+                "some runs that make progress, but later than a property's time limit allows",
+            ),
             (has_liveness && repeats, "runs that get stuck because the network stops repeating a message"),
             (
                 limits_timers && hints.processing_timer.is_some(),
@@ -131,7 +135,7 @@ impl NarrowGaps {
         let has_random_delays = pace == SchedulingMode::Clock && has_varying_delays(plan);
         if has_omissions || has_random_delays {
             hidden.push(
-                "some runs that this seed gives (a random loss or delay depends on a message's number, which the search \
+                "some of the runs that are possible with this seed (a random loss or delay depends on a message's number, which the search \
                  ignores when it compares states)",
             );
         }

@@ -463,6 +463,12 @@ pub fn end_round(check: &mut StagedCheck) {
     check.search.give_up();
 }
 
+/// The queries of the rounds so far that have merged symmetric states.
+pub fn symmetric_queries(check: &StagedCheck) -> impl Iterator<Item = &SearchQuery> {
+    let so_far = check.rounds[..=check.round_index].iter().map(|round| &round.query);
+    so_far.filter(|query| query.symmetry.is_some())
+}
+
 /// Whether some process can forge a message, now or after an entry of the script.
 fn has_forger(world: &World, pace: SchedulingMode) -> bool {
     let is_scripted = pace == SchedulingMode::Clock && world.plan().script.iter().any(is_byzantine);

@@ -1,9 +1,11 @@
-//! Wrappers that keep a field out of a state's hash: always, or while it has its default value.
+//! Wrappers that keep a field out of a state's hash: always, outside a search, or while it has its default value.
 //!
 //! **Invariant:** adding such a field to a state does not change the digests of runs that do not use it.
 
 use std::hash::{Hash, Hasher};
 use std::ops::{Deref, DerefMut};
+
+use super::digest::is_for_fingerprint;
 
 /// Field that is hashed only while it differs from its default, so that adding it to a state keeps the digests of
 /// released runs.
@@ -19,12 +21,24 @@ impl<T: Hash + Default + PartialEq> Hash for Added<T> {
 }
 
 /// Field for observers only: no handler reads it. It is never hashed, so a search takes two states that differ only in
-/// it for the same state.
+/// it for the same state. That is why no property's verdict may depend on a value that an earlier step left in it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Unhashed<T>(pub T);
 
 impl<T> Hash for Unhashed<T> {
     fn hash<H: Hasher>(&self, _: &mut H) {}
+}
+
+/// Field that a property reads, but that released runs didn't have. A search tells its values apart, but a digest doesn't.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Undigested<T>(pub T);
+
+impl<T: Hash> Hash for Undigested<T> {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        if is_for_fingerprint(state) {
+            self.0.hash(state);
+        }
+    }
 }
 
 impl<T> Deref for Added<T> {
@@ -55,10 +69,30 @@ impl<T> DerefMut for Unhashed<T> {
     }
 }
 
+impl<T> Deref for Undigested<T> {
+    type Target = T;
+
+    fn deref(&self) -> &T {
+        &self.0
+    }
+}
+
+impl<T> DerefMut for Undigested<T> {
+    fn deref_mut(&mut self) -> &mut T {
+        &mut self.0
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::model::digest_of;
+    use crate::model::{digest_of, fingerprint_of};
+
+    #[test]
+    fn an_undigested_field_only_changes_the_fingerprint() {
+        assert_eq!(digest_of(&(7u32, Undigested(9u32))), digest_of(&(7u32,)));
+        assert_ne!(fingerprint_of(&Undigested(8u32)), fingerprint_of(&Undigested(9u32)));
+    }
 
     #[test]
     fn an_added_field_is_hashed_only_if_not_default() {

@@ -222,6 +222,13 @@ impl Hasher for StateHasher<'_> {
     }
 }
 
+/// Whether a hasher computes a fingerprint and not a digest. `Hash` can only tell by whether `END_RECORD` has an effect.
+pub(crate) fn is_for_fingerprint(hasher: &mut impl Hasher) -> bool {
+    let before = hasher.finish();
+    hasher.write_u128(END_RECORD);
+    hasher.finish() != before
+}
+
 /// Digest of one value.
 pub fn digest_of(value: &(impl Hash + ?Sized)) -> u64 {
     let mut hasher = StateHasher::new(None);

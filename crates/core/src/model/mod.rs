@@ -3,7 +3,7 @@
 //! Read in this order: identities and time, the digest that makes two runs comparable, values that the inspector and
 //! the pictures understand, the replicated log, and the card that introduces an algorithm.
 
-mod added;
+pub(crate) mod added;
 pub(crate) mod argument;
 mod card;
 mod digest;
@@ -26,7 +26,7 @@ pub use card::{
     Card, CardOf, FailureModel, LinkGuarantee, Parameter, ProcessRange, PseudocodeLine, Synchrony, Variant, line,
 };
 pub use digest::{Digest, StateHasher, digest_of, renamed_process};
-pub(crate) use digest::{END_RECORD, fingerprint_of, splitmix64};
+pub(crate) use digest::{END_RECORD, fingerprint_of, is_for_fingerprint, splitmix64};
 pub use id::{MILLISECOND, MessageId, ProcessId, SECOND, Time, name_processes};
 pub use log::{Log, LogEntry};
 pub use per_process::PerProcess;

@@ -30,11 +30,16 @@ const FIRST_REQUEST_TIME: Time = Time(MILLISECOND);
 pub fn default_plan(program: &Definition) -> Plan {
     let process_count = program.process_range().default;
     let plan = Plan { program: Some(ProgramText::new(&*program.text)), ..Plan::new(&CARD).processes(process_count) };
+    with_first_requests(program, plan)
+}
+
+/// Adds the requests of the default plan, at the processes that accept them with this plan's settings.
+pub fn with_first_requests(program: &Definition, plan: Plan) -> Plan {
     let Some(request) = program.requests.first() else { return plan };
     let argument = request.argument_range.as_ref().map_or(0, |(_, min, _)| *min);
     let setup = setup_of(program, &plan);
     let accepts = |process: &ProcessId| accepts_first_request(program, &setup, *process, argument);
-    let requesters: Vec<ProcessId> = ProcessId::all(process_count).filter(accepts).take(2).collect();
+    let requesters: Vec<ProcessId> = ProcessId::all(plan.processes).filter(accepts).take(2).collect();
     requesters.into_iter().fold(plan, |plan, process| {
         plan.then(When::At(FIRST_REQUEST_TIME), Action::Request { process, offer: 0, argument })
     })

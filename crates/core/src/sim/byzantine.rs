@@ -63,7 +63,7 @@ impl ByzantineRules {
         }
         for (to, content) in &self.last_sent {
             digest.mix(u64::from(to.0));
-            digest.mix(content.payload.digest());
+            digest.mix(content.payload.fingerprint(None));
         }
         digest.value()
     }

@@ -82,6 +82,14 @@ pub(super) struct Directions {
     pub generator: Option<Generator>,
 }
 
+impl Directions {
+    /// Fingerprint of the prescribed draws and of the start of a loop, unless there are none.
+    pub fn fingerprint(&self) -> Option<u64> {
+        let has_any = !self.draws.is_empty() || self.loop_start.is_some();
+        has_any.then(|| digest_of(&(&self.draws, self.loop_start, self.loop_shape)))
+    }
+}
+
 impl Directive {
     /// The directive that is saved as this request, if its number is reserved.
     pub(super) fn decode(process: ProcessId, offer: u8, argument: u32) -> Option<Directive> {

@@ -8,12 +8,13 @@ use super::Action;
 use super::act::Act;
 use super::assumptions::has_fifo_link;
 use super::client_monitor::ClientMonitor;
+use super::directive::Directions;
 use super::dyn_value::DynValue;
-use super::parts::{Host, InFlight, PendingEvent};
+use super::parts::{CutLink, Host, InFlight, PendingEvent};
 use super::referee::ghost_fingerprint;
 use super::world::World;
 use crate::faults::{Fault, When};
-use crate::links::Network;
+use crate::links::{CutPolicy, Network};
 use crate::model::{Digest, ProcessId, digest_of, renamed_process};
 
 impl World {
@@ -92,39 +93,42 @@ impl World {
         if let Some(monitor) = monitor {
             digest.mix(monitor.fingerprint(None));
         }
-        for (from, to, _) in self.cuts() {
-            digest.mix(u64::from(from.0) << 16 | u64::from(to.0) | 1 << 32);
+        for ((from, to), cut) in self.cuts.iter() {
+            digest.mix(u64::from(from.0) << 16 | u64::from(to.0) | 1 << 32 | u64::from(cut.holds_messages()) << 33);
         }
         for link in self.changed_links() {
             digest.mix(digest_of(link));
         }
-        digest.mix(self.violated_bits());
+        digest.mix(self.violations_fingerprint());
         digest.value()
     }
 
-    /// Violated safety properties, a bit for each.
-    fn violated_bits(&self) -> u64 {
-        self.violations.iter().fold(0, |bits, violation| bits | 1 << (violation.property & 63))
+    /// Fingerprint of the set of violated safety properties.
+    fn violations_fingerprint(&self) -> u64 {
+        self.violations.iter().map(|violation| digest_of(&violation.property)).fold(0, u64::wrapping_add)
     }
 
     /// [`World::surroundings_fingerprint`] under a renaming of the processes.
     pub fn surroundings_fingerprint_renamed(&self, renaming: &[u64]) -> u64 {
         let rename = |process: ProcessId| renamed_process(Some(renaming), process.0);
-        let cut_digest = |(from, to, _)| digest_of(&(rename(from), rename(to)));
+        let cut_digest =
+            |(&(from, to), cut): (_, &CutLink)| digest_of(&(rename(from), rename(to), cut.holds_messages()));
         let mut digest = Digest::new();
         digest.mix(self.ghost.fingerprint(Some(renaming)));
         if let Some(monitor) = &self.client_monitor {
             digest.mix(monitor.fingerprint(Some(renaming)));
         }
-        digest.mix(self.cuts().map(cut_digest).fold(0, u64::wrapping_add));
-        digest.mix(self.violated_bits());
+        digest.mix(self.cuts.iter().map(cut_digest).fold(0, u64::wrapping_add));
+        digest.mix(self.violations_fingerprint());
         digest.value()
     }
 
     fn relevant_digest(&self, value: &dyn DynValue) -> u64 {
-        match self.algorithm.relevance().filter(|relevance| relevance.ignores_values()) {
-            Some(relevance) => relevance.digest(value, None),
-            None => value.fingerprint(None),
+        match self.algorithm.relevance() {
+            Some(relevance) if relevance.ignores_values() => relevance.digest(value, None),
+            Some(_) => value.fingerprint(None),
+            // In Rust, a digest only leaves out fields that safety properties read.
+            None => value.digest(),
         }
     }
 
@@ -201,14 +205,26 @@ impl World {
         if let Some(generator) = self.generator() {
             digest.mix(digest_of(&(generator, &self.past_requests)));
         }
+        if let Some(prescribed) = self.directions.as_deref().and_then(Directions::fingerprint) {
+            digest.mix(prescribed);
+        }
         for pending in &self.pending {
             digest.mix(pending.due.0);
             digest.mix(match &pending.what {
                 PendingEvent::Timer { process, timer } => u64::from(process.0) << 32 | u64::from(*timer),
-                PendingEvent::Message(message) => message.fingerprint(),
+                PendingEvent::Message(message) => digest_of(&(message.fingerprint(), message.sent_at)),
             });
         }
-        for host in &self.hosts {
+
+        // When a link heals, a waiting message still needs the time that it had left at the cut.
+        for cut in self.cuts.values().filter(|cut| cut.holds_messages()) {
+            digest.mix(cut.at.0);
+        }
+        for (from, host) in (0u16..).zip(&self.hosts) {
+            // On a link that keeps order, even a message that has been dropped holds back the later ones.
+            for link in host.links.iter().filter(|link| link.last_arrival > self.now) {
+                digest.mix(digest_of(&(from, link.to, link.last_arrival)));
+            }
             if let Some(clock) = host.physical_clock() {
                 digest.mix(clock.at(self.true_time()).0);
                 digest.mix(clock.true_duration(1 << 30));
@@ -237,6 +253,7 @@ impl World {
             for link in &host.links {
                 digest.mix(digest_of(&(from, link.to, link.sent_count)));
             }
+            digest.mix(digest_of(&host.highest_copies));
         }
         for pending in &self.pending {
             if let PendingEvent::Message(message) = &pending.what {
@@ -260,6 +277,13 @@ fn goes_by_message_numbers(action: &Action) -> bool {
         Action::Deliver { .. } | Action::Fault(Fault::Omit { .. } | Fault::Byzantine { .. }) => true,
         Action::Fault(fault) => fault.message().is_some(),
         Action::Fire { .. } | Action::Request { .. } => Act::of(action).directive().is_some(),
+    }
+}
+
+impl CutLink {
+    /// Whether messages wait for the link to heal, instead of being lost.
+    fn holds_messages(&self) -> bool {
+        self.in_transit == CutPolicy::Wait
     }
 }
 

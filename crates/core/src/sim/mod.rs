@@ -64,6 +64,7 @@ pub(crate) mod setting_label;
 pub(crate) mod settings_assumption;
 mod running;
 mod stack;
+pub(crate) mod start;
 mod stack_cards;
 pub(crate) mod state_row;
 pub(crate) mod state_picture;

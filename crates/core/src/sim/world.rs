@@ -83,6 +83,16 @@ pub struct World {
 impl World {
     /// Starts every process. `step` reports the start as event 0.
     pub fn new(algorithm: Rc<dyn DynAlgorithm>, plan: Rc<Plan>, step: &mut Step) -> World {
+        World::start(algorithm, plan, step, &mut |_, _| {})
+    }
+
+    /// Like [`World::new`], but it also shows the step after each process has started.
+    pub(super) fn start(
+        algorithm: Rc<dyn DynAlgorithm>,
+        plan: Rc<Plan>,
+        step: &mut Step,
+        after_each: &mut dyn FnMut(ProcessId, &Step),
+    ) -> World {
         let process_count = plan.processes;
         let host = Rc::new(Host::unstarted());
         let (ghost, watch, epoch) = (algorithm.ghost(), PatternWatch::new(&plan), clocks::epoch(&plan.clocks));
@@ -130,6 +140,7 @@ impl World {
         for process in ProcessId::all(process_count) {
             world.run_handler(process, HandlerCall::Start, step);
             world.update_client_monitor(process, step);
+            after_each(process, step);
             for line in step.effects.steps.iter().filter(|_| world.plan.program.is_some()) {
                 if !lines.contains(line) {
                     lines.push(*line);

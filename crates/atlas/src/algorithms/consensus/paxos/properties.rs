@@ -4,12 +4,13 @@ use super::fast::{FAST_BALLOT, Tally};
 use super::{Ballot, Indication, Paxos, Quorums};
 use crate::model::Added;
 use crate::sim::prelude::*;
+use orrery_core::internal::Undigested;
 
 /// What the observer remembers, also of processes that have crashed since.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     proposed: Set<u32>,
-    /// First value and all acceptors of each classic ballot. Digests and searches use this in place of `votes`.
+    /// First value and all acceptors of each classic ballot. Digests use this in place of `votes`.
     accepted: Map<Ballot, (u32, Set<ProcessId>)>,
     /// The first value that was learned, and by whom.
     first_learned: Option<(ProcessId, u32)>,
@@ -18,7 +19,7 @@ pub struct Ghost {
     /// All acceptors of each value in the fast ballot.
     accepted_fast: Added<Tally>,
     /// Acceptors by classic ballot and value. A proposer that has lost its disk may use one ballot for two values.
-    votes: Unhashed<Map<(Ballot, u32), Set<ProcessId>>>,
+    votes: Undigested<Map<(Ballot, u32), Set<ProcessId>>>,
 }
 
 impl Ghost {

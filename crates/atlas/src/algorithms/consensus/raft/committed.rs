@@ -1,5 +1,6 @@
 //! What is committed, whether any server knows it yet or not.
 
+use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use super::Raft;
@@ -8,7 +9,7 @@ use crate::sim::prelude::*;
 
 /// Entries that a majority has stored during the term in which they were created (section 5.4). Copies sent by a later
 /// leader do not count: an entry that reaches a majority only through those can still be replaced (Figure 8).
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Committed {
     /// Log of the server that completed the last majority. It may go on beyond what is committed.
     pub(super) log: Log,
@@ -16,6 +17,13 @@ pub struct Committed {
     pub(super) last_index: u32,
     /// Each term in which entries were committed, with the first index committed in it, in order.
     pub(super) term_starts: Rc<Vec<(u32, u32)>>,
+}
+
+/// Nothing reads the rest of the log, so it doesn't tell states apart.
+impl Hash for Committed {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (self.last_index, self.log.prefix_digest(self.last_index), &self.term_starts).hash(state);
+    }
 }
 
 impl Committed {

@@ -8,6 +8,7 @@ use super::committed::{Committed, committed_before};
 use super::{Command, Group, Indication, Raft, StateChange};
 use crate::algorithms::consensus::properties::blocked_without_majority;
 use crate::sim::prelude::*;
+use orrery_core::internal::Undigested;
 
 /// What an omniscient observer remembers. Collections are shared, because every commit clones the ghost.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -27,7 +28,7 @@ pub struct Ghost {
     applied_terms: Rc<Vec<(u32, u32)>>,
     /// Prefix that each leader's log must keep: its term, length and digest.
     leader_logs: Rc<Map<ProcessId, (u32, u32, u64)>>,
-    committed: Unhashed<Committed>,
+    committed: Undigested<Committed>,
     reads: Added<Reads>,
 }
 

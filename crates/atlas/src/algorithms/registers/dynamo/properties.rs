@@ -6,6 +6,7 @@ use super::versions::TOMBSTONE;
 use super::words::value_text;
 use super::{Dot, Dynamo, Indication, Request, Siblings, Version};
 use crate::sim::prelude::*;
+use orrery_core::internal::Undigested;
 
 /// What the observer remembers: which versions each client and each writer really knew, whatever their clocks say.
 ///
@@ -29,7 +30,7 @@ pub struct Ghost {
     /// The first read that returned a deleted value: its client, and the value.
     resurrected: Added<Option<(ProcessId, u32)>>,
     /// The first version that was created with each dot.
-    first_versions: Unhashed<Map<Dot, Version>>,
+    first_versions: Undigested<Map<Dot, Version>>,
     /// Later versions that got the same dot, because their coordinator lost its disk and counted from 1 again.
     reissued: Added<Vec<Version>>,
 }

@@ -15,6 +15,7 @@ mod words;
 pub use crate::former::entries::dijkstra_scholten::scenarios;
 
 use crate::sim::prelude::*;
+use orrery_core::internal::Undigested;
 
 /// Root of the tree: the process that begins the computation.
 pub const ROOT: ProcessId = A;
@@ -34,9 +35,9 @@ pub struct DijkstraScholten {
     announced: bool,
     /// For observers: how many messages of the computation it has sent and received.
     #[variable(skip)]
-    sent_count: Unhashed<u32>,
+    sent_count: Undigested<u32>,
     #[variable(skip)]
-    received_count: Unhashed<u32>,
+    received_count: Undigested<u32>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
