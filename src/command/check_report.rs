@@ -7,6 +7,7 @@ use serde::Serialize;
 
 use super::counterexample::abridged;
 use super::error::CommandError;
+use super::outcome::print_stderr;
 use super::run;
 use crate::check::{Counterexample, ReplayStep};
 use crate::session::MAY_WAIT;
@@ -81,6 +82,9 @@ impl Report {
     }
 
     pub fn write_totals(&self, out: &mut impl Write) -> std::io::Result<()> {
+        for unmet in &self.unmet_assumptions {
+            print_stderr(&format!("orrery: {unmet}"));
+        }
         let (Report { states, transitions, depth, states_per_second: rate, .. }, size) = (self, self.peak_bytes >> 20);
         writeln!(
             out,

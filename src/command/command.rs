@@ -8,6 +8,7 @@ use super::arguments::{self, Command, Request};
 use super::error::CommandError;
 use super::measures::charts;
 use super::outcome::{ExitOutcome, print_stderr};
+use super::pipe::PipeWriter;
 use super::visible::EscapingWriter;
 use super::{check, completion, draw, grade, history, link, list, mark, practice, render, run, serve, sweep, test};
 use crate::catalog::{self, CatalogEntry};
@@ -26,7 +27,7 @@ pub fn main(custom_algorithms: impl IntoIterator<Item = CatalogEntry>) -> ExitCo
 
 /// Runs the command with these arguments, without the program's name, and writes its standard output to `out`.
 pub fn run_words(args: impl IntoIterator<Item = OsString>, out: &mut impl Write) -> ExitCode {
-    let mut out = EscapingWriter(out);
+    let mut out = PipeWriter(EscapingWriter(out));
     let result = execute(args.into_iter(), &mut out).and_then(|outcome| {
         out.flush()?;
         Ok(outcome)
@@ -35,8 +36,8 @@ pub fn run_words(args: impl IntoIterator<Item = OsString>, out: &mut impl Write)
         Ok(ExitOutcome::Success) => ExitCode::SUCCESS,
         Ok(ExitOutcome::Violation) => ExitCode::from(EXIT_VIOLATED),
         Ok(ExitOutcome::Undecided) => ExitCode::from(EXIT_UNDECIDED),
-        // The reader closed the pipe, as `head` does.
-        Err(CommandError::Write(error)) if error.kind() == io::ErrorKind::BrokenPipe => ExitCode::SUCCESS,
+        // The reader closed the pipe before a sweep had reached its verdict.
+        Err(CommandError::Write(error)) if error.kind() == io::ErrorKind::BrokenPipe => ExitCode::from(EXIT_UNDECIDED),
         Err(CommandError::Program(lines)) => {
             lines.iter().for_each(|line| print_stderr(line));
             ExitCode::from(EXIT_BAD_INPUT)
@@ -48,7 +49,10 @@ pub fn run_words(args: impl IntoIterator<Item = OsString>, out: &mut impl Write)
     }
 }
 
-fn execute(args: impl Iterator<Item = OsString>, out: &mut impl Write) -> Result<ExitOutcome, CommandError> {
+fn execute(
+    args: impl Iterator<Item = OsString>,
+    out: &mut PipeWriter<impl Write>,
+) -> Result<ExitOutcome, CommandError> {
     let command = match arguments::parse(args)? {
         Request::Command(command) => *command,
         Request::Text(text) => {
@@ -79,7 +83,8 @@ fn execute(args: impl Iterator<Item = OsString>, out: &mut impl Write) -> Result
         }
         Command::Grade(options) => return grade::grade(&options, out),
         Command::Test { file } => return test::test(&file, out),
-        Command::Sweep(options) => return sweep::sweep(&options, out),
+        // A sweep can take hours, so it ends with its reader.
+        Command::Sweep(options) => return sweep::sweep(&options, &mut out.0),
         Command::Check(options) => return check::check(&options, out),
         Command::History(options) => return history::history(&options, out),
     }

@@ -37,6 +37,7 @@ mod measures;
 mod memory;
 mod outputs;
 mod picture;
+mod pipe;
 mod practice;
 mod programs;
 mod progress;

@@ -1,6 +1,8 @@
 //! Sources of a run: the catalogue, a file, or a link.
 
-use orrery_core::internal::{FieldChoices, RecordInput, definition_of, program_warnings};
+use orrery_core::internal::{
+    FieldChoices, RecordInput, default_plan, definition_of, program_warnings, with_first_requests,
+};
 
 use crate::catalog::{self, CatalogEntry};
 use crate::document::{
@@ -106,6 +108,9 @@ pub fn apply_options(
         document.plan.network = network_preset(id)?;
     }
     entry.validate(&document.plan).map_err(|error| with_known_names(entry, &document.plan, error))?;
+    if options.processes.is_some() && options.scenario.is_none() {
+        move_first_requests(&mut document.plan);
+    }
     script::warn_unused_arguments(entry, &document.plan);
     if !options.replace_script.is_empty() {
         document.plan.script.clear();
@@ -114,6 +119,18 @@ pub fn apply_options(
     script::add_entries(&options.script, entry, &mut document.plan)?;
     entry.validate(&document.plan)?;
     Ok(())
+}
+
+/// Resizing a role renumbers the later processes, so a program's default requests may have to go to other numbers.
+fn move_first_requests(plan: &mut Plan) {
+    let Ok(program) = definition_of(plan) else { return };
+    if plan.script != default_plan(&program).script {
+        return;
+    }
+    let moved = with_first_requests(&program, Plan { script: Vec::new(), ..plan.clone() });
+    if plan.script.iter().any(|entry| !moved.script.contains(entry)) {
+        *plan = moved;
+    }
 }
 
 /// Adds the names of the known settings to an error about an unknown one.

@@ -13,6 +13,7 @@ mod memory;
 mod merging;
 pub mod own_package;
 mod plain;
+mod settings;
 mod shortcuts;
 mod symmetry;
 mod threads;

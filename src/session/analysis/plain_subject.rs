@@ -30,6 +30,9 @@ pub(crate) fn plain_subject(entry: &'static CatalogEntry, document: &Document, p
         unplayed.push("the scenarios (they are only played if you check a run with the default settings)".to_owned());
         scenarios.clear();
     }
+    if !plan.variants.is_empty() && has_scenario_with_other_rules(entry, plan) {
+        unplayed.push("the scenarios that don't disable the same rules as this run".to_owned());
+    }
     if scenarios.iter().any(|scenario| scenario.opens_as_charts) {
         unplayed.push("the scenarios that open as charts (they are too long)".to_owned());
         scenarios.retain(|scenario| !scenario.opens_as_charts);
@@ -58,6 +61,13 @@ fn has_default_settings(entry: &CatalogEntry, plan: &Plan) -> bool {
     let of_program = plan.program.as_ref().and_then(|program| Document::of_program(&program.text).ok());
     let default_plan = of_program.map_or_else(|| Plan::new(entry.card), |document| document.plan);
     *plan == Plan { variants: plan.variants.clone(), ..default_plan }
+}
+
+fn has_scenario_with_other_rules(entry: &CatalogEntry, plan: &Plan) -> bool {
+    if plan.program.is_some() {
+        return scenarios_of(plan).iter().any(|scenario| scenario.plan.variants != plan.variants);
+    }
+    (entry.scenarios)().iter().any(|scenario| scenario.plan.variants != plan.variants)
 }
 
 /// The scenarios that keep the plan's rules. Those of a built-in algorithm also have to meet its assumptions.

@@ -12,7 +12,7 @@ use crate::check::{
     SearchLimits, StagedCheck,
 };
 use crate::sim::verdict::RunVerdict;
-use crate::sim::{Plan, PropertyStatus, Step, World};
+use crate::sim::{Plan, PropertyStatus, ScriptEntryStatus, Step, World};
 
 /// The number of states in which a shorter counterexample is looked for.
 const SHORTENING_STATES: u32 = 20_000;
@@ -58,6 +58,8 @@ pub(super) fn play(
     notes: &Notes,
 ) -> Option<OrdinaryViolation> {
     let start = subject.world(plan);
+    let resized = (plan.processes != subject.plan.processes).then(|| rules.for_scenario(subject, &start));
+    let rules = resized.as_ref().unwrap_or(rules);
     let found = |property, schedule| OrdinaryViolation {
         start: start.clone(),
         property,
@@ -106,11 +108,21 @@ pub(super) fn play(
         notes.remarks().note_limits(&world, subject.properties.iter().copied());
         notes.remarks().note_skips(&world, rules, subject.properties.iter().copied());
     }
+
+    // Our own tests play the scenarios of the built-in algorithms.
+    let is_users_run = scenario.is_none() || plan.program.is_some();
+    let is_rejected = |status: &ScriptEntryStatus| matches!(status, ScriptEntryStatus::Refused { .. });
+    if is_users_run && world.script_status().iter().any(is_rejected) {
+        notes.remarks().caps.insert(Cap::RejectedEntry);
+    }
     if world.events() <= start.events() + max_steps {
         return None;
     }
     // The run goes on forever. It may be in a loop, or it may just not have come far enough.
     notes.remarks().has_unfinished_run = true;
+    if is_users_run && scenario.is_some() {
+        notes.remarks().caps.insert(Cap::LongScenario);
+    }
     let has_entry_to_come = (0..).zip(&plan.script).any(|(index, entry)| world.is_scheduled(index, entry));
     if long_steps.is_none() && (after_script.is_none() || has_entry_to_come) {
         notes.remarks().caps.insert(Cap::LateEntry);

@@ -15,7 +15,7 @@ use crate::sim::assumptions::has_fifo_link;
 use crate::sim::directive::{exact_waits, saved_wait};
 use crate::sim::draw::Draw;
 use crate::sim::program_risks::ProgramRisks;
-use crate::sim::{Action, InFlight, PropertyKind, ScriptEntry, SearchHints, World};
+use crate::sim::{Action, InFlight, Plan, PropertyKind, ScriptEntry, SearchHints, World};
 
 /// In a system with more processes than this, only a few processes of each role get requests and crash.
 const MAX_ACTORS: u16 = 9;
@@ -92,6 +92,12 @@ impl Rules {
         let rules = paces.map(|pace| Rules::new(subject, &world, pace, risks.clone()));
         let rules = rules.into_iter().filter(|rules| !rules.goals.is_empty());
         rules.map(|rules| rules.with_awaited_requests(&world, &subject.plan.script)).collect()
+    }
+
+    /// The rules for a scenario that starts in this world. With other processes, it has other roles and majorities.
+    pub fn for_scenario(&self, subject: &Subject, start: &World) -> Rules {
+        let subject = Subject { plan: Plan::clone(start.plan()), ..subject.clone() };
+        Rules::new(&subject, start, self.pace, self.risks.clone())
     }
 
     fn with_awaited_requests(mut self, start: &World, script: &[ScriptEntry]) -> Rules {

@@ -241,10 +241,18 @@ impl Undisturbed<'_> {
     fn ending_much_later(&self, mut world: World, patience: Patience) -> Option<Ending> {
         let longest = self.rules.jumps.last().copied().unwrap_or(0);
         let wait = Directive::Wait { micros: longest.saturating_mul(2).max(u32::MAX.into()) };
+        let before_wait = world.clone();
         if world.apply(&wait.action(), Cause::User, &mut Step::default()).is_err() {
             return Some(Ending::Unreached);
         }
-        match self.play(&mut world.clone(), DENSE_STEPS, patience) {
+        let mut later = world.clone();
+        let ending = self.play(&mut later, DENSE_STEPS, patience);
+
+        // A synchronous algorithm doesn't have to stay safe if everything is this late.
+        if self.rules.pace == SchedulingMode::Free {
+            self.note_late_violations(&before_wait, &later);
+        }
+        match ending {
             Ending::Fine => {
                 self.notes.remarks().caps.insert(Cap::SkippedAhead);
                 Some(Ending::Fine)

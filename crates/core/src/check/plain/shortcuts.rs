@@ -5,11 +5,11 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::coverage::{Explored, quoted_name};
+use super::coverage::{Explored, quoted_name, with_commas};
 use super::notes::Remarks;
 use super::rules::Rules;
 use super::settings::ruled_out_by_settings;
-use super::settle::FEW_STEPS;
+use super::settle::{FEW_STEPS, MAX_STEPS};
 use super::stages::{Bounds, MAX_LEVEL, Stage};
 use super::subject::with_initial_draws;
 use super::system::{MAX_CRASH_POINTS, MAX_MESSAGES};
@@ -59,6 +59,12 @@ pub(super) enum Cap {
     LateEntry,
     /// The check was stopped before it had played every scenario.
     LateScenario,
+    /// A scenario was stopped although it had more events to come.
+    LongScenario,
+    /// An entry of a script wasn't possible when it was due.
+    RejectedEntry,
+    /// A line has failed late in a run that was slow enough to make a correct program exceed a limit.
+    ErrorInExtremeRun,
 }
 
 /// Something that was left out.
@@ -121,7 +127,7 @@ fn in_values(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<St
     };
     let is_about_values = |bounds: &Bounds| bounds.width == Width::All && !bounds.has_faults() && bounds.jumps == 0;
     if searches.iter().any(|search| search.asked.width == Width::Every && search.wants_values) {
-        let most = super::coverage::with_commas(MAX_LARGE_RANGE);
+        let most = with_commas(MAX_LARGE_RANGE);
         phrases.push(format!("most request values and random draws where there are more than {most} combinations"));
     } else if remarks.sampled_draws().next().is_some() {
         phrases.push("the other outcomes of the random draws that were partly explored".to_owned());
@@ -214,7 +220,7 @@ fn may_crash_while_starting(world: &World, rules: &Rules) -> bool {
 }
 
 /// An operation that never ends fits any history, so a forgotten `answer` would make a program linearizable.
-fn in_answers(world: &World, rules: &Rules, remarks: &Remarks) -> Vec<Shortcut> {
+pub(super) fn in_answers(world: &World, rules: &Rules, remarks: &Remarks) -> Vec<Shortcut> {
     let algorithm = world.algorithm();
     let mut shortcuts = Vec::new();
     if algorithm.relevance().is_none() {
@@ -249,7 +255,7 @@ fn in_answers(world: &World, rules: &Rules, remarks: &Remarks) -> Vec<Shortcut> 
 }
 
 /// A store's property holds for any history without a read, and for one in which no transaction commits.
-fn in_reports(world: &World, rules: &Rules, remarks: &Remarks) -> Option<Shortcut> {
+pub(super) fn in_reports(world: &World, rules: &Rules, remarks: &Remarks) -> Option<Shortcut> {
     let goal = rules.goals.iter().find(|goal| world.has_judged_read(goal.property).is_some())?;
     let missing =
         if rules.risks.has_transactions { "a transaction reads and then commits" } else { "a client reports one" };
@@ -273,6 +279,15 @@ fn in_caps(remarks: &Remarks) -> Vec<String> {
         Cap::DistantTimer => Some("waiting more than 100 years for a timer (it fires early instead)".to_owned()),
         Cap::LateEntry => Some("the last entries of a script (its run was stopped before they were due)".to_owned()),
         Cap::LateScenario => Some("any remaining scenarios (the check was stopped before it got to them)".to_owned()),
+        Cap::LongScenario => {
+            Some(format!("the rest of a scenario after its first {} steps", with_commas(MAX_STEPS.into())))
+        }
+        Cap::RejectedEntry => Some("script entries that were rejected (“orrery run” says why)".to_owned()),
+        Cap::ErrorInExtremeRun => Some(
+            "runtime errors on a very slow network or after a long downtime (one happened, but it doesn't count, \
+             because even a correct program can exceed a limit there)"
+                .to_owned(),
+        ),
         Cap::LargeDraw | Cap::TimerInLoop | Cap::LostLoop | Cap::SkippedAhead => None,
     };
     remarks.caps.iter().filter_map(phrase).collect()

@@ -254,11 +254,15 @@ impl<'a> Walk<'a> {
         true
     }
 
+    /// The first of these properties that the run has violated so far.
+    fn violated(&self, goals: &[Goal]) -> Option<Goal> {
+        goals.iter().copied().find(|goal| self.world.has_violated(goal.property))
+    }
+
     /// Plays the run to its end, and returns the property that it violates.
     fn play(&mut self, goals: &[Goal], notes: &Notes) -> Option<Goal> {
         let mut length = (self.dice.among([15, 40, 100, 300]) + 10 * self.requests_left).min(MAX_DEPTH);
         let (mut step, mut candidates) = (Step::default(), Vec::new());
-        let violated = |world: &World| goals.iter().copied().find(|goal| world.has_violated(goal.property));
         if self.takes_turns {
             self.play_turns(notes, &mut step);
             length = 0;
@@ -267,7 +271,7 @@ impl<'a> Walk<'a> {
             length = 0;
         }
         for _ in 0..length {
-            if violated(&self.world).is_some() || !self.step(&mut candidates, notes, &mut step) {
+            if self.violated(goals).is_some() || !self.step(&mut candidates, notes, &mut step) {
                 break;
             }
         }
@@ -276,8 +280,6 @@ impl<'a> Walk<'a> {
 
     /// Lets the run go on without further faults, and returns the property that it violates.
     fn finish(&mut self, goals: &[Goal], notes: &Notes, step: &mut Step) -> Option<Goal> {
-        let violated = |world: &World| goals.iter().copied().find(|goal| world.has_violated(goal.property));
-
         // Note what this run couldn't reach or judge.
         note_frozen_clock(&self.world, self.rules, notes);
         notes.remarks().note_limits(&self.world, goals.iter().map(|goal| goal.property));
@@ -292,7 +294,7 @@ impl<'a> Walk<'a> {
         }
 
         // Restart the crashed processes, and see whether the run then makes progress.
-        while violated(&self.world).is_none()
+        while self.violated(goals).is_none()
             && let Some(steps) = self.steps_of(Candidate::Recover)
         {
             self.make(steps, notes, step);
@@ -305,7 +307,7 @@ impl<'a> Walk<'a> {
                 && goal.awaited & missing == 0
                 && looks_stuck(&self.world, goal.property, calm, self.rules, &own_notes)
         };
-        let found = violated(&self.world).or_else(|| goals.iter().copied().find(is_stuck));
+        let found = self.violated(goals).or_else(|| goals.iter().copied().find(is_stuck));
         notes.add(&own_notes);
         if found.is_some() || own_notes.remarks().late_violations.is_empty() {
             return found;
@@ -315,20 +317,19 @@ impl<'a> Walk<'a> {
 
     /// Adds the steps of the clock that have led `settle` to a violation of safety, because a counterexample needs them.
     fn continue_to_violation(&mut self, goals: &[Goal], notes: &Notes, step: &mut Step) -> Option<Goal> {
-        let violated = |world: &World| goals.iter().copied().find(|goal| world.has_violated(goal.property));
         for _ in 0..max_steps_from(&self.world) + FEW_STEPS {
-            if violated(&self.world).is_some() || self.world.is_out_of_time() || !self.world.advance(step) {
+            if self.violated(goals).is_some() || self.world.is_out_of_time() || !self.world.advance(step) {
                 break;
             }
             notes.add_step_in(&self.world);
             self.moves.push(vec![ReplayStep::Clock]);
         }
-        violated(&self.world)
+        self.violated(goals)
     }
 
     /// The run so far, if it violates a safety property.
     fn unsafe_trace(&self, start: &World, bounds: &Bounds) -> Option<Trace> {
-        let goal = *self.rules.goals.iter().find(|goal| self.world.has_violated(goal.property))?;
+        let goal = self.violated(&self.rules.goals)?;
         let budget = (bounds.budget(self.rules), false);
         Some(Trace { start: start.clone(), moves: self.moves.clone(), goal, loop_start: None, budget })
     }

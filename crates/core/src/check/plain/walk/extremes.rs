@@ -7,6 +7,7 @@ use crate::check::SchedulingMode;
 use crate::check::plain::notes::{Notes, STEPS_PER_STATE};
 use crate::check::plain::rules::{Goal, Rules};
 use crate::check::plain::settle::{Ending, FEW_STEPS, Patience, is_open, settle};
+use crate::check::plain::shortcuts::Cap;
 use crate::check::plain::stages::Bounds;
 use crate::check::plain::subject::start_world;
 use crate::check::plain::trace::Trace;
@@ -173,14 +174,18 @@ fn slowed_down(start: &World, rules: &Rules, dice: &mut Dice) -> World {
 /// Whether the run ends or provably loops with the property false throughout. A correct program may pile up retries on a
 /// slow network, or take very long, so a run that is given up or exceeds a limit means nothing here.
 fn is_livelocked(world: &World, goal: Goal, rules: &Rules, notes: &Notes) -> bool {
-    let ignored = Notes::default();
+    let own_notes = Notes::default();
     let patience = Patience { steps: FEW_STEPS, calm: Patience::SHORT_CALM };
-    let ending = settle(world, goal.property, patience, rules, &ignored);
-    notes.add_steps(ignored.steps() as u32);
+    let ending = settle(world, goal.property, patience, rules, &own_notes);
+    notes.add_steps(own_notes.steps() as u32);
 
     // The first property says that no line fails, which includes exceeding a limit. Any other violation counts.
-    let violated = std::mem::take(&mut ignored.remarks().late_violations);
-    notes.remarks().late_violations.extend(violated.iter().copied().filter(|property| *property != 0));
+    let mut remarks = own_notes.remarks();
+    if remarks.late_violations.remove(&0) {
+        remarks.caps.insert(Cap::ErrorInExtremeRun);
+    }
+    notes.remarks().late_violations.extend(remarks.late_violations.iter().copied());
+    notes.remarks().caps.extend(remarks.caps.iter().copied());
 
     let Ending::Loops { stem, period, .. } = ending else { return ending.is_violation() };
 
