@@ -15,6 +15,7 @@ mod downloads;
 mod examples;
 mod grade;
 mod graded_gaps;
+mod graded_interface;
 mod incidents;
 mod linearizable;
 mod loose_ends;

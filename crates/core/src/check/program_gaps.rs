@@ -26,10 +26,7 @@ pub(super) fn shortcuts_in_program(
         phrases.extend(in_crashes(hints, risks));
     }
     if has_crashes && risks.saves_clock && !hints.reads_clock(algorithm) {
-        phrases.push(
-            "a crash after a write to disk that only happens because “now” has changed, except in sample runs"
-                .to_owned(),
-        );
+        phrases.push("most crashes after a write to disk that only happens because “now” has changed".to_owned());
     }
     phrases.extend(ignored_results(algorithm));
     if risks.reports_at_start {
@@ -69,8 +66,14 @@ pub(crate) fn outside_properties(algorithm: &dyn DynAlgorithm, risks: &ProgramRi
     if risks.has_transactions {
         phrases.push("the values read by transactions that never report “commit”".to_owned());
     }
-    if risks.may_omit_reports {
+    if risks.has_store {
         phrases.push("operations that a client doesn't report, or reports under a misspelled name".to_owned());
+    }
+    if risks.has_range_reads {
+        phrases.push(
+            "rows that “<” can't compare with the bounds of a “scan” or “select” (they count as out of range)"
+                .to_owned(),
+        );
     }
     if risks.has_aborts {
         phrases.push("an “abort” when no transaction is open, even right after a “commit” (it is ignored)".to_owned());

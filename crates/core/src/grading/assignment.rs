@@ -13,7 +13,7 @@ use crate::program::assignment::teacher::parse_specification;
 use crate::program::assignment::{Declared, Specification};
 use crate::program::margin::unindented_lines;
 use crate::program::setup::Setup;
-use crate::program::warning::{ProgramWarning, warnings_in_text};
+use crate::program::warning::{Concern, ProgramWarning, warnings_in_text};
 use crate::program::{ErrorKind, ProgramText};
 use crate::program_run::algorithm::algorithm;
 use crate::program_run::settings::default_plan;
@@ -35,7 +35,7 @@ pub struct Assignment {
     pub stages: Vec<Stage>,
     /// The whole file that a student starts with.
     pub starter: String,
-    specification: Rc<Specification>,
+    pub(super) specification: Rc<Specification>,
 }
 
 impl PartialEq for Assignment {
@@ -93,7 +93,15 @@ impl Assignment {
 
     /// Warnings about slips in the teacher's file, which may let a faulty submission pass.
     pub fn warnings(&self) -> Vec<ProgramWarning> {
-        warnings_in_text(&self.source, &self.specification.definition, Some(&self.specification))
+        let mut teacher = self.specification.definition.clone();
+        teacher.warnings.extend(self.specification.store_warnings());
+        for (stage, declaration) in self.stages.iter().zip(&self.specification.stages) {
+            if stage.lacks_script {
+                let advice = "this stage never makes a request; add a script or a line such as “search 50000 states”";
+                teacher.warnings.push(ProgramWarning::At(declaration.id.location, Concern::Interface(advice)));
+            }
+        }
+        warnings_in_text(&self.source, &teacher, Some(&self.specification))
     }
 
     /// Checks that every stage can grade this submission, without running it.

@@ -9,7 +9,6 @@ use super::words::counted_with_commas;
 use crate::check::ReplayStep;
 use crate::check::plain::Coverage;
 use crate::check::program_gaps::outside_properties;
-use crate::model::words::listed;
 use crate::program_run::algorithm_of;
 use crate::sim::loose_ends::loose_ends;
 use crate::sim::program_risks::ProgramRisks;
@@ -128,16 +127,18 @@ impl FixedRun {
         }
     }
 
-    fn passed(&self, mut summary: String) -> StageOutcome {
-        let unchecked = loose_ends(&self.world);
-        if !unchecked.is_empty() {
-            summary += &format!(", but the stage didn't check {}", listed(&unchecked));
+    fn passed(&self, summary: String) -> StageOutcome {
+        let mut unchecked = loose_ends(&self.world);
+        if self.stage.lacks_script {
+            unchecked.push("any request (it has no script or search)".to_owned());
         }
+        let mut outcome = StageOutcome::passed(summary).with_unchecked(&unchecked);
         if !self.world.is_over() {
             let steps = counted_with_commas(self.last_event().into(), "step");
-            summary = format!("in the first {steps}, {summary} (the rest of the run wasn't checked)");
+            outcome.summary = format!("in the first {steps}, {} (the rest of the run wasn't checked)", outcome.summary);
+            outcome.has_caveat = true;
         }
-        StageOutcome { has_caveat: !unchecked.is_empty() || !self.world.is_over(), ..StageOutcome::passed(summary) }
+        outcome
     }
 
     /// What the run of a stage's script has explored.

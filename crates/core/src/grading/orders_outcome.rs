@@ -11,6 +11,7 @@ use crate::check::unjudged::{LOST_VIOLATION, Unjudged};
 use crate::check::{BudgetItem, PropertyResult, StagedCheck};
 use crate::model::words::counted;
 use crate::sim::assumptions::has_fifo_link;
+use crate::sim::loose_ends::ignored_results;
 
 /// The outcome after the search and the sample runs.
 pub(super) fn outcome_of_orders(check: &mut StagedCheck, samples: &SampledOrders) -> StageOutcome {
@@ -67,8 +68,9 @@ pub(super) fn outcome_of_orders(check: &mut StagedCheck, samples: &SampledOrders
     if check.has_skipped_timeout {
         coverage.not.push(LAST_TIMEOUT.to_owned());
     }
-    coverage.not.extend(samples.unmade().map(|entry| format!("“{entry}” (no sample run could make that request)")));
+    coverage.not.extend(samples.unchecked());
     coverage.not.extend(gaps.phrases);
     coverage.not.extend(unjudged);
-    StageOutcome::no_violation(check.totals().0, coverage)
+    let unchecked = [ignored_results(&**world.algorithm()), samples.unchecked()].concat();
+    StageOutcome::no_violation(check.totals().0, coverage).with_unchecked(&unchecked)
 }

@@ -6,6 +6,7 @@ use super::run::StageRun;
 use super::words::{as_sentence, counted_with_commas};
 use crate::check::plain::{Coverage, Freedom, FreedomKind};
 use crate::faults::Fault;
+use crate::model::words::listed;
 use crate::program_run::process::ProcessState;
 use crate::sim::{Action, PropertyKind, PropertyStatus, World};
 
@@ -25,7 +26,7 @@ pub struct StageOutcome {
     /// What a passed search had no budget left to cover, such as "crashes".
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub uncovered: Vec<String>,
-    /// Whether a fixed run has passed, but its summary names something that wasn't checked.
+    /// Whether the stage has passed, but its summary names something that wasn't checked.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_caveat: bool,
     /// What a passed stage explored fully, partly, and not at all.
@@ -90,6 +91,15 @@ impl StageOutcome {
     pub(super) fn no_violation(states: u64, explored: Coverage) -> StageOutcome {
         let summary = format!("no violation in {}", counted_with_commas(states, "state"));
         StageOutcome { explored: Some(explored), ..StageOutcome::passed(summary) }
+    }
+
+    /// Adds the things that a passed stage hasn't put to the test to its summary.
+    pub(super) fn with_unchecked(mut self, phrases: &[String]) -> StageOutcome {
+        if !phrases.is_empty() {
+            self.summary += &format!(", but the stage didn't check {}", listed(phrases));
+            self.has_caveat = true;
+        }
+        self
     }
 
     /// A failure that no property is to blame for.

@@ -17,6 +17,7 @@ use crate::program_run::settings::setup_of;
 use crate::sim::act::Act;
 use crate::sim::directive::Directive;
 use crate::sim::referee::Requested;
+use crate::sim::start::indications_at_start;
 use crate::sim::{Action, DynValue, Plan, PropertyStatus, Step, World};
 
 /// The most events that the account of one process lists.
@@ -150,11 +151,14 @@ impl StageRun {
         }
     }
 
-    /// The requests, indications, crashes, and restarts after the start, in order.
+    /// The requests, indications, crashes, and restarts, in order.
     /// Also returns the world at the end.
     pub(super) fn observe(&self) -> (Vec<InterfaceEvent>, World) {
         let describe = self.describer();
         let (mut world, mut step, mut events) = (first_world(&self.plan), Step::default(), Vec::new());
+        for (process, indication) in indications_at_start(&world) {
+            events.extend(describe(&*indication).map(|seen| seen.at(0, process)));
+        }
         for next in self.steps() {
             let hosts_before = world.hosts().to_vec();
             if !next.apply(&mut world, &mut step) {
@@ -169,22 +173,12 @@ impl StageRun {
             seen.extend(step.given_indications().iter().filter_map(|indication| describe(&**indication)));
             seen.extend((was_up && !is_up).then(|| Seen::fault(InterfaceKind::Crash)));
             let event = world.events() - 1;
-            for seen in seen {
-                let Seen { kind, occurrence, .. } = seen;
-                events.push(InterfaceEvent {
-                    event,
-                    process,
-                    kind,
-                    text: seen.text(),
-                    occurrence,
-                    phrase: seen.phrase(),
-                });
-            }
+            events.extend(seen.iter().map(|seen| seen.at(event, process)));
         }
         (events, world)
     }
 
-    /// The events of the interface, and for each process a sentence such as "A is asked to vote(1), then crashes."
+    /// The events after the start, and for each process a sentence such as "A is asked to vote(1), then crashes."
     ///
     /// If the run fails to finish, it also names the declared indications that a process leaves out.
     pub fn accounts(&self) -> (Vec<InterfaceEvent>, Vec<String>) {
@@ -218,7 +212,7 @@ impl StageRun {
         };
         let accounts = || ProcessId::all(self.plan.processes).map(account).collect();
         let accounts = with_process_names(names_in(&self.plan), accounts);
-        (events, accounts)
+        (events.into_iter().filter(|seen| seen.event > 0).collect(), accounts)
     }
 }
 
@@ -242,6 +236,11 @@ fn omission(own: &[&InterfaceEvent], indications: &[&Declared], must_answer: boo
 impl Seen {
     fn fault(kind: InterfaceKind) -> Seen {
         Seen { kind, object: None, occurrence: None }
+    }
+
+    fn at(&self, event: u32, process: ProcessId) -> InterfaceEvent {
+        let Seen { kind, occurrence, .. } = *self;
+        InterfaceEvent { event, process, kind, text: self.text(), occurrence, phrase: self.phrase() }
     }
 
     fn text(&self) -> String {

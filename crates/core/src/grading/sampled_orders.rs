@@ -2,6 +2,8 @@
 //!
 //! The search only recognizes a run that stops or repeats a state. These runs find a livelock that does neither.
 
+use std::collections::BTreeMap;
+
 use super::fixed_run::FixedRun;
 use super::outcome::StageOutcome;
 use super::stage::Stage;
@@ -25,6 +27,10 @@ pub(super) struct SampledOrders {
     pub has_unfinished_run: bool,
     /// Each entry of the script as it is written, and whether some run has made its request.
     entries: Vec<(String, bool)>,
+    /// For each kind of request that has begun a client's operation, whether some run has answered one.
+    answered: BTreeMap<u8, bool>,
+    /// If the clients see a store, whether some run has judged a read.
+    has_judged_read: Option<bool>,
 }
 
 impl SampledOrders {
@@ -38,6 +44,8 @@ impl SampledOrders {
             number: 0,
             has_unfinished_run: false,
             entries,
+            answered: BTreeMap::new(),
+            has_judged_read: None,
         }
     }
 
@@ -46,9 +54,20 @@ impl SampledOrders {
         &self.plan
     }
 
-    /// The entries of the script whose request no run has made.
-    pub fn unmade(&self) -> impl Iterator<Item = &str> {
-        self.entries.iter().filter(|(_, is_made)| !is_made).map(|(entry, _)| entry.as_str())
+    /// Phrases for the requests that no run has made, and for the results that no run has given.
+    pub fn unchecked(&self) -> Vec<String> {
+        let mut phrases = Vec::new();
+        for (entry, _) in self.entries.iter().filter(|(_, is_made)| !is_made) {
+            phrases.push(format!("“{entry}” (no sample run could make that request)"));
+        }
+        for (offer, _) in self.answered.iter().filter(|(_, is_answered)| !**is_answered) {
+            let name = self.run.world.algorithm().offers()[usize::from(*offer)].name;
+            phrases.push(format!("the results of “{name}” (no sample run shows that it gets an answer)"));
+        }
+        if self.has_judged_read == Some(false) {
+            phrases.push("the results of reads (no sample run has one that can be judged)".to_owned());
+        }
+        phrases
     }
 
     /// Makes up to this many steps of the clock. Once all runs are played, returns the failure if there is one.
@@ -64,6 +83,12 @@ impl SampledOrders {
         self.has_unfinished_run |= !world.is_over();
         for ((_, is_made), status) in self.entries.iter_mut().zip(world.script_status()) {
             *is_made |= status == ScriptEntryStatus::Done;
+        }
+        for property in (0..=u8::MAX).take(world.algorithm().properties().len()) {
+            self.has_judged_read = self.has_judged_read.max(world.has_judged_read(property));
+            for ((_, offer), has_ended) in world.operations(property).into_iter().flatten() {
+                *self.answered.entry(*offer).or_default() |= *has_ended;
+            }
         }
         let outcome = self.run.outcome();
         if !outcome.is_passed() {

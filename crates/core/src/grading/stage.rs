@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::words::{counted_with_commas, describe_assumptions};
-use crate::model::Synchrony;
+use crate::model::{LinkGuarantee, Synchrony};
 use crate::program::assignment::error::{AssignmentError, AssignmentProblem, SourceFile, start_of_line};
 use crate::program::assignment::{Specification, StageDeclaration};
 use crate::program::definition::{Definition, ScenarioDeclaration};
@@ -12,6 +12,7 @@ use crate::program_run::scenarios::statements::{Statement, integer, statements};
 use crate::program_run::scenarios::{ScenarioError, scenarios};
 use crate::sim::Plan;
 use crate::sim::act::Act;
+use crate::sim::assumptions::has_fifo_link;
 
 const MIN_STATES: u32 = 1_000;
 const MAX_STATES: u32 = 1_000_000;
@@ -33,6 +34,8 @@ pub struct Stage {
     /// The budget of the search, unless the stage is a fixed run.
     pub(super) max_states: Option<u32>,
     pub(super) max_messages: Option<u32>,
+    /// Whether the stage only has settings, although the assignment has requests. Released files may have such a stage.
+    pub(super) lacks_script: bool,
 }
 
 pub(super) fn read_stages(specification: &Specification) -> Result<Vec<Stage>, Vec<AssignmentError>> {
@@ -81,7 +84,12 @@ fn read_stage(teacher: &Definition, declaration: &StageDeclaration) -> Result<St
             return Err(expected(line, "either “search” or “expect”", Some(advice)));
         }
         Some(states) if entries.is_empty() => {
-            let assumptions = describe_assumptions(declaration.assumptions, declaration.max_crashes);
+            // The setting “unordered” overrides the assumption of FIFO links.
+            let mut assumptions = declaration.assumptions;
+            if assumptions.links == Some(LinkGuarantee::PerfectFifo) && !has_fifo_link(&plan) {
+                assumptions.links = Some(LinkGuarantee::Perfect);
+            }
+            let assumptions = describe_assumptions(assumptions, declaration.max_crashes);
             format!("Searches up to {states}. {assumptions}")
         }
         Some(_) if !plan.script.iter().all(|entry| Act::of(&entry.act).is_request()) => {
@@ -97,7 +105,11 @@ fn read_stage(teacher: &Definition, declaration: &StageDeclaration) -> Result<St
             return Err(expected(line, "a different timing assumption", Some(advice)));
         }
         Some(_) => {
-            format!("Searches the possible orders of these requests and their messages: {}.", entries.join("; "))
+            let requests = counted_with_commas(entries.len() as u64, "request");
+            format!(
+                "Searches runs with up to {requests} from this list, which can be reordered, repeated, or left out: {}.",
+                entries.join("; ")
+            )
         }
         None if script.is_empty() && !teacher.requests.is_empty() => {
             return Err(expected(line, "a stage with a script or a line such as “search 50000 states”", None));
@@ -110,7 +122,8 @@ fn read_stage(teacher: &Definition, declaration: &StageDeclaration) -> Result<St
         }
     };
     let (id, title) = (declaration.id.name.clone(), declaration.title.clone());
-    Ok(Stage { id, title, description, plan, entries, max_states, max_messages })
+    let lacks_script = max_states.is_none() && entries.is_empty() && !teacher.requests.is_empty();
+    Ok(Stage { id, title, description, plan, entries, max_states, max_messages, lacks_script })
 }
 
 /// Reads these statements as a scenario. Returns its plan, and the text of each entry of the plan's script.

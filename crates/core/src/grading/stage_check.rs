@@ -142,9 +142,13 @@ impl StageCheck {
 /// What this stage doesn't try or judge, whatever the submission is.
 fn left_out_of(stage: &Stage, assignment: &Assignment) -> Vec<String> {
     let mut phrases = Vec::new();
-    for request in assignment.requests.iter().filter(|request| !request.condition.is_empty()) {
-        phrases
-            .push(format!("requests that the assignment rules out (“{}” needs {})", request.name, request.condition));
+    let specification = &assignment.specification;
+    for request in specification.declared_as(true).filter(|request| !request.condition_text.is_empty()) {
+        let mut need = format!("“{}” needs {}", request.name.name, request.condition_text);
+        if specification.condition_reads_members(request) {
+            need += ", where “processes”, “others”, and roles include crashed processes";
+        }
+        phrases.push(format!("requests that the assignment rules out ({need})"));
     }
     for property in &assignment.properties {
         if !property.stages.is_empty() && !property.stages.contains(&stage.id) {
@@ -205,10 +209,12 @@ fn advance_search(check: &mut PlainCheck, needs_requests: bool) -> Option<StageO
 /// with a warning.
 fn passed_search(check: &PlainCheck) -> StageOutcome {
     let mut outcome = StageOutcome::no_violation(check.totals().0, check.coverage());
+    outcome = outcome.with_unchecked(&check.unchecked_results());
     let untried: Vec<String> = check.untried_freedoms().into_iter().map(str::to_owned).collect();
     if !untried.is_empty() {
+        let link = if outcome.has_caveat { "and" } else { "but" };
         outcome.summary +=
-            &format!(", but the stage's budget is too small to cover {}, even for one request", listed(&untried));
+            &format!(", {link} the stage's budget is too small to cover {}, even for one request", listed(&untried));
     }
     if let Some(clause) = check.unchecked_reads() {
         outcome.summary += &format!(" (some runs weren't fully checked, because {clause})");

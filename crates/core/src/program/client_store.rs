@@ -45,6 +45,17 @@ const TRANSACTION_VERBS: &[KeywordEntry<Verb>] = &[
     ("abort", Verb::Abort),
 ];
 
+impl Verb {
+    /// The number and the names of the values that a report must have, unless its values are ignored.
+    pub(super) fn formals(self) -> Option<(usize, &'static str)> {
+        match self {
+            Verb::Read | Verb::Write => Some((2, "key, value")),
+            Verb::Scan | Verb::Select => Some((3, "low, high, rows")),
+            _ => None,
+        }
+    }
+}
+
 impl Guarantee {
     pub fn property_name(self) -> &'static str {
         match self {
@@ -111,9 +122,8 @@ impl Definition {
 
     /// Checks that an indication has the values that its meaning requires.
     pub(super) fn check_client_report(&self, name: &Name, value_count: usize) -> ParseResult<()> {
-        let formals = match self.client_verb(&name.name) {
-            Some(Verb::Read | Verb::Write) if value_count != 2 => "key, value",
-            Some(Verb::Scan | Verb::Select) if value_count != 3 => "low, high, rows",
+        let formals = match self.client_verb(&name.name).and_then(Verb::formals) {
+            Some((count, formals)) if value_count != count => formals,
             _ => return Ok(()),
         };
         let message = format!("“clients see” requires this indication to have the form “{}({formals})”", name.name);

@@ -114,7 +114,7 @@ pub fn occurrence_of(
         let values = teacher.requests.get(usize::from(offer))?.values(teacher, setup, argument)?;
         return Some((Occurrence::Request(offer.into()), values));
     }
-    let translate = |value: &Datum| in_teachers_terms(value, specification).unwrap_or_else(|_| value.clone());
+    let translate = |value: &Datum| in_teachers_terms(value, specification);
     Some(match seen.as_any().downcast_ref()? {
         ProgramIndication::Indicated(given) => {
             (Occurrence::Indication(given.kind), given.fields.iter().map(translate).collect())
@@ -124,21 +124,35 @@ pub fn occurrence_of(
 }
 
 /// A student's value, in which each record is the teacher's record with the same name and fields, if there is one.
-fn in_teachers_terms(value: &Datum, specification: &Specification) -> Result<Datum, ErrorKind> {
+pub(super) fn in_teachers_terms(value: &Datum, specification: &Specification) -> Datum {
+    with_teachers_records(value, specification).unwrap_or_else(|_| value.clone())
+}
+
+fn with_teachers_records(value: &Datum, specification: &Specification) -> Result<Datum, ErrorKind> {
     let records = &specification.definition.records;
-    let translate = |part: &Datum| in_teachers_terms(part, specification);
+    let translate = |part: &Datum| with_teachers_records(part, specification);
     match value {
         _ if records.is_empty() => Ok(value.clone()),
         Datum::List(list) => {
-            let items = list.items.iter().map(translate).collect::<Result<_, _>>()?;
+            let items: Vec<Datum> = list.items.iter().map(translate).collect::<Result<_, _>>()?;
             let Some((own, _)) = value.as_record() else { return Datum::list(items) };
-            let same = records.iter().map(|record| &record.shape).find(|shape| {
-                shape.name == own.name
-                    && shape.fields.iter().map(|it| &it.name).eq(own.fields.iter().map(|it| &it.name))
-            });
+
+            // The two files may list the fields in different orders.
+            for shape in records.iter().map(|record| &record.shape).filter(|shape| shape.name == own.name) {
+                let mut ordered = Vec::new();
+                for field in &shape.fields {
+                    if let Some(index) = own.fields.iter().position(|it| it.name == field.name) {
+                        ordered.push(items[index].clone());
+                    }
+                }
+                if ordered.len() == shape.fields.len() && ordered.len() == items.len() {
+                    return Datum::record(shape, ordered);
+                }
+            }
+
             // Only the id of a shape is hashed, so any other record needs one that the teacher doesn't use.
-            let other = || Rc::new(RecordShape { id: own.id.saturating_add(records.len() as u16), ..own.clone() });
-            Datum::record(&same.cloned().unwrap_or_else(other), items)
+            let other = Rc::new(RecordShape { id: own.id.saturating_add(records.len() as u16), ..own.clone() });
+            Datum::record(&other, items)
         }
         Datum::Set(set) => Datum::set(set.items.iter().map(translate).collect::<Result<_, _>>()?),
         Datum::Map(map) => {

@@ -37,14 +37,16 @@ pub(crate) struct ProgramRisks {
     /// Whether that line names an object, such as a register.
     pub has_object: bool,
     pub has_lock: bool,
+    /// Whether that line names a store, whose clients report their own operations.
+    pub has_store: bool,
     /// Whether that line promises something about transactions.
     pub has_transactions: bool,
     /// Whether a client may report that its transaction has aborted.
     pub has_aborts: bool,
+    /// Whether a client may report a `scan` or a `select`.
+    pub has_range_reads: bool,
     /// Whether the client of a causal store may start a new session.
     pub has_sessions: bool,
-    /// Whether the program has a store, but either reports no write or gives an indication that the store ignores.
-    pub may_omit_reports: bool,
     /// The kinds of requests that only read the object that the clients see.
     pub reads: Vec<u8>,
     /// Whether a process may give an indication that is judged while it starts.
@@ -60,7 +62,6 @@ impl ProgramRisks {
             |offer: &u8| matches!(algorithm.call(*offer, 0), Some((OperationKind::Read | OperationKind::Get, _)));
         let guarantee = program.client_store.as_ref().map(|store| store.guarantee);
         let has_report = |verb: Verb| program.indications.iter().any(|name| program.client_verb(name) == Some(verb));
-        let has_other_indications = program.indications.iter().any(|name| program.client_verb(name).is_none());
         let mentions_clock = mentions_clock(program);
         ProgramRisks {
             mentions_clock,
@@ -74,10 +75,11 @@ impl ProgramRisks {
             has_clients: program.client_object.is_some() || program.client_store.is_some(),
             has_object: program.client_object.is_some(),
             has_lock: algorithm.clients_see().is_some_and(|object| object.spec == SequentialSpec::Mutex),
+            has_store: guarantee.is_some(),
             has_transactions: guarantee.is_some_and(|guarantee| guarantee != Guarantee::Causal),
             has_aborts: has_report(Verb::Abort),
+            has_range_reads: has_report(Verb::Scan) || has_report(Verb::Select),
             has_sessions: guarantee == Some(Guarantee::Causal) && has_report(Verb::Begin),
-            may_omit_reports: guarantee.is_some() && (has_other_indications || !has_report(Verb::Write)),
             reads: (0..=u8::MAX).take(algorithm.offers().len()).filter(is_read).collect(),
             reports_at_start: reports_at_start(program),
         }

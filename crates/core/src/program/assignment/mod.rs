@@ -7,6 +7,7 @@
 pub mod error;
 pub mod joined;
 mod outline;
+mod pitfalls;
 pub mod student;
 pub mod teacher;
 

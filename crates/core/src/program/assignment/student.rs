@@ -204,12 +204,21 @@ impl Judge<'_> {
             self.check_block(&function.code.body, function.owner);
         }
         // The resolver would report this clash at the role, which is in the other file.
-        let variables = program.variables.iter().map(|variable| &variable.declaration.name);
-        for Name { name, location } in variables.chain(program.constants.iter().map(|constant| &constant.name)) {
-            if position_of(program.roles.iter().map(|role| &role.name), name).is_some() {
-                let problem = ErrorKind::NameTaken { name: name.clone(), what: "a role" };
-                self.note(refuse(*location, AssignmentProblem::Language(problem)));
+        for variable in program.variables.iter().map(|variable| &variable.declaration) {
+            self.check_not_a_role(&variable.name.name, variable.name.location);
+            for word in &variable.allowed_symbols {
+                self.check_not_a_role(&program.symbol_names[usize::from(*word)], variable.name.location);
             }
+        }
+        for constant in &program.constants {
+            self.check_not_a_role(&constant.name.name, constant.name.location);
+        }
+    }
+
+    fn check_not_a_role(&mut self, name: &str, location: SourceLocation) {
+        if self.specification.definition.roles.iter().any(|role| role.name.name == name) {
+            let problem = ErrorKind::NameTaken { name: name.to_owned(), what: "a role" };
+            self.note(refuse(location, AssignmentProblem::Language(problem)));
         }
     }
 

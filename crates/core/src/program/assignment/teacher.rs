@@ -117,6 +117,7 @@ struct TeacherParser<'l, 'a> {
 
 impl TeacherParser<'_, '_> {
     fn parse_in_pass(&mut self, line: &TokenLine<'_>, pass: u8) {
+        let first_line = self.sections.block_parser.next_index - 1;
         let cursor = &mut Cursor::new(&line.tokens);
         let word = cursor.expect_name("a section").map(|word| word.name).unwrap_or_default();
         let parsed = match (word.as_str(), pass) {
@@ -136,6 +137,9 @@ impl TeacherParser<'_, '_> {
             ),
         };
         self.sections.block_parser.ok_or_recover(parsed, 0);
+        if word != "role" {
+            self.sections.note_numbers(first_line);
+        }
     }
 
     fn parse_role(&mut self, cursor: &mut Cursor<'_, '_>) -> ParseResult<()> {

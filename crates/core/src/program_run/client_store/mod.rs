@@ -20,6 +20,7 @@ use self::operation::{Operation, Rows, rows_of};
 use self::transactions::Transactions;
 use super::algorithm::ProgramAlgorithm;
 use super::process::{ProcessState, env_at, read_only};
+use super::referee::in_teachers_terms;
 use super::words::ProgramIndication;
 use crate::model::id::with_process_names;
 use crate::model::{ProcessId, StateHasher, Time};
@@ -129,7 +130,13 @@ impl ProgramAlgorithm {
 fn operation_in(program: &Definition, indication: &dyn DynValue) -> Option<Operation> {
     let ProgramIndication::Indicated(payload) = indication.as_any().downcast_ref()? else { return None };
     let verb = program.client_verb(program.indications.get(usize::from(payload.kind))?)?;
-    Some(Operation { verb, values: payload.fields.clone() })
+
+    // In an assignment, the initial rows are made of the teacher's records.
+    let values = match &program.specification {
+        Some(teacher) => payload.fields.iter().map(|value| in_teachers_terms(value, teacher)).collect(),
+        None => payload.fields.clone(),
+    };
+    Some(Operation { verb, values })
 }
 
 /// The words that follow a client's name if this indication reports an operation, such as “reads x = 1.”

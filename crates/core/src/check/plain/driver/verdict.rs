@@ -3,9 +3,10 @@
 use super::{Activity, PlainCheck};
 use crate::check::plain::coverage::{Coverage, Explored, Extent, with_commas};
 use crate::check::plain::notes::Remarks;
-use crate::check::plain::shortcuts::{Cap, shortcuts};
+use crate::check::plain::shortcuts::{Cap, in_answers, in_reports, shortcuts};
 use crate::check::plain::stages::Stage;
 use crate::check::plain::system::MAX_MESSAGES;
+use crate::sim::loose_ends::ignored_results;
 
 const MAX_NAMED_VARIABLES: usize = 3;
 const LATE_VIOLATION: &str = "the checker saw a violation late in a long run, but it couldn't find that run again";
@@ -83,6 +84,21 @@ impl PlainCheck {
         let is_store = |property: u8| self.starts[0].has_judged_read(property).is_some();
         let (_, when) = remarks.skipped.iter().find(|(property, _)| is_store(*property))?;
         Some(format!("Orrery stops checking reads {when}"))
+    }
+
+    /// Phrases for the results of clients that no run has put to the test.
+    pub(crate) fn unchecked_results(&self) -> Vec<String> {
+        let world = &self.starts[0];
+        let remarks = self.notes.remarks();
+        let mut phrases = ignored_results(&**world.algorithm());
+        for rules in &self.rules {
+            for shortcut in in_answers(world, rules, &remarks).into_iter().chain(in_reports(world, rules, &remarks)) {
+                if !phrases.contains(&shortcut.phrase) {
+                    phrases.push(shortcut.phrase);
+                }
+            }
+        }
+        phrases
     }
 
     /// Whether a finished search or a random run has made a request.
