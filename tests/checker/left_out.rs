@@ -485,3 +485,25 @@ fn a_check_names_unreported_operations_and_the_seeds_omissions() {
         assert!(said.contains(phrase), "{said}");
     }
 }
+
+#[test]
+fn a_run_reports_what_every_process_indicates_at_the_start() {
+    let text = format!("{START}on start when me == A: indicate first\non start: indicate second\n");
+    let subject = file("early-indications.orr", &text);
+    let last = json(&["run", &subject, "--json"], 0).pop().expect("a summary");
+    assert_eq!(last["summary"]["indications"], serde_json::json!({"first": 1, "second": 1}));
+}
+
+#[test]
+fn a_pool_that_cant_be_evaluated_correctly_is_undecided() {
+    for text in [
+        "language 2\nassumes crash-stop, at most 1 crash\nstate: data = {1}\n\
+         on request go: pass\ndef ok():\n    todo = [1, 1, 1, 1, 1, 1, 2]\n    return todo.pop() in B.data or 2 in A.data\n\
+         always \"p\": A in processes or ok()\n",
+        "language 2\nassumes crash-stop, at most 1 crash\ndurable: data = {len(range(80000))} if me == A else {}\n\
+         on request go: pass\n\
+         always \"p\": A in processes or all(i < 30 or n == 0 for i, n in enumerate([len(A.data | B.data) for k in range(31)]))\n",
+    ] {
+        json(&["check", &file("unfit-pool.orr", text), "--max-states", "500", "--json"], 3);
+    }
+}

@@ -66,3 +66,14 @@ fn a_counter_of_restarts_prevents_holds() {
                 on recover: epoch = (epoch + 1) % 256\nrole T: pass\nalways \"p\": S.epoch > 0\n";
     assert!(!assert_verdict(text, 100_000, Verdict::Passes).holds);
 }
+
+#[test]
+fn a_counter_is_followed_into_the_inbox_and_into_narration() {
+    for text in [
+        "language 2\nrole S:\n    on M(v):\n        assert all(m.v < 5000 for m in inbox)\n        busy for 1 ms\nrole K:\n    state: n = 0\n    on request go:\n        n += 1\n        send M(n) to S\n",
+        "language 2\nrun 2 processes\nstate: n = 0\n\
+         on request go when me == A:\n    n += 1\n    l = [0]\n    say \"{l.append(n)}\"\n    assert l[1] < 5000\n",
+    ] {
+        assert!(unfinished_counter(text).is_some(), "{text}");
+    }
+}

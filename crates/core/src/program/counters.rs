@@ -7,10 +7,10 @@
 
 use super::datum::Datum;
 use super::definition::{Definition, Event};
-use super::influence::{Factor, Influence, kept_values};
+use super::influence::{Factor, Influence, fields_of, kept_values};
 use super::keywords::{BuiltinFunction, BuiltinName, MutatingMethod, Operator};
 use super::syntax::{AssignTarget, Expr, ExprKind, Handler, Local, StatementKind};
-use super::walk::{Node, expressions, operands, walk_code};
+use super::walk::{Node, changes_collection, expressions, operands, walk_code};
 
 /// Stands for a limit in a comparison, because no value flows into this factor.
 const LIMIT: Factor = Factor::Behavior;
@@ -174,7 +174,7 @@ impl<'p> Flow<'p> {
                 }
             }
             StatementKind::Return(Some(value)) => self.add_into(value, Factor::Result(self.scope)),
-            StatementKind::Say { .. } => {}
+            StatementKind::Say { values, .. } if !values.iter().any(changes_collection) => {}
             _ => {
                 for expr in expressions(statement) {
                     self.add(expr);
@@ -233,6 +233,7 @@ impl<'p> Flow<'p> {
             ExprKind::Field { slot: Some(slot), .. } => self.connect(Factor::Variable(*slot), value),
             ExprKind::NamedConstant(index) => self.connect(Factor::Constant(*index), value),
             ExprKind::Timers(index) => self.connect(Factor::TimerValue(*index), value),
+            ExprKind::Inbox => fields_of(self.program).for_each(|field| self.connect(field, value)),
             ExprKind::Call(_, function, _) => self.add_call(*function, &parts, value),
             ExprKind::Comprehension(it) => {
                 for clause in &it.loops {

@@ -379,7 +379,7 @@ fn is_additive(operator: Operator) -> bool {
 }
 
 /// Every field of every kind of message.
-fn fields_of(program: &Definition) -> impl Iterator<Item = Factor> {
+pub(super) fn fields_of(program: &Definition) -> impl Iterator<Item = Factor> {
     let messages = (0..).zip(&program.messages);
     messages.flat_map(|(kind, it)| (0..).zip(&it.shape.fields).map(move |(index, _)| Factor::Field(kind, index)))
 }

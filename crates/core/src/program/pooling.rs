@@ -1,13 +1,15 @@
 //! Expressions that pool the collections of several processes, such as `Primary.data | Backup.data`.
 //!
 //! They ask which copies exist anywhere, so a collection that was lost in a crash contributes nothing. Everywhere else,
-//! no value would be right for a lost variable, and the property is skipped.
+//! no value would be right for a lost variable, and the property is skipped. The parts of a pool are evaluated more than
+//! once, so they must not change anything.
 
 use super::datum::Datum;
 use super::interpreter::{EvalResult, Interpreter};
 use super::keywords::{BuiltinFunction, Comparison, Operator, ReadMethod};
 use super::mistake::ErrorKind;
 use super::syntax::{Expr, ExprKind, Storage};
+use super::walk::changes_collection;
 
 /// The process whose collection this is: `p` in `p.data`, `set(p.log)`, or `p.table.keys()`.
 fn holder(collection: &Expr) -> Option<&Expr> {
@@ -42,7 +44,8 @@ impl<'p> Interpreter<'p, '_> {
     ) -> EvalResult<Option<Datum>> {
         let operands = || std::iter::once(first).chain(rest.iter().map(|(_, operand)| operand));
         let Some((operator @ (Operator::Union | Operator::Plus), _)) = rest.first() else { return Ok(None) };
-        if rest.iter().any(|(other, _)| other != operator) || !self.has_several_holders(operands(), holder)? {
+        let is_mixed = rest.iter().any(|(other, _)| other != operator);
+        if is_mixed || operands().any(changes_collection) || !self.has_several_holders(operands(), holder)? {
             return Ok(None);
         }
         let mut pool = None;
@@ -62,7 +65,7 @@ impl<'p> Interpreter<'p, '_> {
 
     /// Evaluates `x in a or x in b` without the lost collections. It is `None` if the parts aren't a pool.
     pub(super) fn eval_pooled_alternatives(&mut self, parts: &'p [Expr]) -> EvalResult<Option<Datum>> {
-        if !self.has_several_holders(parts.iter(), searched_holder)? {
+        if parts.iter().any(changes_collection) || !self.has_several_holders(parts.iter(), searched_holder)? {
             return Ok(None);
         }
         for part in parts {
@@ -86,7 +89,7 @@ impl<'p> Interpreter<'p, '_> {
             (&process.kind, clause.names.as_slice()),
             (ExprKind::Variable(Storage::Local(slot)), [name]) if name.slot == *slot
         );
-        if !is_loop_variable || !clause.conditions.is_empty() {
+        if !is_loop_variable || !clause.conditions.is_empty() || changes_collection(argument) {
             return Ok(None);
         }
         for process in self.eval_elements(&clause.iterable)? {

@@ -10,6 +10,8 @@ use crate::model::id::with_process_names;
 use crate::model::{FailureModel, ProcessId, Time};
 use crate::program::definition::Definition;
 use crate::program::interpreter::{Interpreter, Memory};
+use crate::program::limits::MAX_FUEL_2;
+use crate::program::mistake::fail;
 use crate::program::output::Agenda;
 use crate::program::setup::Setup;
 use crate::program::{Datum, ErrorKind, ProgramError, PropertyDeclaration, TemporalOperator};
@@ -136,7 +138,7 @@ impl ProgramAlgorithm {
         surroundings.slots_read = std::mem::take(&mut reads.slots);
         let mut interpreter = Interpreter::new(program, setup, &mut surroundings, memory);
         interpreter.is_quiet = true;
-        let result = match property {
+        let mut result = match property {
             Some(property) => interpreter.property_holds(property),
             None => interpreter.run_observer().map(|()| true),
         };
@@ -145,6 +147,11 @@ impl ProgramAlgorithm {
         let (first_line, work) = (interpreter.first_line, interpreter.work().saturating_add(surroundings.work));
         reads.is_unrepeatable |= surroundings.has_read_clock.get();
         reads.slots = surroundings.slots_read;
+
+        // After this much work, durable values aren't computed anymore, and a pool would have counted them as lost.
+        if let Some(property) = property.filter(|_| surroundings.work > MAX_FUEL_2) {
+            result = fail(property.name.location, ErrorKind::OutOfFuel);
+        }
         Evaluation {
             result,
             work,
