@@ -117,6 +117,9 @@ test("an experiment doesn't erase a result, and restoring the best version doesn
   assert.ok(await caveat.isVisible());
   assert.deepEqual(await axe(page), []);
 
+  await write(page, NO_RELAY);
+  await caveat.waitFor({ state: "detached" });
+
   // This line is typed just before the click, so it hasn't been saved yet.
   await editor(page).fill(`${experiment}# one more idea`);
   await button(page, "Restore my best version").press("Enter");

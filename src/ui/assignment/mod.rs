@@ -147,7 +147,7 @@ fn footer(session: &Session, desk: &Desk, dispatch: &Callback<Input>) -> Html {
                 <button type="button" class="wide primary" onclick={on_click_send(dispatch, message)}>{ label }</button>
             </div>
             <p class="foot-hint">{ desk.progress_text() }</p>
-            if session.workspace.assignments.better_than(&desk.solution).is_some() {
+            if session.workspace.assignments.better_than(&desk.solution).is_some_and(|best| best.program != desk.solution.program) {
                 <p class="link-caveat">{ "The link submits the program in the editor, not your best version." }</p>
             }
             { name_field(session, dispatch) }
