@@ -86,6 +86,7 @@ fn test_question(
             meant.concat()
         ));
     }
+    let mut detail = format!("asks “{}” after event {stop}, and the answer is {}", question.ask, right.concat());
     if let Some(turn) = &question.turn {
         let other = all.iter().find(|other| Some(&other.id) == turn.change.scenario.as_ref());
         let turned = other.map(|other| record(&other.plan)).or_else(|| turn.change.apply_to(&run));
@@ -97,8 +98,9 @@ fn test_question(
             Some(after) if after.is_empty() => {
                 return Err("none of the answers is correct once this question's “turn” line is applied".to_owned());
             }
-            _ => {}
+            Some(_) => {}
+            None => detail += " (its “turn” line wasn't checked, because the question doesn't come up in that run)",
         }
     }
-    Ok(format!("asks “{}” after event {stop}, and the answer is {}", question.ask, right.concat()))
+    Ok(detail)
 }

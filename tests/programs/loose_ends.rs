@@ -2,7 +2,7 @@
 
 use super::grade::{ECHO, RIGHT};
 use super::{assert_says, output_of};
-use crate::support::shell::file;
+use crate::support::shell::{file, orrery};
 
 const REGISTER: &str = "language 2\nrun 2 processes\nclients see register = 0\n";
 
@@ -178,5 +178,28 @@ fn a_graded_process_can_crash_right_after_it_has_saved_the_time() {
         let submission = format!("durable: began = 0\non request ask(x):\n    began = {value}\n    indicate tell(x)\n");
         let said = graded(&assignment, &submission, &[], status);
         assert_eq!(said.contains("order  FAILED"), status == 1, "{said}");
+    }
+}
+
+#[test]
+fn a_test_names_what_its_expectations_didnt_get_to() {
+    let ticking = "on start: timer t in 10 ms\non timer t:\n    counter ticks += 1\n    timer t in 10 ms";
+    let costly = "sum(sum(1 for j in range(1000)) for i in range(1000)) > A.n";
+    let question = "question \"Q?\" after A gets a request:\n        given \"G.\"\n        answer \"Yes\" if A.n == 1\n        \
+                    answer \"No\" otherwise\n            why \"W.\"\n        explain \"E.\"\n        \
+                    turn \"Other\" to scenario idle then \"T.\"\nscenario idle \"Idle\": seed 2";
+    for (code, expectation, status, phrase) in [
+        (ticking, "expect holds", 0, "stopped after 2000 events"),
+        (ticking, "run 1 s\n    expect total(ticks) from 3 s to 5 s between 0 and 0", 0, "leaves out everything after"),
+        (&format!("eventually \"c\": {costly}"), "expect blocks \"c\"", 3, "UNDECIDED"),
+        (&format!("always \"p\": A.n == 0\nalways \"c\": {costly}"), "expect violates \"p\"", 0, "“c” is undecided"),
+        ("", question, 0, "“turn” line wasn't checked"),
+    ] {
+        let text = format!(
+            "language 2\nstate: n = 0\non request go: n = 1\n{code}\nscenario s \"S\":\n    1 ms go at A\n    {expectation}\n"
+        );
+        let output = orrery(&["test", &file("unreached-expectation.orr", &text)]);
+        assert_eq!(output.status.code(), Some(status), "{text}");
+        assert_says(&String::from_utf8_lossy(&output.stdout), phrase);
     }
 }

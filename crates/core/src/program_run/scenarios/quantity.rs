@@ -51,6 +51,10 @@ impl Quantity {
         i64::try_from(if self.is_duration { amount.rounded() } else { amount.0 }).ok()
     }
 
+    pub(super) fn extends_beyond(&self, time: Time) -> bool {
+        self.window.is_some_and(|window| window.until > time)
+    }
+
     /// A value of this quantity as people read it, such as `6.71 s`.
     pub fn with_unit(&self, value: i64) -> String {
         if self.is_duration { Amount::whole(value) } else { Amount(value.into()) }.text(self.is_duration)

@@ -9,7 +9,7 @@ use crate::measures::{MeasuredRun, RunLimit, StopReason};
 use crate::model::id::with_process_names;
 use crate::model::{ProcessId, Time};
 use crate::sim::budget::Limit;
-use crate::sim::verdict::RunVerdict;
+use crate::sim::verdict::{RunVerdict, Skip, Undecided};
 use crate::sim::{DynAlgorithm, Plan, PropertyStatus, ScriptEntryStatus, Step, World};
 
 /// The greatest number of events in a scenario.
@@ -265,7 +265,10 @@ impl ProgramScenario {
             statistics.push((quantity.text.clone(), shown));
         }
         errors.sort_by_key(|error| error.line);
-        let caveats = self.caveats(&world, cutoff);
+        let mut caveats = self.caveats(&world, cutoff);
+        if !is_over && cutoff.is_none() {
+            caveats.extend(self.unplayed(&run, world.events()));
+        }
         let undecided = self.undecided(&world, cutoff);
         ScenarioReport {
             events: world.events(),
@@ -278,6 +281,20 @@ impl ProgramScenario {
         }
     }
 
+    /// Sentences about what an unfinished run hasn't reached, although its author may think that it has.
+    fn unplayed(&self, run: &MeasuredRun, events: u32) -> Vec<String> {
+        let mut sentences = Vec::new();
+        if run.stop_reason() == Some(StopReason::EventLimit) && !matches!(self.length, RunLength::Events(_)) {
+            sentences.push(format!("the run was stopped after {events} events, so nothing later was checked"));
+        }
+        let end = run.measurements().end;
+        for range in self.ranges.iter().filter(|range| range.quantity.extends_beyond(end)) {
+            sentences
+                .push(format!("{} leaves out everything after {end}, when the run was stopped", range.quantity.text));
+        }
+        sentences
+    }
+
     fn caveats(&self, world: &World, cutoff: Option<Limit>) -> Vec<String> {
         let open = world.open_questions(cutoff).with_loose_ends(world);
         let mut caveats: Vec<String> =
@@ -286,6 +303,10 @@ impl ProgramScenario {
 
         // Name each property that the `expect` line lets pass, although it neither holds nor is reached.
         let expected = self.expected.as_ref().map(|(_, expected)| expected);
+        if let Some(violated) = self.expected_violation().filter(|_| cutoff.is_none()) {
+            let others = open.undecided.iter().filter(|remark| remark.property != violated);
+            caveats.extend(others.map(|remark| format!("“{}” is undecided: {}", remark.property, remark.why)));
+        }
         for (info, status) in world.algorithm().properties().iter().zip(world.property_statuses()) {
             let is_passed_over = match (expected, &status) {
                 (Some(Expectation::Violates(name) | Expectation::Blocks(name)), _) if name == info.name => false,
@@ -307,15 +328,19 @@ impl ProgramScenario {
             return vec![error(self.line, ScenarioProblem::CutShort(limit))];
         }
         let (line, expected) = self.expected.clone().unwrap_or((self.line, Expectation::Reaches(Vec::new())));
-        let matters = |name: &str| match &expected {
+        let matters = |(name, why): &(String, Undecided)| match &expected {
             Expectation::Violates(violated) => violated == name,
-            Expectation::Blocks(blocked) => blocked != name,
+            // Waiting for a crashed process is one way to be blocked.
+            Expectation::Blocks(blocked) => blocked != name || !matches!(why, Undecided::Skipped(Skip::Down(_))),
             Expectation::Reaches(_) => true,
         };
-        let properties = (0..=u8::MAX).zip(world.algorithm().properties()).filter(|(_, info)| matters(info.name));
+        let properties = (0..=u8::MAX).zip(world.algorithm().properties());
         let undecided =
             properties.filter_map(|(index, info)| Some((info.name.to_owned(), world.undecided(index, None)?)));
-        undecided.map(|(property, why)| error(line, ScenarioProblem::Undecided { property, why })).collect()
+        undecided
+            .filter(matters)
+            .map(|(property, why)| error(line, ScenarioProblem::Undecided { property, why }))
+            .collect()
     }
 
     fn unmet_outcome(&self, world: &World, cutoff: Option<Limit>) -> Option<ScenarioError> {
