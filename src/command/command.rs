@@ -27,7 +27,7 @@ pub fn main(custom_algorithms: impl IntoIterator<Item = CatalogEntry>) -> ExitCo
 
 /// Runs the command with these arguments, without the program's name, and writes its standard output to `out`.
 pub fn run_words(args: impl IntoIterator<Item = OsString>, out: &mut impl Write) -> ExitCode {
-    let mut out = PipeWriter(EscapingWriter(out));
+    let mut out = PipeWriter { pipe: EscapingWriter(out), is_closed: false };
     let result = execute(args.into_iter(), &mut out).and_then(|outcome| {
         out.flush()?;
         Ok(outcome)
@@ -84,7 +84,7 @@ fn execute(
         Command::Grade(options) => return grade::grade(&options, out),
         Command::Test { file } => return test::test(&file, out),
         // A sweep can take hours, so it ends with its reader.
-        Command::Sweep(options) => return sweep::sweep(&options, &mut out.0),
+        Command::Sweep(options) => return sweep::sweep(&options, &mut out.pipe),
         Command::Check(options) => return check::check(&options, out),
         Command::History(options) => return history::history(&options, out),
     }

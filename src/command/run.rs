@@ -19,6 +19,7 @@ use super::error::CommandError;
 use super::measures::report::{self, Object};
 use super::narrated::{NarratedStep, Narrator};
 use super::outcome::{ExitOutcome, print_stderr};
+use super::pipe::PipeWriter;
 use super::plain_check::write_list;
 use super::walker::{RunWalker, WalkedEvent};
 use super::{source, values};
@@ -138,7 +139,7 @@ struct Violation {
 pub fn run(
     run: &RunArguments,
     RunOutput { json, states: prints_states, narrate, summary: omits_events, from }: RunOutput,
-    out: &mut impl Write,
+    out: &mut PipeWriter<impl Write>,
 ) -> Result<(ExitOutcome, Document), CommandError> {
     let (mut document, default_events) = source::load_document(&run.plan, run.seed, run.network.as_deref())?;
     let replayed = source::replay_and_warn(&document, &run.plan.subject)?;
@@ -172,9 +173,9 @@ pub fn run(
         if let Some(is_played) = walked.step.effects.event.and_then(|event| is_played.get_mut(event as usize)) {
             *is_played = true;
         }
-        let narration = narrator.as_mut().map(|narrator| narrator.step(walked.event));
+        let narration = narrator.as_mut().filter(|_| !out.is_closed).map(|narrator| narrator.step(walked.event));
         match narration {
-            _ if omits_events => {}
+            _ if omits_events || out.is_closed => {}
             _ if json => {
                 serde_json::to_writer(&mut *out, &event_record(&walked, narration))?;
                 writeln!(out)?;

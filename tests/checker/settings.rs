@@ -35,8 +35,11 @@ fn a_scenario_that_is_cut_off_prevents_holds() {
                 on timer t:\n    x += 1\n    if x < k: timer t in 1 ms\nalways \"p\": A.x < 6000\n\
                 scenario big \"Big\":\n    set k = 7000\n    run 15000 events\n";
     let verdict = passes(&file("long-scenario.orr", text), "20000");
-    assert!(verdict["explored"]["not"].to_string().contains("the rest of a scenario"), "{verdict}");
+    assert!(verdict["explored"]["not"].to_string().contains("the rest of a long scenario"), "{verdict}");
     assert_eq!(verdict["verdict"], "bounded");
+
+    let verdict = passes(&file("short-scenario.orr", &text.replace("15000", "20")), "20000");
+    assert!(!verdict["explored"]["not"].to_string().contains("long scenario"), "{verdict}");
 }
 
 #[test]
@@ -55,7 +58,7 @@ fn a_script_that_is_rejected_or_breaks_an_assumption_is_named() {
     let subject = file("unfit-script.orr", SAFE);
     let check = |script| ["check", &subject, "--max-states", "2000", "--script", script];
     assert!(printed(&check("5ms recover A")).contains("script entries that were rejected"));
-    assert!(String::from_utf8_lossy(&orrery(&check("1ms crash B")).stderr).contains("assumes"));
+    assert!(String::from_utf8_lossy(&orrery(&check("1ms crash B")).stderr).contains("tolerates no failures"));
 }
 
 #[test]
@@ -63,7 +66,7 @@ fn disabling_a_rule_names_the_scenarios_that_keep_it() {
     let text =
         format!("{SAFE}rule r \"Reset.\"\non request reset when r: x = 0\nscenario s \"S\":\n    1 ms go at A\n");
     let said = printed(&["check", &file("other-rules.orr", &text), "--max-states", "2000", "--variant", "r"]);
-    assert!(said.contains("the scenarios that don't disable the same rules"), "{said}");
+    assert!(said.contains("the scenarios that use a different set of rules"), "{said}");
 }
 
 #[test]

@@ -126,10 +126,7 @@ fn a_stage_with_only_a_setting_says_that_it_makes_no_request() {
 #[test]
 fn a_stage_describes_the_runs_that_it_searches() {
     for (stage, phrase) in [
-        (
-            "1 ms go at A; 2 ms go at B",
-            "up to 2 requests from this list, which can be reordered, repeated, or left out",
-        ),
+        ("1 ms go at A; 2 ms go at B", "up to 2 requests, each chosen from this list"),
         ("unordered", "messages can overtake each other"),
         ("seed 3", "keep messages in order"),
     ] {

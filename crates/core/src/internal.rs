@@ -6,8 +6,8 @@
 pub use crate::check::memory::report_memory;
 pub use crate::check::narrow_gaps::{SearchLeeway, unexplored};
 pub use crate::check::plain::{
-    Coverage, Extent, Finding, Freedom, PlainAssistant, PlainCheck, PlainLimits, ReportInbox, Subject, script_so_far,
-    with_commas,
+    Coverage, Extent, Finding, Freedom, PlainAssistant, PlainCheck, PlainLimits, PlayedScenario, ReportInbox, Subject,
+    script_so_far, with_commas,
 };
 pub use crate::check::staged_check::{end_round, symmetric_queries};
 pub use crate::check::threads::{MAX_SEARCH_THREADS, SearchThreads};

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use orrery_atlas::internal::{is_external, listed_scenario};
-use orrery_core::internal::Subject;
+use orrery_core::internal::{PlayedScenario, Subject};
 
 use crate::catalog::CatalogEntry;
 use crate::document::{Document, scenarios_of};
@@ -11,8 +11,7 @@ use crate::sim::{ExpectedOutcome, Plan};
 
 /// A scenario in which a violation would be a counterexample for the checked run too.
 struct RelatedScenario {
-    title: String,
-    plan: Plan,
+    run: PlayedScenario,
     opens_as_charts: bool,
     has_expectations: bool,
 }
@@ -29,9 +28,8 @@ pub(crate) fn plain_subject(entry: &'static CatalogEntry, document: &Document, p
     if !scenarios.is_empty() && !has_default_settings(entry, plan) {
         unplayed.push("the scenarios (they are only played if you check a run with the default settings)".to_owned());
         scenarios.clear();
-    }
-    if !plan.variants.is_empty() && has_scenario_with_other_rules(entry, plan) {
-        unplayed.push("the scenarios that don't disable the same rules as this run".to_owned());
+    } else if !plan.variants.is_empty() && has_scenario_with_other_rules(entry, plan) {
+        unplayed.push("the scenarios that use a different set of rules".to_owned());
     }
     if scenarios.iter().any(|scenario| scenario.opens_as_charts) {
         unplayed.push("the scenarios that open as charts (they are too long)".to_owned());
@@ -45,7 +43,7 @@ pub(crate) fn plain_subject(entry: &'static CatalogEntry, document: &Document, p
         plan: plan.clone(),
         build: Arc::new(|plan: &Plan| entry.algorithm(plan)),
         properties: properties.to_vec(),
-        scenarios: scenarios.into_iter().map(|scenario| (scenario.title, scenario.plan)).collect(),
+        scenarios: scenarios.into_iter().map(|scenario| scenario.run).collect(),
         is_external: is_external(entry.card.id),
         unplayed,
     }
@@ -77,8 +75,12 @@ fn related_scenarios(entry: &CatalogEntry, plan: &Plan) -> Vec<RelatedScenario> 
         let related = own.map(|scenario| RelatedScenario {
             has_expectations: scenario.has_expectations(),
             opens_as_charts: scenario.opens_as_charts,
-            title: scenario.title,
-            plan: scenario.plan,
+            run: PlayedScenario {
+                events: scenario.limit().events,
+                until: scenario.limit().until,
+                title: scenario.title,
+                plan: scenario.plan,
+            },
         });
         return related.collect();
     }
@@ -91,8 +93,12 @@ fn related_scenarios(entry: &CatalogEntry, plan: &Plan) -> Vec<RelatedScenario> 
             let listed = listed_scenario(entry.card.id, scenario.id);
             let opens_as_charts = listed.is_some_and(|found| found.declared.opens_as_charts);
             related.push(RelatedScenario {
-                title: scenario.title.to_owned(),
-                plan: scenario.plan,
+                run: PlayedScenario {
+                    title: scenario.title.to_owned(),
+                    plan: scenario.plan,
+                    events: scenario.events,
+                    until: None,
+                },
                 opens_as_charts,
                 has_expectations: false,
             });

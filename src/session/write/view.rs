@@ -416,7 +416,7 @@ impl WritingPanel {
         let is_known = self.saved.open_name.is_some() || examples::all().any(|known| known.text == program.text);
         // The lines that a counterexample never ran matter more than a warning.
         let has_room = error.is_none() && unused.is_empty() && !self.is_choosing_program && !does_nothing;
-        if let Some(warning) = program_warnings(program).into_iter().next().filter(|_| has_room) {
+        if has_room && let Some(warning) = program_warnings(program).first() {
             return format!("Warning: {warning}.");
         }
         match (error, unused.len()) {

@@ -130,7 +130,7 @@ impl FixedRun {
     fn passed(&self, summary: String) -> StageOutcome {
         let mut unchecked = loose_ends(&self.world);
         if self.stage.lacks_script {
-            unchecked.push("any request (it has no script or search)".to_owned());
+            unchecked.push("any requests (it doesn't have a script or a search)".to_owned());
         }
         let mut outcome = StageOutcome::passed(summary).with_unchecked(&unchecked);
         if !self.world.is_over() {

@@ -106,10 +106,7 @@ fn read_stage(teacher: &Definition, declaration: &StageDeclaration) -> Result<St
         }
         Some(_) => {
             let requests = counted_with_commas(entries.len() as u64, "request");
-            format!(
-                "Searches runs with up to {requests} from this list, which can be reordered, repeated, or left out: {}.",
-                entries.join("; ")
-            )
+            format!("Searches runs with up to {requests}, each chosen from this list: {}.", entries.join("; "))
         }
         None if script.is_empty() && !teacher.requests.is_empty() => {
             return Err(expected(line, "a stage with a script or a line such as “search 50000 states”", None));
@@ -122,7 +119,8 @@ fn read_stage(teacher: &Definition, declaration: &StageDeclaration) -> Result<St
         }
     };
     let (id, title) = (declaration.id.name.clone(), declaration.title.clone());
-    let lacks_script = max_states.is_none() && entries.is_empty() && !teacher.requests.is_empty();
+    let lacks_script =
+        max_states.is_none() && max_messages.is_none() && entries.is_empty() && !teacher.requests.is_empty();
     Ok(Stage { id, title, description, plan, entries, max_states, max_messages, lacks_script })
 }
 

@@ -37,7 +37,7 @@ impl StageRun {
 /// as `unlock`, usually ends an exchange and needs no response.
 fn open_request<'a>(events: &'a [InterfaceEvent], process: ProcessId, end: &World) -> Option<&'a InterfaceEvent> {
     let is_fault = |event: &InterfaceEvent| matches!(event.kind, InterfaceKind::Crash | InterfaceKind::Restart);
-    let own = || events.iter().filter(|event| event.process == process && !is_fault(event));
+    let own = || events.iter().filter(|event| event.process == process && event.event > 0 && !is_fault(event));
     let first = own().find(|event| event.kind == InterfaceKind::Request)?;
     let last = own().next_back().filter(|event| event.kind == InterfaceKind::Request)?;
     let program = definition_of(end.plan()).ok()?;

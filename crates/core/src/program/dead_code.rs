@@ -2,6 +2,7 @@
 
 use super::assignment::{CRASHED, Hook, Specification};
 use super::definition::{Definition, Event, EventHandler, Owner, is_visible};
+use super::mistake::ErrorKind;
 use super::syntax::{Expr, ExprKind, Name, Statement, StatementKind, Storage};
 use super::walk::{Node, walk_expr};
 use super::warning::{Concern, ProgramWarning};
@@ -102,7 +103,7 @@ pub fn idle_statements(program: &Definition, hooks: &[Hook]) -> Vec<ProgramWarni
                 }
                 StatementKind::For { body, .. } | StatementKind::While(_, body) => blocks.push(body),
                 StatementKind::Call(Expr { kind: ExprKind::BuiltinCall(..) | ExprKind::Record(..), location }) => {
-                    warnings.push(ProgramWarning::At(*location, Concern::DiscardedResult));
+                    warnings.push(ProgramWarning::At(*location, Concern::Unused(ErrorKind::UnusedValue)));
                 }
                 StatementKind::Return(_) | StatementKind::Break | StatementKind::Continue => {
                     warnings

@@ -31,7 +31,11 @@ pub fn swapped_names(program: &Definition, assignment: Option<&Specification>) -
 
 fn swapped_name(code: &Handler, declared: &[&str]) -> Option<ProgramWarning> {
     let (local, _) = code.parameters.iter().zip(declared).find(|(local, expected)| {
-        local.name != **expected && !local.name.starts_with('_') && declared.contains(&local.name.as_str())
+        let is_elsewhere = code.parameters.iter().any(|other| other.name == **expected);
+        is_elsewhere
+            && local.name != **expected
+            && !local.name.starts_with('_')
+            && declared.contains(&local.name.as_str())
     })?;
     Some(ProgramWarning::At(local.location, Concern::SwappedName { name: local.name.clone() }))
 }
@@ -39,7 +43,7 @@ fn swapped_name(code: &Handler, declared: &[&str]) -> Option<ProgramWarning> {
 /// A warning for each local outside the roles that seems to be a role's variable.
 pub fn accidental_locals(program: &Definition) -> Vec<ProgramWarning> {
     let mut warnings = Vec::new();
-    for code in shared_code(program).chain(&program.observer) {
+    for code in shared_code(program) {
         // A function that computes a result needs locals, and their names may match by chance.
         let nodes = nodes_of(code);
         if nodes.iter().any(|node| matches!(node, Node::Statement(StatementKind::Return(Some(_))))) {

@@ -4,9 +4,8 @@ use super::assignment::Hook;
 use super::definition::Definition;
 use super::keywords::MutatingMethod;
 use super::syntax::{Expr, ExprKind, StatementKind, Storage};
-use super::walk::{Node, changes_collection, nodes_of, walk_expr};
+use super::walk::{Node, changes_collection};
 use super::warning::{Concern, ProgramWarning};
-use crate::model::Set;
 
 pub fn repeated_effects(program: &Definition, hooks: &[Hook]) -> Vec<ProgramWarning> {
     let mut warnings = Vec::new();
@@ -21,16 +20,9 @@ pub fn repeated_effects(program: &Definition, hooks: &[Hook]) -> Vec<ProgramWarn
 }
 
 fn has_side_effect(program: &Definition, expr: &Expr) -> bool {
-    let mut nodes = Vec::new();
-    walk_expr(expr, &mut |node| nodes.push(node));
-
     // The functions that it calls may change their own locals.
-    let mut followed = Set::new();
-    while let Some(node) = nodes.pop() {
+    for node in program.nodes_behind(expr) {
         match node {
-            Node::Expr(Expr { kind: ExprKind::Call(_, function, _), .. }) if followed.insert(*function) => {
-                nodes.extend(nodes_of(&program.functions[usize::from(*function)].code));
-            }
             Node::Expr(Expr { kind: ExprKind::Draw(_), .. })
             | Node::Statement(
                 StatementKind::Send { .. }

@@ -84,7 +84,7 @@ fn truth_values<'p>(program: &'p Definition, mut conditions: Vec<&'p Expr>) -> V
             && followed.insert(function)
             && let Some(function) = program.functions.get(usize::from(function))
         {
-            let results = results_of(&function.code).into_iter();
+            let results = results_of(&function.code).into_iter().filter(|it| !is_lookup(it));
             conditions.extend(results.filter(|it| may_have_tests(program, it) || variable_of(it).is_some()));
         }
     }
@@ -226,11 +226,26 @@ fn may_have_tests(program: &Definition, result: &Expr) -> bool {
 fn is_list_of_tests(program: &Definition, expr: &Expr) -> bool {
     let ExprKind::Comprehension(items) = &expr.kind else { return false };
     let tests = |it: &Expr| {
-        is_test(it) || matches!(it.kind, ExprKind::BuiltinCall(BuiltinFunction::All | BuiltinFunction::Any, _))
+        is_test(it) && !is_lookup(it)
+            || matches!(it.kind, ExprKind::BuiltinCall(BuiltinFunction::All | BuiltinFunction::Any, _))
     };
     let ExprKind::Call(_, function, _) = items.value.kind else { return tests(&items.value) };
     let results = results_of(&program.functions[usize::from(function)].code);
     results.into_iter().any(|result| tests(result) || matches!(result.kind, ExprKind::Constant(Datum::Bool(_))))
+}
+
+/// Whether `and` or `or` picks a value here, as in `k in c and (k, c[k])` or `c.get(k) or 0`.
+fn is_lookup(expr: &Expr) -> bool {
+    match &expr.kind {
+        ExprKind::And(parts) => match parts.last().map(|last| &last.kind) {
+            Some(ExprKind::List(items) | ExprKind::Record(_, items)) => !items.iter().any(is_test),
+            _ => false,
+        },
+        ExprKind::Or(parts) => {
+            matches!(&parts[..], [first, Expr { kind: ExprKind::Constant(_), .. }] if !is_test(first))
+        }
+        _ => false,
+    }
 }
 
 fn is_test(expr: &Expr) -> bool {

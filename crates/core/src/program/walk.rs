@@ -3,6 +3,7 @@
 use super::assignment::Hook;
 use super::definition::Definition;
 use super::syntax::{AssignTarget, Expr, ExprKind, Handler, Statement, StatementKind};
+use crate::model::Set;
 
 /// A part of some code.
 #[derive(Clone, Copy)]
@@ -47,6 +48,29 @@ impl Definition {
         let functions = self.functions.iter().map(|function| &function.code);
         let picture = self.picture.iter().map(|picture| &picture.code);
         handlers.chain(functions).chain(&self.observer).chain(picture).chain(hooks.iter().map(|hook| &hook.code))
+    }
+
+    /// The parts of an expression, and of every function and constant that it uses, directly or not.
+    pub(super) fn nodes_behind<'p>(&'p self, expr: &'p Expr) -> Vec<Node<'p>> {
+        let mut nodes = Vec::new();
+        let mut pending = Vec::new();
+        let mut functions = Set::new();
+        let mut constants = Set::new();
+        walk_expr(expr, &mut |node| pending.push(node));
+        while let Some(node) = pending.pop() {
+            nodes.push(node);
+            let Node::Expr(expr) = node else { continue };
+            match expr.kind {
+                ExprKind::Call(_, index, _) if functions.insert(index) => {
+                    pending.extend(nodes_of(&self.functions[usize::from(index)].code));
+                }
+                ExprKind::NamedConstant(index) if constants.insert(index) => {
+                    walk_expr(&self.constants[usize::from(index)].value, &mut |node| pending.push(node));
+                }
+                _ => {}
+            }
+        }
+        nodes
     }
 
     /// What [`Definition::walk`] visits, plus the hooks, the store's initial value, and whatever is only displayed.

@@ -109,13 +109,13 @@ pub enum Concern {
     ObserverAsProcess,
     #[error("this value is computed as if there were no processes; add “language 2” so that the observer sees them")]
     ObserverWithoutProcesses,
-    #[error("values are matched by position, but “{name}” has another position in the declaration; use the same order")]
+    #[error("values are matched by position, but “{name}” is declared in a different position; use the same order")]
     SwappedName { name: String },
     #[error("{0}")]
     Interface(&'static str),
     #[error("this comma makes the value a list of one item; delete it, or write […] if you mean a list")]
     TrailingComma,
-    #[error("this handler never runs, because nothing sets its timer; add “timer {name} in …”")]
+    #[error("nothing sets the timer “{name}”, so this handler never runs; set it with a “timer” statement")]
     NeverSet { name: String },
     #[error("“{name}” is never called; call it, or start its name with “_” if that is intended")]
     NeverCalled { name: String },
@@ -127,13 +127,11 @@ pub enum Concern {
     RepeatedEffect,
     #[error("this line never runs, because it follows “return”, “break”, or “continue”; move it or delete it")]
     Unreachable,
-    #[error("this call only computes a value, which is then discarded; assign it to a variable")]
-    DiscardedResult,
     #[error("this changes the original despite “copy()”; assign the copy to a variable first")]
     ChangesOriginal,
     #[error("a single name isn't unpacked, so it gets the whole collection; use an index, as in “x = list(xs)[0]”")]
     UnpacksOneName,
-    #[error("there is already a “{word}” line, and only one of them counts; delete one of them")]
+    #[error("there is already a “{word}” line; delete one of the two")]
     RepeatedLine { word: String },
     #[error("this line is ignored, so the program uses version {version}; retype it as “language 2”")]
     IgnoredVersion { version: u8 },

@@ -143,6 +143,8 @@ pub struct PropertySurroundings<'a> {
     pub sees_survivors: bool,
     /// The last crashed process of which a variable was asked for.
     pub crashed_read: Option<ProcessId>,
+    /// Whether a value of a crashed process wasn't looked up, because earlier ones had taken too much work.
+    pub has_given_up: bool,
     /// The steps that it took to evaluate initial values.
     pub work: u32,
     /// If there is one, the list of the processes whose variables were asked for.
@@ -161,6 +163,7 @@ impl<'a> PropertySurroundings<'a> {
             global,
             sees_survivors: true,
             crashed_read: None,
+            has_given_up: false,
             work: 0,
             reads: None,
             slots_read: Set::new(),
@@ -212,6 +215,7 @@ impl Surroundings for PropertySurroundings<'_> {
     fn surviving_value(&mut self, process: ProcessId, slot: u16) -> Option<Datum> {
         self.crashed_read = Some(process);
         if self.work > MAX_FUEL_2 {
+            self.has_given_up = true;
             return None;
         }
         let variable = self.program.variable(self.setup.role_of(process), slot);

@@ -10,7 +10,6 @@ use crate::model::id::with_process_names;
 use crate::model::{FailureModel, ProcessId, Time};
 use crate::program::definition::Definition;
 use crate::program::interpreter::{Interpreter, Memory};
-use crate::program::limits::MAX_FUEL_2;
 use crate::program::mistake::fail;
 use crate::program::output::Agenda;
 use crate::program::setup::Setup;
@@ -148,8 +147,8 @@ impl ProgramAlgorithm {
         reads.is_unrepeatable |= surroundings.has_read_clock.get();
         reads.slots = surroundings.slots_read;
 
-        // After this much work, durable values aren't computed anymore, and a pool would have counted them as lost.
-        if let Some(property) = property.filter(|_| surroundings.work > MAX_FUEL_2) {
+        // A pool would have counted a durable value that wasn't looked up as lost.
+        if let Some(property) = property.filter(|_| surroundings.has_given_up) {
             result = fail(property.name.location, ErrorKind::OutOfFuel);
         }
         Evaluation {

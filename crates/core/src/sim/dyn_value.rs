@@ -5,7 +5,7 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use super::stack;
-use crate::model::StateHasher;
+use crate::model::{StateHasher, is_for_fingerprint};
 
 /// Value whose type the simulator does not know: a state, a message, a stored record, a ghost.
 ///
@@ -54,6 +54,12 @@ impl dyn DynValue {
         let mut hasher = StateHasher::for_fingerprint(renaming);
         self.print(&mut hasher);
         hasher.finish()
+    }
+
+    /// Feeds a hasher the value's fingerprint or its digest, whichever that hasher computes.
+    pub(super) fn print_as_word(&self, hasher: &mut StateHasher<'_>) {
+        let word = if is_for_fingerprint(hasher) { self.fingerprint(None) } else { self.digest() };
+        hasher.mix(word);
     }
 
     /// State of the algorithm, without the state of a link layer around it.

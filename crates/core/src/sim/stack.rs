@@ -32,7 +32,7 @@ use crate::clocks::Timestamp;
 use crate::links::{LinkAbstraction, LinkStack, process_random_below};
 use crate::model::{
     Badge, Map, MessageFamily, MessageKind, ProcessId, ProcessSummary, ReplyVerdict, Role, StateHasher, Value,
-    Variable, digest_of, fingerprint_of, is_for_fingerprint,
+    Variable, digest_of,
 };
 
 /// Timer of the link layer. An algorithm's own timers count from 0.
@@ -120,8 +120,7 @@ impl Eq for Payload {}
 
 impl std::hash::Hash for Payload {
     fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
-        let hash = if is_for_fingerprint(state) { self.0.fingerprint(None) } else { (*self.0).digest() };
-        state.write_u64(hash);
+        state.write_u64((*self.0).digest());
     }
 }
 
@@ -148,13 +147,8 @@ impl DynValue for LayeredState {
         Rc::new(self.clone())
     }
     fn print(&self, hasher: &mut StateHasher<'_>) {
-        if is_for_fingerprint(hasher) {
-            hasher.mix(fingerprint_of(&self.links));
-            hasher.mix(self.algorithm_state.fingerprint(None));
-        } else {
-            hasher.mix(digest_of(&self.links));
-            hasher.mix(self.algorithm_state.digest());
-        }
+        hasher.mix(digest_of(&self.links));
+        self.algorithm_state.print_as_word(hasher);
     }
 }
 

@@ -2,18 +2,14 @@
 
 use std::rc::Rc;
 
-use super::{DynValue, Effect, Step, World};
+use super::{DynValue, Step, World};
 use crate::model::ProcessId;
 
 /// The indications that the processes of this run gave while they started, in order.
 pub fn indications_at_start(world: &World) -> Vec<(ProcessId, Rc<dyn DynValue>)> {
     let mut indications = Vec::new();
     World::start(world.algorithm.clone(), world.plan.clone(), &mut Step::default(), &mut |process, step| {
-        for entry in &step.effects.list {
-            if let Effect::Indicate { indication, .. } = &entry.effect {
-                indications.push((process, indication.clone()));
-            }
-        }
+        indications.extend(step.given_indications().into_iter().map(|indication| (process, indication)));
     });
     indications
 }

@@ -292,16 +292,15 @@ impl PlainCheck {
 
     fn play_ordinary(&mut self, number: usize) -> Activity {
         let subject = self.subject.clone();
-        let (title, plan) = match number.checked_sub(1).map(|index| subject.scenarios.get(index)) {
-            None => (None, &subject.plan),
-            Some(Some((title, plan))) if self.round == 0 => (Some(title.as_str()), plan),
+        let scenario = match number.checked_sub(1).map(|index| subject.scenarios.get(index)) {
+            None => None,
+            Some(Some(scenario)) if self.round == 0 => Some(scenario),
             Some(_) => return self.begin_searches(),
         };
         if self.can_share_searches() {
             self.share_out_jobs(None);
         }
-        let Some(violation) = ordinary::play(&subject, plan, title, self.longer_run(), &self.rules[0], &self.notes)
-        else {
+        let Some(violation) = ordinary::play(&subject, scenario, self.longer_run(), &self.rules[0], &self.notes) else {
             return Activity::Ordinary(number + 1);
         };
         match violation.shortening(self.limits.bytes) {

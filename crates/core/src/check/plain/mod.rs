@@ -44,7 +44,7 @@ pub use coverage::{Coverage, Extent, with_commas};
 pub use driver::{PlainCheck, PlainLimits};
 pub use freedoms::{Freedom, FreedomKind};
 pub(super) use subject::start_world;
-pub use subject::{Subject, script_so_far};
+pub use subject::{PlayedScenario, Subject, script_so_far};
 pub use trace::Finding;
 pub(crate) use trace::with_loop;
 pub use transport::{PlainAssistant, ReportInbox};

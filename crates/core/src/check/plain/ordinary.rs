@@ -5,12 +5,13 @@ use super::notes::Notes;
 use super::rules::Rules;
 use super::settle::{Ending, MAX_STEPS, Patience, is_open, max_steps_from, settle};
 use super::shortcuts::Cap;
-use super::subject::{Subject, script_so_far};
+use super::subject::{PlayedScenario, Subject, script_so_far};
 use super::trace::{Finding, replays, with_ending};
 use crate::check::{
     Budget, CheckRequest, Counterexample, PropertyResult, ReplayStep, Schedule, SchedulingMode, SearchGoal,
     SearchLimits, StagedCheck,
 };
+use crate::sim::act::Act;
 use crate::sim::verdict::RunVerdict;
 use crate::sim::{Plan, PropertyStatus, ScriptEntryStatus, Step, World};
 
@@ -48,15 +49,15 @@ pub(super) fn longer_run(rules: &Rules, processes: u16, previous_steps: u64, ste
     (length > previous_steps.max(MAX_STEPS.into())).then_some(length as u32)
 }
 
-/// Plays the run with this plan, for `long_steps` steps if it is a longer repetition.
+/// Plays this scenario or else the subject's own run, for `long_steps` steps if it is a longer repetition.
 pub(super) fn play(
     subject: &Subject,
-    plan: &Plan,
-    scenario: Option<&str>,
+    scenario: Option<&PlayedScenario>,
     long_steps: Option<u32>,
     rules: &Rules,
     notes: &Notes,
 ) -> Option<OrdinaryViolation> {
+    let plan = scenario.map_or(&subject.plan, |scenario| &scenario.plan);
     let start = subject.world(plan);
     let resized = (plan.processes != subject.plan.processes).then(|| rules.for_scenario(subject, &start));
     let rules = resized.as_ref().unwrap_or(rules);
@@ -65,7 +66,7 @@ pub(super) fn play(
         property,
         is_violation: true,
         schedule,
-        scenario: scenario.map(str::to_owned),
+        scenario: scenario.map(|scenario| scenario.title.clone()),
     };
     let clock_steps = |count: u32| vec![vec![ReplayStep::Clock]; count as usize];
     let (mut world, mut step) = (start.clone(), Step::default());
@@ -108,11 +109,7 @@ pub(super) fn play(
         notes.remarks().note_limits(&world, subject.properties.iter().copied());
         notes.remarks().note_skips(&world, rules, subject.properties.iter().copied());
     }
-
-    // Our own tests play the scenarios of the built-in algorithms.
-    let is_users_run = scenario.is_none() || plan.program.is_some();
-    let is_rejected = |status: &ScriptEntryStatus| matches!(status, ScriptEntryStatus::Refused { .. });
-    if is_users_run && world.script_status().iter().any(is_rejected) {
+    if has_rejected_entry(&world, scenario.is_some()) {
         notes.remarks().caps.insert(Cap::RejectedEntry);
     }
     if world.events() <= start.events() + max_steps {
@@ -120,7 +117,7 @@ pub(super) fn play(
     }
     // The run goes on forever. It may be in a loop, or it may just not have come far enough.
     notes.remarks().has_unfinished_run = true;
-    if is_users_run && scenario.is_some() {
+    if scenario.is_some_and(|scenario| scenario.goes_beyond(&world)) {
         notes.remarks().caps.insert(Cap::LongScenario);
     }
     let has_entry_to_come = (0..).zip(&plan.script).any(|(index, entry)| world.is_scheduled(index, entry));
@@ -147,6 +144,13 @@ pub(super) fn play(
         }
     }
     unreached
+}
+
+/// Whether the run has rejected an entry of its script. Outside a scenario, the search makes up for a missing request.
+fn has_rejected_entry(world: &World, is_scenario: bool) -> bool {
+    world.script_status().iter().zip(&world.plan().script).any(|(status, entry)| {
+        matches!(status, ScriptEntryStatus::Refused { .. }) && (is_scenario || !Act::of(&entry.act).is_request())
+    })
 }
 
 impl OrdinaryViolation {

@@ -9,7 +9,7 @@ use super::coverage::{Explored, quoted_name, with_commas};
 use super::notes::Remarks;
 use super::rules::Rules;
 use super::settings::ruled_out_by_settings;
-use super::settle::{FEW_STEPS, MAX_STEPS};
+use super::settle::FEW_STEPS;
 use super::stages::{Bounds, MAX_LEVEL, Stage};
 use super::subject::with_initial_draws;
 use super::system::{MAX_CRASH_POINTS, MAX_MESSAGES};
@@ -279,10 +279,10 @@ fn in_caps(remarks: &Remarks) -> Vec<String> {
         Cap::DistantTimer => Some("waiting more than 100 years for a timer (it fires early instead)".to_owned()),
         Cap::LateEntry => Some("the last entries of a script (its run was stopped before they were due)".to_owned()),
         Cap::LateScenario => Some("any remaining scenarios (the check was stopped before it got to them)".to_owned()),
-        Cap::LongScenario => {
-            Some(format!("the rest of a scenario after its first {} steps", with_commas(MAX_STEPS.into())))
+        Cap::LongScenario => Some("the rest of a long scenario (“orrery test” plays all of it)".to_owned()),
+        Cap::RejectedEntry => {
+            Some("script entries that were rejected (play the run or the scenario to see why)".to_owned())
         }
-        Cap::RejectedEntry => Some("script entries that were rejected (“orrery run” says why)".to_owned()),
         Cap::ErrorInExtremeRun => Some(
             "runtime errors on a very slow network or after a long downtime (one happened, but it doesn't count, \
              because even a correct program can exceed a limit there)"

@@ -22,12 +22,27 @@ pub struct Subject {
     pub build: Arc<BuildAlgorithm>,
     /// The properties to check, by their indices.
     pub properties: Vec<u8>,
-    /// Other runs to play before the search, with their titles.
-    pub scenarios: Vec<(String, Plan)>,
+    /// Other runs to play before the search.
+    pub scenarios: Vec<PlayedScenario>,
     /// Whether the algorithm comes from another package, where it can't declare a `Premise`.
     pub is_external: bool,
     /// Phrases for the forks and scenarios that the check doesn't play.
     pub unplayed: Vec<String>,
+}
+
+#[derive(Clone)]
+pub struct PlayedScenario {
+    pub title: String,
+    pub plan: Plan,
+    /// The scenario ends after this many events or at this time, whichever comes first.
+    pub events: u32,
+    pub until: Option<Time>,
+}
+
+impl PlayedScenario {
+    pub(super) fn goes_beyond(&self, world: &World) -> bool {
+        self.events > world.events() && self.until.is_none_or(|until| until >= world.now())
+    }
 }
 
 impl Subject {

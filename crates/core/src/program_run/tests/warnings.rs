@@ -103,7 +103,7 @@ const SLIPS: &[[&str; 4]] = &[
         "return all(",
         "write all(",
     ],
-    ["on timer t: pass\non start: cancel t", "cancel t", "timer t in 1 s", "nothing sets its timer"],
+    ["on timer t: pass\non start: cancel t", "cancel t", "timer t in 1 s", "nothing sets the timer"],
     ["def check(): pass\non start: pass", "check", "_check", "never called"],
     ["record R(x)\non start: pass\nalways \"p\": R(A.holder)", "holder)", "holder).x", "counts as true"],
     ["on start: pass\nalways \"p\": {1: A.holder}", "}", "}[1]", "counts as true"],
@@ -116,17 +116,16 @@ const SLIPS: &[[&str; 4]] = &[
         "sets a local",
     ],
     [
-        "on start: pass\nobserver: o = 0\nafter every event:\n  n = 1\n  o = n\nrole X:\n  state: n = 0\nrole Y: pass",
-        "n = 1",
-        "n = X.n",
-        "sets a local",
+        "on start: send M(1, 2) to B\non M(a, b) when a == 0: pass\non M(b, a): pass",
+        "b, a",
+        "c, b",
+        "different position",
     ],
-    ["on start: send M(1, 2) to B\non M(a, b) when a == 0: pass\non M(b, a): pass", "b, a", "c, b", "another position"],
-    ["on request go(a, b) when a == 0: pass\non request go(b, a): pass", "b, a", "a, b", "another position"],
+    ["on request go(a, b) when a == 0: pass\non request go(b, a): pass", "b, a", "a, b", "different position"],
     ["on start: jobs[holder.pop()].extend([7])", "extend", "append", "computed twice"],
     ["def f():\n  holder = 1\n  return holder\non start: jobs[f()].sort()", "holder", "index", "computed twice"],
     ["on start:\n  for job in jobs:\n    break\n    holder = job", "break", "if job == 1: break", "line never runs"],
-    ["on start: reversed(jobs)", "reversed", "jobs = reversed", "discarded"],
+    ["on start: reversed(jobs)", "reversed", "jobs = reversed", "never used"],
     ["on start: holder = jobs[0].copy().pop()", "copy().pop()", "pop().copy()", "changes the original"],
     ["on start: jobs.copy()[0] = 1", ".copy()[0] = 1", " = holder.copy()", "changes the original"],
     ["on start: (holder,) = jobs", ",)", ", _)", "isn't unpacked"],
@@ -190,4 +189,15 @@ fn the_teacher_and_the_student_each_get_their_own_warnings() {
     let found =
         program_warnings(&parse_definition(&format!("{submission}\n\ngraded in stage s\n{ASSIGNMENT}")).unwrap());
     assert_eq!(found.iter().map(|it| it.location().unwrap().line).collect::<Vec<_>>(), [2, 3], "{found:?}");
+}
+
+#[test]
+fn lookups_and_chance_matches_of_names_get_no_warning() {
+    for code in [
+        "def find(k): return k in jobs and (k, jobs[k])\non start:\n  if find(1): pass",
+        "def get(k): return holder.get(k) or 0\non start:\n  if [get(k) for k in jobs if k > 1]: pass",
+        "on start: send M(1, 2) to B\non M(old, cur) when old == 0: pass\non M(cur, nxt): pass",
+    ] {
+        assert_eq!(warnings(&format!("language 2\n{code}")), [""; 0], "{code}");
+    }
 }
