@@ -86,6 +86,9 @@ pub fn grade_submissions(
     gradebook.compare_assignments(&[]);
     gradebook.grade(&Lessons::shipped(), &Questions::shipped(), |_| false);
     grade_programs(&mut gradebook);
+    for warning in gradebook.assignment_warnings() {
+        print_stderr(&format!("orrery: warning: {warning}"));
+    }
     report_omissions(&gradebook);
     for row in gradebook.rows.iter().filter(|row| row.origin.is_none()) {
         if let Some(remark) = row.problem().or(row.warning) {

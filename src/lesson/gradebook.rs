@@ -34,6 +34,8 @@ pub struct Gradebook {
     /// Number of links that have no row because they repeat an earlier one.
     pub repeats: usize,
     pub small_budgets: SmallBudgets,
+    /// The warnings about each assignment that a program was graded against.
+    pub(super) warnings_by_assignment: BTreeMap<AssignmentSource, Vec<String>>,
     /// The homework that the submissions carry.
     homework: Lessons,
 }

@@ -174,7 +174,17 @@ impl Gradebook {
         };
         let marks: Vec<(Grade, String)> = outcomes.iter().map(mark).collect();
         self.settle(work, &|name| work.graded_row(name, &assignment, &marks));
-        self.small_budgets.record(&work.assignment.label(&assignment.title), &assignment, outcomes);
+
+        // Note what may have let a faulty program pass.
+        let label = work.assignment.label(&assignment.title);
+        self.small_budgets.record(&label, &assignment, outcomes);
+        let warnings = || assignment.warnings().iter().map(|warning| format!("in “{label},” {warning}")).collect();
+        self.warnings_by_assignment.entry(work.assignment.clone()).or_insert_with(warnings);
+    }
+
+    /// One clause for each warning about a teacher's file, however many programs were graded against it.
+    pub fn assignment_warnings(&self) -> impl Iterator<Item = String> {
+        self.warnings_by_assignment.values().flatten().cloned()
     }
 
     fn settle(&mut self, work: &ProgramWork, state_for: &dyn Fn(&str) -> RowState) {

@@ -120,13 +120,25 @@ fn every_program_in_a_folder_gets_a_row_whatever_the_others_do() {
     assert_says(&fs::read_to_string(table).unwrap(), "\"2\",\"2\",\"right\",\"Every property held.\"");
 }
 
+fn submission_link(assignment: &Value, source: &str) -> String {
+    let program = json!({ "assignment": assignment, "source": source });
+    let text = json!({ "lesson": "", "work": [], "name": "Ada", "program": program }).to_string();
+    format!("#learn={}\n", URL_SAFE_NO_PAD.encode(miniz_oxide::deflate::compress_to_vec(text.as_bytes(), 6)))
+}
+
+#[test]
+fn a_class_gets_each_warning_about_its_assignment_once() {
+    let teacher = format!("{ECHO}stage idle \"Idle\": seed 3\n");
+    let links = [RIGHT, HALF_RIGHT].map(|source| submission_link(&json!({ "own": teacher }), source));
+    let links = file("warned-links.txt", &links.concat());
+    for text in [printed(&["mark", &links], 0), printed(&["grade", &file("warned-teacher.orr", &teacher), &links], 1)] {
+        assert_eq!(text.matches("line 10, column 1: this stage never makes a request").count(), 1, "{text}");
+    }
+}
+
 #[test]
 fn mark_grades_the_program_in_a_link_and_shows_a_changed_assignment() {
-    let link = |assignment: Value| {
-        let program = json!({ "assignment": assignment, "source": HALF_RIGHT });
-        let text = json!({ "lesson": "", "work": [], "name": "Ada", "program": program }).to_string();
-        format!("#learn={}\n", URL_SAFE_NO_PAD.encode(miniz_oxide::deflate::compress_to_vec(text.as_bytes(), 6)))
-    };
+    let link = |assignment: Value| submission_link(&assignment, HALF_RIGHT);
     let assignments =
         [json!({ "own": ECHO }), json!({ "own": ECHO.replace("not owed", "True") }), json!({ "built-in": "x" })];
     let rows = shell::json(&["mark", &file("programs.txt", &assignments.map(link).concat()), "--json"], 0);

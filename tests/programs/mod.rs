@@ -33,6 +33,7 @@ mod scenarios;
 mod searches;
 mod show;
 mod shown_values;
+mod stage_warnings;
 mod twins;
 
 use std::rc::Rc;

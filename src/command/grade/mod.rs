@@ -126,7 +126,11 @@ fn grade_one(
     path: &str,
     out: &mut impl Write,
 ) -> Result<ExitOutcome, CommandError> {
-    let (text, mut progress) = (read_saved_text(path, MAX_PROGRAM_BYTES)?, Progress::begin());
+    let text = read_saved_text(path, MAX_PROGRAM_BYTES)?;
+    for warning in assignment.submission_warnings(&text) {
+        print_stderr(&format!("orrery: warning: {}: {warning}", display_name(path)));
+    }
+    let mut progress = Progress::begin();
     let outcomes = grade_stages(assignment, &text, &mut |stage, done| {
         progress.report_if_due(|| format!("stage {}, {}%", stage.id, done.percent));
     });

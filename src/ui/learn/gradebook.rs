@@ -36,7 +36,7 @@ pub fn page(gradebook: &Gradebook, dispatch: &Callback<Input>) -> Html {
                 <p role="status">{ "Grading the submissions …" }</p>
                 <label><progress max={count.to_string()} value={done.to_string()}></progress>{ format!(" {done} of {count} done") }</label>
             } else if let Some(graded) = only_submission {
-                { budget_warnings(gradebook) }
+                { grading_warnings(gradebook) }
                 { one_submission(graded) }
             } else {
                 { class_table(gradebook) }
@@ -68,9 +68,9 @@ pub fn paste_form(gradebook: &Gradebook, dispatch: &Callback<Input>) -> Html {
     }
 }
 
-fn budget_warnings(gradebook: &Gradebook) -> Html {
+fn grading_warnings(gradebook: &Gradebook) -> Html {
     let paragraph = |warning: String| html! { <p><b>{ "Warning: " }</b>{ format!("{warning}.") }</p> };
-    gradebook.small_budgets.warnings().into_iter().map(paragraph).collect()
+    gradebook.assignment_warnings().chain(gradebook.small_budgets.warnings()).map(paragraph).collect()
 }
 
 fn one_submission(graded: &Graded) -> Html {
@@ -175,7 +175,7 @@ fn class_table(gradebook: &Gradebook) -> Html {
         <>
             <h2>{ format!("{} submitted", submissions().count()) }</h2>
             <p role="status">{ problems }{ repeats }</p>
-            { budget_warnings(gradebook) }
+            { grading_warnings(gradebook) }
             <table class="class">
                 <thead><tr>
                     for heading in ["Name"].iter().chain(columns) { <th scope="col">{ *heading }</th> }

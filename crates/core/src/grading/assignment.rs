@@ -2,7 +2,8 @@
 
 use std::rc::Rc;
 
-use super::stage::{Stage, read_stages};
+use super::stage::{Stage, explain_semicolon, normalize_spaces, read_stages};
+use super::stage_warnings::stage_warnings;
 use super::words::describe_assumptions;
 use crate::model::words::listed;
 use crate::model::{ProcessId, strip_bom};
@@ -13,7 +14,7 @@ use crate::program::assignment::teacher::parse_specification;
 use crate::program::assignment::{Declared, Specification};
 use crate::program::margin::unindented_lines;
 use crate::program::setup::Setup;
-use crate::program::warning::{Concern, ProgramWarning, warnings_in_text};
+use crate::program::warning::{ProgramWarning, program_warnings, warnings_in_text};
 use crate::program::{ErrorKind, ProgramText};
 use crate::program_run::algorithm::algorithm;
 use crate::program_run::settings::default_plan;
@@ -64,11 +65,19 @@ pub struct Requirement {
     pub stages: Vec<String>,
 }
 
+impl Requirement {
+    pub(super) fn applies_to(&self, stage: &Stage) -> bool {
+        self.stages.is_empty() || self.stages.contains(&stage.id)
+    }
+}
+
 impl Assignment {
     pub fn read(source: &str) -> Result<Assignment, Vec<AssignmentError>> {
         let source = strip_bom(source);
-        let specification =
-            parse_specification(source).map_err(|errors| SourceFile::Assignment.language_errors(errors))?;
+        let mut specification = parse_specification(source).map_err(|errors| {
+            SourceFile::Assignment.language_errors(errors.into_iter().map(|it| explain_semicolon(source, it)).collect())
+        })?;
+        normalize_spaces(&mut specification.stages);
         check_starter(source, &specification)?;
         let signature = |declared: &Declared| Signature {
             name: declared.name.name.clone(),
@@ -95,13 +104,21 @@ impl Assignment {
     pub fn warnings(&self) -> Vec<ProgramWarning> {
         let mut teacher = self.specification.definition.clone();
         teacher.warnings.extend(self.specification.store_warnings());
-        for (stage, declaration) in self.stages.iter().zip(&self.specification.stages) {
-            if stage.lacks_script {
-                let advice = "this stage never makes a request; add a script or a line such as “search 50000 states”";
-                teacher.warnings.push(ProgramWarning::At(declaration.id.location, Concern::Interface(advice)));
-            }
-        }
+        teacher.warnings.extend(self.specification.changes_to_crashed());
+        teacher.warnings.extend(stage_warnings(self));
         warnings_in_text(&self.source, &teacher, Some(&self.specification))
+    }
+
+    /// Warnings about a student's file. A file that is refused has none.
+    pub fn submission_warnings(&self, submission: &str) -> Vec<ProgramWarning> {
+        let joined = self.stages.first().and_then(|stage| self.join(submission, stage).ok());
+        let Some(program) = joined.and_then(|joined| joined.definition().ok()) else { return Vec::new() };
+
+        // The joined text goes on with the teacher's file.
+        let last_line = submission.trim_end().lines().count();
+        let mut warnings = program_warnings(&program);
+        warnings.retain(|warning| warning.location().is_none_or(|location| usize::from(location.line) <= last_line));
+        warnings
     }
 
     /// Checks that every stage can grade this submission, without running it.

@@ -37,6 +37,11 @@ fn count_messages(step: &Step) -> u64 {
     step.sent.iter().filter(|sent| sent.id.from != sent.id.to && sent.id.copy == 0).count() as u64
 }
 
+/// Whether a blocked property is only blocked because the run has lost messages that should have arrived.
+fn is_excused(world: &World, property: u8) -> bool {
+    !matches!(world.property_status_without_excuse(property), PropertyStatus::Blocked(_))
+}
+
 impl FixedRun {
     pub fn new(plan: Plan, stage: &Stage) -> FixedRun {
         let mut step = Step::default();
@@ -95,6 +100,9 @@ impl FixedRun {
                     return StageOutcome::of_property(world, property, Some(event), run);
                 }
                 (PropertyStatus::Open(_), _) => return StageOutcome::of_property(world, property, None, run),
+                (PropertyStatus::Blocked(why), _) if is_excused(world, property) => {
+                    return StageOutcome::outside_assumptions(&why, run);
+                }
                 (PropertyStatus::Blocked(why), _) => return StageOutcome::undecided(&why, Some(run)),
                 (_, Some(why)) => return StageOutcome::undecided(&why.to_string(), Some(run)),
                 (PropertyStatus::Holds | PropertyStatus::Reached, None) => {}

@@ -14,5 +14,6 @@ pub mod run;
 mod sampled_orders;
 pub mod stage;
 pub mod stage_check;
+mod stage_warnings;
 mod waiting;
 pub mod words;

@@ -114,6 +114,12 @@ impl StageOutcome {
         StageOutcome::failed("undecided: no request was ever made".to_owned(), advice, None)
     }
 
+    pub(super) fn outside_assumptions(why: &str, run: StageRun) -> StageOutcome {
+        let advice = "An undecided stage doesn't pass. This run loses more messages than the stage's assumptions \
+                      allow, so your program may not be at fault. Ask the assignment's author to check the stage";
+        StageOutcome::failed(format!("undecided: {why}"), advice, Some(run))
+    }
+
     pub(super) fn undecided(why: &str, run: Option<StageRun>) -> StageOutcome {
         let advice = "An undecided stage doesn't pass. Look for a long loop, or for messages or variables that keep \
                       growing";

@@ -8,7 +8,8 @@ use crate::program::assignment::error::{AssignmentError, AssignmentProblem, Sour
 use crate::program::assignment::{Specification, StageDeclaration};
 use crate::program::definition::{Definition, ScenarioDeclaration};
 use crate::program::problem::Problem;
-use crate::program_run::scenarios::statements::{Statement, integer, statements};
+use crate::program::{ErrorKind, ProgramError};
+use crate::program_run::scenarios::statements::{Statement, first_word, integer, statements};
 use crate::program_run::scenarios::{ScenarioError, scenarios};
 use crate::sim::Plan;
 use crate::sim::act::Act;
@@ -17,6 +18,7 @@ use crate::sim::assumptions::has_fifo_link;
 const MIN_STATES: u32 = 1_000;
 const MAX_STATES: u32 = 1_000_000;
 const MAX_SCRIPT_ENTRIES: usize = 100;
+const ASSUMES_ALONE: &str = "put “assumes” on its own line, with commas between the assumptions";
 
 /// The statements of a scenario that a stage can have too, besides the entries that begin with a time.
 const SCENARIO_KEYWORDS: [&str; 7] = ["at", "after", "seed", "delay", "loss", "duplication", "unordered"];
@@ -42,6 +44,27 @@ pub(super) fn read_stages(specification: &Specification) -> Result<Vec<Stage>, V
     specification.stages.iter().map(|stage| read_stage(&specification.definition, stage)).collect()
 }
 
+/// Replaces non-breaking spaces and their like, because the reader of scenarios looks for plain ones.
+pub(super) fn normalize_spaces(stages: &mut [StageDeclaration]) {
+    for (_, line) in stages.iter_mut().flat_map(|stage| &mut stage.body) {
+        *line = line.replace(char::is_whitespace, " ");
+    }
+}
+
+/// Rewords the error about a semicolon after “assumes”, because a stage's other statements can have one.
+pub(super) fn explain_semicolon(source: &str, error: ProgramError) -> ProgramError {
+    let line = source.lines().nth(usize::from(error.location.line).saturating_sub(1)).unwrap_or_default();
+    let has_assumptions = line.split(':').any(|part| first_word(part).0 == "assumes");
+    if has_assumptions && matches!(error.problem, ErrorKind::UnknownCharacter { sign: ';' }) {
+        return misplaced_assumptions(error.location.line);
+    }
+    error
+}
+
+fn misplaced_assumptions(line: u16) -> ProgramError {
+    ProgramError { location: start_of_line(line), problem: Problem::Message(ASSUMES_ALONE).into() }
+}
+
 fn expected(line: u16, wanted: &str, advice: Option<&str>) -> Vec<AssignmentError> {
     let problem = AssignmentProblem::Language(Problem::Expected { wanted, found: None, advice }.into());
     vec![SourceFile::Assignment.error(start_of_line(line), problem)]
@@ -59,6 +82,7 @@ fn read_stage(teacher: &Definition, declaration: &StageDeclaration) -> Result<St
             ["expect", "at", "most", count, "message" | "messages"] if max_messages.is_none() => {
                 max_messages = Some(integer(count).map_err(|_| expected(line, "a number of messages", None))?);
             }
+            ["assumes", ..] => return Err(SourceFile::Assignment.language_errors(vec![misplaced_assumptions(line)])),
             _ if script.len() == MAX_SCRIPT_ENTRIES => {
                 let advice = "a script can have at most 100 entries";
                 return Err(expected(line, "the end of the script", Some(advice)));
@@ -90,7 +114,13 @@ fn read_stage(teacher: &Definition, declaration: &StageDeclaration) -> Result<St
                 assumptions.links = Some(LinkGuarantee::Perfect);
             }
             let assumptions = describe_assumptions(assumptions, declaration.max_crashes);
-            format!("Searches up to {states}. {assumptions}")
+            let random_faults = match (plan.network.loss, plan.network.duplicate) {
+                (0, 0) => "",
+                (_, 0) => " Apart from these assumptions, a setting drops messages at random.",
+                (0, _) => " Apart from these assumptions, a setting duplicates messages at random.",
+                _ => " Apart from these assumptions, settings drop and duplicate messages at random.",
+            };
+            format!("Searches up to {states}. {assumptions}{random_faults}")
         }
         Some(_) if !plan.script.iter().all(|entry| Act::of(&entry.act).is_request()) => {
             let advice = "move the faults to a stage without “search”";

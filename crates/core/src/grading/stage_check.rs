@@ -151,7 +151,7 @@ fn left_out_of(stage: &Stage, assignment: &Assignment) -> Vec<String> {
         phrases.push(format!("requests that the assignment rules out ({need})"));
     }
     for property in &assignment.properties {
-        if !property.stages.is_empty() && !property.stages.contains(&stage.id) {
+        if !property.applies_to(stage) {
             phrases.push(format!("whether “{}” holds (only other stages check it)", property.name));
         }
     }

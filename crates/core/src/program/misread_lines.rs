@@ -7,7 +7,7 @@ use super::mistake::SourceLocation;
 use super::syntax::StatementKind;
 use super::walk::Node;
 use super::warning::{Concern, ProgramWarning};
-use crate::model::Set;
+use crate::model::{FailureModel, Set};
 
 type Tokens<'a> = [(Token<'a>, SourceLocation)];
 
@@ -29,6 +29,7 @@ pub fn misread_lines(program: &Definition, hooks: &[Hook]) -> Vec<ProgramWarning
     }
 
     let mut warnings = ignored_settings(program, &lines);
+    warnings.extend(ignored_crash_limits(program, &lines));
     for TokenLine { tokens, .. } in &lines {
         warnings.extend(trailing_comma(tokens).map(|comma| ProgramWarning::At(comma, Concern::TrailingComma)));
         for (index, (_, location)) in tokens.iter().enumerate() {
@@ -58,6 +59,28 @@ fn ignored_settings(program: &Definition, lines: &[TokenLine<'_>]) -> Vec<Progra
             warnings.push(ProgramWarning::At(location, Concern::RepeatedLine { word: word.to_owned() }));
         } else if word == "language" && number != i64::from(version) {
             warnings.push(ProgramWarning::At(location, Concern::IgnoredVersion { version }));
+        }
+    }
+    warnings
+}
+
+/// Warnings about limits such as `at most 1 crash` that another assumption cancels.
+pub fn ignored_crash_limits(program: &Definition, lines: &[TokenLine<'_>]) -> Vec<ProgramWarning> {
+    let assumptions = lines.iter().filter(|line| matches!(line.tokens[..], [(Token::Name("assumes"), _), ..]));
+    let has_no_failures =
+        program.assumptions.failures == Some(FailureModel::None) && program.worst_failures() == FailureModel::None;
+    let mut previous = None;
+    let mut warnings = Vec::new();
+    for tokens in assumptions.flat_map(|line| line.tokens.windows(3)) {
+        let [(Token::Name("at"), location), (Token::Name("most"), _), (Token::Number { number, .. }, _)] = *tokens
+        else {
+            continue;
+        };
+        if previous.replace(number).is_some_and(|earlier| earlier != number) {
+            warnings.push(ProgramWarning::At(location, Concern::ReplacedAssumption { about: "the number of crashes" }));
+        } else if number > 0 && has_no_failures {
+            let advice = "no process crashes, because “no failures” overrides this crash limit; delete one of them";
+            warnings.push(ProgramWarning::At(location, Concern::Interface(advice)));
         }
     }
     warnings

@@ -76,6 +76,8 @@ pub struct StageDeclaration {
     pub max_crashes: Option<u8>,
     /// Whether the stage's own `assumes` lines allow a fault.
     pub has_own_faults: bool,
+    /// Those lines, with blank lines that preserve their numbers.
+    pub assumes_text: String,
     /// The other lines with their numbers, which the language itself doesn't interpret.
     pub body: Vec<(u16, String)>,
 }

@@ -72,7 +72,15 @@ impl Specification {
                     return fail(location, ErrorKind::DuplicateName { name: id.name, line: first.id.location.line });
                 }
                 let (assumptions, body) = (Assumptions::default(), vec![(number, inline.trim().to_owned())]);
-                let stage = StageDeclaration { id, title, assumptions, max_crashes: None, has_own_faults: false, body };
+                let stage = StageDeclaration {
+                    id,
+                    title,
+                    assumptions,
+                    max_crashes: None,
+                    has_own_faults: false,
+                    assumes_text: String::new(),
+                    body,
+                };
                 push_bounded(&mut self.stages, stage, location).map(|()| Section::Stage)
             }
             "starter" if self.starter.is_empty() && line.strip_prefix("starter:").is_some_and(is_blank) => {
@@ -115,6 +123,7 @@ impl StageDeclaration {
         }
         self.body.retain(|(_, line)| keyword_of(line) != "assumes");
         let stage = parse(&text, 2)?;
+        self.assumes_text = text;
         let (own, shared) = (stage.assumptions, assignment.assumptions);
         self.has_own_faults = stage.max_crashes > Some(0)
             || own.failures.is_some_and(|failures| failures != FailureModel::None)

@@ -1,9 +1,13 @@
-//! Finds the requests and indications that may not mean what the teacher expects. Only grading uses this.
+//! Finds the parts of an assignment that may not mean what the teacher expects. Only grading uses this.
 
-use super::{Declared, Specification};
+use super::error::start_of_line;
+use super::{CRASHED, Declared, Specification, StageDeclaration};
 use crate::program::client_store::{Guarantee, Verb};
 use crate::program::keywords::BuiltinName;
-use crate::program::syntax::ExprKind;
+use crate::program::lexer::tokenise;
+use crate::program::misread_lines::ignored_crash_limits;
+use crate::program::parse_sections::parse;
+use crate::program::syntax::{ExprKind, Storage};
 use crate::program::walk::Node;
 use crate::program::warning::{Concern, ProgramWarning};
 
@@ -11,8 +15,36 @@ const NO_BEGIN: &str = "no submission can start a transaction; add “indication
 const WRONG_COUNT: &str = "no submission can use this indication; “clients see” requires (key, value) for “read” and \
                            “write”, and (low, high, rows) for “scan” and “select”";
 const WRONG_ORDER: &str = "a store's values are matched by position; list them as (key, value) or (low, high, rows)";
+const CHANGES_CRASHED: &str = "this changes the built-in “crashed”, so properties no longer see which processes \
+                               really crashed; use your own observer variable";
+
+impl StageDeclaration {
+    /// Warnings about the stage's own `assumes` lines.
+    pub(crate) fn assumption_warnings(&self) -> Vec<ProgramWarning> {
+        let Ok(own) = parse(&self.assumes_text, 2) else { return Vec::new() };
+        let mut warnings = ignored_crash_limits(&own, &tokenise(&self.assumes_text, &mut Vec::new()));
+        warnings.extend(own.warnings);
+
+        // The lines have lost their indentation, so their columns would be wrong.
+        for warning in &mut warnings {
+            if let ProgramWarning::At(location, _) = warning {
+                *location = start_of_line(location.line);
+            }
+        }
+        warnings
+    }
+}
 
 impl Specification {
+    /// A warning for each place where the teacher's code changes `crashed`.
+    pub(crate) fn changes_to_crashed(&self) -> Vec<ProgramWarning> {
+        let targets = self.definition.all_nodes(&self.hooks).into_iter().flat_map(Node::targets);
+        targets
+            .filter(|target| matches!(target.storage, Storage::Observer(index) if usize::from(index) == CRASHED))
+            .map(|target| ProgramWarning::At(target.name.location, Concern::Interface(CHANGES_CRASHED)))
+            .collect()
+    }
+
     /// Warnings about indications that don't fit the store that the clients see.
     pub(crate) fn store_warnings(&self) -> Vec<ProgramWarning> {
         let mut warnings = Vec::new();
