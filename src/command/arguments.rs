@@ -414,7 +414,7 @@ pub struct CheckArguments {
     /// forgeries (messages that a Byzantine process falsifies), or early (messages that arrive ahead of schedule). Each
     /// limit is a number or “any”, and any kind that you omit is limited to 0. For example, with crashes=1 and --pace
     /// free, no timers fire and no requests are made. By default, the search first tries runs without faults and then
-    /// allows as many faults as the script contains.
+    /// allows as many crashes, recoveries, and duplicates as the script contains (at most 3 of each).
     #[arg(long, value_name = "NAME=N,…", value_parser = values::parse_budget)]
     pub budget: Option<Budget>,
     /// Use ordered, unordered, or duplicating links in the search, or select a network preset as you would for “run”

@@ -8,6 +8,7 @@ mod false_passes;
 mod idle_events;
 mod lasso;
 mod left_out;
+mod lost_findings;
 mod memo;
 mod memory;
 mod merging;

@@ -1,6 +1,6 @@
 //! A search of the model checker: its task, its progress, and its results.
 
-use orrery_core::internal::{SearchLeeway, Subject, Unjudged, script_so_far, unexplored};
+use orrery_core::internal::{PlainCheck, SearchLeeway, Subject, Unjudged, script_so_far, unexplored};
 use serde::{Deserialize, Serialize};
 
 use super::check_options::{SearchOptions, start_world};
@@ -30,6 +30,8 @@ pub fn reasons_not_promised(world: &World, counterexample: &Counterexample, prop
     let Some(entry) = catalog::find(world.algorithm().card().id) else { return Vec::new() };
     let algorithm = entry.algorithm(&plan);
     let info = algorithm.properties().get(usize::from(property));
+
+    // The other reasons name entries of the script, so they must come from the script that the user wrote.
     info.map_or(Vec::new(), |info| world.plan().reasons_not_promised(&*algorithm, info))
 }
 
@@ -402,9 +404,24 @@ impl CheckJob {
 }
 
 impl CheckJob {
+    /// Makes every property of a running plain check undecided, unless it has found a violation. Its worker won't
+    /// report again, so it can't say that itself.
+    fn leave_undecided(&mut self, why: &str) {
+        if let Some(news) = self.task.plain_news.as_mut().filter(|news| self.running && news.found.is_none()) {
+            for reason in &mut news.undecided {
+                reason.get_or_insert_with(|| why.to_owned());
+            }
+        }
+    }
+
     pub(super) fn update(&mut self, message: CheckMessage) {
         match message {
-            CheckMessage::Cancel => self.running = false,
+            CheckMessage::Cancel => {
+                if self.news.round == 1 {
+                    self.leave_undecided(PlainCheck::STOPPED_EARLY);
+                }
+                self.running = false;
+            }
             CheckMessage::News(number, mut progress) if number == self.number && self.running => {
                 if self.task.is_plain() {
                     self.task.plain_news = PlainNews::take_from(&mut progress);
@@ -424,7 +441,11 @@ impl CheckJob {
                 (self.told, self.task.script_faults) = sentences.map(Option::unwrap_or_default).unzip();
                 self.news = progress;
             }
-            CheckMessage::Failed(number) if number == self.number => (self.running, self.failed) = (false, true),
+            CheckMessage::Failed(number) if number == self.number => {
+                self.leave_undecided("the search couldn't continue");
+                self.running = false;
+                self.failed = true;
+            }
             _ => {}
         }
     }

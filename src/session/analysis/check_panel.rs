@@ -218,6 +218,20 @@ mod tests {
     use crate::session::{Input, Session};
 
     #[test]
+    fn a_check_that_is_stopped_or_fails_in_its_first_pass_is_undecided() {
+        for has_failed in [false, true] {
+            let mut session = Session::landing();
+            session.update(CheckMessage::Start);
+            let mut job = session.workspace.checks.last.clone().unwrap();
+            let news = CheckTask::begin(&job.task.to_text()).unwrap().work(0.0, || 0.0);
+            job.update(CheckMessage::News(job.number, news));
+            assert_eq!(job.undecided(0), None);
+            job.update(if has_failed { CheckMessage::Failed(job.number) } else { CheckMessage::Cancel });
+            assert!(job.undecided(0).is_some());
+        }
+    }
+
+    #[test]
     fn keep_going_raises_the_limit_for_one_search() {
         let mut session = Session::landing();
         assert_eq!(session.workspace.checks.states, "500000");

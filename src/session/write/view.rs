@@ -445,6 +445,8 @@ impl WritingPanel {
         match check.running {
             true => BugSearch::Running(check.news.states),
             false if check.failed => BugSearch::Failed,
+            // It was stopped before its first report.
+            false if check.news.rounds == 0 => BugSearch::Idle,
             false => BugSearch::NotFound {
                 states: check.news.states,
                 is_exhaustive: check.news.answers.iter().all(is_fully_searched),

@@ -8,6 +8,7 @@
 
 use std::collections::VecDeque;
 
+use super::transition_system::TransitionSystem;
 use crate::model::Set;
 
 /// Edge label of choices that fairness does not require, such as faults and requests.
@@ -27,11 +28,23 @@ pub(super) struct TransitionGraph {
 }
 
 #[derive(Clone, Copy)]
-struct Edge {
-    to: u32,
+pub(super) struct Edge {
+    pub to: u32,
     /// Label of the choice: the same number in every state in which it is enabled; [`OPTIONAL_CHOICE`] if fairness does
     /// not require the choice.
-    label: u64,
+    pub label: u64,
+}
+
+impl Edge {
+    /// A step of a cycle that any choice may make.
+    fn any_to(to: u32) -> Edge {
+        Edge { to, label: OPTIONAL_CHOICE }
+    }
+}
+
+/// The label of the edge for this choice.
+pub(super) fn edge_label<S: TransitionSystem>(system: &S, state: &S::State, choice: S::Choice) -> u64 {
+    if system.must(choice) { system.label(state, choice) | 1 } else { OPTIONAL_CHOICE }
 }
 
 impl TransitionGraph {
@@ -52,8 +65,8 @@ impl TransitionGraph {
     }
 
     /// States of a fair cycle throughout which this property is unmet; the last is the first again. In the first,
-    /// the property `visited` is unmet too.
-    pub fn fair_cycle(&self, property: usize, visited: usize) -> Option<Vec<u32>> {
+    /// the property `visited` is unmet too. Each state comes as the edge into it, with a label if fairness needs that edge.
+    pub fn fair_cycle(&self, property: usize, visited: usize) -> Option<Vec<Edge>> {
         if property.max(visited) >= MAX_PROPERTIES_IN_LOOPS {
             return None;
         }
@@ -92,22 +105,22 @@ impl TransitionGraph {
     }
 
     /// Fair cycle from this state within its component, if there is one.
-    fn cycle_through(&self, from: u32, component_id: u32, component_of: &[u32]) -> Option<Vec<u32>> {
+    fn cycle_through(&self, from: u32, component_id: u32, component_of: &[u32]) -> Option<Vec<Edge>> {
         let is_in_component = |candidate: u32| component_of[candidate as usize] == component_id;
         let states = || (0..component_of.len() as u32).filter(|&candidate| is_in_component(candidate));
         // A state that is a component by itself must lead to itself.
         if !self.edges_of(from).iter().any(|edge| is_in_component(edge.to)) {
             return None;
         }
-        let mut cycle = vec![from];
+        let mut cycle = vec![Edge::any_to(from)];
         let labels: Set<u64> = self.edges_of(from).iter().map(|edge| edge.label).collect();
         for &label in labels.iter().filter(|label| **label != OPTIONAL_CHOICE) {
             let edge_with_label =
                 |state: u32| self.edges_of(state).iter().find(|edge| edge.label == label && is_in_component(edge.to));
-            let cycle_end = *cycle.last()?;
+            let cycle_end = cycle.last()?.to;
             if let Some((state, edge)) = states().find_map(|state| Some((state, edge_with_label(state)?))) {
                 self.append_path(cycle_end, state, component_id, component_of, &mut cycle)?;
-                cycle.push(edge.to);
+                cycle.push(*edge);
             } else {
                 // The choice is never made in this component, so the cycle must visit a state in which it is disabled.
                 let disabling_state =
@@ -115,11 +128,11 @@ impl TransitionGraph {
                 self.append_path(cycle_end, disabling_state, component_id, component_of, &mut cycle)?;
             }
         }
-        let cycle_end = *cycle.last()?;
+        let cycle_end = cycle.last()?.to;
         if cycle.len() == 1 {
             // Fairness requires no particular edge: take any, then return.
             let edge = self.edges_of(from).iter().find(|edge| is_in_component(edge.to))?;
-            cycle.push(edge.to);
+            cycle.push(Edge::any_to(edge.to));
             self.append_path(edge.to, from, component_id, component_of, &mut cycle)?;
         } else {
             self.append_path(cycle_end, from, component_id, component_of, &mut cycle)?;
@@ -134,7 +147,7 @@ impl TransitionGraph {
         to: u32,
         component_id: u32,
         component_of: &[u32],
-        cycle: &mut Vec<u32>,
+        cycle: &mut Vec<Edge>,
     ) -> Option<()> {
         if from == to {
             return Some(());
@@ -155,7 +168,7 @@ impl TransitionGraph {
             current = parent.get(current as usize).copied().filter(|&current| current != UNASSIGNED)?;
             path.push(current);
         }
-        cycle.extend(path.iter().rev());
+        cycle.extend(path.into_iter().rev().map(Edge::any_to));
         Some(())
     }
 
@@ -217,6 +230,12 @@ const UNASSIGNED: u32 = u32::MAX;
 mod tests {
     use super::*;
 
+    impl TransitionGraph {
+        fn cycle_states(&self, property: usize, visited: usize) -> Option<Vec<u32>> {
+            Some(self.fair_cycle(property, visited)?.iter().map(|edge| edge.to).collect())
+        }
+    }
+
     /// Graph of edges `(from, to, label)` in which property 0 is met only in the states `met_in`.
     fn graph(edges: &[(u32, u32, u64)], state_count: u32, met_in: &[u32]) -> TransitionGraph {
         let mut graph = TransitionGraph::default();
@@ -228,10 +247,10 @@ mod tests {
     #[test]
     fn a_cycle_is_found_where_the_property_is_never_met() {
         let edges = [(0, 1, 1), (1, 2, 2), (2, 1, 3)];
-        let cycle = graph(&edges, 3, &[]).fair_cycle(0, 0).unwrap();
+        let cycle = graph(&edges, 3, &[]).cycle_states(0, 0).unwrap();
         assert_eq!((cycle.first(), cycle.last()), (Some(&1), Some(&1)));
-        assert_eq!(graph(&edges, 3, &[2]).fair_cycle(0, 0), None, "the round comes by a state in which it is kept");
-        assert_eq!(graph(&edges[..2], 3, &[]).fair_cycle(0, 0), None, "nothing goes round");
+        assert_eq!(graph(&edges, 3, &[2]).cycle_states(0, 0), None, "the round comes by a state in which it is kept");
+        assert_eq!(graph(&edges[..2], 3, &[]).cycle_states(0, 0), None, "nothing goes round");
     }
 
     #[test]
@@ -240,28 +259,28 @@ mod tests {
         // Property 0 is unmet everywhere, property 1 only in state 1, and property 2 nowhere.
         [1, 3].into_iter().zip(0..).for_each(|(unmet_mask, state)| graph.add_state(state, unmet_mask));
         [(0, 1, 1), (1, 0, 2)].into_iter().for_each(|(from, to, label)| graph.add_edge(from, to, label));
-        assert_eq!(graph.fair_cycle(0, 1), Some(vec![1, 0, 1]));
-        assert_eq!(graph.fair_cycle(0, 2), None);
+        assert_eq!(graph.cycle_states(0, 1), Some(vec![1, 0, 1]));
+        assert_eq!(graph.cycle_states(0, 2), None);
     }
 
     #[test]
     fn an_unfair_cycle_is_no_counterexample() {
         // Choice 7 is enabled throughout the cycle and would leave it.
         let unfair = [(0, 1, 1), (0, 2, 7), (1, 0, 3), (1, 2, 7)];
-        assert_eq!(graph(&unfair, 3, &[2]).fair_cycle(0, 0), None);
+        assert_eq!(graph(&unfair, 3, &[2]).cycle_states(0, 0), None);
         // Choice 7 is disabled in one state of the cycle.
         let fair = [(0, 1, 1), (0, 2, 7), (1, 0, 3)];
-        assert!(graph(&fair, 3, &[2]).fair_cycle(0, 0).is_some());
+        assert!(graph(&fair, 3, &[2]).cycle_states(0, 0).is_some());
         // Choice 7 is taken within the cycle.
         let taken = [(0, 1, 1), (0, 2, 7), (1, 0, 7), (1, 2, 8)];
-        assert_eq!(graph(&taken, 3, &[2]).fair_cycle(0, 0).map(|cycle| cycle.len()), Some(3));
+        assert_eq!(graph(&taken, 3, &[2]).cycle_states(0, 0).map(|cycle| cycle.len()), Some(3));
     }
 
     #[test]
     fn a_cycle_may_be_a_self_loop_or_revisit_a_state() {
-        assert_eq!(graph(&[(0, 0, 1)], 1, &[]).fair_cycle(0, 0), Some(vec![0, 0]));
+        assert_eq!(graph(&[(0, 0, 1)], 1, &[]).cycle_states(0, 0), Some(vec![0, 0]));
         // Choices 1 and 2 are enabled in state 0, and each must be made.
-        let cycle = graph(&[(0, 1, 1), (0, 2, 2), (1, 0, 3), (2, 0, 3)], 3, &[]).fair_cycle(0, 0).unwrap();
+        let cycle = graph(&[(0, 1, 1), (0, 2, 2), (1, 0, 3), (2, 0, 3)], 3, &[]).cycle_states(0, 0).unwrap();
         assert!([1, 2].iter().all(|state| cycle.contains(state)), "{cycle:?}");
     }
 
@@ -269,7 +288,7 @@ mod tests {
     #[test]
     fn an_untaken_optional_choice_leaves_a_cycle_fair() {
         let edges = [(0, 1, 1), (0, 2, OPTIONAL_CHOICE), (1, 0, 3), (1, 2, OPTIONAL_CHOICE)];
-        assert_eq!(graph(&edges, 3, &[2]).fair_cycle(0, 0), Some(vec![0, 1, 0]));
+        assert_eq!(graph(&edges, 3, &[2]).cycle_states(0, 0), Some(vec![0, 1, 0]));
     }
 
     /// Choice 9 is enabled in the first state only. The cycle must visit a state in which it is disabled, though that
@@ -277,7 +296,7 @@ mod tests {
     #[test]
     fn a_cycle_visits_a_state_where_the_untaken_choice_is_disabled() {
         let edges = [(0, 0, 1), (0, 1, OPTIONAL_CHOICE), (0, 3, 9), (1, 0, 4)];
-        let cycle = graph(&edges, 4, &[3]).fair_cycle(0, 0).unwrap();
+        let cycle = graph(&edges, 4, &[3]).cycle_states(0, 0).unwrap();
         assert!(cycle.contains(&1), "{cycle:?}");
     }
 
@@ -289,28 +308,28 @@ mod tests {
         [(0, 1, 1), (0, 2, 2), (2, 3, 3), (3, 2, 4)]
             .iter()
             .for_each(|&(from, to, label)| graph.add_edge(from, to, label));
-        assert_eq!(graph.fair_cycle(0, 0), None);
-        assert_eq!(graph.fair_cycle(1, 1), Some(vec![2, 3, 2]));
-        assert_eq!(graph.fair_cycle(40, 40), None);
+        assert_eq!(graph.cycle_states(0, 0), None);
+        assert_eq!(graph.cycle_states(1, 1), Some(vec![2, 3, 2]));
+        assert_eq!(graph.cycle_states(40, 40), None);
     }
 
     #[test]
     fn a_long_cycle_is_found_and_avoids_states_that_meet_the_property() {
-        assert_eq!(graph(&[(0, 1, 1), (1, 2, 2), (2, 0, 3)], 3, &[]).fair_cycle(0, 0), Some(vec![0, 1, 2, 0]));
+        assert_eq!(graph(&[(0, 1, 1), (1, 2, 2), (2, 0, 3)], 3, &[]).cycle_states(0, 0), Some(vec![0, 1, 2, 0]));
         // A cycle may consist of optional choices only.
         assert_eq!(
-            graph(&[(0, 1, OPTIONAL_CHOICE), (1, 0, OPTIONAL_CHOICE)], 2, &[]).fair_cycle(0, 0),
+            graph(&[(0, 1, OPTIONAL_CHOICE), (1, 0, OPTIONAL_CHOICE)], 2, &[]).cycle_states(0, 0),
             Some(vec![0, 1, 0])
         );
         // The shorter cycle passes state 3, in which the property is met.
         let edges = [(0, 1, 1), (1, 2, 2), (1, 3, 3), (2, 4, 4), (3, 0, 5), (4, 0, 6)];
-        assert_eq!(graph(&edges, 5, &[3]).fair_cycle(0, 0), Some(vec![0, 1, 2, 4, 0]));
+        assert_eq!(graph(&edges, 5, &[3]).cycle_states(0, 0), Some(vec![0, 1, 2, 4, 0]));
     }
 
     /// Choice 9 leads out of the first cycle all the time. The second cycle leads to the first, but not back.
     #[test]
     fn cycles_connected_in_one_direction_are_separate_components() {
         let edges = [(0, 1, 1), (0, 4, 9), (1, 0, 2), (1, 4, 9), (2, 3, 5), (3, 2, 6), (3, 0, 7)];
-        assert_eq!(graph(&edges, 5, &[4]).fair_cycle(0, 0), Some(vec![2, 3, 2]));
+        assert_eq!(graph(&edges, 5, &[4]).cycle_states(0, 0), Some(vec![2, 3, 2]));
     }
 }

@@ -4,7 +4,7 @@
 //! several expanders can work at once, each in its own thread and on its own states, while `breadth_first.rs` applies
 //! their findings in the order of the search.
 
-use super::cycles::OPTIONAL_CHOICE;
+use super::cycles::edge_label;
 use super::transition_system::{Foresight, Prediction, PropertyInState, TransitionSystem};
 use super::visited::VisitedStates;
 use super::waiting::{Waiting, WaitingStates};
@@ -200,7 +200,7 @@ impl<S: TransitionSystem> Expander<S> {
             }
         }
         if rules.reports_edges {
-            let label = if system.must(choice) { system.label(state, choice) | 1 } else { OPTIONAL_CHOICE };
+            let label = edge_label::<S>(system, state, choice);
             findings.push(Finding::Edge { fingerprint, label });
         }
         Some(true)

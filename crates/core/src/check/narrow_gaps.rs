@@ -79,6 +79,10 @@ impl NarrowGaps {
                 limits_timers && hints.processing_timer.is_some(),
                 "runs with more “busy for” periods than the budget allows (each one counts as a timeout)",
             ),
+            (
+                has_fifo_link(plan) && (repeats || budget.allows(BudgetItem::Duplicates)),
+                "a duplicate that arrives right behind its original, ahead of the other messages on a FIFO link",
+            ),
             (repeats && pace == SchedulingMode::Clock, "duplicates of messages that arrive on schedule"),
             (repeats || budget.of(BudgetItem::Duplicates) == UNLIMITED, "more than 255 copies of a message"),
             (

@@ -37,6 +37,8 @@ pub struct SearchCoverage {
     pub(super) has_unmade_request: bool,
     /// Whether the budget allows forgeries, but no process can make one.
     pub(super) has_no_forger: bool,
+    /// Whether the round that follows the plan alone reached the limit of depth.
+    pub(super) is_plan_cut_off: bool,
     /// Why the property wasn't judged in some state, in this round or an earlier one.
     pub(super) unjudged: Option<Unjudged>,
     /// Whether no later round remains that would allow more.
@@ -53,6 +55,7 @@ impl SearchCoverage {
             (self.has_unmade_request, "no request is made"),
             (self.has_no_forger, "no process can forge a message"),
             (self.unjudged.is_some(), "some states couldn't be checked"),
+            (self.is_plan_cut_off, "the configured run is cut off at the depth limit"),
         ];
         gaps.into_iter().filter_map(|(applies, gaps)| applies.then_some(gaps)).collect()
     }

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::breadth_first::{Frontier, Helpers};
-use super::cycles::TransitionGraph;
+use super::cycles::{Edge, OPTIONAL_CHOICE, TransitionGraph, edge_label};
 use super::expander::{Expander, Finding};
 use super::memory::{MemoryCeiling, bytes_in_use};
 use super::transition_system::{PropertyInState, TransitionSystem};
@@ -360,15 +360,15 @@ impl<S: TransitionSystem> Search<S> {
     }
 
     /// Shortest path to the first state of a cycle, followed by the cycle.
-    fn lasso_path(&mut self, cycle: &[u32]) -> Option<FoundPath<S::Choice>> {
-        let (start, mut path) = self.path_to(*cycle.first()?)?;
+    fn lasso_path(&mut self, cycle: &[Edge]) -> Option<FoundPath<S::Choice>> {
+        let (start, mut path) = self.path_to(cycle.first()?.to)?;
         let stem_length = path.len();
         let mut state = self.initial_states[start].clone();
         for &choice in &path {
             state = self.system.after(&state, choice)?;
         }
-        for &state_id in &cycle[1..] {
-            let (choice, next) = self.step_to(&state, state_id)?;
+        for edge in &cycle[1..] {
+            let (choice, next) = self.step_to(&state, edge.to, edge.label)?;
             path.push(choice);
             state = next;
         }
@@ -383,16 +383,20 @@ impl<S: TransitionSystem> Search<S> {
             .find(|&index| self.system.fingerprint(&self.initial_states[index]) == fingerprint)?;
         let (mut state, mut path) = (self.initial_states[start].clone(), Vec::new());
         for &state_id in &state_ids[1..] {
-            let (choice, next) = self.step_to(&state, state_id)?;
+            let (choice, next) = self.step_to(&state, state_id, OPTIONAL_CHOICE)?;
             path.push(choice);
             state = next;
         }
         Some((start, path))
     }
 
-    fn step_to(&mut self, state: &S::State, state_id: u32) -> Option<(S::Choice, S::State)> {
+    /// A choice that leads to this state. Several may, so one with the label that fairness requires is tried first.
+    fn step_to(&mut self, state: &S::State, state_id: u32, label: u64) -> Option<(S::Choice, S::State)> {
         let (mut choices, fingerprint) = (Vec::new(), self.visited.fingerprint(state_id));
         self.system.choices(state, &mut choices);
+        if label != OPTIONAL_CHOICE {
+            choices.sort_by_key(|choice| edge_label(&self.system, state, *choice) != label);
+        }
         choices.into_iter().find_map(|choice| {
             let next = self.system.after(state, choice)?;
             (self.system.fingerprint(&next) == fingerprint).then_some((choice, next))

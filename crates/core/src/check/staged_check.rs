@@ -383,6 +383,8 @@ impl StagedCheck {
             let stop = self.search.stop_reason();
             let unjudged_earlier = self.coverage[goal].and_then(|coverage| coverage.unjudged);
             let unjudged = self.search.system.unjudged.get(index).and_then(Cell::get).max(unjudged_earlier);
+            let is_plan_cut_off = (purpose == RoundPurpose::FollowPlan && stop == Some(StopReason::Depth))
+                || self.coverage[goal].is_some_and(|coverage| coverage.is_plan_cut_off);
             self.coverage[goal] = Some(SearchCoverage {
                 pace,
                 budget,
@@ -393,6 +395,7 @@ impl StagedCheck {
                 has_unfired_timer,
                 has_unmade_request: !covers_requests,
                 has_no_forger: budget.allows(Budgeted::Forgeries) && !has_forger(&self.world, pace),
+                is_plan_cut_off,
                 unjudged,
                 is_last_round,
             });

@@ -183,7 +183,7 @@ fn results(shown: &Shown, check: &CheckJob, dispatch: &Callback<Input>) -> Html 
         words => format!("with {words}"),
     };
     let order = describe_order(*is_any_order);
-    let clean_result = check.plain_news().filter(|news| news.found.is_none() && !check.running);
+    let clean_result = check.plain_news().filter(|news| news.found.is_none() && !check.running && !check.failed);
     html! {
         <>
             <ResultsHeading title={check.title.clone()} is_running={check.running} />

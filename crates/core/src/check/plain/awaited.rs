@@ -26,16 +26,33 @@ pub(super) struct Needed {
     pub requests: Vec<(ProcessId, u8)>,
     /// Whether a slow run got no second try, so that some of them may not be needed after all.
     pub is_guess: bool,
+    pub unsafe_run: Option<UnsafeRun>,
+}
+
+/// A run that leaves out some of the script's requests, and the safety properties that it violates.
+#[derive(Clone)]
+pub(super) struct UnsafeRun {
+    pub plan: Plan,
+    pub properties: Vec<u8>,
 }
 
 pub(super) fn needed_requests(start: &World, script: &[ScriptEntry], property: u8, rules: &Rules) -> Needed {
     let fuel_before = start.algorithm().fuel_used();
     let has_fuel = || start.algorithm().fuel_used().wrapping_sub(fuel_before) < MAX_FUEL_FOR_RETRIES;
     let mut is_guess = false;
+    let mut unsafe_run = None;
     let mut comes_true = |requests: &[&ScriptEntry]| {
         let script = start.plan().script.iter().chain(requests.iter().copied()).cloned().collect();
         let world = start_world(start.algorithm().clone(), Plan { script, ..Plan::clone(start.plan()) });
-        let ending = |patience: Patience| settle(&world, property, patience, rules, &Notes::default());
+        let mut ending = |patience: Patience| {
+            let notes = Notes::default();
+            let ending = settle(&world, property, patience, rules, &notes);
+            let properties: Vec<u8> = notes.remarks().late_violations.iter().copied().collect();
+            if unsafe_run.is_none() && !properties.is_empty() {
+                unsafe_run = Some(UnsafeRun { plan: Plan::clone(world.plan()), properties });
+            }
+            ending
+        };
         match ending(Patience::of(4 * FEW_STEPS)) {
             Ending::Unreached if rules.hints.is_open_ended => false,
             Ending::Unreached if has_fuel() => ending(Patience::FULL) == Ending::Fine,
@@ -51,7 +68,7 @@ pub(super) fn needed_requests(start: &World, script: &[ScriptEntry], property: u
     let mut requests: Vec<&ScriptEntry> =
         script.iter().filter(|entry| request_of(&entry.act).is_some()).take(MAX_SCRIPTED).collect();
     if requests.is_empty() || comes_true(&[]) {
-        return Needed::default();
+        return Needed { unsafe_run, ..Needed::default() };
     }
     for index in (0..requests.len()).rev() {
         let mut fewer = requests.clone();
@@ -60,7 +77,7 @@ pub(super) fn needed_requests(start: &World, script: &[ScriptEntry], property: u
             requests = fewer;
         }
     }
-    Needed { requests: requests.iter().filter_map(|entry| request_of(&entry.act)).collect(), is_guess }
+    Needed { requests: requests.iter().filter_map(|entry| request_of(&entry.act)).collect(), is_guess, unsafe_run }
 }
 
 fn request_of(action: &Action) -> Option<(ProcessId, u8)> {

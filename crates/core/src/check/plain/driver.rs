@@ -1,6 +1,7 @@
 //! Runs the stages of a plain check in rounds, in slices of work that the caller chooses.
 
 mod extremes;
+mod leads;
 mod verdict;
 
 use std::sync::Arc;
@@ -38,6 +39,9 @@ const BYTES_PER_STATE: u64 = 600;
 
 /// A slice of work ends after this many execution steps of a program, so that its caller can look at the time.
 const FUEL_PER_SLICE: u64 = 2_000_000;
+
+const HIDDEN_LOOP: &str = "the search found an endless loop in which the property doesn't stay true, but it can't show \
+                           that loop, because “after every event” reacts to the steps that mark its start and end";
 
 /// The limits of a plain check.
 #[derive(Clone, Copy, Debug)]
@@ -122,6 +126,9 @@ impl PlainCheck {
             notes.note_gap(Cap::CrowdedState);
         }
         rules.iter().for_each(|rules| note_initial_skips(&starts[0], rules, &mut notes.remarks()));
+        for run in rules.iter().filter_map(|rules| rules.unsafe_run.as_ref()) {
+            notes.remarks().late_violations.extend(run.properties.iter().copied());
+        }
         let is_graded = starts[0].referee().is_some();
         let random_share = if is_graded { RandomShare::for_assignment(limits.states) } else { RandomShare::default() };
         PlainCheck {
@@ -204,6 +211,9 @@ impl PlainCheck {
             Activity::Searching(search) => {
                 let outcome = search.finish(&mut self.memo);
                 self.finish_search(self.tracks[self.track], &outcome);
+                if is_cut_off {
+                    self.finish_workers();
+                }
             }
             Activity::Choosing | Activity::Walking { .. } | Activity::Scouting { .. }
                 if self.work() < self.limits.states =>
@@ -215,6 +225,9 @@ impl PlainCheck {
                 self.notes.remarks().caps.insert(Cap::LateScenario);
             }
             _ => {}
+        }
+        if is_cut_off && self.finding.is_none() {
+            self.replay_reported_walk();
         }
         self.cancel_jobs();
     }
@@ -346,8 +359,11 @@ impl PlainCheck {
     /// Records the violation in a run. If it doesn't replay, the check must not pass as if it had never seen it.
     fn record_trace(&mut self, trace: Trace, rules: &Rules) {
         let goal = trace.goal;
+        let is_hidden = trace.is_hidden_by_marks(rules);
         let finding = trace.into_finding(&self.subject, rules);
-        if finding.is_none() {
+        if finding.is_none() && is_hidden {
+            self.notes.remarks().keep_reason(goal.property, HIDDEN_LOOP.to_owned());
+        } else if finding.is_none() {
             self.notes.remarks().note_lost_violation(goal);
         }
         self.record(finding);
@@ -474,8 +490,12 @@ impl PlainCheck {
         let rules = self.rules[track.rules].clone();
         self.add_totals(totals_of(outcome.progress));
         self.notes.add(&outcome.notes);
-        if let Some(trace) = outcome.trace(&self.subject, &rules, &self.notes) {
-            self.record_trace(trace, &rules);
+        for rank in 0..outcome.violation_count() {
+            if self.finding.is_none()
+                && let Some(trace) = outcome.trace(rank, &self.subject, &rules, &self.notes)
+            {
+                self.record_trace(trace, &rules);
+            }
         }
         self.explored.push(outcome.explored(&rules, track.stage, self.round));
     }
@@ -497,6 +517,9 @@ impl PlainCheck {
             self.turn_start = self.work();
             if !ends_round {
                 return Activity::Choosing;
+            }
+            if self.round == 0 && self.replay_unsafe_run() {
+                return Activity::Over;
             }
             (self.round, self.track) = (self.round + 1, 0);
             return match self.longer_run() {

@@ -31,7 +31,7 @@ pub(super) fn with_fewer_crashes(
         while !search.advance(work_left) {}
         let outcome = search.finish(&mut memo);
         work_left = work_left.saturating_sub(outcome.work().max(1));
-        match outcome.trace(subject, rules, &outcome.notes).and_then(|trace| trace.into_finding(subject, rules)) {
+        match outcome.trace(0, subject, rules, &outcome.notes).and_then(|trace| trace.into_finding(subject, rules)) {
             Some(found) if found.is_violation && found.property == best.property => best = found,
             _ if outcome.is_final => level += 1,
             _ => break,

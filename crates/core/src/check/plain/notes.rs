@@ -30,6 +30,31 @@ impl Flag {
     }
 }
 
+/// A set of kinds of requests that threads can share without a lock.
+#[derive(Default, Serialize, Deserialize)]
+pub(super) struct RequestKinds([AtomicU64; 4]);
+
+impl RequestKinds {
+    pub fn insert(&self, offer: u8) {
+        // Writing in every state would make the threads wait for each other.
+        if !self.contains(offer) {
+            self.0[usize::from(offer / 64)].fetch_or(1 << (offer % 64), Ordering::Relaxed);
+        }
+    }
+
+    pub fn contains(&self, offer: u8) -> bool {
+        self.0[usize::from(offer / 64)].load(Ordering::Relaxed) >> (offer % 64) & 1 == 1
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.bits() == [0; 4]
+    }
+
+    fn bits(&self) -> [u64; 4] {
+        self.0.each_ref().map(|word| word.load(Ordering::Relaxed))
+    }
+}
+
 #[derive(Default, Serialize, Deserialize)]
 pub(super) struct Notes {
     /// A request was possible, but the bound on requests was used up.
@@ -40,8 +65,8 @@ pub(super) struct Notes {
     pub wants_values: Flag,
     /// Some states weren't expanded or judged, so the search can't count as complete. Each gap needs a [`Cap`].
     has_gaps: Flag,
-    /// Some request was made.
-    pub has_requests: Flag,
+    /// The kinds of requests that a search or a random run has made.
+    pub made_requests: RequestKinds,
     /// The number of steps that were played to see whether a liveness property comes true.
     steps: AtomicU64,
     remarks: Mutex<Remarks>,
@@ -88,7 +113,7 @@ impl Clone for Notes {
             wants_timers: copy(&self.wants_timers),
             wants_values: copy(&self.wants_values),
             has_gaps: copy(&self.has_gaps),
-            has_requests: copy(&self.has_requests),
+            made_requests: RequestKinds(self.made_requests.bits().map(AtomicU64::new)),
             steps: self.steps().into(),
             remarks: Mutex::new(self.remarks().clone()),
         }
@@ -107,8 +132,8 @@ impl Notes {
     /// Adds the steps and the remarks of other notes.
     pub fn add(&self, other: &Notes) {
         self.steps.fetch_add(other.steps(), Ordering::Relaxed);
-        if other.has_requests.get() {
-            self.has_requests.set();
+        for (word, bits) in self.made_requests.0.iter().zip(other.made_requests.bits()) {
+            word.fetch_or(bits, Ordering::Relaxed);
         }
         self.remarks().extend(&other.remarks());
     }

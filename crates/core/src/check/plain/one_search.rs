@@ -40,8 +40,8 @@ pub(super) struct SearchOutcome {
     pub is_out_of_memory: bool,
     is_exhausted: bool,
     goal_count: usize,
-    /// The index of the goal with the shortest violation, and the path to it.
-    found: Option<(usize, FoundPath<Move>)>,
+    /// The index of each violated goal and the path to its violation, with the shortest path first.
+    found: Vec<(usize, FoundPath<Move>)>,
 }
 
 impl StageSearch {
@@ -96,16 +96,17 @@ impl StageSearch {
     pub fn outcome(&mut self) -> SearchOutcome {
         let search = &mut self.search;
         let goal_count = self.spec.rules.goals_within(&self.spec.bounds).len();
-        let shortest =
-            (0..search.system.goals().len()).filter_map(|goal| Some((search.path_length(goal)?, goal))).min();
-        let found = shortest.and_then(|(_, goal)| Some((goal, search.found_path(goal)?)));
+        let violated: Vec<usize> = (0..search.system.goals().len()).filter(|goal| search.has_found(*goal)).collect();
 
         // The real steps may draw other numbers than the search did. What it has seen must not get lost silently.
-        if found.is_none()
-            && let Some((_, goal)) = shortest
-        {
-            self.spec.notes.remarks().note_lost_violation(search.system.goals()[goal]);
+        let mut found = Vec::new();
+        for &goal in &violated {
+            match search.found_path(goal) {
+                Some(path) => found.push((goal, path)),
+                None => self.spec.notes.remarks().note_lost_violation(search.system.goals()[goal]),
+            }
         }
+        found.sort_by_key(|(_, path)| path.way.len());
         if search.has_lost_cycle {
             self.spec.notes.note_gap(Cap::LostLoop);
         }
@@ -122,9 +123,9 @@ impl StageSearch {
             bounds: self.spec.bounds,
             notes,
             progress: search.progress(),
-            is_final: shortest.is_none() && !has_costly_state && search.is_complete_to_depth(),
-            is_out_of_memory: shortest.is_none() && search.stop_reason() == Some(StopReason::Bytes),
-            is_exhausted: shortest.is_none() && search.is_exhausted(),
+            is_final: violated.is_empty() && !has_costly_state && search.is_complete_to_depth(),
+            is_out_of_memory: violated.is_empty() && search.stop_reason() == Some(StopReason::Bytes),
+            is_exhausted: violated.is_empty() && search.is_exhausted(),
             goal_count,
             found,
         }
@@ -137,9 +138,15 @@ impl SearchOutcome {
         u64::from(self.progress.states) + self.notes.steps().div_ceil(STEPS_PER_STATE)
     }
 
-    /// The run that violates a property, if the search found one. If it can't be retraced, `check_notes` will say so.
-    pub fn trace(&self, subject: &Arc<Subject>, rules: &Arc<Rules>, check_notes: &Notes) -> Option<Trace> {
-        let ((index, path), bounds, notes) = (self.found.as_ref()?, self.bounds, Arc::new(self.notes.clone()));
+    pub fn violation_count(&self) -> usize {
+        self.found.len()
+    }
+
+    /// The run of the violation with this rank, where 0 is the shortest. If it can't be retraced, `check_notes` will say so.
+    pub fn trace(&self, rank: usize, subject: &Arc<Subject>, rules: &Arc<Rules>, check_notes: &Notes) -> Option<Trace> {
+        let (index, path) = self.found.get(rank)?;
+        let bounds = self.bounds;
+        let notes = Arc::new(self.notes.clone());
         let spec = SearchSpec { subject: subject.clone(), rules: rules.clone(), bounds, notes: notes.clone() };
         let mut system = PlainSystem::new(spec);
         let goal = system.goals()[*index];

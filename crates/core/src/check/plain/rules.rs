@@ -2,7 +2,7 @@
 
 use std::sync::OnceLock;
 
-use super::awaited::needed_requests;
+use super::awaited::{UnsafeRun, needed_requests};
 use super::settings::hidden_by_settings;
 use super::stages::Bounds;
 use super::subject::Subject;
@@ -75,6 +75,8 @@ pub(super) struct Rules {
     pub awaited: Vec<(ProcessId, u8)>,
     /// Whether it took too much work to confirm that they are needed.
     pub guesses_awaited: bool,
+    /// The first run that violated safety while those requests were worked out.
+    pub unsafe_run: Option<UnsafeRun>,
     /// Whether a process only restarts when nothing else is going on. That can't apply to a system that is always busy.
     pub restarts_when_quiet: bool,
     /// The requests in the plan's script, as their kinds and arguments.
@@ -107,6 +109,7 @@ impl Rules {
                 let needed = needed_requests(start, script, property, &self);
                 self.goals[index].awaited = self.await_requests(&needed.requests);
                 self.guesses_awaited |= needed.is_guess;
+                self.unsafe_run = self.unsafe_run.or(needed.unsafe_run);
             }
         }
         self
@@ -176,6 +179,7 @@ impl Rules {
             arguments: (0..).zip(algorithm.offers()).map(|(offer, _)| arguments_of(&**algorithm, offer)).collect(),
             awaited: Vec::new(),
             guesses_awaited: false,
+            unsafe_run: None,
             restarts_when_quiet: hints.restarts_when_quiet && world.pending().is_empty(),
             hints,
             risks,

@@ -396,9 +396,11 @@ impl TransitionSystem for PlainSystem {
             note_frozen_clock(&state.world, &self.spec.rules, &self.spec.notes);
         }
         self.look_past_bounds(state, &mut choices);
-        let has_requests = &self.spec.notes.has_requests;
-        if !has_requests.get() && choices.iter().any(|it| matches!(it, SearchChoice::Run(HandlerTrigger::Request(_)))) {
-            has_requests.set();
+        for choice in &choices {
+            if let SearchChoice::Run(HandlerTrigger::Request(index)) = *choice {
+                let (_, offer, _) = self.inner.query.requests[usize::from(index)];
+                self.spec.notes.made_requests.insert(offer);
+            }
         }
         self.add_moves(state, &mut choices, moves);
         if state.budget.allows(BudgetItem::Crashes) {

@@ -14,7 +14,9 @@ use crate::sim::act::Act;
 use crate::sim::assumptions::{has_fifo_link, set_fifo};
 use crate::sim::directive::Directive;
 use crate::sim::draw::{Draw, watch_all_draws};
-use crate::sim::{Action, EventKind, InFlight, PendingEvent, Plan, PropertyStatus, ScriptEntry, Step, World, flags};
+use crate::sim::{
+    Action, EventKind, InFlight, LivenessProgress, PendingEvent, Plan, PropertyStatus, ScriptEntry, Step, World, flags,
+};
 
 /// The number of steps that may be replayed to shorten one run.
 const MAX_SHORTENING_STEPS: u64 = 200_000;
@@ -397,6 +399,15 @@ impl Trace {
         let order = if is_timed { SchedulingMode::Clock } else { rules.pace };
         let schedule = schedule.in_causal_order(start, order, goal.property, SearchGoal::Violation);
         Some(Shortened { schedule, is_violation: ending.is_violation(), is_minimal })
+    }
+
+    /// Whether this is a real loop that can't be shown, because the observer reacts to its marks and makes the property true.
+    pub fn is_hidden_by_marks(&self, rules: &Rules) -> bool {
+        if self.loop_start.is_none() || !rules.hints.observer_reads_states || rules.hints.is_open_ended {
+            return false;
+        }
+        let (end, _) = with_loop(self.moves.clone(), self.loop_start).replay_possible(&self.start);
+        matches!(end.progress(self.goal.property), Some(LivenessProgress::Reached))
     }
 
     /// Returns `None` if the run doesn't replay to a violation after all.

@@ -367,8 +367,10 @@ impl<'a> Walk<'a> {
         if matches!(steps.last(), Some(ReplayStep::Act(Action::Fault(Fault::Recover { .. })))) {
             notes.note_restart(step, self.rules);
         }
-        if is_request(&steps) {
-            notes.has_requests.set();
+        if let Some(ReplayStep::Act(action)) = steps.last()
+            && let Act::Request { offer, .. } = Act::of(action)
+        {
+            notes.made_requests.insert(offer);
         }
         self.is_saturated = false;
         if let Some(refused) = self.refused.get_mut(step.row.process.index()) {

@@ -5,10 +5,11 @@
 //! time but never changes the verdict. The driver is a worker too, and it never waits for its assistants: with nothing
 //! else to do, it repeats the most urgent job. An assistant may therefore join late, fall silent, or die.
 
-use super::job::{Job, JobQueue, JobResult, Report, Setup, Work};
+use super::job::{Job, JobQueue, JobResult, Report, Setup, Work, walks_with};
 use super::transport::Transport;
 use crate::check::SearchProgress;
 use crate::check::memo::Memo;
+use crate::model::Map;
 
 /// An assistant has jobs in reserve, because the driver only reads reports between its own slices, and a slice
 /// can be a whole run.
@@ -46,6 +47,15 @@ impl Workers {
 
     pub fn result(&self, job: &Job) -> Option<&JobResult> {
         self.reports.iter().find(|report| report.is_done && report.job == *job).map(|report| &report.result)
+    }
+
+    /// The indices of the random runs that have something to report, although these properties have been given up on.
+    pub fn reported_walks(&self, unreached: &Map<u8, u32>) -> impl Iterator<Item = u64> {
+        let current = self.reports.iter().filter(move |report| report.job.unreached == *unreached);
+        current.filter_map(|report| match (report.job.work, &report.result) {
+            (Work::Walks { after }, JobResult::Walks(uneventful)) => walks_with(after).nth(uneventful.len()),
+            _ => None,
+        })
     }
 
     /// How far this search has come.

@@ -12,11 +12,17 @@ const MAX_NAMED_VARIABLES: usize = 3;
 const LATE_VIOLATION: &str = "the checker saw a violation late in a long run, but it couldn't find that run again";
 
 impl PlainCheck {
+    /// Why every property is undecided if the check ends in its first round.
+    pub const STOPPED_EARLY: &str = "the check was stopped before its first pass was over";
+
     /// What was and wasn't explored.
     pub fn coverage(&self) -> Coverage {
         let remarks: Remarks = self.notes.remarks().clone();
         let random_runs = self.random_runs + self.scouts.run_count() + self.extremes.run_count();
         let mut coverage = Coverage::new(&self.starts[0], &self.rules, &self.explored, &remarks, random_runs);
+        if self.subject.plan.program.is_some() {
+            coverage.not.extend(self.unmade_requests());
+        }
         coverage.not.extend_from_slice(&self.subject.unplayed);
         coverage
     }
@@ -36,7 +42,7 @@ impl PlainCheck {
 
         // On a busy machine, a check may be stopped before it has had the chance to notice anything.
         let stuck = extent.unreached.map(|steps| self.describe_stuck_run(property, steps));
-        let starved = self.is_starved.then(|| "the check was stopped before its first pass was over".to_owned());
+        let starved = self.is_starved.then(|| Self::STOPPED_EARLY.to_owned());
         let late = remarks.late_violations.contains(&property).then(|| LATE_VIOLATION.to_owned());
         let undecided = stuck.or_else(|| remarks.undecided.get(&property).cloned()).or(late).or(starved);
         extent.undecided = undecided.filter(|_| self.finding.is_none());
@@ -86,7 +92,7 @@ impl PlainCheck {
         Some(format!("Orrery stops checking reads {when}"))
     }
 
-    /// Phrases for the results of clients that no run has put to the test.
+    /// Phrases for the requests and the results of clients that no run has put to the test.
     pub(crate) fn unchecked_results(&self) -> Vec<String> {
         let world = &self.starts[0];
         let remarks = self.notes.remarks();
@@ -98,12 +104,20 @@ impl PlainCheck {
                 }
             }
         }
+        phrases.extend(self.unmade_requests());
         phrases
+    }
+
+    /// A phrase for each kind of request that was never made. It may be impossible, so this doesn't prevent `holds`.
+    fn unmade_requests(&self) -> impl Iterator<Item = String> {
+        let kinds = (0..).zip(self.starts[0].algorithm().offers());
+        let unmade = kinds.filter(|(offer, _)| !self.notes.made_requests.contains(*offer));
+        unmade.map(|(_, kind)| format!("the request “{}” (the search never got to make it)", kind.name))
     }
 
     /// Whether a finished search or a random run has made a request.
     pub(crate) fn has_made_requests(&self) -> bool {
-        self.notes.has_requests.get()
+        !self.notes.made_requests.is_empty()
     }
 
     /// The freedoms for which not even the smallest search, with one request and no timeout, could be completed.

@@ -1,0 +1,33 @@
+//! Turns violations that were seen out of turn into counterexamples.
+
+use super::PlainCheck;
+use crate::check::plain::ordinary;
+use crate::check::plain::subject::Subject;
+use crate::check::plain::walk::walk;
+
+impl PlainCheck {
+    /// Replays a run that violated safety without some of the script's requests. This waits for the first round, whose
+    /// counterexamples are shorter. Returns whether there is a finding.
+    pub(super) fn replay_unsafe_run(&mut self) -> bool {
+        let violation = self.rules.iter().find_map(|rules| {
+            let run = rules.unsafe_run.clone()?;
+            let subject = Subject { plan: run.plan, properties: run.properties, ..Subject::clone(&self.subject) };
+            ordinary::play(&subject, None, None, rules, &self.notes)
+        });
+        if let Some(violation) = violation {
+            self.finish_ordinary(violation, None);
+        }
+        self.finding.is_some()
+    }
+
+    /// Replays the next random run in which a worker has found something. The time is up, so only one is tried.
+    pub(super) fn replay_reported_walk(&mut self) {
+        let unreached = self.notes.remarks().unreached.clone();
+        let next = self.workers.reported_walks(&unreached).filter(|index| *index >= self.random_runs).min();
+        let Some(index) = next else { return };
+        let rules = self.rules[(index % self.rules.len() as u64) as usize].clone();
+        if let Some(trace) = walk(index + 1, &self.starts, &rules, &self.notes) {
+            self.record_trace(trace, &rules);
+        }
+    }
+}

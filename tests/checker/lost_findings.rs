@@ -1,0 +1,171 @@
+//! A check reports the violations that it has seen, and says where it has stopped looking.
+
+use orrery::session::{BugSearch, CheckMessage, Session, WriteMessage};
+
+use super::plain::{fails, passes, printed};
+use crate::support::shell::{answer, file, json};
+
+/// Its observer makes “quiet” true in any event that changes nothing, such as the mark at the end of a loop.
+const OBSERVED_LOOP: &str = r#"language 2
+role S:
+    state: x = 0, done = False
+    on One:
+        if x == 0: done = True
+        else:
+            x = 0
+            send P to R
+    on Two: x = 1
+role R:
+    state: y = 0
+    on start:
+        send One to S
+        send Two to S
+    on P:
+        y = 1 - y
+        send One to S
+        send Two to S
+observer: last = (0,0), quiet = True
+after every event:
+    quiet = last == (S.x, R.y)
+    last = (S.x, R.y)
+eventually "quiet": S.done or quiet
+"#;
+
+#[test]
+fn a_violation_that_does_not_replay_does_not_hide_another_one() {
+    let subject = file("two-loops.orr", &format!("{OBSERVED_LOOP}eventually \"done\": S.done\n"));
+    assert_eq!(fails(&subject, &[])["property"], "done");
+}
+
+#[test]
+fn a_searched_loop_whose_marks_satisfy_the_property_is_undecided() {
+    let said = printed(&["check", &file("searched-observed-loop.orr", OBSERVED_LOOP), "--max-states", "5000"]);
+    assert!(said.contains("quiet: undecided: the search found an endless loop"), "{said}");
+}
+
+#[test]
+fn a_narrower_search_says_that_it_cut_off_the_configured_run() {
+    let text = r#"language 2
+role S:
+    state: n = 0
+    on start: timer t in 5 ms
+    on timer t:
+        n += 1
+        timer t in 5 ms
+always "d": S.n < 5100
+role Q:
+    state: q = 0
+"#;
+    let is_cut_off = |name: &str, text: &str| {
+        answer(&["check", &file(name, text), "--network", "ordered"]).contains("the configured run is cut off")
+    };
+    assert!(is_cut_off("long-configured-run.orr", text));
+    assert!(!is_cut_off("short-configured-run.orr", &text.replace("        timer t in 5 ms\n", "")));
+}
+
+#[test]
+fn a_printed_loop_fires_every_timer() {
+    let text = r#"language 2
+role S:
+    state: done = False
+    on start:
+        timer a in 5 ms
+        timer b in 5 ms
+    on timer a: timer a in 5 ms
+    on timer b: timer b in 5 ms
+eventually "d": S.done
+role Q:
+    state: q = 0
+"#;
+    let said = printed(&["check", &file("two-idle-timers.orr", text), "--pace", "free", "--budget", "timers=any"]);
+    assert!(said.contains("S's a timer fires") && said.contains("S's b timer fires"), "{said}");
+}
+
+#[test]
+fn a_late_violation_in_a_run_without_the_scripted_request_is_reported() {
+    let text = r#"language 2
+role S:
+    state: n = 0, asked = False, up = True
+    on request go: asked = True
+    on start: timer t in 5 ms
+    on timer t:
+        n += 1
+        timer t in 5 ms
+always "safe": S.asked or S.n < 480
+eventually "up": S.up
+role Q:
+    state: q = 0
+"#;
+    let verdict = json(&["check", &file("unsafe-unasked.orr", text), "--max-states", "30000", "--json"], 1).remove(0);
+    assert_eq!(verdict["property"], "safe");
+}
+
+#[test]
+fn a_narrower_search_names_the_duplicates_that_a_fifo_link_hides() {
+    let text = r#"language 2
+assumes fair-loss links
+role Client:
+    on start:
+        send ADD to Server
+        send CLOSE to Server
+role Server:
+    state: total = 0, closed = False
+    on ADD when not closed: total += 1
+    on CLOSE: closed = True
+always "counted once": Server.total <= 1
+"#;
+    let subject = file("duplicate-at-the-tail.orr", text);
+    let names_gap =
+        |budget: &str| answer(&["check", &subject, "--budget", budget]).contains("right behind its original");
+    assert!(names_gap("duplicates=2"));
+    assert!(!names_gap("drops=1"));
+    fails(&subject, &[]);
+}
+
+#[test]
+fn a_request_that_is_never_possible_is_named_but_does_not_prevent_holds() {
+    let text = "language 2\nrun 2 processes\nstate: x = 0\non request go when x == 0: x = 1\non request again when x == 2: x = 0\n";
+    let verdict = passes(&file("impossible-request.orr", text), "20000");
+    let left_out = verdict["explored"]["not"].to_string();
+    assert!(left_out.contains("the request “again”") && !left_out.contains("the request “go”"), "{left_out}");
+    assert_eq!(verdict["verdict"], "holds");
+}
+
+#[test]
+fn a_grade_names_a_request_that_was_never_possible() {
+    let assignment = r#"language 2
+assignment t "T"
+run 2 processes
+request go when times(go) == 0
+indication done
+observer: asked = 0, got = 0
+after request go: asked += 1
+after indication done: got += 1
+always "once" "Once.": got <= asked
+eventually "live" "Live.": got >= asked or len(crashed) > 0
+request again when times(ready) > 0
+indication ready
+after request again: asked += 1
+stage s "S":
+    search 2000 states
+
+"#;
+    let submission = "language 2
+on request go: send M to others
+on M: indicate done
+on request again: pass
+";
+    let said = printed(&["grade", &file("gated-task.orr", assignment), &file("gated-submission.orr", submission)]);
+    assert!(said.contains("passed") && said.contains("didn't check the request “again”"), "{said}");
+}
+
+#[test]
+fn the_editor_claims_nothing_after_a_stop_before_the_first_report() {
+    let mut session = Session::landing();
+    session.update(WriteMessage::OpenExample(4));
+    session.update(WriteMessage::CloseList);
+    session.update(WriteMessage::FindBug(String::new()));
+    assert_eq!(session.write_view().unwrap().search, BugSearch::Running(0));
+    session.update(CheckMessage::Cancel);
+    assert_eq!(session.write_view().unwrap().search, BugSearch::Idle);
+}
