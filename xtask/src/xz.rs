@@ -51,7 +51,6 @@ fn compress_file(path: &Path, purpose: Purpose) -> io::Result<()> {
         bytes.len().next_power_of_two().clamp(MIN_DICTIONARY_BYTES, MAX_DICTIONARY_BYTES) as u32;
     // WebAssembly's instructions aren't aligned, so the position of a byte says nothing about its value.
     options.lzma_options.pb = 0;
-    options.lzma_options.lc = 2;
     let mut writer = XzWriter::new(Vec::new(), options)?;
     writer.write_all(&bytes)?;
     fs::write(path.with_extension("wasm.xz"), writer.finish()?)
