@@ -96,8 +96,11 @@ eventually "up": S.up
 role Q:
     state: q = 0
 "#;
-    let verdict = json(&["check", &file("unsafe-unasked.orr", text), "--max-states", "30000", "--json"], 1).remove(0);
-    assert_eq!(verdict["property"], "safe");
+    for states in ["3000", "30000"] {
+        let verdict =
+            json(&["check", &file("unsafe-unasked.orr", text), "--max-states", states, "--json"], 1).remove(0);
+        assert_eq!(verdict["property"], "safe");
+    }
 }
 
 #[test]

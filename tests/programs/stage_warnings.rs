@@ -32,7 +32,7 @@ fn random_faults_dont_belong_in_a_search() {
         let script = assignment(&format!("{setting}; 1 ms go at A"));
         assert_warns(&search, &script, "line 10, column 1: a search chooses its own faults");
         let said = graded(&search, "on request go: indicate done", &["--explored"], 0);
-        assert_says(&said, &format!("a setting {effect} messages at random"));
+        assert_says(&said, &format!("The stage also {effect} messages at random"));
     }
 }
 
@@ -48,7 +48,7 @@ fn unordered_needs_delays_that_differ() {
 fn assuming_a_fault_doesnt_add_it_to_a_script() {
     for (assumption, fault) in [("fair-loss links", "loss 10%"), ("crash-stop", "2 ms crash B")] {
         let faulty = assignment(&format!("assumes {assumption}\n    1 ms go at A"));
-        assert_warns(&faulty, &format!("{faulty}    {fault}\n"), "its one run has none");
+        assert_warns(&faulty, &format!("{faulty}    {fault}\n"), "its script doesn't have any");
     }
 }
 

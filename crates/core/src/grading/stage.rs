@@ -18,7 +18,7 @@ use crate::sim::assumptions::has_fifo_link;
 const MIN_STATES: u32 = 1_000;
 const MAX_STATES: u32 = 1_000_000;
 const MAX_SCRIPT_ENTRIES: usize = 100;
-const ASSUMES_ALONE: &str = "put “assumes” on its own line, with commas between the assumptions";
+const ASSUMES_ALONE: &str = "put “assumes” on its own line without a semicolon, and use commas between the assumptions";
 
 /// The statements of a scenario that a stage can have too, besides the entries that begin with a time.
 const SCENARIO_KEYWORDS: [&str; 7] = ["at", "after", "seed", "delay", "loss", "duplication", "unordered"];
@@ -116,9 +116,9 @@ fn read_stage(teacher: &Definition, declaration: &StageDeclaration) -> Result<St
             let assumptions = describe_assumptions(assumptions, declaration.max_crashes);
             let random_faults = match (plan.network.loss, plan.network.duplicate) {
                 (0, 0) => "",
-                (_, 0) => " Apart from these assumptions, a setting drops messages at random.",
-                (0, _) => " Apart from these assumptions, a setting duplicates messages at random.",
-                _ => " Apart from these assumptions, settings drop and duplicate messages at random.",
+                (_, 0) => " The stage also drops messages at random.",
+                (0, _) => " The stage also duplicates messages at random.",
+                _ => " The stage also drops and duplicates messages at random.",
             };
             format!("Searches up to {states}. {assumptions}{random_faults}")
         }
@@ -150,7 +150,7 @@ fn read_stage(teacher: &Definition, declaration: &StageDeclaration) -> Result<St
     };
     let (id, title) = (declaration.id.name.clone(), declaration.title.clone());
     let lacks_script =
-        max_states.is_none() && max_messages.is_none() && entries.is_empty() && !teacher.requests.is_empty();
+        max_states.is_none() && max_messages != Some(0) && entries.is_empty() && !teacher.requests.is_empty();
     Ok(Stage { id, title, description, plan, entries, max_states, max_messages, lacks_script })
 }
 

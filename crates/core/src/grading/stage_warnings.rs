@@ -3,7 +3,6 @@
 use super::assignment::{Assignment, Requirement};
 use super::stage::Stage;
 use crate::faults::Fault;
-use crate::links::DelayDistribution;
 use crate::program::assignment::error::start_of_line;
 use crate::program::assignment::{Occurrence, Specification, StageDeclaration};
 use crate::program::setup::Setup;
@@ -14,14 +13,14 @@ use crate::sim::act::Act;
 
 const NO_REQUEST: &str = "this stage never makes a request; add a script or a line such as “search 50000 states”";
 const NO_PROPERTY: &str = "no property applies to this stage; add the stage's ID to a property's “in” list";
-const NO_FAULT: &str = "this stage's “assumes” line allows faults, but its one run has none; add a fault to the \
+const NO_FAULT: &str = "this stage's “assumes” line allows faults, but its script doesn't have any; add a fault to the \
                         script, or replace the script with a search";
 const RANDOM_FAULT: &str = "a search chooses its own faults, and random ones can hide bugs from it; remove this \
                             setting, and assume “fair-loss links” to test lost and duplicated messages";
 const NO_REORDERING: &str =
     "“unordered” has no effect in a run with a constant delay; add a setting such as “delay 5 ms..15 ms”";
-const WRONG_ROLE: &str = "this script makes a request at a process whose role can't receive it; use the role that \
-                          the “request” line names";
+const WRONG_ROLE: &str = "this script makes a request at a process whose role can't receive it; make it at a \
+                          process of the role in the “request” line";
 
 pub(super) fn stage_warnings(assignment: &Assignment) -> Vec<ProgramWarning> {
     let specification = &assignment.specification;
@@ -74,7 +73,8 @@ fn has_constant_delays(plan: &Plan) -> bool {
             Act::Request { .. } | Act::Fault(Fault::Crash { .. } | Fault::Recover { .. } | Fault::Drop { .. })
         )
     };
-    plan.networks().all(|(_, it)| matches!(it.delay, DelayDistribution::Constant { .. }) && it.duplicate == 0)
+    let is_constant = |(shortest, longest): (u64, Option<u64>)| longest == Some(shortest);
+    plan.networks().all(|(_, it)| is_constant(it.delay.bounds()) && it.duplicate == 0)
         && plan.script.iter().all(|entry| keeps_delays(Act::of(&entry.act)))
 }
 

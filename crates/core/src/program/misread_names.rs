@@ -31,11 +31,7 @@ pub fn swapped_names(program: &Definition, assignment: Option<&Specification>) -
 
 fn swapped_name(code: &Handler, declared: &[&str]) -> Option<ProgramWarning> {
     let (local, _) = code.parameters.iter().zip(declared).find(|(local, expected)| {
-        let is_elsewhere = code.parameters.iter().any(|other| other.name == **expected);
-        is_elsewhere
-            && local.name != **expected
-            && !local.name.starts_with('_')
-            && declared.contains(&local.name.as_str())
+        local.name != **expected && !local.name.starts_with('_') && declared.contains(&local.name.as_str())
     })?;
     Some(ProgramWarning::At(local.location, Concern::SwappedName { name: local.name.clone() }))
 }

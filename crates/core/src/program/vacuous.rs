@@ -242,7 +242,7 @@ fn is_lookup(expr: &Expr) -> bool {
             _ => false,
         },
         ExprKind::Or(parts) => {
-            matches!(&parts[..], [first, Expr { kind: ExprKind::Constant(_), .. }] if !is_test(first))
+            matches!(&parts[..], [first, Expr { kind: ExprKind::Constant(Datum::Number(0) | Datum::Nothing), .. }] if !is_test(first))
         }
         _ => false,
     }

@@ -229,6 +229,9 @@ impl PlainCheck {
         if is_cut_off && self.finding.is_none() {
             self.replay_reported_walk();
         }
+        if self.round == 0 && self.finding.is_none() {
+            self.replay_unsafe_run();
+        }
         self.cancel_jobs();
     }
 

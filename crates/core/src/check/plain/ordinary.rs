@@ -11,7 +11,6 @@ use crate::check::{
     Budget, CheckRequest, Counterexample, PropertyResult, ReplayStep, Schedule, SchedulingMode, SearchGoal,
     SearchLimits, StagedCheck,
 };
-use crate::sim::act::Act;
 use crate::sim::verdict::RunVerdict;
 use crate::sim::{Plan, PropertyStatus, ScriptEntryStatus, Step, World};
 
@@ -109,7 +108,7 @@ pub(super) fn play(
         notes.remarks().note_limits(&world, subject.properties.iter().copied());
         notes.remarks().note_skips(&world, rules, subject.properties.iter().copied());
     }
-    if has_rejected_entry(&world, scenario.is_some()) {
+    if world.script_status().iter().any(|status| matches!(status, ScriptEntryStatus::Refused { .. })) {
         notes.remarks().caps.insert(Cap::RejectedEntry);
     }
     if world.events() <= start.events() + max_steps {
@@ -144,13 +143,6 @@ pub(super) fn play(
         }
     }
     unreached
-}
-
-/// Whether the run has rejected an entry of its script. Outside a scenario, the search makes up for a missing request.
-fn has_rejected_entry(world: &World, is_scenario: bool) -> bool {
-    world.script_status().iter().zip(&world.plan().script).any(|(status, entry)| {
-        matches!(status, ScriptEntryStatus::Refused { .. }) && (is_scenario || !Act::of(&entry.act).is_request())
-    })
 }
 
 impl OrdinaryViolation {

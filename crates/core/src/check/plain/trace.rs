@@ -406,8 +406,12 @@ impl Trace {
         if self.loop_start.is_none() || !rules.hints.observer_reads_states || rules.hints.is_open_ended {
             return false;
         }
-        let (end, _) = with_loop(self.moves.clone(), self.loop_start).replay_possible(&self.start);
-        matches!(end.progress(self.goal.property), Some(LivenessProgress::Reached))
+        let progress = |loop_start: Option<usize>| {
+            let (end, _) = with_loop(self.moves.clone(), loop_start).replay_possible(&self.start);
+            end.progress(self.goal.property)
+        };
+        matches!(progress(self.loop_start), Some(LivenessProgress::Reached))
+            && matches!(progress(None), Some(LivenessProgress::NotYet(_)))
     }
 
     /// Returns `None` if the run doesn't replay to a violation after all.

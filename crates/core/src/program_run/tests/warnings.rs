@@ -192,11 +192,10 @@ fn the_teacher_and_the_student_each_get_their_own_warnings() {
 }
 
 #[test]
-fn lookups_and_chance_matches_of_names_get_no_warning() {
+fn a_lookup_with_and_or_or_gets_no_warning() {
     for code in [
         "def find(k): return k in jobs and (k, jobs[k])\non start:\n  if find(1): pass",
         "def get(k): return holder.get(k) or 0\non start:\n  if [get(k) for k in jobs if k > 1]: pass",
-        "on start: send M(1, 2) to B\non M(old, cur) when old == 0: pass\non M(cur, nxt): pass",
     ] {
         assert_eq!(warnings(&format!("language 2\n{code}")), [""; 0], "{code}");
     }

@@ -6,6 +6,7 @@ use crate::check::plain::notes::Remarks;
 use crate::check::plain::shortcuts::{Cap, in_answers, in_reports, shortcuts};
 use crate::check::plain::stages::Stage;
 use crate::check::plain::system::MAX_MESSAGES;
+use crate::model::words::listed;
 use crate::sim::loose_ends::ignored_results;
 
 const MAX_NAMED_VARIABLES: usize = 3;
@@ -108,11 +109,16 @@ impl PlainCheck {
         phrases
     }
 
-    /// A phrase for each kind of request that was never made. It may be impossible, so this doesn't prevent `holds`.
-    fn unmade_requests(&self) -> impl Iterator<Item = String> {
+    /// A phrase for the kinds of requests that were never made. They may be impossible, so this doesn't prevent `holds`.
+    fn unmade_requests(&self) -> Option<String> {
         let kinds = (0..).zip(self.starts[0].algorithm().offers());
         let unmade = kinds.filter(|(offer, _)| !self.notes.made_requests.contains(*offer));
-        unmade.map(|(_, kind)| format!("the request “{}” (the search never got to make it)", kind.name))
+        let names: Vec<String> = unmade.map(|(_, kind)| format!("“{}”", kind.name)).collect();
+        match &names[..] {
+            [] => None,
+            [name] => Some(format!("the request {name} (no searched run makes it)")),
+            _ => Some(format!("the requests {} (no searched run makes them)", listed(&names))),
+        }
     }
 
     /// Whether a finished search or a random run has made a request.
