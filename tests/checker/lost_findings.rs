@@ -172,3 +172,35 @@ fn the_editor_claims_nothing_after_a_stop_before_the_first_report() {
     session.update(CheckMessage::Cancel);
     assert_eq!(session.write_view().unwrap().search, BugSearch::Idle);
 }
+
+#[test]
+fn a_livelock_that_needs_endless_requests_is_named() {
+    let text = r#"language 2
+role Server:
+    state: owner = None, done = False
+    on CLAIM from c:
+        owner = c
+        send GRANTED to c
+    on COMMIT from c:
+        if owner == c: done = True
+        else: send REFUSED to c
+role Client * 2:
+    state: trying = False
+    on request attempt when not trying:
+        trying = True
+        send CLAIM to Server
+    on GRANTED: send COMMIT to Server
+    on REFUSED: trying = False
+eventually "someone commits": Server.owner == None or Server.done
+"#;
+    let subject = file("dueling-requests.orr", text);
+    assert!(passes(&subject, "20000")["explored"]["not"].to_string().contains("new requests never stop"));
+    json(&["check", &subject, "--pace", "free", "--budget", "requests=any", "--json"], 1);
+}
+
+#[test]
+fn a_narrower_search_says_that_it_keeps_the_processes_and_the_parameters() {
+    let text = "language 2\nparameters: k = 1 in 1..2\non start: assert k == 1 and len(processes) == 3\n";
+    let said = answer(&["check", &file("one-size.orr", text), "--network", "unordered"]);
+    assert!(said.contains("other numbers of processes, other parameter values"), "{said}");
+}

@@ -163,6 +163,8 @@ pub fn unexplored(world: &World, properties: &[u8], searches: &[SearchLeeway]) -
         }
     }
     if !searches.is_empty() {
+        let parameters = if world.algorithm().card().parameters.is_empty() { "" } else { ", other parameter values" };
+        phrases.push(format!("other numbers of processes{parameters}"));
         phrases.push("faults beyond the budget".to_owned());
     }
     phrases

@@ -161,6 +161,10 @@ impl List<'_> {
             !rules.hints.always_ends,
             "liveness in runs that never end, except within the bounds above that list “endless loops”",
         );
+        self.add(
+            rules.hints.always_ends && !self.world.algorithm().offers().is_empty(),
+            "liveness in runs where new requests never stop",
+        );
         if rules.pace == SchedulingMode::Clock {
             return;
         }
