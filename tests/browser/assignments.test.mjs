@@ -258,3 +258,19 @@ test("every student in a zip file from Moodle gets a row, and skipped files are 
   assert.match(third, /Not graded: no program was found[^]*broadcast\.docx/);
   assert.deepEqual(await axe(teacher), []);
 });
+
+test("the grades show a warning about the teacher's file", async (t) => {
+  const teacher = await visit(t, "/?page=teach");
+  await button(teacher, "Write your own assignment").click();
+  const own = (await editor(teacher).inputValue()).replaceAll(/search \d+/g, "search 1000");
+  await write(teacher, `${own}\nstage idle "Idle": seed 3\n`);
+  await reload(teacher);
+  await write(teacher, RELAY);
+  await teacher.getByLabel("Your name").fill("s17");
+  const handedIn = await copy(teacher, "Copy the submission link");
+
+  await goTo(teacher, "Teach");
+  await teacher.getByLabel("Paste the submission links").fill(handedIn);
+  await button(teacher, "Grade submissions").click();
+  await teacher.getByText(/Warning: .*this stage never makes a request/).waitFor();
+});

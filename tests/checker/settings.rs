@@ -33,12 +33,12 @@ fn a_scenario_with_more_processes_has_its_own_majority() {
 fn a_scenario_that_is_cut_off_prevents_holds() {
     let text = "language 2\nrun 2 processes\nparameters: k = 1 in 1..9000\nstate: x = 0\non start: timer t in 1 ms\n\
                 on timer t:\n    x += 1\n    if x < k: timer t in 1 ms\nalways \"p\": A.x < 6000\n\
-                scenario big \"Big\":\n    set k = 7000\n    run 15000 events\n";
+                scenario big \"Big\":\n    set k = 7000\n    run 5002 events\n";
     let verdict = passes(&file("long-scenario.orr", text), "20000");
     assert!(verdict["explored"]["not"].to_string().contains("the rest of a long scenario"), "{verdict}");
     assert_eq!(verdict["verdict"], "bounded");
 
-    let verdict = passes(&file("short-scenario.orr", &text.replace("15000", "20")), "20000");
+    let verdict = passes(&file("short-scenario.orr", &text.replace("5002", "20")), "20000");
     assert!(!verdict["explored"]["not"].to_string().contains("long scenario"), "{verdict}");
 }
 

@@ -117,3 +117,9 @@ fn a_stage_can_have_non_breaking_spaces() {
     let stage = "delay 5 ms between A and B; 1 ms go at A".replace(' ', "\u{a0}");
     assert_says(&graded(&assignment(&stage), RELAY, &[], 0), "s  passed");
 }
+
+#[test]
+fn a_message_limit_without_a_script_only_makes_sense_for_an_idle_system() {
+    let limited = |count: u8| assignment(&format!("seed 3; expect at most {count} messages"));
+    assert_warns(&limited(9), &limited(0), "never makes a request");
+}

@@ -116,7 +116,8 @@ pub(super) fn play(
     }
     // The run goes on forever. It may be in a loop, or it may just not have come far enough.
     notes.remarks().has_unfinished_run = true;
-    if scenario.is_some_and(|scenario| scenario.goes_beyond(&world)) {
+    // The latest event only shows that the run goes on, and it hasn't been judged.
+    if scenario.is_some_and(|scenario| scenario.includes(&world)) {
         notes.remarks().caps.insert(Cap::LongScenario);
     }
     let has_entry_to_come = (0..).zip(&plan.script).any(|(index, entry)| world.is_scheduled(index, entry));

@@ -40,8 +40,9 @@ pub struct PlayedScenario {
 }
 
 impl PlayedScenario {
-    pub(super) fn goes_beyond(&self, world: &World) -> bool {
-        self.events > world.events() && self.until.is_none_or(|until| until >= world.now())
+    /// Whether the latest event of this world is still part of the scenario.
+    pub(super) fn includes(&self, world: &World) -> bool {
+        self.events >= world.events() && self.until.is_none_or(|until| until >= world.now())
     }
 }
 

@@ -121,6 +121,12 @@ const SLIPS: &[[&str; 4]] = &[
         "c, b",
         "different position",
     ],
+    [
+        "on start: send M(1, 2) to B\non M(a, b) when a == 0: pass\non M(b, _): pass",
+        "b, _",
+        "_, b",
+        "different position",
+    ],
     ["on request go(a, b) when a == 0: pass\non request go(b, a): pass", "b, a", "a, b", "different position"],
     ["on start: jobs[holder.pop()].extend([7])", "extend", "append", "computed twice"],
     ["def f():\n  holder = 1\n  return holder\non start: jobs[f()].sort()", "holder", "index", "computed twice"],
