@@ -34,14 +34,17 @@ pub fn hidden_handlers(program: &Definition) -> Vec<ProgramWarning> {
 }
 
 /// A warning for each variable of the observer that keeps its initial value in every run.
-pub fn idle_observer_variables(program: &Definition, assignment: Option<&Specification>) -> Vec<ProgramWarning> {
+pub fn idle_observer_variables(
+    program: &Definition,
+    assignment: Option<&Specification>,
+    nodes: &[Node<'_>],
+) -> Vec<ProgramWarning> {
     // A submission's observer is in the teacher's file.
     if program.specification.is_some() {
         return Vec::new();
     }
 
-    let nodes = program.all_nodes(assignment.map_or(&[], |assignment| &assignment.hooks));
-    let changed: Vec<Storage> = nodes.into_iter().flat_map(Node::targets).map(|target| target.storage).collect();
+    let changed: Set<Storage> = nodes.iter().flat_map(|node| node.targets()).map(|target| target.storage).collect();
 
     let mut warnings = Vec::new();
     for (index, variable) in (0..).zip(&program.observer_variables) {
@@ -55,10 +58,10 @@ pub fn idle_observer_variables(program: &Definition, assignment: Option<&Specifi
 }
 
 /// A warning for each timer that is never set, and for each function that is never called.
-pub fn unused_timers_and_functions(program: &Definition, hooks: &[Hook]) -> Vec<ProgramWarning> {
+pub fn unused_timers_and_functions(program: &Definition, nodes: &[Node<'_>]) -> Vec<ProgramWarning> {
     let mut set = Set::new();
     let mut called = Set::new();
-    for node in program.all_nodes(hooks) {
+    for node in nodes {
         match node {
             Node::Statement(StatementKind::SetTimer { timer, .. }) => _ = set.insert(timer.index),
             Node::Expr(Expr { kind: ExprKind::Call(_, function, _), .. }) => _ = called.insert(*function),

@@ -1,6 +1,6 @@
 //! Warns about lines that don't mean what they seem to, where only the tokens show it and the syntax tree doesn't.
 
-use super::assignment::{Hook, joined};
+use super::assignment::joined;
 use super::definition::Definition;
 use super::lexer::{Token, TokenLine, tokenise};
 use super::mistake::SourceLocation;
@@ -11,7 +11,7 @@ use crate::model::{FailureModel, Set};
 
 type Tokens<'a> = [(Token<'a>, SourceLocation)];
 
-pub fn misread_lines(program: &Definition, hooks: &[Hook]) -> Vec<ProgramWarning> {
+pub fn misread_lines(program: &Definition, nodes: &[Node<'_>]) -> Vec<ProgramWarning> {
     // A submission's text goes on with the teacher's file.
     let text = joined::split(&program.text).map_or(program.text.as_str(), |joined| joined.submission);
     let lines = tokenise(text, &mut Vec::new());
@@ -19,7 +19,7 @@ pub fn misread_lines(program: &Definition, hooks: &[Hook]) -> Vec<ProgramWarning
     // Find the names that the code changes.
     let mut targets = Set::new();
     let mut lone_targets = Set::new();
-    for node in program.all_nodes(hooks) {
+    for node in nodes {
         for target in node.targets() {
             targets.insert(target.name.location);
             if matches!(node, Node::Statement(StatementKind::Assign(all, _)) if all.len() == 1) {

@@ -3,7 +3,7 @@
 use super::assignment::Specification;
 use super::definition::{Definition, Event};
 use super::syntax::{Expr, ExprKind, Handler, StatementKind, Storage};
-use super::walk::{Node, nodes_of};
+use super::walk::{Node, nodes_of, walk_expr};
 use super::warning::{Concern, ProgramWarning};
 use crate::model::Set;
 
@@ -78,6 +78,32 @@ pub fn false_overrides(program: &Definition) -> Vec<ProgramWarning> {
     }
     let overrides = program.functions.iter().filter(|it| it.owner.is_some() && called.contains(&&it.name.name));
     overrides.map(|it| ProgramWarning::At(it.name.location, Concern::FalseOverride)).collect()
+}
+
+/// A warning for each default value outside the roles that calls a function of its caller's role.
+pub fn overridden_defaults(program: &Definition, nodes: &[Node<'_>]) -> Vec<ProgramWarning> {
+    let of_functions = program.functions.iter().filter(|it| it.owner.is_none()).map(|it| &it.defaults);
+    let mut in_defaults = Set::new();
+    for default in of_functions.chain(program.records.iter().map(|it| &it.defaults)).flatten().flatten() {
+        walk_expr(default, &mut |node| {
+            if let Node::Expr(expr) = node {
+                in_defaults.insert(expr.location);
+            }
+        });
+    }
+
+    // Each call has its own copy of a default value, which keeps the locations of the original.
+    let mut warnings = Vec::new();
+    for node in nodes {
+        if let Node::Expr(Expr { kind: ExprKind::Call(name, function, _), location }) = node
+            && in_defaults.contains(location)
+            && let Some(role) = program.role(program.functions[usize::from(*function)].owner)
+        {
+            let concern = Concern::OverriddenDefault { role: role.name.name.clone() };
+            warnings.push(ProgramWarning::At(name.location, concern));
+        }
+    }
+    warnings
 }
 
 /// The handlers and functions outside the roles.

@@ -56,6 +56,7 @@ pub(crate) mod failing_cases;
 mod failures;
 mod misread_lines;
 mod misread_names;
+mod misread_words;
 mod ordering;
 pub(crate) mod output;
 mod parse_assumptions;

@@ -190,7 +190,7 @@ pub struct AssignTarget {
 }
 
 /// Where a variable is stored, with its index there.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Storage {
     Unresolved,
     Local(u16),

@@ -6,7 +6,7 @@ use super::definition::Definition;
 use super::keywords::{BuiltinFunction, BuiltinName, Comparison, ReadMethod};
 use super::mistake::SourceLocation;
 use super::syntax::{Comprehension, Expr, ExprKind, Handler, StatementKind, Storage};
-use super::walk::{Node, expressions, nodes_of, operands, walk_code, walk_expr};
+use super::walk::{Node, expressions, nodes_of, operands, walk_code};
 use super::warning::{Concern, ProgramWarning};
 use crate::model::Set;
 
@@ -18,13 +18,12 @@ impl Definition {
 }
 
 /// `hooks` are the `after` blocks, if the program is an assignment.
-pub fn vacuous_properties<'p>(program: &'p Definition, hooks: &'p [Hook]) -> Vec<ProgramWarning> {
+pub fn vacuous_properties<'p>(program: &'p Definition, hooks: &'p [Hook], nodes: &[Node<'p>]) -> Vec<ProgramWarning> {
     // Claims are the properties, the assertions, and any list of tests that is used as a truth value.
-    let nodes = program.all_nodes(hooks);
     let mut warnings = Vec::new();
     let mut claims: Vec<&Expr> = program.properties.iter().map(|property| &property.condition).collect();
     let mut branches: Vec<&Expr> = program.all_code(hooks).flat_map(|code| &code.condition).collect();
-    for node in &nodes {
+    for node in nodes {
         match *node {
             Node::Statement(StatementKind::Assert(assertion)) => claims.push(&assertion.condition),
             // `while 1:` is meant to be always true.
@@ -49,26 +48,31 @@ pub fn vacuous_properties<'p>(program: &'p Definition, hooks: &'p [Hook]) -> Vec
 
     // Look behind the variables among them. A local's slot only has a meaning within its own code.
     let tested = conditions.iter().filter(|it| variable_of(it).is_some()).map(|it| it.location).collect();
-    conditions.extend(stored_tests(program, &nodes, &tested, |it| !matches!(it, Storage::Local(_))));
+    conditions.extend(stored_tests(program, nodes, &tested, |it| !matches!(it, Storage::Local(_))));
     for code in program.all_code(hooks) {
         conditions.extend(stored_tests(program, &nodes_of(code), &tested, |it| matches!(it, Storage::Local(_))));
     }
     for condition in conditions {
         warnings.extend(concern_of(program, condition).map(|concern| ProgramWarning::At(condition.location, concern)));
     }
+    warnings
+}
 
+/// A warning for each initial value of the observer that sees the wrong processes, even through a constant or a call.
+pub fn misled_observers(program: &Definition) -> Vec<ProgramWarning> {
+    let mut warnings = Vec::new();
     for variable in &program.observer_variables {
-        walk_expr(&variable.initial, &mut |node| {
-            let Node::Expr(Expr { kind: ExprKind::BuiltinName(name), location }) = node else { return };
-            let concern = match name {
-                BuiltinName::Me | BuiltinName::Others => Concern::ObserverAsProcess,
+        let concern = program.nodes_behind(&variable.initial).into_iter().find_map(|node| {
+            let Node::Expr(Expr { kind: ExprKind::BuiltinName(name), .. }) = node else { return None };
+            match name {
+                BuiltinName::Me | BuiltinName::Others => Some(Concern::ObserverAsProcess),
                 BuiltinName::Processes | BuiltinName::Majority if !program.observer_starts_with_processes() => {
-                    Concern::ObserverWithoutProcesses
+                    Some(Concern::ObserverWithoutProcesses)
                 }
-                _ => return,
-            };
-            warnings.push(ProgramWarning::At(*location, concern));
+                _ => None,
+            }
         });
+        warnings.extend(concern.map(|concern| ProgramWarning::At(variable.initial.location, concern)));
     }
     warnings
 }
@@ -99,8 +103,8 @@ fn stored_tests<'p>(
     is_in_scope: fn(Storage) -> bool,
 ) -> Vec<&'p Expr> {
     let mut lists = Vec::new();
-    let mut as_truth = Vec::new();
-    let mut as_value = Vec::new();
+    let mut as_truth = Set::new();
+    let mut as_value = Set::new();
     for node in nodes {
         match (*node, node.targets()) {
             (Node::Statement(StatementKind::Assign(_, value)), [target]) if target.path.is_empty() => {
@@ -117,7 +121,7 @@ fn stored_tests<'p>(
     lists.into_iter().map(|(_, list)| list).collect()
 }
 
-fn variable_of(expr: &Expr) -> Option<Storage> {
+pub(super) fn variable_of(expr: &Expr) -> Option<Storage> {
     match expr.kind {
         ExprKind::Variable(storage) => Some(storage),
         ExprKind::Field { slot, .. } => slot.map(Storage::Process),
@@ -202,7 +206,7 @@ fn is_map_of_tests(expr: &Expr) -> bool {
 }
 
 /// The values of a function's `return` statements.
-fn results_of(function: &Handler) -> Vec<&Expr> {
+pub(super) fn results_of(function: &Handler) -> Vec<&Expr> {
     let mut results = Vec::new();
     walk_code(function, &mut |node| {
         if let Node::Statement(StatementKind::Return(Some(result))) = node {

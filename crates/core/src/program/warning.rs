@@ -11,10 +11,11 @@ use super::definition::Definition;
 use super::lexer::{Token, tokenise};
 use super::limits::MAX_ERRORS;
 use super::misread_lines::misread_lines;
-use super::misread_names::{accidental_locals, false_overrides, swapped_names};
+use super::misread_names::{accidental_locals, false_overrides, overridden_defaults, swapped_names};
+use super::misread_words::{accidental_enumerations, words_as_conditions};
 use super::mistake::{ErrorKind, SourceLocation};
 use super::repeated_effects::repeated_effects;
-use super::vacuous::vacuous_properties;
+use super::vacuous::{misled_observers, vacuous_properties};
 
 /// Warning about a program.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
@@ -135,6 +136,20 @@ pub enum Concern {
     RepeatedLine { word: String },
     #[error("this line is ignored, so the program uses version {version}; retype it as “language 2”")]
     IgnoredVersion { version: u8 },
+    #[error(
+        "this declares an enumeration, so the variable starts as the word “{word}”, which has no other meaning here; \
+         use “=” to give it an initial value"
+    )]
+    AccidentalEnumeration { word: String },
+    #[error("this enumeration hides the built-in name “{word}” in the whole file; choose a different word")]
+    HiddenBuiltin { word: String },
+    #[error("this value is a word or a string, so it never counts as false; compare it with “==” or “!=”")]
+    WordAsCondition,
+    #[error(
+        "when {role} uses this default value, it calls that role's own function with this name; rename that function, \
+         or pass the argument explicitly"
+    )]
+    OverriddenDefault { role: String },
 }
 
 fn differing_character(name: &str, other: &str) -> String {
@@ -158,18 +173,23 @@ pub(crate) fn warnings_in_text(
     assignment: Option<&Specification>,
 ) -> Vec<ProgramWarning> {
     let hooks = assignment.map_or(&[][..], |assignment| &assignment.hooks);
+    let nodes = program.all_nodes(hooks);
     let unused = program.unused.iter().map(|it| ProgramWarning::At(it.location, Concern::Unused(it.problem.clone())));
     let mut warnings = lookalike_names(&program.text);
     warnings.extend(breaks_in_comments(text));
     warnings.extend(program.warnings.iter().cloned().chain(hidden_handlers(program)).chain(unused));
-    warnings.extend(vacuous_properties(program, hooks));
-    warnings.extend(idle_observer_variables(program, assignment));
-    warnings.extend(misread_lines(program, hooks));
+    warnings.extend(vacuous_properties(program, hooks, &nodes));
+    warnings.extend(misled_observers(program));
+    warnings.extend(accidental_enumerations(program));
+    warnings.extend(words_as_conditions(program, hooks, &nodes));
+    warnings.extend(idle_observer_variables(program, assignment, &nodes));
+    warnings.extend(misread_lines(program, &nodes));
     warnings.extend(swapped_names(program, assignment));
     warnings.extend(accidental_locals(program));
     warnings.extend(false_overrides(program));
-    warnings.extend(repeated_effects(program, hooks));
-    warnings.extend(unused_timers_and_functions(program, hooks));
+    warnings.extend(overridden_defaults(program, &nodes));
+    warnings.extend(repeated_effects(program, &nodes));
+    warnings.extend(unused_timers_and_functions(program, &nodes));
     warnings.extend(idle_statements(program, hooks));
     warnings.sort_by_key(ProgramWarning::location);
     warnings.dedup_by_key(|warning| warning.location());

@@ -145,6 +145,75 @@ const SLIPS: &[[&str; 4]] = &[
         "",
         "never this one",
     ],
+    ["state: done: bool\non start: done = True", "bool", "bool = False", "declares an enumeration"],
+    ["durable: n: int | str\non start: n = 1", "int | str", "set | unset", "declares an enumeration"],
+    ["state: kind: boss\non start: pass", "boss", "boss\nshow boss as leader", "declares an enumeration"],
+    [
+        "observer: seen: idle\non start: pass\nafter every event: seen = A.holder",
+        "idle",
+        "idle\nstate: phase: idle | held",
+        "declares an enumeration",
+    ],
+    [
+        "observer: seen: False\non start: pass\nafter every event: seen = A.holder",
+        ": False",
+        " = False",
+        "declares an enumeration",
+    ],
+    [
+        "observer: seen: False | True\non start: pass\nafter every event: seen = A.holder",
+        "True",
+        "True = False",
+        "declares an enumeration",
+    ],
+    [
+        "observer: seen: A | B\non start: pass\nafter every event: seen = A.holder",
+        "A | B",
+        "a | b",
+        "declares an enumeration",
+    ],
+    [
+        "observer: seen: few | majority\non start: pass\nafter every event: seen = A.holder",
+        "majority",
+        "most",
+        "hides the built-in name",
+    ],
+    [
+        "const ALL = processes\nobserver: seen = ALL\non start: pass\nafter every event: seen = A.holder",
+        "const",
+        "language 2\nconst",
+        "no processes",
+    ],
+    [
+        "def f(): return majority\nobserver: seen = f()\non start: pass\nafter every event: seen = A.holder",
+        "majority",
+        "2",
+        "no processes",
+    ],
+    [
+        "def f(): return others\nobserver: seen = f()\non start: pass\nafter every event: seen = A.holder",
+        "others",
+        "{B}",
+        "isn't a process",
+    ],
+    [
+        "def q(x): return 2\ndef f(n=q(0)): return n\nrole X * 2:\n  def q(x): return 1\n  on start: holder = [q(1), f()]",
+        "f()",
+        "f(2)",
+        "when X uses this default",
+    ],
+    [
+        "def q(x): return 2\nrecord R(n=max([1], key=q))\nrole X * 2:\n  def q(x): return 1\n  on start: holder = [q(1), R()]",
+        "R()",
+        "R(2)",
+        "when X uses this default",
+    ],
+    [
+        "def f(): return g()\ndef g(): return holder.pop()\non start: jobs[f()].sort()",
+        ".pop()",
+        "[0]",
+        "computed twice",
+    ],
 ];
 
 #[test]
@@ -195,6 +264,64 @@ fn the_teacher_and_the_student_each_get_their_own_warnings() {
     let found =
         program_warnings(&parse_definition(&format!("{submission}\n\ngraded in stage s\n{ASSIGNMENT}")).unwrap());
     assert_eq!(found.iter().map(|it| it.location().unwrap().line).collect::<Vec<_>>(), [2, 3], "{found:?}");
+}
+
+#[test]
+fn the_teacher_is_warned_about_words() {
+    for (declaration, expected) in [("last: False", &[6, 8][..]), ("last: no | yes", &[8]), ("last = False", &[])] {
+        let (head, _) = ASSIGNMENT.split_once("observer:").unwrap();
+        let text = format!(
+            "{head}observer: {declaration}\nafter indication done(a, b):\n    if not last: last = True\n\
+             always \"p\" \"P.\": last != 3\nstage s \"S\": search 1000 states\n"
+        );
+        let assignment = parse_specification(&text).unwrap();
+        let found = warnings_in_text(&text, &assignment.definition, Some(&assignment));
+        assert_eq!(found.iter().map(|it| it.location().unwrap().line).collect::<Vec<_>>(), expected, "{found:?}");
+    }
+}
+
+const ENUMERATION: &str = "language 2\nstate: done: no | yes\non start: done = yes\n";
+
+#[test]
+fn a_word_that_is_used_as_a_truth_value_gets_one_warning() {
+    for code in [
+        "eventually \"p\": all(p.done for p in processes)",
+        "always \"p\": count(p.done for p in processes) < 2",
+        "always \"p\": any([A.done, B.holder])",
+        "on request go when holder and done: pass",
+        "on recover: holder = not done",
+        "on recover: holder = 1 if done else 2",
+        "on recover: holder = done or 1",
+        "on recover: jobs = [job for job in jobs if job == no or yes]",
+        "on recover:\n  done = holder\n  assert done",
+        "when done: done, holder = no, None",
+        "show holder when done",
+        "const OFF = no\non recover: assert OFF",
+        "state: name = \"\"\nwhen name: name = \"x\"",
+        "def f():\n  if holder: return yes\n  else: return no\non recover: assert f()",
+        "def f(p):\n  if p == A: return True\n  return p.done\nalways \"p\": f(B)",
+    ] {
+        let found = warnings(&format!("{ENUMERATION}{code}"));
+        assert!(matches!(found.as_slice(), [only] if only.contains("never counts as false")), "{code}: {found:?}");
+    }
+}
+
+#[test]
+fn a_word_that_is_a_result_or_may_be_missing_gets_no_warning() {
+    for code in [
+        "eventually \"p\": all(p.done == yes for p in processes)",
+        "on recover: holder = holder or done",
+        "on recover: done = holder and yes or no",
+        "when done: done = None",
+        "state: name = \"x\"\nwhen name: name = holder",
+        "def f():\n  if holder: return done\non recover: assert f()",
+        "def f(): return done if holder else None\non recover: assert f()",
+        "def f():\n  if holder: return \"late\"\n  return False\non recover: assert not f()",
+        "record R(done)\nalways \"p\": all(job.done for job in A.jobs)",
+        "role X:\n  state: mode: a | b\nrole Y:\n  state: mode = False\n  on recover: assert mode",
+    ] {
+        assert_eq!(warnings(&format!("{ENUMERATION}{code}")), [""; 0], "{code}");
+    }
 }
 
 #[test]
