@@ -114,7 +114,7 @@ fn an_ordinary_program_can_have_a_line_that_looks_like_the_separator() {
 
 #[test]
 fn a_small_budget_still_tries_a_crash_or_says_that_it_cant() {
-    let with_budget = |states: &str| shipped("reliable-broadcast").replace("100000", states);
+    let with_budget = |states: &str| changed(shipped("reliable-broadcast"), "300000", states);
     for states in ["1000", "5000"] {
         let no_relay = data("reliable-broadcast/no-relay.orr");
         assert_eq!(failure(&with_budget(states), &no_relay, "crashes").property.unwrap(), "agreement");
@@ -122,6 +122,17 @@ fn a_small_budget_still_tries_a_crash_or_says_that_it_cant() {
     let summary = |states| grade(&with_budget(states), &reference("reliable-broadcast"), "crashes").summary;
     assert_says(&summary("1000"), "the stage's budget is too small to cover");
     assert!(!summary("20000").contains("too small"));
+}
+
+#[test]
+fn the_budget_for_crashes_suits_a_broadcast_that_includes_its_sender() {
+    let assignment = shipped("reliable-broadcast");
+    let correct = data("reliable-broadcast/including-me.orr");
+    let outcome = grade(assignment, &correct, "crashes");
+    assert!(outcome.is_passed() && outcome.uncovered.is_empty(), "{}", outcome.summary);
+
+    let skips_a_relay = changed(&correct, "send M(o,", "if k == 1 or x == 1: send M(o,");
+    assert_eq!(failure(assignment, &skips_a_relay, "crashes").property.unwrap(), "agreement");
 }
 
 #[test]
