@@ -10,7 +10,7 @@ use crate::trace::Recording;
 use super::arguments::{LinkArguments, PlanArguments};
 use super::error::CommandError;
 use super::outcome::print_stderr;
-use super::source;
+use super::source::{self, SourceKind};
 
 pub fn link(options: &LinkArguments, out: &mut impl Write) -> Result<(), CommandError> {
     let subject = &options.plan.subject;
@@ -37,11 +37,11 @@ pub fn linked_document(
     let (mut document, exercise, from_link) = if catalog::find(subject).is_some() {
         (source::load_document(plan, seed, network)?.0, Exercise::default(), false)
     } else {
-        let ((opened, exercise), from_link) = source::open_file_or_link(plan)?;
+        let ((opened, exercise), kind) = source::open_file_or_link(plan)?;
         opened.warnings.iter().for_each(|warning| print_stderr(&format!("orrery: {warning}")));
         let mut document = opened.document;
-        source::apply_options(plan, seed, network, &mut document)?;
-        (document, exercise, from_link)
+        source::apply_options(plan, seed, network, kind, &mut document)?;
+        (document, exercise, kind == SourceKind::Link)
     };
     match at {
         Some(at) => document.view.event = at,

@@ -1,8 +1,6 @@
 //! Sources of a run: the catalogue, a file, or a link.
 
-use orrery_core::internal::{
-    FieldChoices, RecordInput, default_plan, definition_of, program_warnings, with_first_requests,
-};
+use orrery_core::internal::{FieldChoices, RecordInput, definition_of, program_warnings, with_first_requests};
 
 use crate::catalog::{self, CatalogEntry};
 use crate::document::{
@@ -25,6 +23,17 @@ use super::progress::Progress;
 use super::script;
 use super::subject::is_link;
 
+/// Where a document came from.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum SourceKind {
+    Catalog,
+    /// The text of a program, for which Orrery chooses the first requests.
+    Program,
+    /// A saved run or a log.
+    File,
+    Link,
+}
+
 /// The run that the options describe, and its default number of events. `network` is the name of a preset.
 pub fn load_document(
     options: &PlanArguments,
@@ -35,6 +44,7 @@ pub fn load_document(
     if built_in.is_some() {
         files::warn_of_namesake(&options.subject);
     }
+    let mut kind = SourceKind::Catalog;
     let (mut document, default_events) = match built_in {
         Some(_) if !options.fields.is_empty() => return Err(CommandError::FieldWithoutLog),
         Some(entry) => match &options.scenario {
@@ -51,7 +61,8 @@ pub fn load_document(
             }
         },
         None => {
-            let ((opened, _), _) = open_file_or_link(options)?;
+            let ((opened, _), opened_kind) = open_file_or_link(options)?;
+            kind = opened_kind;
             for warning in &opened.warnings {
                 match warning {
                     Warning::EarlierRules { .. } if options.current_rules => {}
@@ -73,7 +84,7 @@ pub fn load_document(
             (document, default_events)
         }
     };
-    apply_options(options, seed, network, &mut document)?;
+    apply_options(options, seed, network, kind, &mut document)?;
     let entry = document.entry().map_err(|error| document_error(&options.subject, error))?;
     document.validate().map_err(|error| document_error(&options.subject, error))?;
     warn_about_program(&document.plan);
@@ -99,6 +110,7 @@ pub fn apply_options(
     options: &PlanArguments,
     seed: Option<u64>,
     network: Option<&str>,
+    kind: SourceKind,
     document: &mut Document,
 ) -> Result<(), CommandError> {
     let entry = document.entry().map_err(|error| document_error(&options.subject, error))?;
@@ -108,7 +120,7 @@ pub fn apply_options(
         document.plan.network = network_preset(id)?;
     }
     entry.validate(&document.plan).map_err(|error| with_known_names(entry, &document.plan, error))?;
-    if options.processes.is_some() && options.scenario.is_none() {
+    if kind == SourceKind::Program && options.processes.is_some() && options.scenario.is_none() {
         move_first_requests(&mut document.plan);
     }
     script::warn_unused_arguments(entry, &document.plan);
@@ -124,9 +136,6 @@ pub fn apply_options(
 /// Resizing a role renumbers the later processes, so a program's default requests may have to go to other numbers.
 fn move_first_requests(plan: &mut Plan) {
     let Ok(program) = definition_of(plan) else { return };
-    if plan.script != default_plan(&program).script {
-        return;
-    }
     let moved = with_first_requests(&program, Plan { script: Vec::new(), ..plan.clone() });
     if plan.script.iter().any(|entry| !moved.script.contains(entry)) {
         *plan = moved;
@@ -237,31 +246,31 @@ fn apply_to_plan(options: &PlanArguments, plan: &mut Plan) {
     }
 }
 
-/// Opens the files or the link that the options name. Returns the document with its exercise, and whether it came from
-/// a link.
-pub fn open_file_or_link(options: &PlanArguments) -> Result<((OpenedDocument, Exercise), bool), CommandError> {
+/// Opens the files or the link that the options name. Returns the document with its exercise, and where it came from.
+pub fn open_file_or_link(options: &PlanArguments) -> Result<((OpenedDocument, Exercise), SourceKind), CommandError> {
     let (subject, more_files) = (options.subject.as_str(), &options.files);
     let refuse_fields = || if options.fields.is_empty() { Ok(()) } else { Err(CommandError::FieldWithoutLog) };
     let refuse_scenario = || if options.scenario.is_none() { Ok(()) } else { Err(CommandError::ScenarioWithFile) };
     if is_link(subject) {
         refuse_fields().and_then(|()| refuse_scenario())?;
-        return open_exercise(subject).map(|opened| (opened, true)).map_err(CommandError::Link);
+        return open_exercise(subject).map(|opened| (opened, SourceKind::Link)).map_err(CommandError::Link);
     }
     let files = files::read([subject].into_iter().chain(more_files.iter().map(String::as_str)))?;
     let from_link = subject == STANDARD_INPUT && !files[0].text.trim_start().starts_with('{');
+    let kind = if from_link { SourceKind::Link } else { SourceKind::File };
     let inputs: Vec<_> = files.iter().map(|file| RecordInput::trimmed(&file.name, &file.text)).collect();
     if let [file] = files.as_slice() {
         if file.name.ends_with(PROGRAM_EXTENSION) || is_program(&file.text) {
             refuse_fields()?;
             let (document, exercise) = open_program(file, options.scenario.as_deref())?;
-            return Ok(((OpenedDocument { document, warnings: Vec::new() }, exercise), false));
+            return Ok(((OpenedDocument { document, warnings: Vec::new() }, exercise), SourceKind::Program));
         }
         refuse_scenario()?;
         let native = open_native_input(&inputs[0]);
         // JSON without the key "orrery" may be a log, so it falls through to the readers of logs.
         if let Some(native) = native.filter(|native| native.is_ok() || from_link || file.text.contains("\"orrery\"")) {
             refuse_fields()?;
-            return native.map(|native| (native, from_link)).map_err(|error| document_error(subject, error));
+            return native.map(|native| (native, kind)).map_err(|error| document_error(subject, error));
         }
     }
     refuse_scenario()?;
@@ -271,7 +280,7 @@ pub fn open_file_or_link(options: &PlanArguments) -> Result<((OpenedDocument, Ex
         DocumentError::Recorded(RecordedError::Empty) => RecordedError::Form(UNKNOWN_FORMAT_ERROR.to_owned()).into(),
         error => error,
     });
-    opened.map(|opened| ((opened, Exercise::default()), from_link)).map_err(|error| document_error(subject, error))
+    opened.map(|opened| ((opened, Exercise::default()), kind)).map_err(|error| document_error(subject, error))
 }
 
 /// Extension of program files.

@@ -46,3 +46,17 @@ orrery: mistakes.orr: line 7, column 5: ";
     assert!(said.starts_with(expected), "{said}");
     assert!(fs::remove_file(&path).is_ok());
 }
+
+#[test]
+fn resizing_a_role_moves_a_default_request_but_not_a_saved_one() {
+    let text = "language 2\nrole W * 2:\n    on P: pass\nrole Client:\n    on request go: send P to W\n";
+    let program = file("saved-request.orr", text);
+    let link = answer(&["link", &program]);
+    let saved = file("saved-request.json", &answer(&["link", link.trim()]));
+    assert!(answer(&["run", &program, "--processes", "4"]).contains("Go at Client"));
+    for subject in [link.trim(), saved.as_str()] {
+        let output = orrery(&["run", subject, "--processes", "4"]);
+        let said = String::from_utf8_lossy(&output.stderr);
+        assert!(said.contains("go at W 3 at 1 ms: rejected"), "{said}");
+    }
+}
