@@ -1,12 +1,12 @@
 //! An event of a run, named by what happens there, so that it is found again in a run that somebody changed.
 
-use orrery_core::internal::{IndicationPattern, LAST_EVENT};
+use orrery_core::internal::{IndicationPattern, LAST_EVENT, indications_at_start};
 use serde::{Deserialize, Serialize};
 
 use super::former_wording::contains_phrase;
 use super::judge::Judge;
 use crate::model::{ProcessId, ReplyVerdict, Value};
-use crate::sim::{Effect, EventKind, EventRow, flags};
+use crate::sim::{DynValue, Effect, EventKind, EventRow, flags};
 use crate::trace::Recording;
 
 /// Event of a run, by number or by what happens there.
@@ -129,15 +129,7 @@ impl Pattern {
 
     /// The fields of the event's last matching indication. Those of a lower layer aren't recorded.
     pub(super) fn indicated_fields(&self, run: &Recording, event: u32) -> Option<Vec<(&'static str, Value)>> {
-        let (step, algorithm) = (run.replayed(event).step, run.algorithm());
-        step.effects.list.iter().take(step.done).rev().find_map(|layered| {
-            let ((name, _, sentence), fields) = match &layered.effect {
-                Effect::Indicate { indication, .. } => {
-                    (algorithm.indication(&**indication), algorithm.indication_values(&**indication))
-                }
-                Effect::Inner { indication, tell, .. } => (tell(&**indication), Vec::new()),
-                _ => return None,
-            };
+        given_indications(run, event).into_iter().rev().find_map(|GivenIndication { name, sentence, fields }| {
             let matches = self.says.as_deref().is_none_or(|says| IndicationPattern::parse(says).matches(name, &fields))
                 && self.text.as_deref().is_none_or(|text| contains_phrase(&sentence, text));
             matches.then_some(fields)
@@ -156,13 +148,45 @@ fn message_matches(run: &Recording, serial: u32, kind_name: Option<&str>, verdic
 
 /// Indications of an event: the name and the sentence of each.
 pub(crate) fn indications_at(run: &Recording, event: u32) -> Vec<(&'static str, String)> {
-    let step = run.replayed(event).step;
-    let indications = step.effects.list.iter().take(step.done).filter_map(|layered| match &layered.effect {
-        Effect::Indicate { indication, .. } => Some(run.algorithm().indication(&**indication)),
-        Effect::Inner { indication, tell, .. } => Some(tell(&**indication)),
-        _ => None,
-    });
-    indications.map(|(name, _, sentence)| (name, sentence)).collect()
+    given_indications(run, event).into_iter().map(|given| (given.name, given.sentence)).collect()
+}
+
+struct GivenIndication {
+    name: &'static str,
+    sentence: String,
+    fields: Vec<(&'static str, Value)>,
+}
+
+/// The indications of an event, in order.
+fn given_indications(run: &Recording, event: u32) -> Vec<GivenIndication> {
+    let algorithm = run.algorithm();
+    let replayed = run.replayed(event);
+    let describe = |indication: &dyn DynValue| {
+        let (name, _, sentence) = algorithm.indication(indication);
+        GivenIndication { name, sentence, fields: algorithm.indication_values(indication) }
+    };
+    let mut given = Vec::new();
+
+    // The start runs a handler of every process, but its step only keeps the effects of the last one.
+    if replayed.step.row.kind == EventKind::Start {
+        for (process, indication) in indications_at_start(&replayed.after) {
+            if process.index() + 1 < usize::from(run.plan().processes) {
+                given.push(describe(&*indication));
+            }
+        }
+    }
+
+    for layered in replayed.step.effects.list.iter().take(replayed.step.done) {
+        match &layered.effect {
+            Effect::Indicate { indication, .. } => given.push(describe(&**indication)),
+            Effect::Inner { indication, tell, .. } => {
+                let (name, _, sentence) = tell(&**indication);
+                given.push(GivenIndication { name, sentence, fields: Vec::new() });
+            }
+            _ => {}
+        }
+    }
+    given
 }
 
 impl Judge {
@@ -209,5 +233,27 @@ impl Judge {
             event += 1;
         }
         found
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::rc::Rc;
+
+    use super::*;
+    use crate::document::Document;
+
+    #[test]
+    fn the_start_has_the_indications_of_every_process() {
+        let text =
+            "language 2\nrun 2 processes\non start:\n    if me == A: indicate ready\n    if me == B: indicate done\n";
+        let document = Document::of_program(text).unwrap();
+        let algorithm = document.entry().unwrap().algorithm(&document.plan);
+        let mut run = Recording::new(algorithm, Rc::new(document.plan.clone()), Vec::new());
+        let names: Vec<&str> = indications_at(&run, 0).into_iter().map(|(name, _)| name).collect();
+        assert_eq!(names, ["ready", "done"]);
+
+        let pattern = Pattern { says: Some("ready".to_owned()), past: true, ..Pattern::default() };
+        assert_eq!(Event::Pattern(Box::new(pattern)).reach(&mut run), Some(0));
     }
 }
