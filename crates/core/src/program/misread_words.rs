@@ -4,7 +4,7 @@ use super::Datum;
 use super::assignment::Hook;
 use super::declarations::Declarations;
 use super::definition::Definition;
-use super::keywords::BuiltinFunction;
+use super::keywords::{BuiltinFunction, ReadMethod};
 use super::syntax::{Expr, ExprKind, Statement, StatementKind, Storage, VariableDeclaration};
 use super::vacuous::{results_of, variable_of};
 use super::walk::{Node, expressions, has_part, nodes_of};
@@ -138,7 +138,11 @@ impl WordSources {
                     ExprKind::List(items) if targets.len() > 1 => items.get(index).unwrap_or(value),
                     _ => value,
                 };
-                let clears = has_part(value, |it| matches!(it, ExprKind::Constant(it) if !it.is_truthy()));
+                let clears = has_part(value, |it| match it {
+                    ExprKind::Constant(it) => !it.is_truthy(),
+                    ExprKind::ReadMethod(_, ReadMethod::Get, arguments) => arguments.len() == 1,
+                    _ => false,
+                });
                 if !sources.is_word(value) && (clears || undeclared.contains(&target.storage)) {
                     mixed.insert(target.storage);
                 }
@@ -168,7 +172,7 @@ impl WordSources {
     }
 }
 
-fn variables(program: &Definition) -> impl Iterator<Item = (Storage, &VariableDeclaration)> {
+pub(super) fn variables(program: &Definition) -> impl Iterator<Item = (Storage, &VariableDeclaration)> {
     let of_processes = program.variables.iter().map(|it| (Storage::Process(it.slot), &it.declaration));
     of_processes.chain((0..).map(Storage::Observer).zip(&program.observer_variables))
 }

@@ -4,8 +4,9 @@ use super::Datum;
 use super::assignment::Hook;
 use super::definition::Definition;
 use super::keywords::{BuiltinFunction, BuiltinName, Comparison, ReadMethod};
+use super::misread_words::variables;
 use super::mistake::SourceLocation;
-use super::syntax::{Comprehension, Expr, ExprKind, Handler, StatementKind, Storage};
+use super::syntax::{CollectionForm, Comprehension, Expr, ExprKind, Handler, StatementKind, Storage};
 use super::walk::{Node, expressions, nodes_of, operands, walk_code};
 use super::warning::{Concern, ProgramWarning};
 use crate::model::Set;
@@ -36,6 +37,9 @@ pub fn vacuous_properties<'p>(program: &'p Definition, hooks: &'p [Hook], nodes:
             }
             Node::Expr(Expr { kind: ExprKind::Compare(first, rest), location }) if orders_keys(first, rest) => {
                 warnings.push(ProgramWarning::At(*location, Concern::OrderedKeys));
+            }
+            Node::Expr(Expr { kind: ExprKind::BuiltinCall(function, arguments), location }) => {
+                warnings.extend(miscount(program, *function, arguments).map(|it| ProgramWarning::At(*location, it)));
             }
             _ => {}
         }
@@ -195,6 +199,22 @@ fn orders_keys(first: &Expr, rest: &[(Comparison, Expr)]) -> bool {
             matches!(comparison, Comparison::Less | Comparison::AtMost | Comparison::Greater | Comparison::AtLeast);
         is_order && (lists_keys(left) || lists_keys(right))
     })
+}
+
+/// What is wrong with a call that seems to count the items for which a test is true.
+fn miscount(program: &Definition, function: BuiltinFunction, arguments: &[Expr]) -> Option<Concern> {
+    let [Expr { kind: ExprKind::Comprehension(items), .. }] = arguments else { return None };
+    let concern = match (function, items.form) {
+        (BuiltinFunction::Len, CollectionForm::List) => Concern::LengthOfTests,
+        (BuiltinFunction::Count | BuiltinFunction::Sum, CollectionForm::Set) => Concern::CountOfSet,
+        _ => return None,
+    };
+    let is_flag = variables(program).any(|(storage, variable)| {
+        variable_of(&items.value) == Some(storage)
+            && matches!(variable.initial.kind, ExprKind::Constant(Datum::Bool(_)))
+    });
+    let is_meant_as_filter = function == BuiltinFunction::Len && is_filtered(items);
+    (is_test(&items.value) || (is_flag && !is_meant_as_filter)).then_some(concern)
 }
 
 fn is_map_of_tests(expr: &Expr) -> bool {

@@ -145,8 +145,12 @@ pub enum Concern {
     HiddenBuiltin { word: String },
     #[error("this value is a word or a string, so it never counts as false; compare it with “==” or “!=”")]
     WordAsCondition,
+    #[error("“len” counts every item, even the false ones; use “count” to count the true ones")]
+    LengthOfTests,
+    #[error("a set holds “True” only once, so this count is never more than 1; remove the braces")]
+    CountOfSet,
     #[error(
-        "when {role} uses this default value, it calls that role's own function with this name; rename that function, \
+        "in {role}, this default value calls the role's own function instead of the shared one; rename one of them, \
          or pass the argument explicitly"
     )]
     OverriddenDefault { role: String },

@@ -148,7 +148,9 @@ impl ProgramAlgorithm {
         reads.slots = surroundings.slots_read;
 
         // A pool would have counted a durable value that wasn't looked up as lost.
-        if let Some(property) = property.filter(|_| surroundings.has_given_up) {
+        if surroundings.has_given_up
+            && let Some(property) = property
+        {
             result = fail(property.name.location, ErrorKind::OutOfFuel);
         }
         Evaluation {

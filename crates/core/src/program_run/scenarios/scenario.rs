@@ -303,7 +303,9 @@ impl ProgramScenario {
 
         // Name each property that the `expect` line lets pass, although it neither holds nor is reached.
         let expected = self.expected.as_ref().map(|(_, expected)| expected);
-        if let Some(violated) = self.expected_violation().filter(|_| cutoff.is_none()) {
+        if cutoff.is_none()
+            && let Some(violated) = self.expected_violation()
+        {
             let others = open.undecided.iter().filter(|remark| remark.property != violated);
             caveats.extend(others.map(|remark| format!("“{}” is undecided: {}", remark.property, remark.why)));
         }
