@@ -168,7 +168,7 @@ fn search_with_progress(
         slice_began = elapsed;
         let (round, rounds) = staged_check.round();
         let is_turn_over = elapsed.as_secs_f64() * rounds as f64 >= max_seconds as f64 * round as f64;
-        if shares_time && is_turn_over && staged_check.progress().generated > 0 {
+        if (timed_out || (shares_time && is_turn_over)) && staged_check.progress().generated > 0 {
             end_round(staged_check);
         }
 

@@ -204,3 +204,114 @@ fn a_narrower_search_says_that_it_keeps_the_processes_and_the_parameters() {
     let said = answer(&["check", &file("one-size.orr", text), "--network", "unordered"]);
     assert!(said.contains("other numbers of processes, other parameter values"), "{said}");
 }
+
+#[test]
+fn a_search_that_runs_out_of_steps_still_looks_for_loops() {
+    let text = r#"language 2
+assumes partially synchronous
+role S:
+    state: first = None, done = False
+    on start:
+        send P to myself
+        send Q to myself
+    on P when first == None and not done:
+        done = True
+        send WORK to W
+    on Q when not done: first = 1
+    on P when first == 1:
+        first = None
+        send P to myself
+        send Q to myself
+role W * 5:
+    state: seen = [], ticks = 0
+    on WORK:
+        send HELLO to W
+        timer t in 1 s
+    on HELLO from q: seen.append(q)
+    on timer t:
+        ticks += 1
+        if ticks < 15: timer t in 1 s
+eventually "done": S.done and all(w.ticks == 15 and len(w.seen) == 4 for w in W)
+"#;
+    let subject = file("early-loop-in-a-large-search.orr", text);
+    assert_eq!(json(&["check", &subject, "--max-states", "20000", "--json"], 1)[0]["property"], "done");
+}
+
+#[test]
+fn a_script_makes_the_request_that_it_spells() {
+    let text = r#"language 2
+state: bad = False
+on request setup: bad = True
+on request setUp: pass
+always "ok": not any(p.bad for p in processes)
+"#;
+    let subject = file("two-spellings.orr", text);
+    json(&["run", &subject, "--replace-script", "1 ms setup at A", "--json"], 1);
+    json(&["run", &subject, "--replace-script", "1 ms setUp at A", "--json"], 0);
+}
+
+/// Only scouts find the combination that takes it to level 6.
+const COMBINATION_LOCK: &str = "language 2
+run 2 processes
+state: level = 0, path = []
+on request press(k in 1..12) when me == A and len(path) < 6:
+    path.append(k)
+    if level == 0 and k == 7:
+        level = 1
+    elif level == 1 and k == 2:
+        level = 2
+    elif level == 2 and k == 9:
+        level = 3
+    elif level == 3 and k == 4:
+        level = 4
+    elif level == 4 and k == 11:
+        level = 5
+    elif level == 5 and k == 6:
+        level = 6
+    elif level != 6:
+        level = 0
+";
+const COSTLY_TEST: &str = "sum(i * j for i in range(300) for j in range(300)) == 0";
+
+#[test]
+fn a_scout_reports_a_run_that_ends_with_a_liveness_property_false() {
+    let subject = file("lock-opens.orr", &format!("{COMBINATION_LOCK}eventually \"shut\": A.level != 6\n"));
+    assert_eq!(fails(&subject, &[])["property"], "shut");
+}
+
+#[test]
+fn a_property_that_a_scout_cannot_evaluate_is_undecided() {
+    let subject = file("costly-lock.orr", &format!("{COMBINATION_LOCK}always \"p\": A.level != 6 or {COSTLY_TEST}\n"));
+    assert_eq!(json(&["check", &subject, "--max-states", "100000", "--json"], 3)[0]["verdict"], "undecided");
+}
+
+#[test]
+fn a_property_that_cannot_be_evaluated_while_a_run_settles_is_undecided() {
+    let text = r#"language 2
+run 2 processes
+state: n = 0, asked = False
+on request idle: pass
+on request go when me == A and not asked:
+    asked = True
+    timer t in 50 ms
+on timer t:
+    n += 1
+    send N(n) to others
+    if n < 2000: timer t in 50 ms
+on N(_x): pass
+eventually "ends": not A.asked or A.n >= 2000
+"#;
+    let subject = file("costly-late.orr", &format!("{text}always \"p\": A.n != 1990 or {COSTLY_TEST}\n"));
+    assert_eq!(json(&["check", &subject, "--max-states", "60000", "--json"], 3)[0]["verdict"], "undecided");
+}
+
+#[test]
+fn automatic_requests_are_named_and_prevent_holds() {
+    let saved = r#"{"orrery": 4, "algorithm": "program", "sections": {"directives": true}, "plan": {
+        "processes": 2, "seed": 1, "network": "textbook",
+        "program": {"language": 2, "text": "language 2\nrun 2 processes\non request go: pass\n"},
+        "script": [{"when": {"at": 0}, "act": {"request": {"process": 0, "offer": 246, "argument": 10}}}]}}"#;
+    let verdict = passes(&file("automatic-requests.orrery.json", saved), "5000");
+    assert!(verdict["explored"]["not"].to_string().contains("automatic requests"), "{verdict}");
+    assert_eq!(verdict["verdict"], "bounded");
+}

@@ -14,6 +14,7 @@ mod documents;
 mod downloads;
 mod examples;
 mod grade;
+mod graded_endings;
 mod graded_gaps;
 mod graded_interface;
 mod incidents;

@@ -6,7 +6,7 @@
 //! A cycle counts only under **weak fairness**: a choice that is enabled in every state of the cycle must be made in
 //! it. So a message that stays in flight eventually arrives, and a timer that stays armed expires.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use super::transition_system::TransitionSystem;
 use crate::model::Set;
@@ -71,13 +71,22 @@ impl TransitionGraph {
             return None;
         }
         let component_of = self.components(property);
+
+        // List the states of each component that has a cycle. One state by itself must lead to itself.
+        let mut members: BTreeMap<u32, Vec<u32>> = BTreeMap::new();
+        for (state, &component_id) in (0..).zip(&component_of) {
+            let stays_inside = |edge: &Edge| component_of[edge.to as usize] == component_id;
+            if component_id != UNASSIGNED && self.edges_of(state).iter().any(stays_inside) {
+                members.entry(component_id).or_default().push(state);
+            }
+        }
+
         // States are tried in the order of discovery, so that the path to the cycle is shortest.
-        let mut seen = vec![false; component_of.len()];
-        (0..).zip(&component_of).find_map(|(state, &component_id)| {
-            let should_skip = component_id == UNASSIGNED
-                || self.unmet_properties[state as usize] >> visited & 1 == 0
-                || std::mem::replace(&mut seen[component_id as usize], true);
-            if should_skip { None } else { self.cycle_through(state, component_id, &component_of) }
+        (0..).zip(&component_of).find_map(|(state, component_id)| {
+            if self.unmet_properties[state as usize] >> visited & 1 == 0 {
+                return None;
+            }
+            self.cycle_through(state, &members.remove(component_id)?, &component_of)
         })
     }
 
@@ -104,29 +113,30 @@ impl TransitionGraph {
         &self.edges[first_edge_of(state as usize)..first_edge_of(state as usize + 1)]
     }
 
-    /// Fair cycle from this state within its component, if there is one.
-    fn cycle_through(&self, from: u32, component_id: u32, component_of: &[u32]) -> Option<Vec<Edge>> {
+    /// Fair cycle from this state within its component, which has these members, if there is one.
+    fn cycle_through(&self, from: u32, members: &[u32], component_of: &[u32]) -> Option<Vec<Edge>> {
+        let component_id = component_of[from as usize];
         let is_in_component = |candidate: u32| component_of[candidate as usize] == component_id;
-        let states = || (0..component_of.len() as u32).filter(|&candidate| is_in_component(candidate));
-        // A state that is a component by itself must lead to itself.
-        if !self.edges_of(from).iter().any(|edge| is_in_component(edge.to)) {
-            return None;
-        }
-        let mut cycle = vec![Edge::any_to(from)];
+
+        // For each choice that fairness requires, find a state in which it is made, or else one in which it is disabled.
+        let mut stops = Vec::new();
         let labels: Set<u64> = self.edges_of(from).iter().map(|edge| edge.label).collect();
         for &label in labels.iter().filter(|label| **label != OPTIONAL_CHOICE) {
             let edge_with_label =
                 |state: u32| self.edges_of(state).iter().find(|edge| edge.label == label && is_in_component(edge.to));
-            let cycle_end = cycle.last()?.to;
-            if let Some((state, edge)) = states().find_map(|state| Some((state, edge_with_label(state)?))) {
-                self.append_path(cycle_end, state, component_id, component_of, &mut cycle)?;
-                cycle.push(*edge);
+            if let Some((state, edge)) = members.iter().find_map(|&state| Some((state, edge_with_label(state)?))) {
+                stops.push((state, Some(*edge)));
             } else {
-                // The choice is never made in this component, so the cycle must visit a state in which it is disabled.
-                let disabling_state =
-                    states().find(|&state| self.edges_of(state).iter().all(|edge| edge.label != label))?;
-                self.append_path(cycle_end, disabling_state, component_id, component_of, &mut cycle)?;
+                let disables = |state: &&u32| self.edges_of(**state).iter().all(|edge| edge.label != label);
+                stops.push((*members.iter().find(disables)?, None));
             }
+        }
+
+        // Join the stops. This is the slow part, so it waits until the cycle is certain.
+        let mut cycle = vec![Edge::any_to(from)];
+        for (state, edge) in stops {
+            self.append_path(cycle.last()?.to, state, component_id, component_of, &mut cycle)?;
+            cycle.extend(edge);
         }
         let cycle_end = cycle.last()?.to;
         if cycle.len() == 1 {

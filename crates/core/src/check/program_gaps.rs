@@ -26,7 +26,7 @@ pub(super) fn shortcuts_in_program(
         phrases.extend(in_crashes(hints, risks));
     }
     if has_crashes && risks.saves_clock && !hints.reads_clock(algorithm) {
-        phrases.push("most crashes after a write to disk that only happens because “now” has changed".to_owned());
+        phrases.push("most crashes right after a process saves nothing but a new value of “now”".to_owned());
     }
     phrases.extend(ignored_results(algorithm));
     if risks.reports_at_start {

@@ -203,12 +203,13 @@ impl<S: TransitionSystem> Search<S> {
     /// Ends the search where it is.
     pub(super) fn give_up(&mut self) {
         self.is_over = true;
+        self.look_for_cycles();
     }
 
     /// Ends the search because a thread had no memory left for the next waiting state.
     pub(super) fn run_out_of_memory(&mut self) {
-        (self.limit_reached, self.is_over) = (Some(StopReason::Bytes), true);
-        self.look_for_cycles();
+        self.limit_reached = Some(StopReason::Bytes);
+        self.give_up();
     }
 
     /// The number of states that wait to be expanded in breadth-first order.
@@ -346,7 +347,8 @@ impl<S: TransitionSystem> Search<S> {
         self.graph.as_ref().map_or(self.had_cycle, TransitionGraph::has_cycle)
     }
 
-    fn look_for_cycles(&mut self) {
+    /// Looks for fair cycles among the states so far. This uses up the graph, so the search must not go on afterward.
+    pub(super) fn look_for_cycles(&mut self) {
         let Some(graph) = self.graph.take() else { return };
         self.had_cycle = graph.has_cycle();
         for property in 0..self.found_at.len() {

@@ -461,7 +461,7 @@ impl StagedCheck {
     }
 }
 
-/// Makes the check go on to its next round. A round in random order never runs out of runs to try.
+/// Ends the current round, which then looks for loops among its states. A round in random order never ends by itself.
 pub fn end_round(check: &mut StagedCheck) {
     check.search.give_up();
 }

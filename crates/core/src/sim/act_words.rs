@@ -307,7 +307,7 @@ impl ActionReader<'_> {
         })
     }
 
-    /// Parses a request: the one with the longest name that the text begins with.
+    /// Parses a request: the one with the longest name that the text begins with. Case only breaks a tie.
     fn read_request(&self) -> Result<Action, ParseActionError> {
         let strip_name = |name: &str| {
             let rest = self
@@ -319,7 +319,8 @@ impl ActionReader<'_> {
         };
         let request_kinds = (0u8..).zip(self.algorithm.offers());
         let matching_kinds = request_kinds.filter_map(|(offer, kind)| Some((offer, kind, strip_name(kind.name)?)));
-        let Some((offer, kind, rest)) = matching_kinds.max_by_key(|(_, kind, _)| kind.name.len()) else {
+        let rank = |name: &str| (name.len(), self.text.starts_with(name));
+        let Some((offer, kind, rest)) = matching_kinds.max_by_key(|(_, kind, _)| rank(kind.name)) else {
             return Err(self.unknown());
         };
         let arguments = arguments_of(self.algorithm, offer);

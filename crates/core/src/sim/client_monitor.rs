@@ -115,7 +115,7 @@ impl World {
     }
 
     /// The reason why the monitor has stopped judging this property, if it has.
-    pub(super) fn reason_not_judged(&self, property: u8) -> Option<&'static str> {
+    pub(crate) fn reason_not_judged(&self, property: u8) -> Option<&'static str> {
         match self.monitor_of(property)?.verdict() {
             ClientVerdict::Unknown(reason) => Some(reason),
             ClientVerdict::Holds | ClientVerdict::Violated(_) => None,

@@ -31,6 +31,8 @@ pub(super) struct Explored {
     pub wants_timers: bool,
     /// Whether it has left out a submission's timeout that overflows.
     pub has_skipped_timeout: bool,
+    /// Whether it was stopped before it could look for loops among its states.
+    pub owes_loops: bool,
     pub states: u32,
     pub depth: u32,
 }
@@ -264,7 +266,8 @@ impl Coverage {
         }
         if random_runs > 0 {
             coverage.partly.push(format!(
-                "{} random runs with up to {} requests and all of the assumed faults",
+                "{} random runs with up to {} requests and all of the assumed faults (a run may stop early, and not \
+                 every run checks liveness)",
                 with_commas(random_runs),
                 with_commas(remarks.most_requests.into())
             ));
@@ -283,7 +286,8 @@ impl Coverage {
         let last_of = |stage: Stage, is_complete: bool| {
             let own =
                 searches.iter().copied().filter(|search| search.stage == stage && search.is_complete == is_complete);
-            own.max_by_key(|search| (search.asked.requests, search.asked.timers, search.states))
+            own.filter(|search| !search.owes_loops)
+                .max_by_key(|search| (search.asked.requests, search.asked.timers, search.states))
         };
         let complete: Vec<&Explored> = Stage::ALL.into_iter().filter_map(|stage| last_of(stage, true)).collect();
         for search in &complete {

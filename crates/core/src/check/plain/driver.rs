@@ -2,6 +2,7 @@
 
 mod extremes;
 mod leads;
+mod scouting;
 mod verdict;
 
 use std::sync::Arc;
@@ -19,7 +20,7 @@ use super::rules::Rules;
 use super::settle::MAX_STEPS;
 use super::shortcuts::Cap;
 use super::stages::{MAX_LEVEL, Stage};
-use super::subject::Subject;
+use super::subject::{Subject, is_automatic};
 use super::system::{MAX_MESSAGES, SearchSpec};
 use super::trace::{Finding, Trace, messages};
 use super::transport::{ReportInbox, start_thread};
@@ -27,7 +28,7 @@ use super::unending::growing_variables;
 use super::walk::{Extremes, Scouts, walk};
 use super::workers::Workers;
 use crate::check::memo::Memo;
-use crate::check::{SchedulingMode, SearchProgress, StagedCheck};
+use crate::check::{SearchProgress, StagedCheck};
 use crate::sim::World;
 
 /// The number of states that each search of the first round may have.
@@ -111,6 +112,7 @@ pub struct PlainCheck {
 
 impl PlainCheck {
     pub fn new(subject: Subject, limits: PlainLimits) -> PlainCheck {
+        let has_automatic_requests = subject.plan.script.iter().any(is_automatic);
         let setup = Setup::new(subject, limits.bytes);
         let mut workers = Workers::new(setup.clone());
         if cfg!(not(target_family = "wasm")) {
@@ -122,6 +124,9 @@ impl PlainCheck {
         let tracks_of = |stage| (0..rules.len()).map(move |rules| Track { rules, stage, level: 0 });
         let tracks = Stage::ALL.into_iter().filter(|_| is_searchable).flat_map(tracks_of).collect();
         let notes = Notes::default();
+        if has_automatic_requests {
+            notes.remarks().caps.insert(Cap::AutomaticRequests);
+        }
         if !is_searchable {
             notes.note_gap(Cap::CrowdedState);
         }
@@ -227,7 +232,7 @@ impl PlainCheck {
             _ => {}
         }
         if is_cut_off && self.finding.is_none() {
-            self.replay_reported_walk();
+            self.replay_reported_walks();
         }
         if self.round == 0 && self.finding.is_none() {
             self.replay_unsafe_run();
@@ -551,40 +556,6 @@ impl PlainCheck {
             self.record_trace(trace, &rules);
         }
         if self.finding.is_some() { Activity::Over } else { Activity::Walking { until, ends_round } }
-    }
-
-    /// The rules for scouts, if there is work for them. They need a program's lines to tell its steps apart.
-    fn scout_rules(&self) -> Option<Arc<Rules>> {
-        let is_program = self.starts[0].algorithm().relevance().is_some();
-        let rules = self.rules.iter().find(|rules| rules.pace == SchedulingMode::Free);
-        rules.filter(|_| is_program && !self.tracks.is_empty()).cloned()
-    }
-
-    /// Starts the searches of a round after the first, with the scouts ahead of them.
-    fn begin_searches(&mut self) -> Activity {
-        self.turn_start = self.work();
-        if self.round == 0 || self.scout_rules().is_none() {
-            return Activity::Choosing;
-        }
-        Activity::Scouting { until: self.work() + self.random_share.before_round(self.round_states()) }
-    }
-
-    fn scout(&mut self, until: u64) -> Activity {
-        self.turn_start = self.work();
-        let Some(rules) = self.scout_rules() else { return Activity::Choosing };
-        if self.work() >= until {
-            return Activity::Choosing;
-        }
-
-        // The assistants begin the round's searches in the meantime.
-        if self.can_share_searches() {
-            self.share_out_jobs(None);
-        }
-        let start = &self.starts[usize::from(rules.reorders)];
-        if let Some(trace) = self.scouts.play(start, &rules, &self.notes) {
-            self.record_trace(trace, &rules);
-        }
-        if self.finding.is_some() { Activity::Over } else { Activity::Scouting { until } }
     }
 }
 

@@ -101,8 +101,8 @@ impl JobQueue {
         jobs.retain(|job| !self.finished.contains(job));
         if jobs.first() != self.current() {
             self.walks.clear();
-            if let Some(search) = self.search.take() {
-                search.finish(memo);
+            if let Some(mut search) = self.search.take() {
+                search.return_memo(memo);
             }
         }
         self.jobs = jobs.into();

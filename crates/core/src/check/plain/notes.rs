@@ -63,6 +63,8 @@ pub(super) struct Notes {
     pub wants_timers: Flag,
     /// Some values of a request or a draw weren't tried.
     pub wants_values: Flag,
+    /// The monitor of the clients stopped judging while a run was followed to see whether it makes progress.
+    pub has_lost_monitor: Flag,
     /// Some states weren't expanded or judged, so the search can't count as complete. Each gap needs a [`Cap`].
     has_gaps: Flag,
     /// The kinds of requests that a search or a random run has made.
@@ -112,6 +114,7 @@ impl Clone for Notes {
             wants_requests: copy(&self.wants_requests),
             wants_timers: copy(&self.wants_timers),
             wants_values: copy(&self.wants_values),
+            has_lost_monitor: copy(&self.has_lost_monitor),
             has_gaps: copy(&self.has_gaps),
             made_requests: RequestKinds(self.made_requests.bits().map(AtomicU64::new)),
             steps: self.steps().into(),

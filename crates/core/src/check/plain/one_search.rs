@@ -38,6 +38,8 @@ pub(super) struct SearchOutcome {
     /// Whether more states would have made no difference to the search.
     pub is_final: bool,
     pub is_out_of_memory: bool,
+    /// Whether this is a search for loops that hasn't looked for them yet, which it only does at its end.
+    owes_loops: bool,
     is_exhausted: bool,
     goal_count: usize,
     /// The index of each violated goal and the path to its violation, with the shortest path first.
@@ -85,11 +87,16 @@ impl StageSearch {
     }
 
     pub fn finish(mut self, memo: &mut Memo) -> SearchOutcome {
+        self.search.look_for_cycles();
+        self.return_memo(memo);
+        self.outcome()
+    }
+
+    pub fn return_memo(&mut self, memo: &mut Memo) {
         // The memo may be what has filled the memory, and then the next search needs the room.
         if self.search.stop_reason() != Some(StopReason::Bytes) {
             *memo = std::mem::take(self.search.system.memo_mut());
         }
-        self.outcome()
     }
 
     /// What the search has found and covered so far.
@@ -125,6 +132,7 @@ impl StageSearch {
             progress: search.progress(),
             is_final: violated.is_empty() && !has_costly_state && search.is_complete_to_depth(),
             is_out_of_memory: violated.is_empty() && search.stop_reason() == Some(StopReason::Bytes),
+            owes_loops: search.graph.is_some(),
             is_exhausted: violated.is_empty() && search.is_exhausted(),
             goal_count,
             found,
@@ -181,6 +189,7 @@ impl SearchOutcome {
             wants_values: notes.wants_values.get(),
             wants_timers: notes.wants_timers.get(),
             has_skipped_timeout: notes.remarks().caps.contains(&Cap::LastTimeout),
+            owes_loops: self.owes_loops,
             states: self.progress.states,
             depth: self.progress.depth,
         }

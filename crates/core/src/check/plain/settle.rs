@@ -14,7 +14,7 @@ use super::unending::{Prover, pending_digest};
 use crate::check::{ReplayStep, SchedulingMode};
 use crate::model::{Map, Time};
 use crate::sim::directive::Directive;
-use crate::sim::verdict::Undecided;
+use crate::sim::verdict::{RunVerdict, Skip, Undecided};
 use crate::sim::{Cause, LivenessProgress, Step, World};
 
 /// The number of steps after which a run is given up.
@@ -183,13 +183,22 @@ impl Undisturbed<'_> {
         if is_owed(world) && !world.has_obstacles() { Ending::Unreached } else { Ending::Fine }
     }
 
-    /// Notes the safety properties that were violated between these worlds, because no search may get that far. One that
-    /// tolerates fewer failures than the algorithm may not be guaranteed in this run.
+    /// Notes the safety properties that were violated or couldn't be judged between these worlds, because no search may
+    /// get that far. One that tolerates fewer failures than the algorithm may not be guaranteed in this run.
     fn note_late_violations(&self, start: &World, end: &World) {
         for goal in self.rules.goals.iter().filter(|goal| goal.is_safety && goal.failures >= self.rules.failures) {
             if end.has_violated(goal.property) && !start.has_violated(goal.property) {
                 self.notes.remarks().late_violations.insert(goal.property);
             }
+            if let Some(skip @ Skip::TooCostly { .. }) = end.skipped_events(goal.property).map(|it| &it.reason) {
+                self.notes.remarks().note_undecided(goal.property, Undecided::Skipped(skip.clone()));
+            }
+        }
+        if end.has_monitor_given_up() && !start.has_monitor_given_up() {
+            self.notes.has_lost_monitor.set();
+            let properties = self.rules.goals.iter().map(|goal| goal.property);
+            let unjudged = properties.filter(|property| end.reason_not_judged(*property).is_some());
+            self.notes.remarks().note_skips(end, self.rules, unjudged);
         }
     }
 

@@ -63,8 +63,12 @@ pub(super) enum Cap {
     LongScenario,
     /// An entry of a script wasn't possible when it was due.
     RejectedEntry,
+    /// The script has automatic requests, with which no run would ever settle.
+    AutomaticRequests,
     /// A line has failed late in a run that was slow enough to make a correct program exceed a limit.
-    ErrorInExtremeRun,
+    ErrorOnSlowNetwork,
+    /// A run on a very slow network, or after a downtime, was given up before it had made progress.
+    UnfinishedExtremeRun,
 }
 
 /// Something that was left out.
@@ -280,15 +284,16 @@ fn in_caps(remarks: &Remarks) -> Vec<String> {
         Cap::LateEntry => Some("the last entries of a script (its run was stopped before they were due)".to_owned()),
         Cap::LateScenario => Some("any remaining scenarios (the check was stopped before it got to them)".to_owned()),
         Cap::LongScenario => Some("the rest of a long scenario (“orrery test” plays all of it)".to_owned()),
+        Cap::AutomaticRequests => Some("this run's automatic requests (the search makes its own)".to_owned()),
         Cap::RejectedEntry => {
             Some("script entries that were rejected (play the run or the scenario to see why)".to_owned())
         }
-        Cap::ErrorInExtremeRun => Some(
-            "runtime errors on a very slow network or after a long downtime (one happened, but it doesn't count, \
+        Cap::ErrorOnSlowNetwork => Some(
+            "runtime errors on a very slow network (one happened, but it doesn't count, \
              because even a correct program can exceed a limit there)"
                 .to_owned(),
         ),
-        Cap::LargeDraw | Cap::TimerInLoop | Cap::LostLoop | Cap::SkippedAhead => None,
+        Cap::LargeDraw | Cap::TimerInLoop | Cap::LostLoop | Cap::SkippedAhead | Cap::UnfinishedExtremeRun => None,
     };
     remarks.caps.iter().filter_map(phrase).collect()
 }
@@ -298,6 +303,11 @@ fn in_stuck_runs(remarks: &Remarks) -> Vec<String> {
     let mut phrases = Vec::new();
     if remarks.caps.contains(&Cap::LostLoop) {
         phrases.push("a run that looked stuck in the search, but not when it was replayed".to_owned());
+    }
+    if remarks.caps.contains(&Cap::UnfinishedExtremeRun) {
+        let phrase = "whether some runs on a very slow network or after a downtime ever make progress (the checker \
+                      stopped waiting, because even a correct program can take a long time in those conditions)";
+        phrases.push(phrase.to_owned());
     }
     if remarks.caps.contains(&Cap::SkippedAhead) {
         let phrase = "whether a run that kept repeating itself is stuck for good (it made progress, but only after the \

@@ -49,8 +49,7 @@ impl PlayedScenario {
 impl Subject {
     /// The same subject with automatic requests off, because a run that has them never settles.
     pub(super) fn without_automatic_requests(mut self) -> Subject {
-        let is_automatic = |act| matches!(act, Some(Directive::AutomaticRequests { .. }));
-        self.plan.script.retain(|entry| !is_automatic(Act::of(&entry.act).directive()));
+        self.plan.script.retain(|entry| !is_automatic(entry));
         self
     }
 
@@ -98,6 +97,11 @@ impl Subject {
         }
         start_world(world.algorithm().clone(), plan)
     }
+}
+
+/// Whether an entry turns automatic requests on or off.
+pub(super) fn is_automatic(entry: &ScriptEntry) -> bool {
+    matches!(Act::of(&entry.act).directive(), Some(Directive::AutomaticRequests { .. }))
 }
 
 /// Whether an entry is a directive that the search chooses for itself. A changed link is part of the system instead.

@@ -4,6 +4,7 @@
 //! of its messages and links are slow. Runs that are extreme in different ways find more bugs than average runs do.
 
 mod camps;
+mod ending;
 mod extremes;
 mod outage;
 mod quorums;
@@ -15,11 +16,9 @@ mod turns;
 pub(super) use self::extremes::Extremes;
 pub(super) use self::scouts::Scouts;
 
-use super::frozen_clock::note_frozen_clock;
 use super::notes::Notes;
 use super::one_search::MAX_DEPTH;
 use super::rules::{Goal, Rules};
-use super::settle::{FEW_STEPS, Patience, looks_stuck, max_steps_from};
 use super::stages::Bounds;
 use super::subject::{start_world, with_initial_draws};
 use super::system::{count_effects, crash_after};
@@ -31,7 +30,7 @@ use crate::model::{MILLISECOND, Map, ProcessId, Set, digest_of, splitmix64};
 use crate::sim::act::Act;
 use crate::sim::directive::Directive;
 use crate::sim::draw::{DrawKind, watch_all_draws};
-use crate::sim::{Action, LivenessProgress, PendingEvent, Plan, Refusal, Step, World};
+use crate::sim::{Action, PendingEvent, Plan, Refusal, Step, World};
 
 /// Only this many of the earliest pending events are candidates for the next step.
 const MAX_CANDIDATES: usize = 48;
@@ -42,8 +41,6 @@ const MAX_PICKS: usize = 12;
 const MAX_REQUESTS: u8 = 40;
 /// One in this many runs is long, if the program mentions a number that ordinary runs can't count up to.
 const LONG_RUNS: u64 = 64;
-/// One in this many runs waits for a long time to see whether a liveness property stays true.
-const PATIENT_RUNS: u64 = 4;
 
 struct Dice(u64);
 
@@ -103,6 +100,8 @@ struct Walk<'a> {
     takes_turns: bool,
     turns: turns::Turns,
     has_outage: bool,
+    /// Whether a process was kept down on purpose (`outage.rs`).
+    has_downtime: bool,
     /// Whether a process's messages to itself arrive before anything else happens.
     hurries_own_messages: bool,
     /// Whether an assignment has allowed no request since the last step, so that trying again would waste a step.
@@ -205,8 +204,8 @@ pub(super) fn walk(number: u64, starts: &[World; 2], rules: &Rules, notes: &Note
     };
     let goals = rules.goals_within(&bounds);
     notes.remarks().note_requests(walk.requests_left);
-    let goal = walk.play(&goals, notes);
-    Some(Trace { moves: walk.moves, start, goal: goal?, loop_start: None, budget: (bounds.budget(rules), false) })
+    let goal = walk.play(&goals, notes)?;
+    Some(walk.trace(goal, &start, &bounds))
 }
 
 impl<'a> Walk<'a> {
@@ -231,6 +230,7 @@ impl<'a> Walk<'a> {
             takes_turns: false,
             turns: turns::Turns::default(),
             has_outage: false,
+            has_downtime: false,
             hurries_own_messages: false,
             is_saturated: false,
             arguments: Map::new(),
@@ -278,60 +278,14 @@ impl<'a> Walk<'a> {
         self.finish(goals, notes, &mut step)
     }
 
-    /// Lets the run go on without further faults, and returns the property that it violates.
-    fn finish(&mut self, goals: &[Goal], notes: &Notes, step: &mut Step) -> Option<Goal> {
-        // Note what this run couldn't reach or judge.
-        note_frozen_clock(&self.world, self.rules, notes);
-        notes.remarks().note_limits(&self.world, goals.iter().map(|goal| goal.property));
-        if self.world.hosts().iter().any(|host| host.state.is_none()) {
-            notes.remarks().note_skips(&self.world, self.rules, goals.iter().map(|goal| goal.property));
-        }
-        for goal in goals.iter().filter(|goal| goal.is_safety) {
-            if let Some(LivenessProgress::Blocked(_)) = self.world.progress(goal.property) {
-                notes.remarks().excused.insert(goal.property);
-                notes.remarks().note_skips(&self.world, self.rules, std::iter::once(goal.property));
-            }
-        }
-
-        // Restart the crashed processes, and see whether the run then makes progress.
-        while self.violated(goals).is_none()
-            && let Some(steps) = self.steps_of(Candidate::Recover)
-        {
-            self.make(steps, notes, step);
-        }
-        let missing = self.rules.missing_in(self.moves.iter().flatten());
-        let calm = if self.salt.is_multiple_of(PATIENT_RUNS) { FEW_STEPS } else { Patience::SHORT_CALM };
-        let own_notes = Notes::giving_up_on(&notes.remarks().unreached);
-        let is_stuck = |goal: &Goal| {
-            !goal.is_safety
-                && goal.awaited & missing == 0
-                && looks_stuck(&self.world, goal.property, calm, self.rules, &own_notes)
-        };
-        let found = self.violated(goals).or_else(|| goals.iter().copied().find(is_stuck));
-        notes.add(&own_notes);
-        if found.is_some() || own_notes.remarks().late_violations.is_empty() {
-            return found;
-        }
-        self.continue_to_violation(goals, notes, step)
-    }
-
-    /// Adds the steps of the clock that have led `settle` to a violation of safety, because a counterexample needs them.
-    fn continue_to_violation(&mut self, goals: &[Goal], notes: &Notes, step: &mut Step) -> Option<Goal> {
-        for _ in 0..max_steps_from(&self.world) + FEW_STEPS {
-            if self.violated(goals).is_some() || self.world.is_out_of_time() || !self.world.advance(step) {
-                break;
-            }
-            notes.add_step_in(&self.world);
-            self.moves.push(vec![ReplayStep::Clock]);
-        }
-        self.violated(goals)
-    }
-
     /// The run so far, if it violates a safety property.
     fn unsafe_trace(&self, start: &World, bounds: &Bounds) -> Option<Trace> {
-        let goal = self.violated(&self.rules.goals)?;
+        Some(self.trace(self.violated(&self.rules.goals)?, start, bounds))
+    }
+
+    fn trace(&self, goal: Goal, start: &World, bounds: &Bounds) -> Trace {
         let budget = (bounds.budget(self.rules), false);
-        Some(Trace { start: start.clone(), moves: self.moves.clone(), goal, loop_start: None, budget })
+        Trace { start: start.clone(), moves: self.moves.clone(), goal, loop_start: None, budget }
     }
 
     /// Lets a moment pass before a request, if the program saves a time that nothing reads. A clock that stands still would
@@ -377,12 +331,19 @@ impl<'a> Walk<'a> {
             refused.clear();
         }
         self.moves.extend((!steps.is_empty()).then_some(steps));
-        if let Some(start) = self.exact_start.take_if(|_| self.world.has_monitor_given_up()) {
-            self.world = start.clone();
-            for next in self.moves.iter().flatten() {
-                next.apply(&mut self.world, step);
-            }
+        if self.world.has_monitor_given_up() {
+            self.stop_guessing(step);
         }
+    }
+
+    /// Replays the run with the exact monitor. Returns false if it already has that one.
+    fn stop_guessing(&mut self, step: &mut Step) -> bool {
+        let Some(start) = self.exact_start.take() else { return false };
+        self.world = start.clone();
+        for next in self.moves.iter().flatten() {
+            next.apply(&mut self.world, step);
+        }
+        true
     }
 
     fn list_candidates(&self, candidates: &mut Vec<(Candidate, u64)>) {

@@ -4,6 +4,10 @@ use super::PlainCheck;
 use crate::check::plain::ordinary;
 use crate::check::plain::subject::Subject;
 use crate::check::plain::walk::walk;
+use crate::model::Set;
+
+/// The time is already up, and any of these runs either leaves a property undecided or gets a line in the report.
+const MAX_LATE_REPLAYS: usize = 8;
 
 impl PlainCheck {
     /// Replays a run that violated safety without some of the script's requests. This waits for the first round, whose
@@ -20,14 +24,19 @@ impl PlainCheck {
         self.finding.is_some()
     }
 
-    /// Replays the next random run in which a worker has found something. The time is up, so only one is tried.
-    pub(super) fn replay_reported_walk(&mut self) {
+    /// Replays the random runs in which a worker has found something, until one of them shows a violation.
+    pub(super) fn replay_reported_walks(&mut self) {
         let unreached = self.notes.remarks().unreached.clone();
-        let next = self.workers.reported_walks(&unreached).filter(|index| *index >= self.random_runs).min();
-        let Some(index) = next else { return };
-        let rules = self.rules[(index % self.rules.len() as u64) as usize].clone();
-        if let Some(trace) = walk(index + 1, &self.starts, &rules, &self.notes) {
-            self.record_trace(trace, &rules);
+        let reported: Set<u64> =
+            self.workers.reported_walks(&unreached).filter(|index| *index >= self.random_runs).collect();
+        for &index in reported.iter().take(MAX_LATE_REPLAYS) {
+            let rules = self.rules[(index % self.rules.len() as u64) as usize].clone();
+            if let Some(trace) = walk(index + 1, &self.starts, &rules, &self.notes) {
+                self.record_trace(trace, &rules);
+            }
+            if self.finding.is_some() {
+                return;
+            }
         }
     }
 }

@@ -116,8 +116,8 @@ impl PlainCheck {
         let names: Vec<String> = unmade.map(|(_, kind)| format!("“{}”", kind.name)).collect();
         match &names[..] {
             [] => None,
-            [name] => Some(format!("the request {name} (no searched run makes it)")),
-            _ => Some(format!("the requests {} (no searched run makes them)", listed(&names))),
+            [name] => Some(format!("the request {name} (the search never tried it)")),
+            _ => Some(format!("the requests {} (the search never tried them)", listed(&names))),
         }
     }
 

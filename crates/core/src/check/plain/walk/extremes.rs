@@ -2,18 +2,17 @@
 //!
 //! They have their own dice and their own share of work, so a change here doesn't affect what the other runs find.
 
+use super::ending::is_owed_at_any_speed;
 use super::{Candidate, Dice, MAX_REQUESTS, Walk, random_bounds};
 use crate::check::SchedulingMode;
 use crate::check::plain::notes::{Notes, STEPS_PER_STATE};
-use crate::check::plain::rules::{Goal, Rules};
-use crate::check::plain::settle::{Ending, FEW_STEPS, Patience, is_open, settle};
-use crate::check::plain::shortcuts::Cap;
+use crate::check::plain::rules::Rules;
 use crate::check::plain::stages::Bounds;
 use crate::check::plain::subject::start_world;
 use crate::check::plain::trace::Trace;
 use crate::check::plain::values::Width;
 use crate::links::{DelayDistribution, MAX_DELAY};
-use crate::model::{Synchrony, digest_of, splitmix64};
+use crate::model::{digest_of, splitmix64};
 use crate::sim::{InFlight, PendingEvent, Plan, Step, World};
 
 /// The most requests in a run that holds messages back, and the most deliveries after each one.
@@ -21,7 +20,8 @@ const MAX_REQUESTS_WITH_STRAGGLERS: u32 = 8;
 const MAX_DELIVERIES: u32 = 60;
 /// On a slow network, a message takes one of these multiples of the program's longest duration. With the last one,
 /// processes that back off for different lengths of time stay in step long enough for a loop to show.
-const SLOWDOWNS: [u64; 4] = [2, 3, 5, 1_000];
+const SLOWDOWNS: [u64; 4] = [2, 3, 5, MAX_SLOWDOWN];
+const MAX_SLOWDOWN: u64 = 1_000;
 
 /// Each number seeds the dice of its runs.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -36,16 +36,25 @@ enum Extreme {
     BareQuorums = 4,
     /// A process misses a few messages of an ordinary run. Heartbeats make that rare in runs that go in any order.
     BriefDowntime = 5,
+    /// Timers fire again and again before any message arrives. Only safety is owed then.
+    StalledNetwork = 6,
 }
 
 impl Extreme {
-    const ALL: [Extreme; 5] =
-        [Extreme::Downtime, Extreme::SlowNetwork, Extreme::Stragglers, Extreme::BareQuorums, Extreme::BriefDowntime];
+    const ALL: [Extreme; 6] = [
+        Extreme::Downtime,
+        Extreme::SlowNetwork,
+        Extreme::Stragglers,
+        Extreme::BareQuorums,
+        Extreme::BriefDowntime,
+        Extreme::StalledNetwork,
+    ];
 
     fn is_allowed(self, rules: &Rules) -> bool {
         match self {
             Extreme::Downtime | Extreme::BriefDowntime => has_restarts(rules),
             Extreme::SlowNetwork => !rules.hints.durations.is_empty() && rules.goals.iter().any(is_owed_at_any_speed),
+            Extreme::StalledNetwork => !rules.hints.durations.is_empty() && rules.pace == SchedulingMode::Free,
             Extreme::Stragglers | Extreme::BareQuorums => rules.pace == SchedulingMode::Free,
         }
     }
@@ -54,7 +63,7 @@ impl Extreme {
     fn part_of(self, share: u64, rules: &Rules) -> u64 {
         match self {
             Extreme::BareQuorums => share,
-            Extreme::BriefDowntime => share / 2,
+            Extreme::BriefDowntime | Extreme::StalledNetwork => share / 2,
             Extreme::Downtime | Extreme::SlowNetwork | Extreme::Stragglers => {
                 let splitting = [Extreme::Downtime, Extreme::SlowNetwork, Extreme::Stragglers];
                 share / splitting.iter().filter(|kind| kind.is_allowed(rules)).count().max(1) as u64
@@ -65,11 +74,6 @@ impl Extreme {
 
 fn has_restarts(rules: &Rules) -> bool {
     rules.max_crashes > 0 && rules.recovers()
-}
-
-/// Whether this is a liveness property that has to come true even if the timeouts are always too short.
-fn is_owed_at_any_speed(goal: &Goal) -> bool {
-    !goal.is_safety && goal.timing == Synchrony::Asynchronous
 }
 
 /// The runs and the steps that each kind has had so far.
@@ -122,9 +126,14 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
         forgeries: 0,
         ..random_bounds(&mut dice, rules)
     };
-    let has_crash = !matches!(extreme, Extreme::SlowNetwork | Extreme::Stragglers) && has_restarts(rules);
+    let has_crash =
+        matches!(extreme, Extreme::Downtime | Extreme::BriefDowntime | Extreme::BareQuorums) && has_restarts(rules);
     let bounds = Bounds { crashes: has_crash.into(), ..calm };
-    let start = if extreme == Extreme::SlowNetwork { slowed_down(start, rules, &mut dice) } else { start.clone() };
+    let start = match extreme {
+        Extreme::SlowNetwork => slowed_down(start, rules, dice.among(SLOWDOWNS)),
+        Extreme::StalledNetwork => slowed_down(start, rules, MAX_SLOWDOWN),
+        _ => start.clone(),
+    };
 
     // A run that goes back to an earlier state needs the exact monitor throughout.
     let guessing = if extreme == Extreme::BareQuorums { None } else { start.with_guessing_monitor() };
@@ -138,60 +147,27 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
     match extreme {
         Extreme::Downtime => walk.play_downtime(false, notes, &mut step),
         Extreme::BriefDowntime => walk.play_downtime(true, notes, &mut step),
-        Extreme::SlowNetwork => walk.play_some_requests(notes, &mut step),
+        Extreme::SlowNetwork | Extreme::StalledNetwork => walk.play_some_requests(notes, &mut step),
         Extreme::Stragglers => walk.play_stragglers(notes, &mut step),
         Extreme::BareQuorums => walk.play_bare_quorums(has_crash, notes, &mut step),
     }
     let goals = rules.goals_within(&bounds);
-    let goal = if extreme == Extreme::SlowNetwork && walk.world.violations().is_empty() {
-        let mut owed = goals.iter().copied().filter(is_owed_at_any_speed);
-        let stuck = owed.find(|goal| is_livelocked(&walk.world, *goal, rules, notes));
-        let mut late = goals.clone();
-        late.retain(|goal| notes.remarks().late_violations.contains(&goal.property));
-        if stuck.is_none() && !late.is_empty() { walk.continue_to_violation(&late, notes, &mut step)? } else { stuck? }
-    } else {
-        walk.finish(&goals, notes, &mut step)?
+    let is_safe_so_far = walk.world.violations().is_empty();
+    let goal = match extreme {
+        Extreme::SlowNetwork if is_safe_so_far => walk.finish_on_slow_network(&goals, notes, &mut step)?,
+        Extreme::StalledNetwork if is_safe_so_far => walk.finish_on_stalled_network(&goals, notes, &mut step)?,
+        _ => walk.finish(&goals, notes, &mut step)?,
     };
-
-    // After a downtime, a correct program's next retry may be days away, so a run that is given up means nothing.
-    let has_downtime = matches!(extreme, Extreme::Downtime | Extreme::BriefDowntime);
-    let needs_proof = has_downtime && !walk.world.has_violated(goal.property);
-    if needs_proof && !is_livelocked(&walk.world, goal, rules, notes) {
-        return None;
-    }
-    Some(Trace { moves: walk.moves, start, goal, loop_start: None, budget: (bounds.budget(rules), false) })
+    Some(walk.trace(goal, &start, &bounds))
 }
 
 /// The same start, except that every message takes longer than any duration that the program mentions.
-fn slowed_down(start: &World, rules: &Rules, dice: &mut Dice) -> World {
+fn slowed_down(start: &World, rules: &Rules, slowdown: u64) -> World {
     let longest = rules.hints.durations.last().copied().unwrap_or(0);
-    let micros = longest.saturating_mul(dice.among(SLOWDOWNS)).clamp(1, MAX_DELAY);
+    let micros = longest.saturating_mul(slowdown).clamp(1, MAX_DELAY);
     let mut plan = Plan::clone(start.plan());
     plan.network.delay = DelayDistribution::Constant { micros };
     start_world(start.algorithm().clone(), plan)
-}
-
-/// Whether the run ends or provably loops with the property false throughout. A correct program may pile up retries on a
-/// slow network, or take very long, so a run that is given up or exceeds a limit means nothing here.
-fn is_livelocked(world: &World, goal: Goal, rules: &Rules, notes: &Notes) -> bool {
-    let own_notes = Notes::default();
-    let patience = Patience { steps: FEW_STEPS, calm: Patience::SHORT_CALM };
-    let ending = settle(world, goal.property, patience, rules, &own_notes);
-    notes.add_steps(own_notes.steps() as u32);
-
-    // The first property says that no line fails, which includes exceeding a limit. Any other violation counts.
-    let mut remarks = own_notes.remarks();
-    if remarks.late_violations.remove(&0) {
-        remarks.caps.insert(Cap::ErrorInExtremeRun);
-    }
-    notes.remarks().late_violations.extend(remarks.late_violations.iter().copied());
-    notes.remarks().caps.extend(remarks.caps.iter().copied());
-
-    let Ending::Loops { stem, period, .. } = ending else { return ending.is_violation() };
-
-    let mut world = world.clone();
-    let mut step = Step::default();
-    (0..stem + period).all(|index| world.advance(&mut step) && (index < stem || is_open(&world, goal.property)))
 }
 
 impl Walk<'_> {

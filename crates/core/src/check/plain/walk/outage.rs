@@ -59,6 +59,7 @@ impl Walk<'_> {
     /// `is_brief`, they only get a few steps for that.
     pub(super) fn play_downtime(&mut self, is_brief: bool, notes: &Notes, step: &mut Step) {
         let max_steps = if is_brief { self.dice.among(BRIEF_STEPS) } else { MAX_STEPS };
+        self.has_downtime = true;
 
         // The crash comes before the first request or among the requests.
         if self.dice.below(2) == 0 {

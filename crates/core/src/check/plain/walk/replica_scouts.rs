@@ -78,7 +78,7 @@ impl ReplicaScouts {
             let rankings: Vec<(u16, Vec<u64>)> = compared.flat_map(rankings_of).collect();
             self.camps.note(&LIMITS, &patterns(&rankings, &walk.turns), &walk);
         }
-        None
+        walk.finish_scouting(start, &bounds, notes)
     }
 }
 

@@ -71,7 +71,7 @@ impl Scouts {
         self.parties.iter().map(|party| party.run_count).sum()
     }
 
-    /// Plays the next run. Returns it if it violates a safety property.
+    /// Plays the next run. Returns it if it violates a property.
     pub fn play(&mut self, start: &World, rules: &Rules, notes: &Notes) -> Option<Trace> {
         let steps_before = notes.steps();
         notes.add_steps(STEPS_PER_STATE as u32);
@@ -135,7 +135,7 @@ impl Party {
                 self.camps.note(&habits.limits, &[kind], &walk);
             }
         }
-        None
+        walk.finish_scouting(start, &bounds, notes)
     }
 }
 

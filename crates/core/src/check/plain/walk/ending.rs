@@ -1,0 +1,182 @@
+//! How a random run ends. It goes on without further faults or requests, to see whether it makes progress.
+
+use super::{Candidate, Walk};
+use crate::check::ReplayStep;
+use crate::check::plain::frozen_clock::note_frozen_clock;
+use crate::check::plain::notes::Notes;
+use crate::check::plain::rules::{Goal, Rules};
+use crate::check::plain::settle::{
+    Ending, FEW_STEPS, MAX_STEPS, Patience, is_open, looks_stuck, max_steps_from, settle,
+};
+use crate::check::plain::shortcuts::Cap;
+use crate::check::plain::stages::Bounds;
+use crate::check::plain::trace::Trace;
+use crate::model::Synchrony;
+use crate::sim::{LivenessProgress, Step, World};
+
+/// One in this many runs waits for a long time to see whether a liveness property stays true.
+const PATIENT_RUNS: u64 = 4;
+/// The first property of every program says that no line fails, which includes exceeding a limit.
+const NO_RUNTIME_ERROR: u8 = 0;
+
+impl Walk<'_> {
+    /// Lets the run go on without further faults, and returns the property that it violates.
+    pub(super) fn finish(&mut self, goals: &[Goal], notes: &Notes, step: &mut Step) -> Option<Goal> {
+        self.note_unjudged(goals, notes);
+
+        // Restart the crashed processes.
+        while self.violated(goals).is_none()
+            && let Some(steps) = self.steps_of(Candidate::Recover)
+        {
+            self.make(steps, notes, step);
+        }
+        if let Some(goal) = self.violated(goals) {
+            return Some(goal);
+        }
+
+        // See whether the run then makes progress.
+        let rules = self.rules;
+        let missing = rules.missing_in(self.moves.iter().flatten());
+        let calm = if self.salt.is_multiple_of(PATIENT_RUNS) { FEW_STEPS } else { Patience::SHORT_CALM };
+        let is_stuck = if self.has_downtime { is_stuck_for_good } else { looks_stuck };
+        let (stuck, own_notes) = self.find_stuck(goals, notes, &|world, goal, notes| {
+            !goal.is_safety && goal.awaited & missing == 0 && is_stuck(world, goal.property, calm, rules, notes)
+        });
+        notes.add(&own_notes);
+        if stuck.is_some() || own_notes.remarks().late_violations.is_empty() {
+            return stuck;
+        }
+        self.continue_to_violation(goals, notes, step)
+    }
+
+    /// Like [`Walk::finish`], except that a correct program may pile up retries here, so it may exceed a limit.
+    pub(super) fn finish_on_slow_network(&mut self, goals: &[Goal], notes: &Notes, step: &mut Step) -> Option<Goal> {
+        let rules = self.rules;
+        let (stuck, own_notes) = self.find_stuck(goals, notes, &|world, goal, notes| {
+            is_owed_at_any_speed(goal) && is_livelocked(world, goal.property, rules, notes)
+        });
+        notes.add_steps(own_notes.steps() as u32);
+
+        // Any violation counts, apart from a runtime error.
+        let mut remarks = own_notes.remarks();
+        if remarks.late_violations.remove(&NO_RUNTIME_ERROR) {
+            remarks.caps.insert(Cap::ErrorOnSlowNetwork);
+        }
+        if !remarks.undecided.is_empty() {
+            remarks.caps.insert(Cap::UnfinishedExtremeRun);
+        }
+        notes.remarks().late_violations.extend(remarks.late_violations.iter().copied());
+        notes.remarks().skipped.extend(remarks.skipped.iter().cloned());
+        notes.remarks().caps.extend(remarks.caps.iter().copied());
+
+        let mut late = goals.to_vec();
+        late.retain(|goal| remarks.late_violations.contains(&goal.property));
+        if stuck.is_some() || late.is_empty() {
+            return stuck;
+        }
+        self.continue_to_violation(&late, notes, step)
+    }
+
+    /// Lets the clock run for a while, and returns the safety property that this violates, apart from a runtime error.
+    pub(super) fn finish_on_stalled_network(&mut self, goals: &[Goal], notes: &Notes, step: &mut Step) -> Option<Goal> {
+        for _ in 0..FEW_STEPS {
+            if self.world.is_over() || !self.take(Candidate::Clock, notes, step) {
+                break;
+            }
+        }
+        if self.world.has_violated(NO_RUNTIME_ERROR) {
+            notes.remarks().caps.insert(Cap::ErrorOnSlowNetwork);
+            return None;
+        }
+        self.violated(goals)
+    }
+
+    /// Ends a scout's run, and returns it if it has stopped for good with a liveness property false. Following every
+    /// other run to its end would leave the scouts too few steps.
+    pub(super) fn finish_scouting(self, start: &World, bounds: &Bounds, notes: &Notes) -> Option<Trace> {
+        let rules = self.rules;
+        notes.remarks().note_limits(&self.world, rules.goals.iter().map(|goal| goal.property));
+        if !self.world.is_over() {
+            return None;
+        }
+        let missing = rules.missing_in(self.moves.iter().flatten());
+        let is_owed = |goal: &&Goal| !goal.is_safety && goal.failures >= rules.failures && goal.awaited & missing == 0;
+        let is_stuck = |goal: &&Goal| looks_stuck(&self.world, goal.property, 0, rules, notes);
+        let goal = *rules.goals.iter().filter(is_owed).find(is_stuck)?;
+        Some(self.trace(goal, start, bounds))
+    }
+
+    /// Notes what this run couldn't reach or judge.
+    fn note_unjudged(&self, goals: &[Goal], notes: &Notes) {
+        note_frozen_clock(&self.world, self.rules, notes);
+        notes.remarks().note_limits(&self.world, goals.iter().map(|goal| goal.property));
+        if self.world.hosts().iter().any(|host| host.state.is_none()) {
+            notes.remarks().note_skips(&self.world, self.rules, goals.iter().map(|goal| goal.property));
+        }
+        for goal in goals.iter().filter(|goal| goal.is_safety) {
+            if let Some(LivenessProgress::Blocked(_)) = self.world.progress(goal.property) {
+                notes.remarks().excused.insert(goal.property);
+                notes.remarks().note_skips(&self.world, self.rules, std::iter::once(goal.property));
+            }
+        }
+    }
+
+    /// The first property for which the run is stuck from here on, and the notes that were taken on the way.
+    fn find_stuck(
+        &mut self,
+        goals: &[Goal],
+        notes: &Notes,
+        is_stuck: &dyn Fn(&World, &Goal, &Notes) -> bool,
+    ) -> (Option<Goal>, Notes) {
+        let own_notes = Notes::giving_up_on(&notes.remarks().unreached);
+        let stuck = goals.iter().copied().find(|goal| is_stuck(&self.world, goal, &own_notes));
+
+        // A monitor that guesses can't tell a wrong answer from an unlikely one.
+        if own_notes.has_lost_monitor.get() && self.stop_guessing(&mut Step::default()) {
+            return self.find_stuck(goals, notes, is_stuck);
+        }
+        (stuck, own_notes)
+    }
+
+    /// Adds the steps of the clock that have led `settle` to a violation of safety, because a counterexample needs them.
+    fn continue_to_violation(&mut self, goals: &[Goal], notes: &Notes, step: &mut Step) -> Option<Goal> {
+        for _ in 0..max_steps_from(&self.world) + FEW_STEPS {
+            if self.violated(goals).is_some() || self.world.is_out_of_time() || !self.world.advance(step) {
+                break;
+            }
+            notes.add_step_in(&self.world);
+            self.moves.push(vec![ReplayStep::Clock]);
+        }
+        self.violated(goals)
+    }
+}
+
+/// Whether this is a liveness property that has to come true even if the timeouts are always too short.
+pub(super) fn is_owed_at_any_speed(goal: &Goal) -> bool {
+    !goal.is_safety && goal.timing == Synchrony::Asynchronous
+}
+
+/// How a run in extreme conditions ends. A correct program's next retry may be days away, so giving up proves nothing.
+fn extreme_ending(world: &World, property: u8, patience: Patience, rules: &Rules, notes: &Notes) -> Ending {
+    let ending = settle(world, property, patience, rules, notes);
+    if ending == Ending::Unreached {
+        notes.remarks().caps.insert(Cap::UnfinishedExtremeRun);
+    }
+    ending
+}
+
+/// Whether the run ends or provably loops before the property has come true for good.
+fn is_stuck_for_good(world: &World, property: u8, calm: u32, rules: &Rules, notes: &Notes) -> bool {
+    extreme_ending(world, property, Patience { steps: MAX_STEPS, calm }, rules, notes).is_violation()
+}
+
+/// Whether the run ends or provably loops with the property false throughout.
+fn is_livelocked(world: &World, property: u8, rules: &Rules, notes: &Notes) -> bool {
+    let patience = Patience { steps: FEW_STEPS, calm: Patience::SHORT_CALM };
+    let ending = extreme_ending(world, property, patience, rules, notes);
+    let Ending::Loops { stem, period, .. } = ending else { return ending.is_violation() };
+
+    let mut world = world.clone();
+    let mut step = Step::default();
+    (0..stem + period).all(|index| world.advance(&mut step) && (index < stem || is_open(&world, property)))
+}

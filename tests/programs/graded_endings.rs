@@ -1,0 +1,155 @@
+//! A stage reports what goes wrong while a random run settles, or else says that it stopped waiting.
+
+use super::assert_says;
+use super::loose_ends::graded;
+
+const NEWS: &str = r#"language 2
+assignment t "T"
+task "Deliver the news."
+assumes partially synchronous, crash-recovery, at most 1 crash
+run 3 processes
+request go when me == A and times(go) == 0
+indication deliver
+observer: asked = False, got = False
+after request go: asked = True
+after indication deliver at p: got = got or p == B
+eventually "delivery" "The news arrives.": got or not asked or A in crashed
+stage s "S": search 50000 states
+"#;
+
+/// It gives up after 100 tries, and a restarted process is then busy for 300 steps.
+const GIVES_UP: &str = "language 2
+state: tries = 0
+durable: saved = False
+on request go: timer retry in 50 ms
+on timer retry:
+    tries += 1
+    send NEWS to others
+    if tries < 100: timer retry in 50 ms
+on NEWS:
+    saved = True
+    indicate deliver
+    send ACK to A
+on ACK from q when q == B: cancel retry
+on recover: timer scan in 1 ms with 300
+on timer scan with left:
+    if left: timer scan in 1 ms with left - 1
+    elif saved: indicate deliver
+";
+
+#[test]
+fn a_run_that_takes_long_to_stop_after_a_downtime_fails() {
+    assert_says(&graded(NEWS, GIVES_UP, &[], 1), "“delivery” is violated");
+}
+
+#[test]
+fn a_run_that_is_given_up_on_a_slow_network_is_named() {
+    let assignment = NEWS.replace("partially synchronous, crash-recovery, at most 1 crash", "asynchronous");
+    let assignment = assignment.replace("50000", "5000");
+    let patient = "language 2\non request go: timer wait in 1 ms with 300\non timer wait with left:\n    \
+                   if left: timer wait in 1 ms with left - 1\n    else: send NEWS to B\non NEWS: indicate deliver\n";
+    let is_named = |submission: &str| graded(&assignment, submission, &["--explored"], 0).contains("stopped waiting");
+    assert!(is_named(patient));
+    assert!(!is_named(&patient.replace("300", "3")));
+}
+
+#[test]
+fn a_property_that_keeps_flipping_after_a_downtime_fails() {
+    let assignment = r#"language 2
+assignment t "T"
+task "Trust B in the end."
+assumes partially synchronous, crash-recovery, at most 1 crash
+run 3 processes
+indication trust(yes)
+observer: trusted = True
+after indication trust(yes): trusted = yes
+eventually "trust" "B is trusted in the end.": trusted or A in crashed
+stage s "S": search 20000 states
+"#;
+    let submission = "language 2
+state: missed = 0
+on start when me == A: timer beat in 50 ms
+on timer beat:
+    missed = min(missed + 1, 100)
+    if missed == 100: indicate trust(False)
+    send PING to others
+    timer beat in 50 ms
+on PING: send PONG to A
+on PONG from q when q == B:
+    indicate trust(True)
+    if missed < 100: missed = 0
+";
+    assert_says(&graded(assignment, submission, &[], 1), "“trust” is violated");
+}
+
+#[test]
+fn a_stale_read_that_only_arrives_while_the_run_settles_fails() {
+    let assignment = r#"language 2
+assignment t "T"
+task "A register."
+run 2 processes
+clients see register = 0
+request write(x in 1..9) when me == A and times(read) == 0
+request read when me == A and times(read) == 0
+observer: waiting = 0
+after request write(x): waiting += 1
+after request read: waiting += 1
+after answer(v): waiting -= 1
+eventually "answers" "Every operation ends.": waiting == 0
+stage s "S": search 50000 states
+"#;
+    let submission = "language 2
+state: log = [0]
+on request write(x):
+    log.append(x)
+    answer
+on request read:
+    if len(log) <= 2: answer log[-1]
+    else: send SCAN(15, 15, 3) to myself
+on SCAN(i, j, k):
+    if i: send SCAN(i - 1, j, k) to myself
+    elif j: send SCAN(15, j - 1, k) to myself
+    elif k: send SCAN(15, 15, k - 1) to myself
+    else: answer log[1]
+";
+    assert_says(&graded(assignment, submission, &[], 1), "“linearizable” is violated");
+}
+
+#[test]
+fn claiming_success_after_many_retries_fails_even_without_a_liveness_property() {
+    let assignment = r#"language 2
+assignment slow "Slow"
+task "Report success only after the server has stored the value."
+role Client
+role Server
+request put at Client when times(put) == 0
+indication stored at Server
+indication done at Client
+observer: has = False, told = False
+after indication stored: has = True
+after indication done: told = True
+always "honest" "Done means stored.": has or not told
+stage all "Search": search 5000 states
+"#;
+    let submission = "language 2
+role Client:
+    state: tries = 0
+    on request put: attempt()
+    on timer retry: attempt()
+    def attempt():
+        tries += 1
+        if tries > 100:
+            indicate done
+        else:
+            send PUT(tries) to Server
+            timer retry in 50 ms
+    on ACK:
+        cancel retry
+        indicate done
+role Server:
+    on PUT(n) from q:
+        indicate stored
+        send ACK to q
+";
+    assert_says(&graded(assignment, submission, &[], 1), "“honest” is violated");
+}
