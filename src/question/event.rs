@@ -241,15 +241,16 @@ mod tests {
     use std::rc::Rc;
 
     use super::*;
-    use crate::document::Document;
+    use crate::program_run::algorithm_of;
 
     #[test]
     fn the_start_has_the_indications_of_every_process() {
         let text =
             "language 2\nrun 2 processes\non start:\n    if me == A: indicate ready\n    if me == B: indicate done\n";
-        let document = Document::of_program(text).unwrap();
-        let algorithm = document.entry().unwrap().algorithm(&document.plan);
-        let mut run = Recording::new(algorithm, Rc::new(document.plan.clone()), Vec::new());
+        let program = serde_json::json!({ "language": 2, "text": text });
+        let saved = serde_json::json!({ "processes": 2, "seed": 1, "network": "textbook", "program": program });
+        let plan = serde_json::from_value(saved).unwrap();
+        let mut run = Recording::new(algorithm_of(&plan), Rc::new(plan), Vec::new());
         let names: Vec<&str> = indications_at(&run, 0).into_iter().map(|(name, _)| name).collect();
         assert_eq!(names, ["ready", "done"]);
 
