@@ -153,3 +153,103 @@ role Server:
 ";
     assert_says(&graded(assignment, submission, &[], 1), "“honest” is violated");
 }
+
+const ROUND_TRIP: &str = r#"language 2
+assignment o "O"
+task "t"
+assumes partially synchronous
+role Client
+role Server
+request go at Client when times(go) == 0
+indication done at Client
+indication fail at Client
+observer: asked = False, ok = False, bad = False
+after request go at p: asked = True
+after indication done at p: ok = True
+after indication fail at p: bad = True
+always "never fails" "The client never reports a failure.": not bad
+eventually "finishes" "The client finishes.": ok or not asked
+stage s "S": search 5000 states
+"#;
+
+/// After 60 tries, it runs the line `pass` and stops listening.
+const IMPATIENT: &str = "role Client:
+    state: tries = 0, waiting = False
+    on request go:
+        waiting = True
+        timer t in 50 ms
+    on timer t when waiting:
+        tries += 1
+        if tries > 60:
+            waiting = False
+            pass
+        else:
+            send ASK(tries) to Server
+            timer t in 50 ms
+    on OK(n) when waiting:
+        waiting = False
+        indicate done
+role Server:
+    on ASK(n) from c: send OK(n) to c
+";
+
+#[test]
+fn giving_up_before_a_slow_reply_arrives_fails_under_partial_synchrony() {
+    let said = graded(ROUND_TRIP, IMPATIENT, &[], 1);
+    assert_says(&said, "“finishes” is violated");
+    assert!(!said.contains("same order of events forever"), "{said}");
+
+    // With more tries, the replies only arrive after the run's usual length.
+    assert_says(&graded(ROUND_TRIP, &IMPATIENT.replace("60", "150"), &[], 1), "“finishes” is violated");
+}
+
+#[test]
+fn the_network_stalls_on_every_link_and_for_a_timeout_without_a_unit() {
+    let failing = IMPATIENT.replace("pass", "indicate fail");
+    let with_own_link = ROUND_TRIP.replace("search 5000", "delay 10 ms between Client and Server; search 5000");
+    assert_says(&graded(&with_own_link, &failing, &[], 1), "“never fails” is violated");
+    let without_unit = format!("const WAIT = 50000\n{}", failing.replace("50 ms", "WAIT"));
+    assert_says(&graded(ROUND_TRIP, &without_unit, &[], 1), "“never fails” is violated");
+}
+
+#[test]
+fn a_runtime_error_on_a_stalled_network_doesnt_excuse_another_violation() {
+    let failing = IMPATIENT.replace("pass", "indicate fail\n            assert False");
+    assert_says(&graded(ROUND_TRIP, &failing, &[], 1), "FAILED");
+}
+
+#[test]
+fn a_read_that_is_too_large_to_check_on_a_stalled_network_is_named() {
+    let assignment = r#"language 2
+assignment o "O"
+task "t"
+assumes partially synchronous
+role Client
+role Server
+clients see causal kv
+request go at Client when times(go) == 0
+indication read(key, value) at Client
+indication write(key, value) at Client
+stage s "S": search 20000 states
+"#;
+    let submission = r#"role Client:
+    state: tries = 0, waiting = False
+    on request go:
+        waiting = True
+        timer t in 50 ms
+    on timer t when waiting:
+        tries += 1
+        if tries > 60:
+            waiting = False
+            indicate read(1, list(range(300)))
+        else:
+            send ASK(tries) to Server
+            timer t in 50 ms
+    on OK(n) when waiting:
+        waiting = False
+        indicate read(1, None)
+role Server:
+    on ASK(n) from c: send OK(n) to c
+"#;
+    assert_says(&graded(assignment, submission, &[], 0), "Orrery stops checking reads");
+}

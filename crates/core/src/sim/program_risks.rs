@@ -18,6 +18,7 @@ use crate::program::reach::{drifting_value, may_crash_in_broadcast, reports_at_s
 pub(crate) struct ProgramRisks {
     /// Whether a program has `now` anywhere, even in a gauge or its observer.
     pub mentions_clock: bool,
+    pub has_timers: bool,
     /// Whether the time can reach a durable variable.
     pub saves_clock: bool,
     /// The line of a constant, or of a durable variable's initial value, that reads the clock.
@@ -65,6 +66,7 @@ impl ProgramRisks {
         let mentions_clock = mentions_clock(program);
         ProgramRisks {
             mentions_clock,
+            has_timers: !program.timers.is_empty(),
             saves_clock: mentions_clock && Influence::of(program).saves_clock(program),
             drifting_value: drifting_value(program),
             has_whole_broadcasts: !may_crash_in_broadcast(program, setup.process_count),

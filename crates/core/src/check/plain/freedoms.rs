@@ -121,14 +121,16 @@ pub(super) fn freedoms(start: &World, schedule: &Schedule, rules: &Rules) -> Vec
 
 /// The freedom of a run whose messages all take longer than the checked plan says. With one exact delay, the processes
 /// might drift apart in the end, so a loop may also need the network to vary it a little.
-pub(super) fn slow_network(plan: &Plan, checked: &Plan) -> Option<Freedom> {
+pub(super) fn slow_network(plan: &Plan, checked: &Plan, schedule: &Schedule) -> Option<Freedom> {
     let delay = plan.network.delay;
+    let reason = if schedule.round.is_some() {
+        "an asynchronous network can repeat the same order of events forever"
+    } else {
+        "only a synchronous system rules that out"
+    };
     (delay != checked.network.delay).then(|| Freedom {
         kind: FreedomKind::Time,
-        what: format!(
-            "Every message takes about {}, and an asynchronous network can repeat the same order of events forever.",
-            wait_text(delay.bounds().0)
-        ),
+        what: format!("Every message takes about {}, and {reason}.", wait_text(delay.bounds().0)),
         ruled_out_by: None,
         replaces: None,
         role: None,

@@ -215,6 +215,11 @@ impl Remarks {
         }
     }
 
+    pub fn note_skip(&mut self, property: u8, skip: &Skip) {
+        let word = if matches!(skip, Skip::Down(_)) { "while" } else { "when" };
+        self.skipped.insert((property, format!("{word} {skip}")));
+    }
+
     pub fn note_stray_answer(&mut self, property: u8) {
         let clause = "for answers at a process where no operation is waiting (the program gives such answers)";
         self.skipped.insert((property, clause.to_owned()));
@@ -253,9 +258,9 @@ impl Remarks {
                     if is_owed && rules.has_crashed_for_good(world) {
                         self.keep_reason(property, lost_for_good(&process));
                     }
-                    self.skipped.insert((property, format!("while {}", Skip::Down(process))));
+                    self.note_skip(property, &Skip::Down(process));
                 }
-                Some(skip) => _ = self.skipped.insert((property, format!("when {skip}"))),
+                Some(skip) => self.note_skip(property, &skip),
                 None => {}
             }
         }

@@ -12,6 +12,7 @@ use crate::check::plain::shortcuts::Cap;
 use crate::check::plain::stages::Bounds;
 use crate::check::plain::trace::Trace;
 use crate::model::Synchrony;
+use crate::sim::verdict::{RunVerdict, Skip};
 use crate::sim::{LivenessProgress, Step, World};
 
 /// One in this many runs waits for a long time to see whether a liveness property stays true.
@@ -51,6 +52,7 @@ impl Walk<'_> {
 
     /// Like [`Walk::finish`], except that a correct program may pile up retries here, so it may exceed a limit.
     pub(super) fn finish_on_slow_network(&mut self, goals: &[Goal], notes: &Notes, step: &mut Step) -> Option<Goal> {
+        self.note_skipped(goals, notes);
         let rules = self.rules;
         let (stuck, own_notes) = self.find_stuck(goals, notes, &|world, goal, notes| {
             is_owed_at_any_speed(goal) && is_livelocked(world, goal.property, rules, notes)
@@ -77,33 +79,61 @@ impl Walk<'_> {
         self.continue_to_violation(&late, notes, step)
     }
 
-    /// Lets the clock run for a while, and returns the safety property that this violates, apart from a runtime error.
+    /// Lets the clock run for a while, and returns the property that this violates, apart from a runtime error.
     pub(super) fn finish_on_stalled_network(&mut self, goals: &[Goal], notes: &Notes, step: &mut Step) -> Option<Goal> {
-        for _ in 0..FEW_STEPS {
-            if self.world.is_over() || !self.take(Candidate::Clock, notes, step) {
+        // A program without any timers left has stopped retrying, so it is worth waiting for its messages.
+        for count in 0..MAX_STEPS {
+            let keeps_trying = count >= FEW_STEPS && self.world.hosts().iter().any(|host| !host.timers.is_empty());
+            if keeps_trying || self.world.is_over() || !self.take(Candidate::Clock, notes, step) {
                 break;
             }
         }
+
+        // Judge the run as far as it got.
+        self.note_skipped(goals, notes);
         if self.world.has_violated(NO_RUNTIME_ERROR) {
             notes.remarks().caps.insert(Cap::ErrorOnSlowNetwork);
-            return None;
+            let mut others = goals.iter().copied().filter(|goal| goal.property != NO_RUNTIME_ERROR);
+            return others.find(|goal| self.world.has_violated(goal.property));
         }
-        self.violated(goals)
+        if !self.world.is_over() && goals.iter().any(|goal| !goal.is_safety) {
+            notes.remarks().caps.insert(Cap::UnfinishedExtremeRun);
+        }
+        self.violated(goals).or_else(|| self.unmet_at_end(notes))
     }
 
-    /// Ends a scout's run, and returns it if it has stopped for good with a liveness property false. Following every
-    /// other run to its end would leave the scouts too few steps.
+    /// Ends a scout's run where it is, because following it any further would leave the scouts too few steps.
     pub(super) fn finish_scouting(self, start: &World, bounds: &Bounds, notes: &Notes) -> Option<Trace> {
-        let rules = self.rules;
-        notes.remarks().note_limits(&self.world, rules.goals.iter().map(|goal| goal.property));
+        notes.remarks().note_limits(&self.world, self.rules.goals.iter().map(|goal| goal.property));
+        self.note_skipped(&self.rules.goals, notes);
+        Some(self.trace(self.unmet_at_end(notes)?, start, bounds))
+    }
+
+    /// The first liveness property that is violated because nothing more can happen in this run.
+    pub(super) fn unmet_at_end(&self, notes: &Notes) -> Option<Goal> {
         if !self.world.is_over() {
             return None;
         }
+        let rules = self.rules;
         let missing = rules.missing_in(self.moves.iter().flatten());
-        let is_owed = |goal: &&Goal| !goal.is_safety && goal.failures >= rules.failures && goal.awaited & missing == 0;
-        let is_stuck = |goal: &&Goal| looks_stuck(&self.world, goal.property, 0, rules, notes);
-        let goal = *rules.goals.iter().filter(is_owed).find(is_stuck)?;
-        Some(self.trace(goal, start, bounds))
+        let is_owed = |goal: &Goal| !goal.is_safety && goal.failures >= rules.failures && goal.awaited & missing == 0;
+        let is_stuck = |goal: &Goal| looks_stuck(&self.world, goal.property, 0, rules, notes);
+        rules.goals.iter().copied().filter(is_owed).find(is_stuck)
+    }
+
+    /// Notes what this run has left unjudged, without making any property undecided.
+    pub(super) fn note_skipped(&self, goals: &[Goal], notes: &Notes) {
+        for &Goal { property, .. } in goals {
+            if self.world.has_stray_answer(property) {
+                notes.remarks().note_stray_answer(property);
+            }
+            if let Some(reason) = self.world.reason_not_judged(property) {
+                notes.remarks().note_skip(property, &Skip::Monitor(reason));
+            }
+            if let Some(skipped) = self.world.skipped_events(property) {
+                notes.remarks().note_skip(property, &skipped.reason);
+            }
+        }
     }
 
     /// Notes what this run couldn't reach or judge.

@@ -12,7 +12,7 @@ use crate::check::plain::subject::start_world;
 use crate::check::plain::trace::Trace;
 use crate::check::plain::values::Width;
 use crate::links::{DelayDistribution, MAX_DELAY};
-use crate::model::{digest_of, splitmix64};
+use crate::model::{SECOND, digest_of, splitmix64};
 use crate::sim::{InFlight, PendingEvent, Plan, Step, World};
 
 /// The most requests in a run that holds messages back, and the most deliveries after each one.
@@ -20,8 +20,7 @@ const MAX_REQUESTS_WITH_STRAGGLERS: u32 = 8;
 const MAX_DELIVERIES: u32 = 60;
 /// On a slow network, a message takes one of these multiples of the program's longest duration. With the last one,
 /// processes that back off for different lengths of time stay in step long enough for a loop to show.
-const SLOWDOWNS: [u64; 4] = [2, 3, 5, MAX_SLOWDOWN];
-const MAX_SLOWDOWN: u64 = 1_000;
+const SLOWDOWNS: [u64; 4] = [2, 3, 5, 1_000];
 
 /// Each number seeds the dice of its runs.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -36,7 +35,7 @@ enum Extreme {
     BareQuorums = 4,
     /// A process misses a few messages of an ordinary run. Heartbeats make that rare in runs that go in any order.
     BriefDowntime = 5,
-    /// Timers fire again and again before any message arrives. Only safety is owed then.
+    /// Timers fire again and again before any message arrives.
     StalledNetwork = 6,
 }
 
@@ -53,8 +52,8 @@ impl Extreme {
     fn is_allowed(self, rules: &Rules) -> bool {
         match self {
             Extreme::Downtime | Extreme::BriefDowntime => has_restarts(rules),
-            Extreme::SlowNetwork => !rules.hints.durations.is_empty() && rules.goals.iter().any(is_owed_at_any_speed),
-            Extreme::StalledNetwork => !rules.hints.durations.is_empty() && rules.pace == SchedulingMode::Free,
+            Extreme::SlowNetwork => minds_time(rules) && rules.goals.iter().any(is_owed_at_any_speed),
+            Extreme::StalledNetwork => minds_time(rules) && rules.pace == SchedulingMode::Free,
             Extreme::Stragglers | Extreme::BareQuorums => rules.pace == SchedulingMode::Free,
         }
     }
@@ -70,6 +69,10 @@ impl Extreme {
             }
         }
     }
+}
+
+fn minds_time(rules: &Rules) -> bool {
+    rules.risks.has_timers || rules.reads_clock || !rules.hints.durations.is_empty()
 }
 
 fn has_restarts(rules: &Rules) -> bool {
@@ -129,9 +132,10 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
     let has_crash =
         matches!(extreme, Extreme::Downtime | Extreme::BriefDowntime | Extreme::BareQuorums) && has_restarts(rules);
     let bounds = Bounds { crashes: has_crash.into(), ..calm };
+    let longest = rules.hints.durations.last().copied().unwrap_or(SECOND);
     let start = match extreme {
-        Extreme::SlowNetwork => slowed_down(start, rules, dice.among(SLOWDOWNS)),
-        Extreme::StalledNetwork => slowed_down(start, rules, MAX_SLOWDOWN),
+        Extreme::SlowNetwork => slowed_down(start, longest.saturating_mul(dice.among(SLOWDOWNS))),
+        Extreme::StalledNetwork => slowed_down(start, MAX_DELAY),
         _ => start.clone(),
     };
 
@@ -161,12 +165,14 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
     Some(walk.trace(goal, &start, &bounds))
 }
 
-/// The same start, except that every message takes longer than any duration that the program mentions.
-fn slowed_down(start: &World, rules: &Rules, slowdown: u64) -> World {
-    let longest = rules.hints.durations.last().copied().unwrap_or(0);
-    let micros = longest.saturating_mul(slowdown).clamp(1, MAX_DELAY);
+/// The same start, except that every message on every link takes this long.
+fn slowed_down(start: &World, micros: u64) -> World {
+    let delay = DelayDistribution::Constant { micros: micros.clamp(1, MAX_DELAY) };
     let mut plan = Plan::clone(start.plan());
-    plan.network.delay = DelayDistribution::Constant { micros };
+    plan.network.delay = delay;
+    for network in plan.links.iter_mut().filter_map(|link| link.network.as_mut()) {
+        network.delay = delay;
+    }
     start_world(start.algorithm().clone(), plan)
 }
 

@@ -216,9 +216,10 @@ impl Walk<'_> {
             let Some(operation) = self.draw_possible(&mut untried) else { return };
             self.play_operation(&operation, course, notes, step);
             self.probe(selection, count - 1, course, notes, step);
-            if self.has_ended() {
+            if self.has_ended() || self.unmet_at_end(notes).is_some() {
                 return;
             }
+            self.note_skipped(&self.rules.goals, notes);
             self.world = world.clone();
             self.moves.truncate(move_count);
         }
