@@ -248,7 +248,9 @@ mod tests {
         let text =
             "language 2\nrun 2 processes\non start:\n    if me == A: indicate ready\n    if me == B: indicate done\n";
         let program = serde_json::json!({ "language": 2, "text": text });
-        let saved = serde_json::json!({ "processes": 2, "seed": 1, "network": "textbook", "program": program });
+        let delay = serde_json::json!({ "constant": { "micros": 10_000 } });
+        let network = serde_json::json!({ "delay": delay, "loss": 0, "duplicate": 0, "fifo": true });
+        let saved = serde_json::json!({ "processes": 2, "seed": 1, "network": network, "program": program });
         let plan = serde_json::from_value(saved).unwrap();
         let mut run = Recording::new(algorithm_of(&plan), Rc::new(plan), Vec::new());
         let names: Vec<&str> = indications_at(&run, 0).into_iter().map(|(name, _)| name).collect();

@@ -215,7 +215,10 @@ fn the_network_stalls_on_every_link_and_for_a_timeout_without_a_unit() {
 #[test]
 fn a_runtime_error_on_a_stalled_network_doesnt_excuse_another_violation() {
     let failing = IMPATIENT.replace("pass", "indicate fail\n            assert False");
-    assert_says(&graded(ROUND_TRIP, &failing, &[], 1), "FAILED");
+    assert_says(&graded(ROUND_TRIP, &failing, &[], 1), "never fails: the requirement");
+
+    let only_stopping = IMPATIENT.replace("pass", "assert False");
+    assert_says(&graded(ROUND_TRIP, &only_stopping, &["--explored"], 0), "runtime errors on a very slow network");
 }
 
 #[test]

@@ -209,12 +209,17 @@ fn miscount(program: &Definition, function: BuiltinFunction, arguments: &[Expr])
         (BuiltinFunction::Count | BuiltinFunction::Sum, CollectionForm::Set) => Concern::CountOfSet,
         _ => return None,
     };
-    let is_flag = variables(program).any(|(storage, variable)| {
-        variable_of(&items.value) == Some(storage)
-            && matches!(variable.initial.kind, ExprKind::Constant(Datum::Bool(_)))
-    });
-    let is_meant_as_filter = function == BuiltinFunction::Len && is_filtered(items);
-    (is_test(&items.value) || (is_flag && !is_meant_as_filter)).then_some(concern)
+    let is_counted_by_filter = function == BuiltinFunction::Len && is_filtered(items) && !is_test(&items.value);
+    (is_boolean(program, &items.value) && !is_counted_by_filter).then_some(concern)
+}
+
+/// Whether an expression gives `True` or `False`. A variable is taken to be of the same kind as its initial value.
+fn is_boolean(program: &Definition, expr: &Expr) -> bool {
+    if let ExprKind::And(parts) | ExprKind::Or(parts) = &expr.kind {
+        return parts.iter().all(|part| is_boolean(program, part));
+    }
+    let mut declarations = variables(program).filter(|(storage, _)| variable_of(expr) == Some(*storage));
+    is_test(expr) || declarations.any(|(_, it)| matches!(it.initial.kind, ExprKind::Constant(Datum::Bool(_))))
 }
 
 fn is_map_of_tests(expr: &Expr) -> bool {

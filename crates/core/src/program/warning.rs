@@ -147,7 +147,7 @@ pub enum Concern {
     WordAsCondition,
     #[error("“len” counts every item, even the false ones; use “count” to count the true ones")]
     LengthOfTests,
-    #[error("a set holds “True” only once, so this count is never more than 1; remove the braces")]
+    #[error("a set holds “True” only once; to count the items that are true, remove the braces")]
     CountOfSet,
     #[error(
         "in {role}, this default value calls the role's own function instead of the shared one; rename one of them, \

@@ -124,13 +124,13 @@ pub(super) fn freedoms(start: &World, schedule: &Schedule, rules: &Rules) -> Vec
 pub(super) fn slow_network(plan: &Plan, checked: &Plan, schedule: &Schedule) -> Option<Freedom> {
     let delay = plan.network.delay;
     let reason = if schedule.round.is_some() {
-        "an asynchronous network can repeat the same order of events forever"
+        "and an asynchronous network can repeat the same order of events forever"
     } else {
-        "only a synchronous system rules that out"
+        "which is allowed because the system isn't synchronous"
     };
     (delay != checked.network.delay).then(|| Freedom {
         kind: FreedomKind::Time,
-        what: format!("Every message takes about {}, and {reason}.", wait_text(delay.bounds().0)),
+        what: format!("Every message takes about {}, {reason}.", wait_text(delay.bounds().0)),
         ruled_out_by: None,
         replaces: None,
         role: None,

@@ -336,6 +336,7 @@ fn a_word_that_is_a_result_or_may_be_missing_gets_no_warning() {
 #[test]
 fn a_lookup_with_and_or_or_gets_no_warning() {
     for code in [
+        "on start: holder = [sum({job or 0 for job in jobs}), len([job or 0 for job in jobs if job != 3])]",
         "def find(k): return k in jobs and (k, jobs[k])\non start:\n  if find(1): pass",
         "def get(k): return holder.get(k) or 0\non start:\n  if [get(k) for k in jobs if k > 1]: pass",
     ] {

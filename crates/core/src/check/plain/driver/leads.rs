@@ -6,7 +6,7 @@ use crate::check::plain::subject::Subject;
 use crate::check::plain::walk::walk;
 use crate::model::Set;
 
-/// The time is already up, and any of these runs either leaves a property undecided or gets a line in the report.
+/// The most runs that are replayed after the time is up.
 const MAX_LATE_REPLAYS: usize = 8;
 
 impl PlainCheck {

@@ -96,7 +96,7 @@ impl Walk<'_> {
             let mut others = goals.iter().copied().filter(|goal| goal.property != NO_RUNTIME_ERROR);
             return others.find(|goal| self.world.has_violated(goal.property));
         }
-        if !self.world.is_over() && goals.iter().any(|goal| !goal.is_safety) {
+        if !self.world.is_over() && goals.iter().any(|goal| !goal.is_safety && is_open(&self.world, goal.property)) {
             notes.remarks().caps.insert(Cap::UnfinishedExtremeRun);
         }
         self.violated(goals).or_else(|| self.unmet_at_end(notes))
