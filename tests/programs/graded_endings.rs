@@ -256,3 +256,46 @@ role Server:
 "#;
     assert_says(&graded(assignment, submission, &[], 0), "Orrery stops checking reads");
 }
+
+#[test]
+fn the_messages_that_a_downtime_or_a_stall_has_held_up_are_checked_for_safety() {
+    let assignment = r#"language 2
+assignment dt "Downtime"
+task "Deliver only what was sent."
+assumes partially synchronous, crash-recovery, at most 1 crash
+role Client
+role Server
+request put at Client when times(put) == 0
+indication deliver(x) at Server
+observer: asked = False, got = {}
+after request put: asked = True
+after indication deliver(x): got.add(x)
+always "integrity" "Only the sent value is delivered.": got <= {1} and (asked or not got)
+stage search "Search":
+    search 20000 states
+"#;
+    let submission = "language 2
+role Client:
+    state: value = None, waited = 0
+    on request put:
+        value = 1
+        transmit()
+    on timer retry:
+        waited += 50 ms
+        if waited > 5 s: value = None
+        transmit()
+    def transmit():
+        send DATA(value) to Server
+        timer retry in 50 ms
+    on ACK: cancel retry
+role Server:
+    on DATA(x):
+        indicate deliver(x)
+        send ACK to Client
+";
+    let only_downtime = assignment.replace("partially synchronous", "synchronous");
+    let only_stall = assignment.replace(", crash-recovery, at most 1 crash", "");
+    for assignment in [only_downtime, only_stall] {
+        assert_says(&graded(&assignment, submission, &[], 1), "“integrity” is violated");
+    }
+}

@@ -123,6 +123,7 @@ pub(super) fn freedoms(start: &World, schedule: &Schedule, rules: &Rules) -> Vec
 /// might drift apart in the end, so a loop may also need the network to vary it a little.
 pub(super) fn slow_network(plan: &Plan, checked: &Plan, schedule: &Schedule) -> Option<Freedom> {
     let delay = plan.network.delay;
+    let extent = if schedule.round.is_some() { "Every message takes about" } else { "Messages take up to" };
     let reason = if schedule.round.is_some() {
         "and an asynchronous network can repeat the same order of events forever"
     } else {
@@ -130,7 +131,7 @@ pub(super) fn slow_network(plan: &Plan, checked: &Plan, schedule: &Schedule) -> 
     };
     (delay != checked.network.delay).then(|| Freedom {
         kind: FreedomKind::Time,
-        what: format!("Every message takes about {}, {reason}.", wait_text(delay.bounds().0)),
+        what: format!("{extent} {}, {reason}.", wait_text(delay.bounds().0)),
         ruled_out_by: None,
         replaces: None,
         role: None,

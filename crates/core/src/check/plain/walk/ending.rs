@@ -13,7 +13,7 @@ use crate::check::plain::stages::Bounds;
 use crate::check::plain::trace::Trace;
 use crate::model::Synchrony;
 use crate::sim::verdict::{RunVerdict, Skip};
-use crate::sim::{LivenessProgress, Step, World};
+use crate::sim::{LivenessProgress, PendingEvent, Step, World};
 
 /// One in this many runs waits for a long time to see whether a liveness property stays true.
 const PATIENT_RUNS: u64 = 4;
@@ -30,6 +30,12 @@ impl Walk<'_> {
             && let Some(steps) = self.steps_of(Candidate::Recover)
         {
             self.make(steps, notes, step);
+        }
+
+        // A long interruption only does its harm once messages arrive again, even if no progress is owed.
+        if (self.has_downtime || self.has_outage) && goals.iter().all(|goal| goal.is_safety) {
+            self.run_clock(FEW_STEPS, &|_| true, notes, step);
+            self.note_skipped(goals, notes);
         }
         if let Some(goal) = self.violated(goals) {
             return Some(goal);
@@ -82,9 +88,14 @@ impl Walk<'_> {
     /// Lets the clock run for a while, and returns the property that this violates, apart from a runtime error.
     pub(super) fn finish_on_stalled_network(&mut self, goals: &[Goal], notes: &Notes, step: &mut Step) -> Option<Goal> {
         // A program without any timers left has stopped retrying, so it is worth waiting for its messages.
-        for count in 0..MAX_STEPS {
-            let keeps_trying = count >= FEW_STEPS && self.world.hosts().iter().any(|host| !host.timers.is_empty());
-            if keeps_trying || self.world.is_over() || !self.take(Candidate::Clock, notes, step) {
+        let is_idle = |world: &World| world.hosts().iter().all(|host| host.timers.is_empty());
+        self.run_clock(FEW_STEPS, &|_| true, notes, step);
+        self.run_clock(MAX_STEPS - FEW_STEPS, &is_idle, notes, step);
+
+        // Timers may have taken all those steps, so let the messages catch up.
+        for _ in 0..2 * FEW_STEPS {
+            let arrival = self.pick(&|event| matches!(event, PendingEvent::Message(_)));
+            if !arrival.is_some_and(|arrival| self.take(arrival, notes, step)) {
                 break;
             }
         }
@@ -100,6 +111,15 @@ impl Walk<'_> {
             notes.remarks().caps.insert(Cap::UnfinishedExtremeRun);
         }
         self.violated(goals).or_else(|| self.unmet_at_end(notes))
+    }
+
+    /// Lets the clock choose up to this many steps, for as long as the run goes on and the condition is true.
+    fn run_clock(&mut self, count: u32, condition: &dyn Fn(&World) -> bool, notes: &Notes, step: &mut Step) {
+        for _ in 0..count {
+            if self.world.is_over() || !condition(&self.world) || !self.take(Candidate::Clock, notes, step) {
+                break;
+            }
+        }
     }
 
     /// Ends a scout's run where it is, because following it any further would leave the scouts too few steps.
