@@ -293,9 +293,10 @@ role Server:
         indicate deliver(x)
         send ACK to Client
 ";
-    let only_downtime = assignment.replace("partially synchronous", "synchronous");
     let only_stall = assignment.replace(", crash-recovery, at most 1 crash", "");
-    for assignment in [only_downtime, only_stall] {
-        assert_says(&graded(&assignment, submission, &[], 1), "“integrity” is violated");
-    }
+    assert_says(&graded(&only_stall, submission, &[], 1), "“integrity” is violated");
+
+    let only_after_restart = submission.replace("deliver(x)", "deliver(x if back else 1)")
+        + "    state: back = False\n    on recover: back = True\n";
+    assert_says(&graded(assignment, &only_after_restart, &[], 1), "“integrity” is violated");
 }

@@ -213,10 +213,10 @@ fn miscount(program: &Definition, function: BuiltinFunction, arguments: &[Expr])
     (is_boolean(program, &items.value) && !is_counted_by_filter).then_some(concern)
 }
 
-/// Whether an expression gives `True` or `False`. A variable is taken to be of the same kind as its initial value.
+/// Whether an expression seems to give `True` or `False`. A variable is taken to be of the same kind as its initial value.
 fn is_boolean(program: &Definition, expr: &Expr) -> bool {
     if let ExprKind::And(parts) | ExprKind::Or(parts) = &expr.kind {
-        return parts.iter().all(|part| is_boolean(program, part));
+        return !is_lookup(expr) && parts.iter().any(|part| is_boolean(program, part));
     }
     let mut declarations = variables(program).filter(|(storage, _)| variable_of(expr) == Some(*storage));
     is_test(expr) || declarations.any(|(_, it)| matches!(it.initial.kind, ExprKind::Constant(Datum::Bool(_))))

@@ -13,7 +13,7 @@ use crate::check::plain::stages::Bounds;
 use crate::check::plain::trace::Trace;
 use crate::model::Synchrony;
 use crate::sim::verdict::{RunVerdict, Skip};
-use crate::sim::{LivenessProgress, PendingEvent, Step, World};
+use crate::sim::{LivenessProgress, Step, World};
 
 /// One in this many runs waits for a long time to see whether a liveness property stays true.
 const PATIENT_RUNS: u64 = 4;
@@ -93,12 +93,7 @@ impl Walk<'_> {
         self.run_clock(MAX_STEPS - FEW_STEPS, &is_idle, notes, step);
 
         // Timers may have taken all those steps, so let the messages catch up.
-        for _ in 0..2 * FEW_STEPS {
-            let arrival = self.pick(&|event| matches!(event, PendingEvent::Message(_)));
-            if !arrival.is_some_and(|arrival| self.take(arrival, notes, step)) {
-                break;
-            }
-        }
+        self.deliver_up_to(2 * FEW_STEPS, &|_| true, notes, step);
 
         // Judge the run as far as it got.
         self.note_skipped(goals, notes);

@@ -192,7 +192,17 @@ impl Walk<'_> {
 
     /// Delivers the messages that fit in a random order, including those that are sent in the meantime.
     pub(super) fn deliver_all(&mut self, fits: &dyn Fn(&InFlight) -> bool, notes: &Notes, step: &mut Step) {
-        for _ in 0..MAX_DELIVERIES {
+        self.deliver_up_to(MAX_DELIVERIES, fits, notes, step);
+    }
+
+    pub(super) fn deliver_up_to(
+        &mut self,
+        count: u32,
+        fits: &dyn Fn(&InFlight) -> bool,
+        notes: &Notes,
+        step: &mut Step,
+    ) {
+        for _ in 0..count {
             let arrival = self.pick(&|event| matches!(event, PendingEvent::Message(message) if fits(message)));
             if !arrival.is_some_and(|arrival| self.take(arrival, notes, step)) {
                 break;
