@@ -74,7 +74,7 @@ fn a_time_that_only_an_overflow_makes_matter_is_named() {
 
 #[test]
 fn a_write_that_only_the_time_causes_is_named() {
-    assert_admits("language 2\ndurable: began = 0\non request go: began = now\n", "because “now” has changed");
+    assert_admits("language 2\ndurable: began = 0\non request go: began = now\n", "nothing but a new value of “now”");
 }
 
 #[test]
