@@ -295,8 +295,101 @@ role Server:
 ";
     let only_stall = assignment.replace(", crash-recovery, at most 1 crash", "");
     assert_says(&graded(&only_stall, submission, &[], 1), "“integrity” is violated");
+    let busy = submission.replace("indicate deliver", "busy for 1 ms\n        indicate deliver");
+    assert_says(&graded(&only_stall, &busy, &[], 1), "“integrity” is violated");
 
     let only_after_restart = submission.replace("deliver(x)", "deliver(x if back else 1)")
         + "    state: back = False\n    on recover: back = True\n";
     assert_says(&graded(assignment, &only_after_restart, &[], 1), "“integrity” is violated");
+}
+
+const LOSSY_LINK: &str = r#"language 2
+assignment link "A reliable link"
+task "Deliver every value, unless a process crashes."
+assumes crash-stop, fair-loss links
+role Client * 2
+role Server
+request put(x) at Client
+indication deliver(x) at Server
+observer: sent = {}, got = {}
+after request put(x): sent.add(x)
+after indication deliver(x): got.add(x)
+always "integrity" "Only sent values are delivered.": got <= sent
+eventually "delivery" "Every value is delivered.": len(crashed) > 0 or sent <= got
+stage loss "Loss":
+    search 10000 states
+"#;
+
+const EIGHT_TRIES: &str = "language 2
+role Client:
+    on request put(x): transmit(x, 1)
+    def transmit(x, n):
+        send DATA(x) to Server
+        if n < 8: timer retry[x] in 50 ms with n
+    on timer retry[x] with n: transmit(x, n + 1)
+    on ACK(x): cancel retry[x]
+role Server:
+    on DATA(x) from c:
+        indicate deliver(x)
+        send ACK(x) to c
+";
+
+#[test]
+fn a_stage_that_never_gets_to_its_random_runs_still_has_outages() {
+    assert_says(&graded(LOSSY_LINK, EIGHT_TRIES, &[], 1), "“delivery” is violated");
+}
+
+#[test]
+fn a_stage_says_that_it_never_got_to_its_random_runs() {
+    let said = graded(LOSSY_LINK, &EIGHT_TRIES.replace("if n < 8: ", ""), &["--explored"], 0);
+    assert_says(&said, "random runs with all of the assumed faults (the search didn't get that far)");
+    assert!(!said.contains("up to 0 requests"), "{said}");
+}
+
+#[test]
+fn a_fast_timer_doesnt_hide_that_a_program_gives_up() {
+    let ticking = EIGHT_TRIES.replace("50 ms", "5 s")
+        + "    on start: timer tick in 10 ms\n    on timer tick: timer tick in 10 ms\n";
+    assert_says(&graded(LOSSY_LINK, &ticking, &[], 1), "“delivery” is violated");
+
+    // In a synchronous stage, the retry can't fire early.
+    let synchronous = LOSSY_LINK.replace("crash-stop", "synchronous");
+    let patient = ticking.replace("if n < 8: ", "");
+    assert_says(&graded(&synchronous, &patient, &["--explored"], 0), "some long outages");
+}
+
+#[test]
+fn a_search_that_reaches_too_many_pending_events_doesnt_pass() {
+    let assignment = r#"language 2
+assignment fl "Flood"
+task "Deliver only what was sent."
+role Client
+role Server
+request put(x in 1..1) at Client when times(put) == 0
+indication deliver(x) at Server
+observer: sent = {}, got = {}
+after request put(x): sent.add(x)
+after indication deliver(x): got.add(x)
+always "integrity" "Only the sent value is delivered.": got <= sent
+stage search "Search":
+    search 150000 states
+"#;
+    let submission = "language 2
+role Client:
+    on request put(x):
+        for i in range(7): send DATA(i, x) to Server
+    on MORE:
+        for k in range(510): timer idle[k] in 1 s
+    on timer idle[k]: pass
+role Server:
+    state: order = []
+    on DATA(i, x):
+        order.append(i)
+        if order == [3, 1, 5, 0, 6, 4, 2]:
+            for k in range(510): timer idle[k] in 1 s
+            send MORE to Client
+        indicate deliver(x)
+    on timer idle[k]: pass
+";
+    assert_says(&graded(assignment, submission, &[], 1), "pending at once");
 }

@@ -67,8 +67,10 @@ pub(super) enum Cap {
     AutomaticRequests,
     /// A line has failed late in a run that was slow enough to make a correct program exceed a limit.
     ErrorOnSlowNetwork,
-    /// A run on a very slow network, or after a downtime, was given up before it had made progress.
+    /// A run on a very slow network, or after an outage, was given up before it had made progress.
     UnfinishedExtremeRun,
+    /// An outage or a downtime ran out of steps before it had lost all the messages that it may lose.
+    ShortOutage,
 }
 
 /// Something that was left out.
@@ -285,6 +287,9 @@ fn in_caps(remarks: &Remarks) -> Vec<String> {
         Cap::LateScenario => Some("any remaining scenarios (the check was stopped before it got to them)".to_owned()),
         Cap::LongScenario => Some("the rest of a long scenario (“orrery test” plays all of it)".to_owned()),
         Cap::AutomaticRequests => Some("this run's automatic requests (the search makes its own)".to_owned()),
+        Cap::ShortOutage => {
+            Some("some long outages (other events, such as heartbeats, used up the steps of those runs)".to_owned())
+        }
         Cap::RejectedEntry => {
             Some("script entries that were rejected (play the run or the scenario to see why)".to_owned())
         }
@@ -305,7 +310,7 @@ fn in_stuck_runs(remarks: &Remarks) -> Vec<String> {
         phrases.push("a run that looked stuck in the search, but not when it was replayed".to_owned());
     }
     if remarks.caps.contains(&Cap::UnfinishedExtremeRun) {
-        let phrase = "whether some runs on a very slow network or after a downtime ever make progress (the checker \
+        let phrase = "whether some runs on a very slow network or after an outage ever make progress (the checker \
                       stopped waiting, because even a correct program can take a long time in those conditions)";
         phrases.push(phrase.to_owned());
     }

@@ -33,6 +33,7 @@ use crate::faults::{EffectFilter, Fault};
 use crate::model::{ProcessId, digest_of};
 use crate::sim::directive::{Directive, MAX_WAIT};
 use crate::sim::draw::watch_all_draws;
+use crate::sim::verdict::Undecided;
 use crate::sim::{Action, Pending, PendingEvent, Step, World};
 
 /// A state with more messages in flight than this has too many successors to be worth expanding.
@@ -484,6 +485,11 @@ impl TransitionSystem for PlainSystem {
             goal if !goal.is_safety => self.judge_liveness(index, state),
             goal if state.world.has_violated(goal.property) => PropertyInState::Found,
             goal => {
+                if let Some(limit) = state.world.exceeded_limit()
+                    && state.world.referee().is_some()
+                {
+                    self.spec.notes.remarks().note_undecided(goal.property, Undecided::CutShort(limit));
+                }
                 if state.world.has_just_skipped() {
                     let SearchSpec { rules, notes, .. } = &self.spec;
                     notes.remarks().note_skips(&state.world, rules, std::iter::once(goal.property));

@@ -100,8 +100,8 @@ struct Walk<'a> {
     takes_turns: bool,
     turns: turns::Turns,
     has_outage: bool,
-    /// Whether a process was kept down on purpose (`outage.rs`).
-    has_downtime: bool,
+    /// Whether this is an extreme run with an outage, after which it only counts as stuck if that can be proved.
+    needs_proof: bool,
     /// Whether a process's messages to itself arrive before anything else happens.
     hurries_own_messages: bool,
     /// Whether an assignment has allowed no request since the last step, so that trying again would waste a step.
@@ -230,7 +230,7 @@ impl<'a> Walk<'a> {
             takes_turns: false,
             turns: turns::Turns::default(),
             has_outage: false,
-            has_downtime: false,
+            needs_proof: false,
             hurries_own_messages: false,
             is_saturated: false,
             arguments: Map::new(),

@@ -19,8 +19,15 @@ impl PlainCheck {
     /// What was and wasn't explored.
     pub fn coverage(&self) -> Coverage {
         let remarks: Remarks = self.notes.remarks().clone();
-        let random_runs = self.random_runs + self.scouts.run_count() + self.extremes.run_count();
+        let random_runs = self.random_runs + self.scouts.run_count();
         let mut coverage = Coverage::new(&self.starts[0], &self.rules, &self.explored, &remarks, random_runs);
+        if self.extremes.run_count() > 0 {
+            let count = with_commas(self.extremes.run_count());
+            coverage.partly.push(format!("sample runs in extreme conditions ({count})"));
+        }
+        if random_runs == 0 && !self.rules.is_empty() {
+            coverage.not.push("random runs with all of the assumed faults (the search didn't get that far)".to_owned());
+        }
         if self.subject.plan.program.is_some() {
             coverage.not.extend(self.unmade_requests());
         }

@@ -33,7 +33,7 @@ impl Walk<'_> {
         }
 
         // A long interruption only does its harm once messages arrive again, even if no progress is owed.
-        if (self.has_downtime || self.has_outage) && goals.iter().all(|goal| goal.is_safety) {
+        if (self.needs_proof || self.has_outage) && goals.iter().all(|goal| goal.is_safety) {
             self.run_clock(FEW_STEPS, &|_| true, notes, step);
             self.note_skipped(goals, notes);
         }
@@ -45,7 +45,7 @@ impl Walk<'_> {
         let rules = self.rules;
         let missing = rules.missing_in(self.moves.iter().flatten());
         let calm = if self.salt.is_multiple_of(PATIENT_RUNS) { FEW_STEPS } else { Patience::SHORT_CALM };
-        let is_stuck = if self.has_downtime { is_stuck_for_good } else { looks_stuck };
+        let is_stuck = if self.needs_proof { is_stuck_for_good } else { looks_stuck };
         let (stuck, own_notes) = self.find_stuck(goals, notes, &|world, goal, notes| {
             !goal.is_safety && goal.awaited & missing == 0 && is_stuck(world, goal.property, calm, rules, notes)
         });

@@ -4,13 +4,13 @@
 
 use super::ending::is_owed_at_any_speed;
 use super::{Candidate, Dice, MAX_REQUESTS, Walk, random_bounds};
-use crate::check::SchedulingMode;
 use crate::check::plain::notes::{Notes, STEPS_PER_STATE};
 use crate::check::plain::rules::Rules;
 use crate::check::plain::stages::Bounds;
 use crate::check::plain::subject::start_world;
 use crate::check::plain::trace::Trace;
 use crate::check::plain::values::Width;
+use crate::check::{SchedulingMode, UNLIMITED};
 use crate::links::{DelayDistribution, MAX_DELAY};
 use crate::model::{SECOND, digest_of, splitmix64};
 use crate::sim::{InFlight, PendingEvent, Plan, Step, World};
@@ -37,16 +37,19 @@ enum Extreme {
     BriefDowntime = 5,
     /// Timers fire again and again before any message arrives.
     StalledNetwork = 6,
+    /// A link loses many messages in a row. Ordinary random runs do that too, but a small budget may not reach them.
+    Outage = 7,
 }
 
 impl Extreme {
-    const ALL: [Extreme; 6] = [
+    const ALL: [Extreme; 7] = [
         Extreme::Downtime,
         Extreme::SlowNetwork,
         Extreme::Stragglers,
         Extreme::BareQuorums,
         Extreme::BriefDowntime,
         Extreme::StalledNetwork,
+        Extreme::Outage,
     ];
 
     fn is_allowed(self, rules: &Rules) -> bool {
@@ -54,6 +57,7 @@ impl Extreme {
             Extreme::Downtime | Extreme::BriefDowntime => has_restarts(rules),
             Extreme::SlowNetwork => minds_time(rules) && rules.goals.iter().any(is_owed_at_any_speed),
             Extreme::StalledNetwork => minds_time(rules) && rules.pace == SchedulingMode::Free,
+            Extreme::Outage => rules.loses,
             Extreme::Stragglers | Extreme::BareQuorums => rules.pace == SchedulingMode::Free,
         }
     }
@@ -62,7 +66,7 @@ impl Extreme {
     fn part_of(self, share: u64, rules: &Rules) -> u64 {
         match self {
             Extreme::BareQuorums => share,
-            Extreme::BriefDowntime | Extreme::StalledNetwork => share / 2,
+            Extreme::BriefDowntime | Extreme::StalledNetwork | Extreme::Outage => share / 2,
             Extreme::Downtime | Extreme::SlowNetwork | Extreme::Stragglers => {
                 let splitting = [Extreme::Downtime, Extreme::SlowNetwork, Extreme::Stragglers];
                 share / splitting.iter().filter(|kind| kind.is_allowed(rules)).count().max(1) as u64
@@ -117,7 +121,7 @@ impl Extremes {
 }
 
 fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Notes) -> Option<Trace> {
-    // The only fault is one crash, in the kinds of run that restart a process.
+    // The only faults are the losses of an outage, or one crash in the kinds of run that restart a process.
     let mut dice = Dice(digest_of(&(number, extreme as u8)));
     let calm = Bounds {
         reorders: rules.reorders,
@@ -131,7 +135,8 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
     };
     let has_crash =
         matches!(extreme, Extreme::Downtime | Extreme::BriefDowntime | Extreme::BareQuorums) && has_restarts(rules);
-    let bounds = Bounds { crashes: has_crash.into(), ..calm };
+    let drops = if extreme == Extreme::Outage { UNLIMITED } else { 0 };
+    let bounds = Bounds { crashes: has_crash.into(), drops, ..calm };
     let longest = rules.hints.durations.last().copied().unwrap_or(SECOND);
     let start = match extreme {
         Extreme::SlowNetwork => slowed_down(start, longest.saturating_mul(dice.among(SLOWDOWNS))),
@@ -143,6 +148,7 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
     let guessing = if extreme == Extreme::BareQuorums { None } else { start.with_guessing_monitor() };
     let mut walk = Walk {
         exact_start: guessing.is_some().then_some(&start),
+        needs_proof: matches!(extreme, Extreme::Downtime | Extreme::BriefDowntime | Extreme::Outage),
         ..Walk::new(rules, guessing.unwrap_or_else(|| start.clone()), calm, number, dice)
     };
 
@@ -152,6 +158,7 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
         Extreme::Downtime => walk.play_downtime(false, notes, &mut step),
         Extreme::BriefDowntime => walk.play_downtime(true, notes, &mut step),
         Extreme::SlowNetwork | Extreme::StalledNetwork => walk.play_some_requests(notes, &mut step),
+        Extreme::Outage => walk.play_outage(notes, &mut step),
         Extreme::Stragglers => walk.play_stragglers(notes, &mut step),
         Extreme::BareQuorums => walk.play_bare_quorums(has_crash, notes, &mut step),
     }
@@ -202,8 +209,13 @@ impl Walk<'_> {
         notes: &Notes,
         step: &mut Step,
     ) {
+        // A message may wait in an inbox until a `busy for` ends.
+        let processing_timer = self.rules.hints.processing_timer;
         for _ in 0..count {
-            let arrival = self.pick(&|event| matches!(event, PendingEvent::Message(message) if fits(message)));
+            let arrival = self.pick(&|event| match event {
+                PendingEvent::Message(message) => fits(message),
+                PendingEvent::Timer { timer, .. } => Some(*timer) == processing_timer,
+            });
             if !arrival.is_some_and(|arrival| self.take(arrival, notes, step)) {
                 break;
             }

@@ -4,11 +4,12 @@
 //! Searches and other random runs lose only a few messages, so they would pass a program that gives up after some tries.
 
 use super::{Candidate, Walk};
-use crate::check::ReplayStep;
 use crate::check::plain::notes::Notes;
+use crate::check::plain::shortcuts::Cap;
 use crate::check::plain::trace::messages;
+use crate::check::{ReplayStep, SchedulingMode};
 use crate::faults::Fault;
-use crate::model::{Map, ProcessId};
+use crate::model::{Map, ProcessId, Time};
 use crate::sim::{Action, InFlight, PendingEvent, Step};
 
 /// One in this many runs has an outage, if messages can be lost.
@@ -40,26 +41,41 @@ impl Walk<'_> {
         let routes: Vec<_> = messages(&self.world).map(route).filter(|(from, to, _)| from != to).collect();
         let Some(broken) = self.dice.one_of(&routes) else { return };
         let (mut losses_left, end) = (MAX_LOSSES, self.world.now().after(MAX_MICROS));
-        for _ in 0..MAX_STEPS {
+        for count in 0..MAX_STEPS {
             if losses_left == 0 || self.world.now() > end || self.world.is_over() {
-                break;
+                return;
             }
             let lost = messages(&self.world).find(|message| route(message) == broken).map(|message| message.id);
             if let Some(message) = lost {
                 losses_left -= 1;
                 notes.add_step_in(&self.world);
                 self.make(vec![ReplayStep::Act(Action::Fault(Fault::Drop { message }))], notes, step);
-            } else if !self.take(Candidate::Clock, notes, step) {
-                break;
+            } else if !self.keep_waiting(count, end, notes, step) {
+                return;
             }
         }
+        notes.remarks().caps.insert(Cap::ShortOutage);
+    }
+
+    /// Takes the step with this number in an outage that lasts until `end`. Returns whether there was one.
+    ///
+    /// A fast timer could use up the steps before a slow retry gets its turn. So in the second half of an extreme run,
+    /// all timers are equally likely to fire, if the assumptions allow that.
+    fn keep_waiting(&mut self, count: u32, end: Time, notes: &Notes, step: &mut Step) -> bool {
+        let can_hurry = self.needs_proof && self.rules.pace == SchedulingMode::Free && count >= MAX_STEPS / 2;
+        let mut next = Candidate::Clock;
+        if can_hurry && messages(&self.world).next().is_none() {
+            let due_count = self.world.pending().iter().filter(|pending| pending.due <= end).count();
+            next = Candidate::Pending(self.dice.below(due_count as u64) as usize);
+            self.timers_left += 1;
+        }
+        self.take(next, notes, step)
     }
 
     /// Crashes a process that can restart, and leaves it down while the others keep trying to reach it. If the downtime
     /// `is_brief`, they only get a few steps for that.
     pub(super) fn play_downtime(&mut self, is_brief: bool, notes: &Notes, step: &mut Step) {
         let max_steps = if is_brief { self.dice.among(BRIEF_STEPS) } else { MAX_STEPS };
-        self.has_downtime = true;
 
         // The crash comes before the first request or among the requests.
         if self.dice.below(2) == 0 {
@@ -77,20 +93,23 @@ impl Walk<'_> {
         // Let the clock run until the process has missed enough messages of one kind from one sender.
         let end = self.world.now().after(MAX_MICROS);
         let mut losses = Map::new();
-        for _ in 0..max_steps {
-            let Some(next) = self.world.pending().back().filter(|next| next.due <= end) else { break };
+        for number in 0..max_steps {
+            let Some(next) = self.world.pending().back().filter(|next| next.due <= end) else { return };
             if let PendingEvent::Message(message) = &next.what
                 && message.id.to == process
             {
                 let count = losses.get_or_insert_with(route(message), || 0);
                 if *count == MAX_LOSSES {
-                    break;
+                    return;
                 }
                 *count += 1;
             }
-            if !self.take(Candidate::Clock, notes, step) {
-                break;
+            if !self.keep_waiting(number, end, notes, step) {
+                return;
             }
+        }
+        if !is_brief {
+            notes.remarks().caps.insert(Cap::ShortOutage);
         }
     }
 }
