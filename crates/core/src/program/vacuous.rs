@@ -210,7 +210,7 @@ fn miscount(program: &Definition, function: BuiltinFunction, arguments: &[Expr])
         _ => return None,
     };
     let is_counted_by_filter = function == BuiltinFunction::Len && is_filtered(items) && !is_test(&items.value);
-    (is_boolean(program, &items.value) && !is_counted_by_filter).then_some(concern)
+    if is_boolean(program, &items.value) && !is_counted_by_filter { Some(concern) } else { None }
 }
 
 /// Whether an expression seems to give `True` or `False`. A variable is taken to be of the same kind as its initial value.

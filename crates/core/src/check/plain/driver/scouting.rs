@@ -10,8 +10,10 @@ impl PlainCheck {
     /// The rules for scouts, if there is work for them. They need a program's lines to tell its steps apart.
     fn scout_rules(&self) -> Option<Arc<Rules>> {
         let is_program = self.starts[0].algorithm().relevance().is_some();
-        let rules = self.rules.iter().find(|rules| rules.pace == SchedulingMode::Free);
-        rules.filter(|_| is_program && !self.tracks.is_empty()).cloned()
+        if !is_program || self.tracks.is_empty() {
+            return None;
+        }
+        self.rules.iter().find(|rules| rules.pace == SchedulingMode::Free).cloned()
     }
 
     /// Starts the searches of a round after the first, with the scouts ahead of them.
