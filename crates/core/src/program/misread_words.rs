@@ -6,8 +6,7 @@ use super::declarations::Declarations;
 use super::definition::Definition;
 use super::keywords::{BuiltinFunction, ReadMethod};
 use super::syntax::{Expr, ExprKind, Statement, StatementKind, Storage, VariableDeclaration};
-use super::vacuous::{results_of, variable_of};
-use super::walk::{Node, expressions, has_part, nodes_of};
+use super::walk::{Conditions, Node, has_part, nodes_of, results_of, variable_of, variables};
 use super::warning::{Concern, ProgramWarning};
 use crate::model::Set;
 
@@ -46,10 +45,10 @@ pub fn accidental_enumerations(program: &Definition) -> Vec<ProgramWarning> {
 
 /// A warning for each word or string that is used as a truth value, because even `no` and `""` aren't false.
 pub fn words_as_conditions<'p>(program: &'p Definition, hooks: &'p [Hook], nodes: &[Node<'p>]) -> Vec<ProgramWarning> {
+    let Conditions { claims, branches } = Conditions::of(program, hooks, nodes);
     let columns = program.columns.iter().chain(&program.lane_captions);
     let mut conditions: Vec<&Expr> = nodes.iter().flat_map(|node| tested_by(*node)).collect();
-    conditions.extend(program.properties.iter().map(|property| &property.condition));
-    conditions.extend(program.all_code(hooks).flat_map(|code| &code.condition));
+    conditions.extend(claims.into_iter().chain(branches));
     conditions.extend(columns.flat_map(|column| &column.condition));
 
     // Follow each condition to the parts that give it its value.
@@ -74,15 +73,9 @@ pub fn words_as_conditions<'p>(program: &'p Definition, hooks: &'p [Hook], nodes
     warnings
 }
 
-/// The expressions that a node uses as truth values, wherever it is.
+/// The parts that an expression uses as truth values, wherever it is.
 fn tested_by(node: Node<'_>) -> Vec<&Expr> {
-    let kind = match node {
-        Node::Statement(kind @ (StatementKind::If { .. } | StatementKind::While(..) | StatementKind::Assert(_))) => {
-            return expressions(kind);
-        }
-        Node::Statement(_) => return Vec::new(),
-        Node::Expr(expr) => &expr.kind,
-    };
+    let Node::Expr(Expr { kind, .. }) = node else { return Vec::new() };
     match kind {
         ExprKind::Not(inner) => vec![inner],
         ExprKind::Conditional(parts) => vec![&parts[0]],
@@ -170,11 +163,6 @@ impl WordSources {
             _ => variable_of(expr).is_some_and(|storage| self.variables.contains(&storage)),
         }
     }
-}
-
-pub(super) fn variables(program: &Definition) -> impl Iterator<Item = (Storage, &VariableDeclaration)> {
-    let of_processes = program.variables.iter().map(|it| (Storage::Process(it.slot), &it.declaration));
-    of_processes.chain((0..).map(Storage::Observer).zip(&program.observer_variables))
 }
 
 /// A function's results, or nothing if it can return `None`, because a word then means that something was found.

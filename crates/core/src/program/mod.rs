@@ -54,6 +54,7 @@ mod execute_effects;
 mod failed_comparisons;
 pub(crate) mod failing_cases;
 mod failures;
+mod misread_collections;
 mod misread_lines;
 mod misread_names;
 mod misread_words;

@@ -4,10 +4,9 @@ use super::Datum;
 use super::assignment::Hook;
 use super::definition::Definition;
 use super::keywords::{BuiltinFunction, BuiltinName, Comparison, ReadMethod};
-use super::misread_words::variables;
 use super::mistake::SourceLocation;
-use super::syntax::{CollectionForm, Comprehension, Expr, ExprKind, Handler, StatementKind, Storage};
-use super::walk::{Node, expressions, nodes_of, operands, walk_code};
+use super::syntax::{CollectionForm, Comprehension, Expr, ExprKind, StatementKind, Storage};
+use super::walk::{Conditions, Node, nodes_of, operands, results_of, variable_of, variables};
 use super::warning::{Concern, ProgramWarning};
 use crate::model::Set;
 
@@ -22,16 +21,9 @@ impl Definition {
 pub fn vacuous_properties<'p>(program: &'p Definition, hooks: &'p [Hook], nodes: &[Node<'p>]) -> Vec<ProgramWarning> {
     // Claims are the properties, the assertions, and any list of tests that is used as a truth value.
     let mut warnings = Vec::new();
-    let mut claims: Vec<&Expr> = program.properties.iter().map(|property| &property.condition).collect();
-    let mut branches: Vec<&Expr> = program.all_code(hooks).flat_map(|code| &code.condition).collect();
+    let Conditions { mut claims, branches } = Conditions::of(program, hooks, nodes);
     for node in nodes {
         match *node {
-            Node::Statement(StatementKind::Assert(assertion)) => claims.push(&assertion.condition),
-            // `while 1:` is meant to be always true.
-            Node::Statement(StatementKind::While(Expr { kind: ExprKind::Constant(_), .. }, _)) => {}
-            Node::Statement(kind @ (StatementKind::If { .. } | StatementKind::While(..))) => {
-                branches.extend(expressions(kind));
-            }
             Node::Expr(Expr { kind: kind @ (ExprKind::And(_) | ExprKind::Not(_)), .. }) => {
                 claims.extend(operands(kind).into_iter().filter(|operand| is_list_of_tests(program, operand)));
             }
@@ -123,14 +115,6 @@ fn stored_tests<'p>(
     }
     lists.retain(|(variable, _)| as_truth.contains(variable) && !as_value.contains(variable));
     lists.into_iter().map(|(_, list)| list).collect()
-}
-
-pub(super) fn variable_of(expr: &Expr) -> Option<Storage> {
-    match expr.kind {
-        ExprKind::Variable(storage) => Some(storage),
-        ExprKind::Field { slot, .. } => slot.map(Storage::Process),
-        _ => None,
-    }
 }
 
 /// What is wrong with using this expression as a truth value. A comprehension that only filters its items may well be
@@ -228,17 +212,6 @@ fn is_map_of_tests(expr: &Expr) -> bool {
         ExprKind::Map(entries) => entries.iter().any(|(_, value)| is_test(value)),
         _ => false,
     }
-}
-
-/// The values of a function's `return` statements.
-pub(super) fn results_of(function: &Handler) -> Vec<&Expr> {
-    let mut results = Vec::new();
-    walk_code(function, &mut |node| {
-        if let Node::Statement(StatementKind::Return(Some(result))) = node {
-            results.push(result);
-        }
-    });
-    results
 }
 
 /// Whether one of several possible results is worth following. Any other value may be meant as "something was found."

@@ -1,8 +1,9 @@
 //! Visits the statements and expressions of a program, for warnings and the model checker's analyses.
 
+use super::Datum;
 use super::assignment::Hook;
 use super::definition::Definition;
-use super::syntax::{AssignTarget, Expr, ExprKind, Handler, Statement, StatementKind};
+use super::syntax::{AssignTarget, Expr, ExprKind, Handler, Statement, StatementKind, Storage, VariableDeclaration};
 use crate::model::Set;
 
 /// A part of some code.
@@ -99,6 +100,58 @@ impl Definition {
         }
         nodes
     }
+}
+
+/// The conditions that aren't part of a larger expression, except those of `show` lines.
+pub struct Conditions<'p> {
+    /// Those of properties and assertions.
+    pub claims: Vec<&'p Expr>,
+    /// Those after `when`, `if`, and `while`.
+    pub branches: Vec<&'p Expr>,
+}
+
+impl<'p> Conditions<'p> {
+    pub fn of(program: &'p Definition, hooks: &'p [Hook], nodes: &[Node<'p>]) -> Conditions<'p> {
+        let mut claims: Vec<&Expr> = program.properties.iter().map(|property| &property.condition).collect();
+        let mut branches: Vec<&Expr> = program.all_code(hooks).flat_map(|code| &code.condition).collect();
+        for node in nodes {
+            let Node::Statement(kind) = *node else { continue };
+            match kind {
+                StatementKind::Assert(assertion) => claims.push(&assertion.condition),
+                // `while 1:` is meant to be always true.
+                StatementKind::While(Expr { kind: ExprKind::Constant(Datum::Number(_)), .. }, _) => {}
+                StatementKind::If { .. } | StatementKind::While(..) => branches.extend(expressions(kind)),
+                _ => {}
+            }
+        }
+        Conditions { claims, branches }
+    }
+}
+
+/// The variables of the processes and the observer.
+pub fn variables(program: &Definition) -> impl Iterator<Item = (Storage, &VariableDeclaration)> {
+    let of_processes = program.variables.iter().map(|it| (Storage::Process(it.slot), &it.declaration));
+    of_processes.chain((0..).map(Storage::Observer).zip(&program.observer_variables))
+}
+
+/// The variable that an expression such as `x` or `p.x` reads.
+pub fn variable_of(expr: &Expr) -> Option<Storage> {
+    match expr.kind {
+        ExprKind::Variable(storage) => Some(storage),
+        ExprKind::Field { slot, .. } => slot.map(Storage::Process),
+        _ => None,
+    }
+}
+
+/// The values of a function's `return` statements.
+pub fn results_of(function: &Handler) -> Vec<&Expr> {
+    let mut results = Vec::new();
+    walk_code(function, &mut |node| {
+        if let Node::Statement(StatementKind::Return(Some(result))) = node {
+            results.push(result);
+        }
+    });
+    results
 }
 
 /// What [`walk_code`] visits.

@@ -10,6 +10,7 @@ use super::dead_code::{hidden_handlers, idle_observer_variables, idle_statements
 use super::definition::Definition;
 use super::lexer::{Token, tokenise};
 use super::limits::MAX_ERRORS;
+use super::misread_collections::misread_collections;
 use super::misread_lines::misread_lines;
 use super::misread_names::{accidental_locals, false_overrides, overridden_defaults, swapped_names};
 use super::misread_words::{accidental_enumerations, words_as_conditions};
@@ -154,6 +155,19 @@ pub enum Concern {
          or pass the argument explicitly"
     )]
     OverriddenDefault { role: String },
+    #[error("“{name}” is a copy, so the original entry stays empty; to keep this change, assign the copy back to it")]
+    UnsavedEntry { name: String },
+    #[error("this only tests the keys of the map; add “.values()” to test its values")]
+    TestedKeys,
+    #[error(
+        "this collection only holds processes, so a word or a string is never in it; name a process without quotes"
+    )]
+    WordAmongProcesses,
+    #[error(
+        "this collection only holds processes, so a set or a list is never in it; to test for a subset, write \
+         “{{…}} <= set(…)”"
+    )]
+    CollectionAmongProcesses,
 }
 
 fn differing_character(name: &str, other: &str) -> String {
@@ -186,6 +200,7 @@ pub(crate) fn warnings_in_text(
     warnings.extend(misled_observers(program));
     warnings.extend(accidental_enumerations(program));
     warnings.extend(words_as_conditions(program, hooks, &nodes));
+    warnings.extend(misread_collections(program, assignment, &nodes));
     warnings.extend(idle_observer_variables(program, assignment, &nodes));
     warnings.extend(misread_lines(program, &nodes));
     warnings.extend(swapped_names(program, assignment));

@@ -343,3 +343,56 @@ fn a_lookup_with_and_or_or_gets_no_warning() {
         assert_eq!(warnings(&format!("language 2\n{code}")), [""; 0], "{code}");
     }
 }
+
+#[test]
+fn expecting_what_a_collection_never_holds_gets_one_warning() {
+    for (code, expected) in [
+        ("on start:\n  by[1] = {}\n  s = by[1]\n  s.add(me)\n  holder = len(s)", "stays empty"),
+        ("on start:\n  by[1] = []\n  s = by[1]\n  s.append(1)\n  s.append(2)", "never used again"),
+        ("on start: by[me] = holder\nalways \"p\": all(A.by)", ".values()"),
+        ("on start: by = {p: False for p in others}\nalways \"p\": not any(A.by)", ".values()"),
+        ("on start: send M(1) to others\non M(x) from p: by.add(p)\nalways \"p\": \"A\" not in B.by", "without quotes"),
+        ("on start: holder = \"A\" in others", "without quotes"),
+        ("on start: by = by | {me}\nalways \"p\": not {A, B} in A.by", "subset"),
+        ("on start:\n  for p in others: jobs.append(p)\n  holder = (A, B) in jobs", "subset"),
+    ] {
+        let found = warnings(&format!("language 2\nstate: by = {{}}\n{code}"));
+        assert!(matches!(found.as_slice(), [only] if only.contains(expected)), "{code}: {found:?}");
+    }
+}
+
+#[test]
+fn expecting_what_a_collection_may_hold_gets_no_warning() {
+    for code in [
+        "on start:\n  by[1] = {}\n  s = by[1]\n  s.add(me)\n  by[1] = s",
+        "on start:\n  by[1] = {}\n  by[1].add(A)\n  s = by[1]\n  s.add(me)\n  holder = len(s)",
+        "on start:\n  by[me] = True\n  holder = any(by)",
+        "on start:\n  by.add(me == A)\n  holder = all(by)",
+        "on start:\n  by = [True]\n  by[0] = me == A\n  holder = all(by)",
+        "on start:\n  by = {me, \"A\"}\n  holder = \"A\" in by",
+        "on start:\n  by.add(me)\n  by.update(jobs)\n  holder = \"A\" in by",
+        "on start: send M(\"A\") to others\non M(x): by.add(x)\nalways \"p\": \"A\" not in B.by",
+        "on start:\n  for p in others:\n    p = {p, me}\n    by.add(p)\n  holder = {A, B} in by",
+    ] {
+        assert_eq!(warnings(&format!("language 2\nstate: by = {{}}\n{code}")), [""; 0], "{code}");
+    }
+}
+
+#[test]
+fn the_teacher_is_warned_about_collections_of_processes() {
+    for (added, condition, expected) in [
+        ("p", "\"A\" not in won", 1),
+        ("p", "{A, B} not in won", 1),
+        ("t", "\"A\" not in won", 0),
+        ("t", "won != {} or \"A\" in crashed", 1),
+    ] {
+        let text = format!(
+            "language 2\nassignment z \"Z\"\ntask \"z\"\nobserver: won = {{}}\nrequest go when times(go) == 0\n\
+             indication win(t)\nafter indication win(t) at p: won.add({added})\n\
+             always \"p\" \"P.\": {condition}\nstage s \"S\": search 1000 states\n"
+        );
+        let assignment = parse_specification(&text).unwrap();
+        let found = warnings_in_text(&text, &assignment.definition, Some(&assignment));
+        assert_eq!(found.len(), expected, "{condition}: {found:?}");
+    }
+}
