@@ -214,11 +214,46 @@ fn the_network_stalls_on_every_link_and_for_a_timeout_without_a_unit() {
 
 #[test]
 fn a_runtime_error_on_a_stalled_network_doesnt_excuse_another_violation() {
-    let failing = IMPATIENT.replace("pass", "indicate fail\n            assert False");
+    let failing = IMPATIENT.replace("pass", "indicate fail\n            tries = tries ** tries");
     assert_says(&graded(ROUND_TRIP, &failing, &[], 1), "never fails: the requirement");
 
-    let only_stopping = IMPATIENT.replace("pass", "assert False");
+    let only_stopping = IMPATIENT.replace("pass", "tries = tries ** tries");
     assert_says(&graded(ROUND_TRIP, &only_stopping, &["--explored"], 0), "runtime errors on a very slow network");
+}
+
+#[test]
+fn an_error_that_isnt_a_limit_counts_on_a_slow_network() {
+    for (line, message) in [("assert tries < 0", "to be true here"), ("tries = [1][tries]", "out of range")] {
+        for timing in ["partially synchronous", "asynchronous"] {
+            let assignment = ROUND_TRIP.replace("partially synchronous", timing);
+            assert_says(&graded(&assignment, &IMPATIENT.replace("pass", line), &[], 1), message);
+        }
+    }
+}
+
+/// These lines end the role `Server`.
+const HEARTBEATS: &str = "    on start: timer beat in 10 ms
+    on timer beat:
+        timer beat in 10 ms
+        send BEAT to others
+";
+
+fn with_heartbeats(submission: &str) -> String {
+    submission.replace("role Server:", "    on BEAT: pass\nrole Server:") + HEARTBEATS
+}
+
+#[test]
+fn heartbeats_dont_hide_that_a_program_gives_up_on_a_slow_reply() {
+    let impatient = with_heartbeats(IMPATIENT);
+    assert_says(&graded(ROUND_TRIP, &impatient, &[], 1), "“finishes” is violated");
+    graded(ROUND_TRIP, &impatient.replace("tries > 60", "tries < 0"), &[], 0);
+}
+
+#[test]
+fn heartbeats_dont_hide_that_a_program_gives_up_on_a_lossy_link() {
+    let impatient = with_heartbeats(&EIGHT_TRIES.replace("50 ms", "5 s"));
+    assert_says(&graded(LOSSY_LINK, &impatient, &[], 1), "“delivery” is violated");
+    graded(LOSSY_LINK, &impatient.replace("if n < 8: ", ""), &[], 0);
 }
 
 #[test]

@@ -19,6 +19,7 @@ use crate::program::assignment::{CRASHED, Occurrence, Specification};
 use crate::program::datum::RecordShape;
 use crate::program::interpreter::{DrawRange, Interpreter, Memory, Surroundings};
 use crate::program::output::Agenda;
+use crate::program::problem::Problem;
 use crate::program::reach::observed_by;
 use crate::program::setup::Setup;
 use crate::program::syntax::DrawCall;
@@ -288,6 +289,22 @@ impl Observation {
     }
 }
 
+/// Whether correct code can run into this error once its numbers or its collections are large enough.
+fn is_exceeded_limit(error: &ErrorKind) -> bool {
+    match error {
+        ErrorKind::OutOfFuel
+        | ErrorKind::RecursionLimit
+        | ErrorKind::EndlessRule
+        | ErrorKind::TooManyEffects { .. }
+        | ErrorKind::ValueTooLarge
+        | ErrorKind::Overflow => true,
+        ErrorKind::WrongType { wanted, found } => {
+            matches!(Problem::from_wrong_type(wanted, found), Problem::Exceeded(_))
+        }
+        _ => false,
+    }
+}
+
 impl Referee for Observation {
     fn fingerprint(&self) -> u64 {
         self.fingerprint
@@ -304,6 +321,11 @@ impl Referee for Observation {
     fn has_overflowed(&self, host: &Host) -> bool {
         let error = ProcessState::of_host(host).and_then(|state| state.error.as_ref());
         error.is_some_and(|error| matches!(error.problem, ErrorKind::Overflow))
+    }
+
+    fn has_logic_error(&self, host: &Host) -> bool {
+        let error = ProcessState::of_host(host).and_then(|state| state.error.as_ref());
+        error.is_some_and(|error| !is_exceeded_limit(&error.problem))
     }
 
     fn refusal(&self, process: ProcessId, request: Requested) -> Option<&'static str> {

@@ -25,6 +25,8 @@ pub trait Referee: Any {
     fn refusal(&self, process: ProcessId, request: Requested) -> Option<&'static str>;
     /// Whether this process has stopped because a number became too large.
     fn has_overflowed(&self, host: &Host) -> bool;
+    /// Whether this process has stopped with an error that no larger limit would have prevented.
+    fn has_logic_error(&self, host: &Host) -> bool;
 }
 
 /// The ghost of a world that has a referee.

@@ -65,12 +65,14 @@ pub(super) enum Cap {
     RejectedEntry,
     /// The script has automatic requests, with which no run would ever settle.
     AutomaticRequests,
-    /// A line has failed late in a run that was slow enough to make a correct program exceed a limit.
-    ErrorOnSlowNetwork,
+    /// A submission has exceeded a limit, or the observer has failed, in a run in which retries pile up.
+    LimitOnSlowNetwork,
     /// A run on a very slow network, or after an outage, was given up before it had made progress.
     UnfinishedExtremeRun,
     /// An outage or a downtime ran out of steps before it had lost all the messages that it may lose.
     ShortOutage,
+    /// The time was up before every random run in which a worker had found something was replayed.
+    UnreplayedRun,
 }
 
 /// Something that was left out.
@@ -290,11 +292,14 @@ fn in_caps(remarks: &Remarks) -> Vec<String> {
         Cap::ShortOutage => {
             Some("some long outages (other events, such as heartbeats, used up the steps of those runs)".to_owned())
         }
+        Cap::UnreplayedRun => {
+            Some("some random runs that looked suspicious (the check was stopped before it replayed them)".to_owned())
+        }
         Cap::RejectedEntry => {
             Some("script entries that were rejected (play the run or the scenario to see why)".to_owned())
         }
-        Cap::ErrorOnSlowNetwork => Some(
-            "runtime errors on a very slow network (one happened, but it doesn't count, \
+        Cap::LimitOnSlowNetwork => Some(
+            "some runtime errors on a very slow network (one happened, but it doesn't count, \
              because even a correct program can exceed a limit there)"
                 .to_owned(),
         ),

@@ -11,6 +11,7 @@ mod quorums;
 mod replica_scouts;
 mod requests;
 mod scouts;
+mod slow_network;
 mod turns;
 
 pub(super) use self::extremes::Extremes;
@@ -101,7 +102,7 @@ struct Walk<'a> {
     turns: turns::Turns,
     has_outage: bool,
     /// Whether this is an extreme run with an outage, after which it only counts as stuck if that can be proved.
-    needs_proof: bool,
+    has_extreme_outage: bool,
     /// Whether a process's messages to itself arrive before anything else happens.
     hurries_own_messages: bool,
     /// Whether an assignment has allowed no request since the last step, so that trying again would waste a step.
@@ -230,7 +231,7 @@ impl<'a> Walk<'a> {
             takes_turns: false,
             turns: turns::Turns::default(),
             has_outage: false,
-            needs_proof: false,
+            has_extreme_outage: false,
             hurries_own_messages: false,
             is_saturated: false,
             arguments: Map::new(),

@@ -2,6 +2,7 @@
 
 use super::PlainCheck;
 use crate::check::plain::ordinary;
+use crate::check::plain::shortcuts::Cap;
 use crate::check::plain::subject::Subject;
 use crate::check::plain::walk::walk;
 use crate::model::Set;
@@ -37,6 +38,9 @@ impl PlainCheck {
             if self.finding.is_some() {
                 return;
             }
+        }
+        if reported.len() > MAX_LATE_REPLAYS {
+            self.notes.remarks().caps.insert(Cap::UnreplayedRun);
         }
     }
 }

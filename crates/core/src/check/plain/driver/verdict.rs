@@ -23,7 +23,8 @@ impl PlainCheck {
         let mut coverage = Coverage::new(&self.starts[0], &self.rules, &self.explored, &remarks, random_runs);
         if self.extremes.run_count() > 0 {
             let count = with_commas(self.extremes.run_count());
-            coverage.partly.push(format!("sample runs in extreme conditions ({count})"));
+            let runs = if self.extremes.run_count() == 1 { "run" } else { "runs" };
+            coverage.partly.push(format!("{count} sample {runs} in extreme conditions"));
         }
         if random_runs == 0 && !self.rules.is_empty() {
             coverage.not.push("random runs with all of the assumed faults (the search didn't get that far)".to_owned());

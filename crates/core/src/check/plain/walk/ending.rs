@@ -5,20 +5,15 @@ use crate::check::ReplayStep;
 use crate::check::plain::frozen_clock::note_frozen_clock;
 use crate::check::plain::notes::Notes;
 use crate::check::plain::rules::{Goal, Rules};
-use crate::check::plain::settle::{
-    Ending, FEW_STEPS, MAX_STEPS, Patience, is_open, looks_stuck, max_steps_from, settle,
-};
+use crate::check::plain::settle::{Ending, FEW_STEPS, MAX_STEPS, Patience, looks_stuck, max_steps_from, settle};
 use crate::check::plain::shortcuts::Cap;
 use crate::check::plain::stages::Bounds;
 use crate::check::plain::trace::Trace;
-use crate::model::Synchrony;
 use crate::sim::verdict::{RunVerdict, Skip};
 use crate::sim::{LivenessProgress, Step, World};
 
 /// One in this many runs waits for a long time to see whether a liveness property stays true.
 const PATIENT_RUNS: u64 = 4;
-/// The first property of every program says that no line fails, which includes exceeding a limit.
-const NO_RUNTIME_ERROR: u8 = 0;
 
 impl Walk<'_> {
     /// Lets the run go on without further faults, and returns the property that it violates.
@@ -33,7 +28,7 @@ impl Walk<'_> {
         }
 
         // A long interruption only does its harm once messages arrive again, even if no progress is owed.
-        if (self.needs_proof || self.has_outage) && goals.iter().all(|goal| goal.is_safety) {
+        if (self.has_extreme_outage || self.has_outage) && goals.iter().all(|goal| goal.is_safety) {
             self.run_clock(FEW_STEPS, &|_| true, notes, step);
             self.note_skipped(goals, notes);
         }
@@ -45,7 +40,7 @@ impl Walk<'_> {
         let rules = self.rules;
         let missing = rules.missing_in(self.moves.iter().flatten());
         let calm = if self.salt.is_multiple_of(PATIENT_RUNS) { FEW_STEPS } else { Patience::SHORT_CALM };
-        let is_stuck = if self.needs_proof { is_stuck_for_good } else { looks_stuck };
+        let is_stuck = if self.has_extreme_outage { is_stuck_for_good } else { looks_stuck };
         let (stuck, own_notes) = self.find_stuck(goals, notes, &|world, goal, notes| {
             !goal.is_safety && goal.awaited & missing == 0 && is_stuck(world, goal.property, calm, rules, notes)
         });
@@ -56,60 +51,8 @@ impl Walk<'_> {
         self.continue_to_violation(goals, notes, step)
     }
 
-    /// Like [`Walk::finish`], except that a correct program may pile up retries here, so it may exceed a limit.
-    pub(super) fn finish_on_slow_network(&mut self, goals: &[Goal], notes: &Notes, step: &mut Step) -> Option<Goal> {
-        self.note_skipped(goals, notes);
-        let rules = self.rules;
-        let (stuck, own_notes) = self.find_stuck(goals, notes, &|world, goal, notes| {
-            is_owed_at_any_speed(goal) && is_livelocked(world, goal.property, rules, notes)
-        });
-        notes.add_steps(own_notes.steps() as u32);
-
-        // Any violation counts, apart from a runtime error.
-        let mut remarks = own_notes.remarks();
-        if remarks.late_violations.remove(&NO_RUNTIME_ERROR) {
-            remarks.caps.insert(Cap::ErrorOnSlowNetwork);
-        }
-        if !remarks.undecided.is_empty() {
-            remarks.caps.insert(Cap::UnfinishedExtremeRun);
-        }
-        notes.remarks().late_violations.extend(remarks.late_violations.iter().copied());
-        notes.remarks().skipped.extend(remarks.skipped.iter().cloned());
-        notes.remarks().caps.extend(remarks.caps.iter().copied());
-
-        let mut late = goals.to_vec();
-        late.retain(|goal| remarks.late_violations.contains(&goal.property));
-        if stuck.is_some() || late.is_empty() {
-            return stuck;
-        }
-        self.continue_to_violation(&late, notes, step)
-    }
-
-    /// Lets the clock run for a while, and returns the property that this violates, apart from a runtime error.
-    pub(super) fn finish_on_stalled_network(&mut self, goals: &[Goal], notes: &Notes, step: &mut Step) -> Option<Goal> {
-        // A program without any timers left has stopped retrying, so it is worth waiting for its messages.
-        let is_idle = |world: &World| world.hosts().iter().all(|host| host.timers.is_empty());
-        self.run_clock(FEW_STEPS, &|_| true, notes, step);
-        self.run_clock(MAX_STEPS - FEW_STEPS, &is_idle, notes, step);
-
-        // Timers may have taken all those steps, so let the messages catch up.
-        self.deliver_up_to(2 * FEW_STEPS, &|_| true, notes, step);
-
-        // Judge the run as far as it got.
-        self.note_skipped(goals, notes);
-        if self.world.has_violated(NO_RUNTIME_ERROR) {
-            notes.remarks().caps.insert(Cap::ErrorOnSlowNetwork);
-            let mut others = goals.iter().copied().filter(|goal| goal.property != NO_RUNTIME_ERROR);
-            return others.find(|goal| self.world.has_violated(goal.property));
-        }
-        if !self.world.is_over() && goals.iter().any(|goal| !goal.is_safety && is_open(&self.world, goal.property)) {
-            notes.remarks().caps.insert(Cap::UnfinishedExtremeRun);
-        }
-        self.violated(goals).or_else(|| self.unmet_at_end(notes))
-    }
-
     /// Lets the clock choose up to this many steps, for as long as the run goes on and the condition is true.
-    fn run_clock(&mut self, count: u32, condition: &dyn Fn(&World) -> bool, notes: &Notes, step: &mut Step) {
+    pub(super) fn run_clock(&mut self, count: u32, condition: &dyn Fn(&World) -> bool, notes: &Notes, step: &mut Step) {
         for _ in 0..count {
             if self.world.is_over() || !condition(&self.world) || !self.take(Candidate::Clock, notes, step) {
                 break;
@@ -167,7 +110,7 @@ impl Walk<'_> {
     }
 
     /// The first property for which the run is stuck from here on, and the notes that were taken on the way.
-    fn find_stuck(
+    pub(super) fn find_stuck(
         &mut self,
         goals: &[Goal],
         notes: &Notes,
@@ -184,7 +127,7 @@ impl Walk<'_> {
     }
 
     /// Adds the steps of the clock that have led `settle` to a violation of safety, because a counterexample needs them.
-    fn continue_to_violation(&mut self, goals: &[Goal], notes: &Notes, step: &mut Step) -> Option<Goal> {
+    pub(super) fn continue_to_violation(&mut self, goals: &[Goal], notes: &Notes, step: &mut Step) -> Option<Goal> {
         for _ in 0..max_steps_from(&self.world) + FEW_STEPS {
             if self.violated(goals).is_some() || self.world.is_out_of_time() || !self.world.advance(step) {
                 break;
@@ -196,13 +139,8 @@ impl Walk<'_> {
     }
 }
 
-/// Whether this is a liveness property that has to come true even if the timeouts are always too short.
-pub(super) fn is_owed_at_any_speed(goal: &Goal) -> bool {
-    !goal.is_safety && goal.timing == Synchrony::Asynchronous
-}
-
 /// How a run in extreme conditions ends. A correct program's next retry may be days away, so giving up proves nothing.
-fn extreme_ending(world: &World, property: u8, patience: Patience, rules: &Rules, notes: &Notes) -> Ending {
+pub(super) fn extreme_ending(world: &World, property: u8, patience: Patience, rules: &Rules, notes: &Notes) -> Ending {
     let ending = settle(world, property, patience, rules, notes);
     if ending == Ending::Unreached {
         notes.remarks().caps.insert(Cap::UnfinishedExtremeRun);
@@ -211,17 +149,6 @@ fn extreme_ending(world: &World, property: u8, patience: Patience, rules: &Rules
 }
 
 /// Whether the run ends or provably loops before the property has come true for good.
-fn is_stuck_for_good(world: &World, property: u8, calm: u32, rules: &Rules, notes: &Notes) -> bool {
+pub(super) fn is_stuck_for_good(world: &World, property: u8, calm: u32, rules: &Rules, notes: &Notes) -> bool {
     extreme_ending(world, property, Patience { steps: MAX_STEPS, calm }, rules, notes).is_violation()
-}
-
-/// Whether the run ends or provably loops with the property false throughout.
-fn is_livelocked(world: &World, property: u8, rules: &Rules, notes: &Notes) -> bool {
-    let patience = Patience { steps: FEW_STEPS, calm: Patience::SHORT_CALM };
-    let ending = extreme_ending(world, property, patience, rules, notes);
-    let Ending::Loops { stem, period, .. } = ending else { return ending.is_violation() };
-
-    let mut world = world.clone();
-    let mut step = Step::default();
-    (0..stem + period).all(|index| world.advance(&mut step) && (index < stem || is_open(&world, property)))
 }

@@ -2,7 +2,7 @@
 //!
 //! They have their own dice and their own share of work, so a change here doesn't affect what the other runs find.
 
-use super::ending::is_owed_at_any_speed;
+use super::slow_network::is_owed_at_any_speed;
 use super::{Candidate, Dice, MAX_REQUESTS, Walk, random_bounds};
 use crate::check::plain::notes::{Notes, STEPS_PER_STATE};
 use crate::check::plain::rules::Rules;
@@ -39,10 +39,12 @@ enum Extreme {
     StalledNetwork = 6,
     /// A link loses many messages in a row. Ordinary random runs do that too, but a small budget may not reach them.
     Outage = 7,
+    /// One process times out again and again, and then the network is back to normal.
+    Timeouts = 8,
 }
 
 impl Extreme {
-    const ALL: [Extreme; 7] = [
+    const ALL: [Extreme; 8] = [
         Extreme::Downtime,
         Extreme::SlowNetwork,
         Extreme::Stragglers,
@@ -50,6 +52,7 @@ impl Extreme {
         Extreme::BriefDowntime,
         Extreme::StalledNetwork,
         Extreme::Outage,
+        Extreme::Timeouts,
     ];
 
     fn is_allowed(self, rules: &Rules) -> bool {
@@ -57,6 +60,7 @@ impl Extreme {
             Extreme::Downtime | Extreme::BriefDowntime => has_restarts(rules),
             Extreme::SlowNetwork => minds_time(rules) && rules.goals.iter().any(is_owed_at_any_speed),
             Extreme::StalledNetwork => minds_time(rules) && rules.pace == SchedulingMode::Free,
+            Extreme::Timeouts => rules.risks.has_timers && rules.pace == SchedulingMode::Free,
             Extreme::Outage => rules.loses,
             Extreme::Stragglers | Extreme::BareQuorums => rules.pace == SchedulingMode::Free,
         }
@@ -66,7 +70,7 @@ impl Extreme {
     fn part_of(self, share: u64, rules: &Rules) -> u64 {
         match self {
             Extreme::BareQuorums => share,
-            Extreme::BriefDowntime | Extreme::StalledNetwork | Extreme::Outage => share / 2,
+            Extreme::BriefDowntime | Extreme::StalledNetwork | Extreme::Outage | Extreme::Timeouts => share / 2,
             Extreme::Downtime | Extreme::SlowNetwork | Extreme::Stragglers => {
                 let splitting = [Extreme::Downtime, Extreme::SlowNetwork, Extreme::Stragglers];
                 share / splitting.iter().filter(|kind| kind.is_allowed(rules)).count().max(1) as u64
@@ -148,7 +152,7 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
     let guessing = if extreme == Extreme::BareQuorums { None } else { start.with_guessing_monitor() };
     let mut walk = Walk {
         exact_start: guessing.is_some().then_some(&start),
-        needs_proof: matches!(extreme, Extreme::Downtime | Extreme::BriefDowntime | Extreme::Outage),
+        has_extreme_outage: matches!(extreme, Extreme::Downtime | Extreme::BriefDowntime | Extreme::Outage),
         ..Walk::new(rules, guessing.unwrap_or_else(|| start.clone()), calm, number, dice)
     };
 
@@ -157,7 +161,7 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
     match extreme {
         Extreme::Downtime => walk.play_downtime(false, notes, &mut step),
         Extreme::BriefDowntime => walk.play_downtime(true, notes, &mut step),
-        Extreme::SlowNetwork | Extreme::StalledNetwork => walk.play_some_requests(notes, &mut step),
+        Extreme::SlowNetwork | Extreme::StalledNetwork | Extreme::Timeouts => walk.play_some_requests(notes, &mut step),
         Extreme::Outage => walk.play_outage(notes, &mut step),
         Extreme::Stragglers => walk.play_stragglers(notes, &mut step),
         Extreme::BareQuorums => walk.play_bare_quorums(has_crash, notes, &mut step),
@@ -167,6 +171,7 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
     let goal = match extreme {
         Extreme::SlowNetwork if is_safe_so_far => walk.finish_on_slow_network(&goals, notes, &mut step)?,
         Extreme::StalledNetwork if is_safe_so_far => walk.finish_on_stalled_network(&goals, notes, &mut step)?,
+        Extreme::Timeouts if is_safe_so_far => walk.finish_after_timeouts(&goals, notes, &mut step)?,
         _ => walk.finish(&goals, notes, &mut step)?,
     };
     Some(walk.trace(goal, &start, &bounds))

@@ -16,10 +16,12 @@ use crate::sim::{Action, InFlight, PendingEvent, Step};
 pub(super) const OUTAGE_RUNS: u64 = 16;
 const MAX_LOSSES: u32 = 128;
 const MAX_STEPS: u32 = 1_000;
+/// While an outage hurries, a timer fires at least once in this many steps, even if messages never stop.
+const MAX_STEPS_PER_TIMEOUT: u32 = 8;
 /// After its last request, a brief downtime lasts for one of these numbers of steps.
 const BRIEF_STEPS: [u32; 3] = [2, 4, 8];
 /// An outage ends after a week, long before a timeout that keeps doubling would overflow.
-const MAX_MICROS: u64 = 7 * 24 * 3_600 * 1_000_000;
+pub(super) const MAX_MICROS: u64 = 7 * 24 * 3_600 * 1_000_000;
 
 fn route(message: &InFlight) -> (ProcessId, ProcessId, u16) {
     (message.id.from, message.id.to, message.kind)
@@ -50,26 +52,37 @@ impl Walk<'_> {
                 losses_left -= 1;
                 notes.add_step_in(&self.world);
                 self.make(vec![ReplayStep::Act(Action::Fault(Fault::Drop { message }))], notes, step);
-            } else if !self.keep_waiting(count, end, notes, step) {
+            } else if !self.next_in_outage(count, end).is_some_and(|next| self.take(next, notes, step)) {
                 return;
             }
         }
         notes.remarks().caps.insert(Cap::ShortOutage);
     }
 
-    /// Takes the step with this number in an outage that lasts until `end`. Returns whether there was one.
+    /// The step with this number in an outage that lasts until `end`.
     ///
     /// A fast timer could use up the steps before a slow retry gets its turn. So in the second half of an extreme run,
-    /// all timers are equally likely to fire, if the assumptions allow that.
-    fn keep_waiting(&mut self, count: u32, end: Time, notes: &Notes, step: &mut Step) -> bool {
-        let can_hurry = self.needs_proof && self.rules.pace == SchedulingMode::Free && count >= MAX_STEPS / 2;
-        let mut next = Candidate::Clock;
-        if can_hurry && messages(&self.world).next().is_none() {
-            let due_count = self.world.pending().iter().filter(|pending| pending.due <= end).count();
-            next = Candidate::Pending(self.dice.below(due_count as u64) as usize);
-            self.timers_left += 1;
+    /// messages arrive at once and all timers are equally likely to fire, if the assumptions allow that.
+    fn next_in_outage(&mut self, number: u32, end: Time) -> Option<Candidate> {
+        if !self.has_extreme_outage || self.rules.pace != SchedulingMode::Free || number < MAX_STEPS / 2 {
+            return Some(Candidate::Clock);
         }
-        self.take(next, notes, step)
+        let mut pending = self.world.pending().iter().rev();
+        let delivery = pending.position(|next| matches!(next.what, PendingEvent::Message(_))).map(Candidate::Pending);
+        if delivery.is_some() && !number.is_multiple_of(MAX_STEPS_PER_TIMEOUT) {
+            return delivery;
+        }
+        self.extra_timeout(end, &|_| true).or(delivery)
+    }
+
+    /// A random timer of a process that fits, among those that are due by `end`. It doesn't count against the bounds.
+    pub(super) fn extra_timeout(&mut self, end: Time, fits: &dyn Fn(ProcessId) -> bool) -> Option<Candidate> {
+        let due = self.world.pending().iter().rev().take_while(|pending| pending.due <= end).enumerate();
+        let timers = due.filter(|(_, next)| matches!(next.what, PendingEvent::Timer { process, .. } if fits(process)));
+        let indexes: Vec<usize> = timers.map(|(index, _)| index).collect();
+        let index = self.dice.one_of(&indexes)?;
+        self.timers_left += 1;
+        Some(Candidate::Pending(index))
     }
 
     /// Crashes a process that can restart, and leaves it down while the others keep trying to reach it. If the downtime
@@ -94,7 +107,9 @@ impl Walk<'_> {
         let end = self.world.now().after(MAX_MICROS);
         let mut losses = Map::new();
         for number in 0..max_steps {
-            let Some(next) = self.world.pending().back().filter(|next| next.due <= end) else { return };
+            let Some(candidate) = self.next_in_outage(number, end) else { return };
+            let index = if let Candidate::Pending(index) = candidate { index } else { 0 };
+            let Some(next) = self.world.pending().iter().nth_back(index).filter(|next| next.due <= end) else { return };
             if let PendingEvent::Message(message) = &next.what
                 && message.id.to == process
             {
@@ -104,7 +119,7 @@ impl Walk<'_> {
                 }
                 *count += 1;
             }
-            if !self.keep_waiting(number, end, notes, step) {
+            if !self.take(candidate, notes, step) {
                 return;
             }
         }
