@@ -43,7 +43,7 @@ fn idle_test(collections: &Collections, test: &Expr) -> Option<Concern> {
                 BuiltinFunction::Any | BuiltinFunction::Count => values.contains(&Kind::Test),
                 _ => false,
             };
-            means_values.then_some(Concern::TestedKeys)
+            means_values.then_some(Concern::MapOfTests)
         }
         ExprKind::Compare(item, rest) => {
             let [(Comparison::In | Comparison::NotIn, collection)] = &rest[..] else { return None };
@@ -73,6 +73,12 @@ fn unsaved_entries(collections: &Collections, code: &Handler) -> Vec<ProgramWarn
     let mut is_copy = BTreeMap::new();
     let mut changes = BTreeMap::new();
     for node in nodes_of(code) {
+        // A copy that is stored somewhere else was only meant as a starting point.
+        if let Node::Statement(StatementKind::Assign(_, value)) = node
+            && let ExprKind::Variable(Storage::Local(slot)) = value.kind
+        {
+            is_copy.insert(slot, false);
+        }
         for target in node.targets() {
             let Storage::Local(slot) = target.storage else { continue };
             match node {
@@ -84,6 +90,7 @@ fn unsaved_entries(collections: &Collections, code: &Handler) -> Vec<ProgramWarn
             }
         }
     }
+    changes.retain(|slot, _| is_copy.get(slot) == Some(&true));
     changes
         .values()
         .map(|it| ProgramWarning::At(it.location, Concern::UnsavedEntry { name: it.name.clone() }))

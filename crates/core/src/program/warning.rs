@@ -97,7 +97,7 @@ pub enum Concern {
     CollectionAsCondition,
     #[error("a value like this always counts as true; write comparisons, joined with “and” or “or”")]
     AlwaysTrue,
-    #[error("“all” and “any” only test the keys of a map; remove the keys, as in all(… for …)")]
+    #[error("this can only test the keys of a map; add “.values()” to test its values")]
     MapOfTests,
     #[error("“keys” and “items” return lists, so this doesn't test for a subset; put set(…) around each side")]
     OrderedKeys,
@@ -157,8 +157,6 @@ pub enum Concern {
     OverriddenDefault { role: String },
     #[error("“{name}” is a copy, so the original entry stays empty; to keep this change, assign the copy back to it")]
     UnsavedEntry { name: String },
-    #[error("this only tests the keys of the map; add “.values()” to test its values")]
-    TestedKeys,
     #[error(
         "this collection only holds processes, so a word or a string is never in it; name a process without quotes"
     )]

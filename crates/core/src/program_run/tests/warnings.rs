@@ -366,6 +366,7 @@ fn expecting_what_a_collection_may_hold_gets_no_warning() {
     for code in [
         "on start:\n  by[1] = {}\n  s = by[1]\n  s.add(me)\n  by[1] = s",
         "on start:\n  by[1] = {}\n  by[1].add(A)\n  s = by[1]\n  s.add(me)\n  holder = len(s)",
+        "on start:\n  by[1] = {}\n  s = by[1]\n  s.add(me)\n  holder = s",
         "on start:\n  by[me] = True\n  holder = any(by)",
         "on start:\n  by.add(me == A)\n  holder = all(by)",
         "on start:\n  by = [True]\n  by[0] = me == A\n  holder = all(by)",

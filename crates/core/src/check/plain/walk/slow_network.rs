@@ -105,17 +105,20 @@ impl Walk<'_> {
         notes.remarks().caps.extend(remarks.caps.iter().copied());
 
         // An error stops its process, so being stuck only counts in a run without one.
+        if stuck.is_some() && !has_error {
+            return stuck;
+        }
+
+        // A counterexample for safety needs the steps that led to the violation.
         let mut late = goals.to_vec();
         late.retain(|goal| remarks.late_violations.contains(&goal.property));
         if !late.is_empty() {
-            self.continue_to_violation(&late, notes, step)
-        } else if has_error {
-            self.continue_to_violation(goals, notes, step);
-            notes.remarks().caps.insert(Cap::LimitOnSlowNetwork);
-            self.violated_within_limits(goals, notes)
-        } else {
-            stuck
+            return self.continue_to_violation(&late, notes, step);
         }
+        if has_error && self.continue_to_violation(goals, notes, step).is_none() {
+            notes.remarks().caps.insert(Cap::LimitOnSlowNetwork);
+        }
+        self.violated_within_limits(goals, notes)
     }
 
     /// The first of these properties that the run has violated so far. An exceeded limit is only noted.
