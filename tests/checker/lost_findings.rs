@@ -315,3 +315,18 @@ fn automatic_requests_are_named_and_prevent_holds() {
     assert!(verdict["explored"]["not"].to_string().contains("automatic requests"), "{verdict}");
     assert_eq!(verdict["verdict"], "bounded");
 }
+
+#[test]
+fn a_rejected_fault_at_the_start_leaves_the_first_event_to_the_search() {
+    let race = "language 2\nstate: first = None\non start when me != C: send M to C\n\
+                on M from q when first == None: first = q\nalways \"p\": C.first != B\n";
+    let subject = file("rejected-start.orr", race);
+    let rejected = "0ms clock A ahead 7200s";
+    fails(&subject, &["--script", rejected]);
+    fails(&subject, &["--script", rejected, "--pace", "free"]);
+    fails(&subject, &["--script", &format!("{rejected}; 0ms clock B ahead 5ms; {rejected}")]);
+
+    let safe = file("rejected-start-safe.orr", &race.replace("!= B", "!= C"));
+    let said = printed(&["check", &safe, "--script", rejected, "--pace", "free"]);
+    assert!(said.contains("script entries that were rejected"), "{said}");
+}

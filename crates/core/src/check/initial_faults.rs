@@ -10,7 +10,14 @@ use crate::sim::{Action, ScriptEntry, Step, World};
 /// who is slow, what the clocks show, which links are changed. Returns the number of events that it took.
 pub fn apply_initial_faults(world: &mut World) -> u32 {
     let (mut step, mut event_count) = (Step::default(), 0);
-    while world.next_entry().is_some_and(|entry| is_initial_fault(entry, world.events())) && world.advance(&mut step) {
+    while world.next_entry().is_some_and(|entry| is_initial_fault(entry, world.events())) {
+        // The clock would play the next real event in place of a rejected entry, but that choice is the search's.
+        if world.skip_refused_entry() {
+            continue;
+        }
+        if !world.advance(&mut step) {
+            break;
+        }
         event_count += 1;
     }
     event_count

@@ -7,7 +7,7 @@ use super::budget::{BUDGET_ITEMS, Budget, BudgetItem, UNLIMITED};
 use super::open_choices::{GAPS_BY_THE_CLOCK, MAX_ISOLATED_PROCESSES, MAX_PROCESSES_IN_EVERY_SPLIT};
 use super::plain::settings::{has_varying_delays, hidden_by_settings, ruled_out_by_settings};
 use super::plain::{script_so_far, start_world};
-use super::program_gaps::{outside_properties, shortcuts_in_program};
+use super::program_gaps::{REJECTED_ENTRIES, has_rejected_entry, outside_properties, shortcuts_in_program};
 use super::query::{SchedulingMode, SearchQuery, makes_scripted_requests, possible_requests};
 use crate::faults::Fault;
 use crate::model::{LinkGuarantee, ProcessId};
@@ -112,6 +112,9 @@ impl NarrowGaps {
         }
         phrases.extend(in_requests(world, leeway));
         phrases.extend(before_start(world));
+        if has_rejected_entry(world) {
+            phrases.push(REJECTED_ENTRIES.to_owned());
+        }
         phrases.extend(shortcuts_in_program(algorithm, &hints, &risks, has_crashes));
         phrases.extend(outside_properties(algorithm, &risks, properties));
 

@@ -6,7 +6,7 @@
 use crate::model::FailureModel;
 use crate::sim::loose_ends::ignored_results;
 use crate::sim::program_risks::ProgramRisks;
-use crate::sim::{DynAlgorithm, SearchHints};
+use crate::sim::{DynAlgorithm, ScriptEntryStatus, SearchHints, World};
 
 /// The shortcuts that apply to this algorithm in a search that does or doesn't crash processes.
 pub(super) fn shortcuts_in_program(
@@ -121,4 +121,11 @@ fn in_crashes(hints: &SearchHints, risks: &ProgramRisks) -> Vec<String> {
         ));
     }
     phrases
+}
+
+/// What a check has left out if [`has_rejected_entry`] is true.
+pub(super) const REJECTED_ENTRIES: &str = "script entries that were rejected (play the run or the scenario to see why)";
+
+pub(super) fn has_rejected_entry(world: &World) -> bool {
+    world.script_status().iter().any(|status| matches!(status, ScriptEntryStatus::Refused { .. }))
 }

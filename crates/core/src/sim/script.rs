@@ -104,6 +104,15 @@ impl World {
         rest.iter().find(|entry| !matches!(entry.when, When::Once(_)))
     }
 
+    /// Skips [`World::next_entry`] if it would be refused now. Returns whether it did.
+    pub(crate) fn skip_refused_entry(&mut self) -> bool {
+        let mut rest = (0..).zip(&self.plan.script).skip(self.script_index as usize);
+        let Some((index, entry)) = rest.find(|(_, entry)| !matches!(entry.when, When::Once(_))) else { return false };
+        let Some(refusal) = self.refusal(&entry.act) else { return false };
+        self.advance_script(index + 1, 0, vec![SkippedEntry { index, event: self.events() - 1, refusal }]);
+        true
+    }
+
     /// Applies the script's next entry if it is due no later than `next_event_at`, the time of the earliest pending
     /// event. Refused entries are skipped. Returns whether an entry was applied.
     pub(super) fn apply_due_entry(&mut self, next_event_at: Option<Time>, step: &mut Step) -> bool {

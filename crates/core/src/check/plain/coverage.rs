@@ -305,6 +305,7 @@ impl Coverage {
                 list.push(phrase);
             }
         }
+        self.partly.retain(|phrase| !self.fully.contains(phrase));
         for stage in Stage::ALL {
             let is_notable = matches!(stage, Stage::AnyOrder | Stage::Everything)
                 || stage.freedom().is_some() && last_of(stage, true).is_none();

@@ -7,12 +7,13 @@ use super::settle::{Ending, MAX_STEPS, Patience, is_open, max_steps_from, settle
 use super::shortcuts::Cap;
 use super::subject::{PlayedScenario, Subject, script_so_far};
 use super::trace::{Finding, replays, with_ending};
+use crate::check::program_gaps::has_rejected_entry;
 use crate::check::{
     Budget, CheckRequest, Counterexample, PropertyResult, ReplayStep, Schedule, SchedulingMode, SearchGoal,
     SearchLimits, StagedCheck,
 };
 use crate::sim::verdict::RunVerdict;
-use crate::sim::{Plan, PropertyStatus, ScriptEntryStatus, Step, World};
+use crate::sim::{Plan, PropertyStatus, Step, World};
 
 /// The number of states in which a shorter counterexample is looked for.
 const SHORTENING_STATES: u32 = 20_000;
@@ -108,7 +109,7 @@ pub(super) fn play(
         notes.remarks().note_limits(&world, subject.properties.iter().copied());
         notes.remarks().note_skips(&world, rules, subject.properties.iter().copied());
     }
-    if world.script_status().iter().any(|status| matches!(status, ScriptEntryStatus::Refused { .. })) {
+    if has_rejected_entry(&world) {
         notes.remarks().caps.insert(Cap::RejectedEntry);
     }
     if world.events() <= start.events() + max_steps {
