@@ -378,6 +378,7 @@ fn a_stage_that_never_gets_to_its_random_runs_still_has_outages() {
 fn a_stage_says_that_it_never_got_to_its_random_runs() {
     let said = graded(LOSSY_LINK, &EIGHT_TRIES.replace("if n < 8: ", ""), &["--explored"], 0);
     assert_says(&said, "random runs with all of the assumed faults (the search didn't get that far)");
+    assert_says(&said, "most runs with more retries than the bounds above allow");
     assert!(!said.contains("up to 0 requests"), "{said}");
 }
 
@@ -427,4 +428,38 @@ role Server:
     on timer idle[k]: pass
 ";
     assert_says(&graded(assignment, submission, &[], 1), "pending at once");
+}
+
+#[test]
+fn an_outage_can_lose_retries_of_another_kind() {
+    let submission = EIGHT_TRIES
+        .replace("send DATA(x) to Server", "if n % 2: send DATA(x) to Server\n        else: send AGAIN(x) to Server")
+        + "    on AGAIN(x): indicate deliver(x)\n";
+    assert_says(&graded(&LOSSY_LINK.replace("10000", "40000"), &submission, &[], 1), "“delivery” is violated");
+}
+
+#[test]
+fn an_outage_can_start_after_a_long_handshake() {
+    let handshake = "on request put(x): timer wait[x] in 1 ms with 40\n    on timer wait[x] with left:\n        \
+                     if left: timer wait[x] in 1 ms with left - 1\n        else: transmit(x, 1)";
+    let submission = EIGHT_TRIES.replace("on request put(x): transmit(x, 1)", handshake);
+    assert_says(&graded(LOSSY_LINK, &submission, &[], 1), "“delivery” is violated");
+}
+
+#[test]
+fn a_searched_script_doesnt_blame_a_program_for_an_early_timer() {
+    let assignment = ROUND_TRIP.replace("partially synchronous", "asynchronous");
+    let assignment = assignment.replace("search 5000", "1 ms go at Client; search 5000");
+    let start = "language 2\nrole Server: pass\nrole Client:\n    on request go: timer t in 50 ms with now + 50 ms\n";
+    let waiting = format!("{start}    on timer t with due when now >= due: indicate done\n");
+    let polling = format!("{waiting}    on timer t with due: timer t in 1 ms with due\n");
+    for submission in [&waiting, &polling] {
+        assert_says(&graded(&assignment, submission, &[], 0), "timeouts, except in sample runs");
+    }
+
+    // The violation is real in both cases, although only the second one also happens with an early timer.
+    for condition in ["now >= due", "now + due > 0"] {
+        let failing = waiting.replace("now >= due: indicate done", &format!("{condition}: indicate fail"));
+        assert_says(&graded(&assignment, &failing, &[], 1), "is violated");
+    }
 }

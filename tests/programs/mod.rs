@@ -17,6 +17,7 @@ mod grade;
 mod graded_endings;
 mod graded_gaps;
 mod graded_interface;
+mod graded_retries;
 mod incidents;
 mod linearizable;
 mod loose_ends;

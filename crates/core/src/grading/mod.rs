@@ -7,6 +7,7 @@
 
 pub mod assignment;
 mod fixed_run;
+mod due_timers;
 mod orders_outcome;
 pub mod outcome;
 pub mod replay;

@@ -14,7 +14,7 @@ use crate::sim::assumptions::has_fifo_link;
 use crate::sim::loose_ends::ignored_results;
 
 /// The outcome after the search and the sample runs.
-pub(super) fn outcome_of_orders(check: &mut StagedCheck, samples: &SampledOrders) -> StageOutcome {
+pub(super) fn outcome_of_orders(check: &mut StagedCheck, samples: &SampledOrders, earlier_states: u64) -> StageOutcome {
     let plan = samples.plan();
     let world = first_world(plan);
 
@@ -68,9 +68,13 @@ pub(super) fn outcome_of_orders(check: &mut StagedCheck, samples: &SampledOrders
     if check.has_skipped_timeout {
         coverage.not.push(LAST_TIMEOUT.to_owned());
     }
-    coverage.not.extend(samples.unchecked());
+    let mut unchecked = samples.unchecked();
+    if !check.query().budget.allows(BudgetItem::Timers) {
+        unchecked.push("timeouts, except in sample runs (the program reads the clock)".to_owned());
+    }
+    coverage.not.extend_from_slice(&unchecked);
     coverage.not.extend(gaps.phrases);
     coverage.not.extend(unjudged);
-    let unchecked = [ignored_results(&**world.algorithm()), samples.unchecked()].concat();
-    StageOutcome::no_violation(check.totals().0, coverage).with_unchecked(&unchecked)
+    let unchecked = [ignored_results(&**world.algorithm()), unchecked].concat();
+    StageOutcome::no_violation(earlier_states + check.totals().0, coverage).with_unchecked(&unchecked)
 }

@@ -1,6 +1,7 @@
 //! "Replay with my changes": repeats the moves of a counterexample with another submission.
 
 use super::assignment::Assignment;
+use super::due_timers::when_due;
 use super::fixed_run::FixedRun;
 use super::outcome::StageFailure;
 use super::run::{StageRun, names_in};
@@ -76,7 +77,8 @@ impl StageRun {
                     (is_fair && !run.world.is_over() && run.apply(&step)).then_some(())?;
                 }
                 _ => {
-                    let is_made = renumbered(action, old, new).is_some_and(|it| run.apply(&ReplayStep::Act(it)));
+                    let steps = renumbered(action, old, new).map(|it| when_due(&run.world, ReplayStep::Act(it)));
+                    let is_made = steps.is_some_and(|steps| steps.iter().all(|next| run.apply(next)));
                     skipped += u32::from(!is_made && !run.has_failed());
                 }
             }

@@ -4,6 +4,7 @@
 
 use std::collections::BTreeMap;
 
+use super::due_timers::when_due;
 use super::fixed_run::FixedRun;
 use super::outcome::StageOutcome;
 use super::stage::Stage;
@@ -127,7 +128,7 @@ impl SampledOrders {
                 *is_made = true;
             }
             timeouts_left -= u32::from(matches!(action, Action::Fire { .. }));
-            if !self.run.apply(&ReplayStep::Act(action)) {
+            if !when_due(world, ReplayStep::Act(action)).iter().all(|next| self.run.apply(next)) {
                 return;
             }
         }

@@ -4,6 +4,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use super::assignment::Assignment;
+use super::due_timers::with_due_timers;
 use super::fixed_run::FixedRun;
 use super::orders_outcome::outcome_of_orders;
 use super::outcome::{StageOutcome, StageProgress};
@@ -46,6 +47,10 @@ struct Orders {
     /// The plan in which a counterexample makes the requests itself.
     plan: Plan,
     is_searched: bool,
+    /// The search that takes over if a counterexample depends on an early timer.
+    without_timeouts: CheckRequest,
+    /// The states of the search that it has replaced.
+    earlier_states: u64,
     /// The runs that follow the search.
     samples: SampledOrders,
 }
@@ -122,7 +127,8 @@ impl StageCheck {
             Method::Search(check) => check.totals(),
             Method::Orders(orders) => orders.check.totals(),
         };
-        (states, transitions)
+        let earlier_states = if let Method::Orders(orders) = &self.method { orders.earlier_states } else { 0 };
+        (earlier_states + states, transitions)
     }
 
     fn exceeded_limit(&self) -> Option<StageOutcome> {
@@ -175,11 +181,19 @@ fn search_orders(plan: Plan, stage: &Stage, algorithm: &dyn DynAlgorithm, proper
     let cycles = algorithm.card().timing == Synchrony::Asynchronous;
     let request = CheckRequest::new(properties.iter().map(|property| (*property, SearchGoal::Violation)))
         .pace(SchedulingMode::Free)
-        .budget(Budget::default().set(BudgetItem::Requests, requests).set(BudgetItem::Timers, UNLIMITED))
         .limits(SearchLimits { cycles, ..SearchLimits::default().states(states).bytes(usize::MAX) });
-    let check = StagedCheck::new(first_world(&plan), request);
+    let budget = Budget::default().set(BudgetItem::Requests, requests);
+    let without_timeouts = request.clone().budget(budget.set(BudgetItem::Timers, 0));
+    let check = StagedCheck::new(first_world(&plan), request.budget(budget.set(BudgetItem::Timers, UNLIMITED)));
     let samples = SampledOrders::new(plan.clone(), stage);
-    Method::Orders(Box::new(Orders { check, plan: Plan { script: Vec::new(), ..plan }, is_searched: false, samples }))
+    Method::Orders(Box::new(Orders {
+        check,
+        plan: Plan { script: Vec::new(), ..plan },
+        is_searched: false,
+        without_timeouts,
+        earlier_states: 0,
+        samples,
+    }))
 }
 
 fn advance_run(run: &mut FixedRun) -> Option<StageOutcome> {
@@ -236,10 +250,11 @@ fn outcome_of_finding(finding: &Finding) -> StageOutcome {
     outcome
 }
 
-fn advance_orders(Orders { check, plan, is_searched, samples }: &mut Orders) -> Option<StageOutcome> {
+fn advance_orders(orders: &mut Orders) -> Option<StageOutcome> {
+    let Orders { check, plan, is_searched, without_timeouts, earlier_states, samples } = orders;
     if *is_searched {
         return Some(match samples.advance(SLICE)? {
-            Ok(()) => outcome_of_orders(check, samples),
+            Ok(()) => outcome_of_orders(check, samples, *earlier_states),
             Err(failure) => failure,
         });
     }
@@ -248,6 +263,12 @@ fn advance_orders(Orders { check, plan, is_searched, samples }: &mut Orders) -> 
         return check.is_flooded().then(|| StageOutcome::undecided(TOO_MANY_MESSAGES, None));
     };
     let start = first_world(plan);
+    let Some((property, schedule)) = with_due_timers(&start, property, schedule) else {
+        *earlier_states = check.totals().0;
+        *check = StagedCheck::new(first_world(samples.plan()), without_timeouts.clone());
+        *is_searched = false;
+        return None;
+    };
     let schedule = with_loop(schedule.choices, schedule.round);
     let run = StageRun::of_schedule(plan.clone(), &start, &schedule);
     Some(StageOutcome::of_property(&schedule.replay_possible(&start).0, property, Some(run.events), run))

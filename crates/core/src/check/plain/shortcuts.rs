@@ -18,7 +18,7 @@ use super::values::{MAX_LARGE_RANGE, MAX_TIMES_MEAN, Width};
 use crate::check::SchedulingMode;
 use crate::check::cycles::MAX_PROPERTIES_IN_LOOPS;
 use crate::check::open_choices::{GAPS_BY_THE_CLOCK, LAST_TIMEOUT};
-use crate::check::program_gaps::shortcuts_in_program;
+use crate::check::program_gaps::{REJECTED_ENTRIES, shortcuts_in_program};
 use crate::model::ProcessId;
 use crate::model::words::listed;
 use crate::sim::World;
@@ -67,6 +67,8 @@ pub(super) enum Cap {
     AutomaticRequests,
     /// A submission has exceeded a limit, or the observer has failed, in a run in which retries pile up.
     LimitOnSlowNetwork,
+    /// Such a run has used up its budget, so it was stopped.
+    FloodOnSlowNetwork,
     /// A run on a very slow network, or after an outage, was given up before it had made progress.
     UnfinishedExtremeRun,
     /// An outage or a downtime ran out of steps before it had lost all the messages that it may lose.
@@ -292,12 +294,13 @@ fn in_caps(remarks: &Remarks) -> Vec<String> {
         Cap::ShortOutage => {
             Some("some long outages (other events, such as heartbeats, used up the steps of those runs)".to_owned())
         }
+        Cap::FloodOnSlowNetwork => {
+            Some("the rest of some runs on a very slow network (they grew too large to continue)".to_owned())
+        }
         Cap::UnreplayedRun => {
             Some("some random runs that looked suspicious (the check was stopped before it replayed them)".to_owned())
         }
-        Cap::RejectedEntry => {
-            Some("script entries that were rejected (play the run or the scenario to see why)".to_owned())
-        }
+        Cap::RejectedEntry => Some(REJECTED_ENTRIES.to_owned()),
         Cap::LimitOnSlowNetwork => Some(
             "some runtime errors on a very slow network (one happened, but it doesn't count, \
              because even a correct program can exceed a limit there)"

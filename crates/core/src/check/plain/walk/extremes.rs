@@ -137,8 +137,9 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
         forgeries: 0,
         ..random_bounds(&mut dice, rules)
     };
-    let has_crash =
-        matches!(extreme, Extreme::Downtime | Extreme::BriefDowntime | Extreme::BareQuorums) && has_restarts(rules);
+    let wants_crash = matches!(extreme, Extreme::Downtime | Extreme::BriefDowntime | Extreme::BareQuorums)
+        || (extreme == Extreme::Timeouts && number.is_multiple_of(2));
+    let has_crash = wants_crash && has_restarts(rules);
     let drops = if extreme == Extreme::Outage { UNLIMITED } else { 0 };
     let bounds = Bounds { crashes: has_crash.into(), drops, ..calm };
     let longest = rules.hints.durations.last().copied().unwrap_or(SECOND);
@@ -161,8 +162,15 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
     match extreme {
         Extreme::Downtime => walk.play_downtime(false, notes, &mut step),
         Extreme::BriefDowntime => walk.play_downtime(true, notes, &mut step),
+        Extreme::Timeouts if has_crash => {
+            walk.play_downtime(true, notes, &mut step);
+            walk.take(Candidate::Recover, notes, &mut step);
+        }
         Extreme::SlowNetwork | Extreme::StalledNetwork | Extreme::Timeouts => walk.play_some_requests(notes, &mut step),
-        Extreme::Outage => walk.play_outage(notes, &mut step),
+        Extreme::Outage => {
+            walk.play_outage(notes, &mut step);
+            walk.play_later_requests(notes, &mut step);
+        }
         Extreme::Stragglers => walk.play_stragglers(notes, &mut step),
         Extreme::BareQuorums => walk.play_bare_quorums(has_crash, notes, &mut step),
     }

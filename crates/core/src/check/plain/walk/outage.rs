@@ -1,4 +1,4 @@
-//! Random runs with a long outage, for assignments: one link loses one kind of message many times in a row, or a
+//! Random runs with a long outage, for assignments: one link loses many messages in a row, or a
 //! process misses many messages because it is down.
 //!
 //! Searches and other random runs lose only a few messages, so they would pass a program that gives up after some tries.
@@ -9,8 +9,8 @@ use crate::check::plain::shortcuts::Cap;
 use crate::check::plain::trace::messages;
 use crate::check::{ReplayStep, SchedulingMode};
 use crate::faults::Fault;
-use crate::model::{Map, ProcessId, Time};
-use crate::sim::{Action, InFlight, PendingEvent, Step};
+use crate::model::{Map, ProcessId, Set, Time};
+use crate::sim::{Action, InFlight, PendingEvent, Step, World};
 
 /// One in this many runs has an outage, if messages can be lost.
 pub(super) const OUTAGE_RUNS: u64 = 16;
@@ -18,13 +18,23 @@ const MAX_LOSSES: u32 = 128;
 const MAX_STEPS: u32 = 1_000;
 /// While an outage hurries, a timer fires at least once in this many steps, even if messages never stop.
 const MAX_STEPS_PER_TIMEOUT: u32 = 8;
+/// A run may wait this many steps for the first message of an outage, and for the requests after it.
+const STEPS_AHEAD: u32 = 100;
 /// After its last request, a brief downtime lasts for one of these numbers of steps.
 const BRIEF_STEPS: [u32; 3] = [2, 4, 8];
 /// An outage ends after a week, long before a timeout that keeps doubling would overflow.
 pub(super) const MAX_MICROS: u64 = 7 * 24 * 3_600 * 1_000_000;
 
-fn route(message: &InFlight) -> (ProcessId, ProcessId, u16) {
+/// The sender, the receiver, and the kind of a message.
+type Route = (ProcessId, ProcessId, u16);
+
+fn route(message: &InFlight) -> Route {
     (message.id.from, message.id.to, message.kind)
+}
+
+/// The routes of the messages in flight from one process to another.
+fn network_routes(world: &World) -> impl Iterator<Item = Route> {
+    messages(world).map(route).filter(|(from, to, _)| from != to)
 }
 
 impl Walk<'_> {
@@ -39,17 +49,30 @@ impl Walk<'_> {
     }
 
     pub(super) fn play_outage(&mut self, notes: &Notes, step: &mut Step) {
+        // Choose the first message to lose. Extreme runs also try a later phase of the protocol.
         self.play_some_requests(notes, step);
-        let routes: Vec<_> = messages(&self.world).map(route).filter(|(from, to, _)| from != to).collect();
+        let mut routes: Vec<Route> = network_routes(&self.world).collect();
+        if self.has_extreme_outage && (routes.is_empty() || self.salt.is_multiple_of(3)) {
+            routes = self.routes_ahead(notes);
+        }
         let Some(broken) = self.dice.one_of(&routes) else { return };
-        let (mut losses_left, end) = (MAX_LOSSES, self.world.now().after(MAX_MICROS));
+
+        // Lose it and its retries. In every other extreme run, the sender's other messages are then lost too.
+        let spreads = self.has_extreme_outage && self.salt.is_multiple_of(2);
+        let end = self.world.now().after(MAX_MICROS);
+        let mut losses = Map::new();
         for count in 0..MAX_STEPS {
-            if losses_left == 0 || self.world.now() > end || self.world.is_over() {
+            if losses.get(&broken) == Some(&MAX_LOSSES) || self.world.now() > end || self.world.is_over() {
                 return;
             }
-            let lost = messages(&self.world).find(|message| route(message) == broken).map(|message| message.id);
-            if let Some(message) = lost {
-                losses_left -= 1;
+            let is_lost = |message: &&InFlight| {
+                let is_cut_off =
+                    spreads && !losses.is_empty() && message.id.from == broken.0 && message.id.to != broken.0;
+                (is_cut_off || route(message) == broken) && losses.get(&route(message)) != Some(&MAX_LOSSES)
+            };
+            let lost = messages(&self.world).find(is_lost).map(|message| (message.id, route(message)));
+            if let Some((message, route)) = lost {
+                *losses.get_or_insert_with(route, || 0) += 1;
                 notes.add_step_in(&self.world);
                 self.make(vec![ReplayStep::Act(Action::Fault(Fault::Drop { message }))], notes, step);
             } else if !self.next_in_outage(count, end).is_some_and(|next| self.take(next, notes, step)) {
@@ -57,6 +80,29 @@ impl Walk<'_> {
             }
         }
         notes.remarks().caps.insert(Cap::ShortOutage);
+    }
+
+    /// In half of the runs, lets the system catch up after an interruption, and then sees whether it still serves requests.
+    pub(super) fn play_later_requests(&mut self, notes: &Notes, step: &mut Step) {
+        if self.dice.below(2) == 0 {
+            self.run_clock(STEPS_AHEAD, &|_| true, notes, step);
+            self.play_some_requests(notes, step);
+        }
+    }
+
+    /// The different routes that messages would take if the clock ran for a while.
+    fn routes_ahead(&self, notes: &Notes) -> Vec<Route> {
+        let mut world = self.world.clone();
+        let mut step = Step::default();
+        let mut routes = Set::new();
+        for _ in 0..STEPS_AHEAD {
+            routes.extend(network_routes(&world));
+            notes.add_step_in(&world);
+            if !world.advance(&mut step) {
+                break;
+            }
+        }
+        routes.iter().copied().collect()
     }
 
     /// The step with this number in an outage that lasts until `end`.

@@ -38,6 +38,7 @@ impl Walk<'_> {
         self.deliver_up_to(2 * FEW_STEPS, &|_| true, notes, step);
 
         // Judge the run as far as it got.
+        self.note_flood(notes);
         self.note_skipped(goals, notes);
         if self.world.has_violated(NO_RUNTIME_ERROR) {
             return self.violated_within_limits(goals, notes);
@@ -54,6 +55,13 @@ impl Walk<'_> {
     pub(super) fn finish_after_timeouts(&mut self, goals: &[Goal], notes: &Notes, step: &mut Step) -> Option<Goal> {
         self.fire_many_timers(notes, step);
         self.deliver_up_to(2 * FEW_STEPS, &|_| true, notes, step);
+        self.play_later_requests(notes, step);
+
+        // Without a liveness property, nothing else would let the timers fire again.
+        if goals.iter().all(|goal| goal.is_safety) {
+            self.run_clock(FEW_STEPS, &|_| true, notes, step);
+        }
+        self.note_flood(notes);
         if !self.world.violations().is_empty() {
             self.note_skipped(goals, notes);
             return self.violated_within_limits(goals, notes);
@@ -65,6 +73,12 @@ impl Walk<'_> {
             let is_owed = !goal.is_safety && goal.awaited & missing == 0;
             is_owed && is_stuck_for_good(world, goal.property, Patience::SHORT_CALM, rules, notes)
         })
+    }
+
+    fn note_flood(&self, notes: &Notes) {
+        if self.world.is_exhausted() {
+            notes.remarks().caps.insert(Cap::FloodOnSlowNetwork);
+        }
     }
 
     fn fire_many_timers(&mut self, notes: &Notes, step: &mut Step) {

@@ -1,0 +1,79 @@
+//! A stage finds bugs that need many retries and then something else, such as a restart or another request.
+
+use super::assert_says;
+use super::loose_ends::graded;
+
+const CALLS: &str = r#"language 2
+assignment calls "Calls"
+task "Give one result for each call."
+assumes partially synchronous
+role Client
+role Server * 3
+request go at Client when times(go) == 0
+indication done at Client
+observer: asked = 0, told = 0
+after request go: asked += 1
+after indication done: told += 1
+always "once" "A call has at most one result.": told <= asked
+stage s "S": search 30000 states
+"#;
+
+const ENDS: &str = "eventually \"ends\" \"Every call ends.\": told == asked\n";
+
+/// It is correct until its line `pass` is replaced.
+const RETRYING: &str = "language 2
+role Server:
+    on ASK from c: send OK to c
+role Client:
+    state: tries = 0, waiting = False
+    on request go:
+        waiting = True
+        ask()
+    def ask():
+        send ASK to Server
+        timer retry in 50 ms
+    on timer retry:
+        tries += 1
+        if tries == 60: pass
+        ask()
+    on OK when waiting:
+        waiting = False
+        cancel retry
+        timer report in 1 ms
+    on timer report: indicate done
+";
+
+#[test]
+fn timers_fire_after_many_timeouts_even_without_a_liveness_property() {
+    assert_says(&graded(CALLS, &RETRYING.replace("pass", "indicate done"), &[], 1), "“once” is violated");
+}
+
+#[test]
+fn a_run_that_floods_a_stalled_network_is_named() {
+    let is_named = |assignment: &str| graded(assignment, RETRYING, &["--explored"], 0).contains("grew too large");
+    assert!(is_named(&CALLS.replace("* 3", "* 5")));
+    assert!(!is_named(CALLS));
+}
+
+#[test]
+fn an_outage_can_cut_a_process_off_from_all_others() {
+    let assignment = CALLS.replace("partially synchronous", "synchronous, fair-loss links") + ENDS;
+    let submission = RETRYING.replace("60: pass", "20: waiting = False");
+    assert_says(&graded(&assignment, &submission, &[], 1), "“ends” is violated");
+}
+
+#[test]
+fn a_request_can_follow_many_timeouts() {
+    let assignment = CALLS.replace("times(go) == 0", "times(go) == times(done)").replace(" * 3", "") + ENDS;
+    let submission = RETRYING.replace("True\n        ask()", "True\n        if tries < 100: ask()");
+    assert_says(&graded(&assignment, &submission, &[], 1), "“ends” is violated");
+}
+
+#[test]
+fn many_timeouts_can_follow_a_restart() {
+    let assignment = CALLS.replace("partially synchronous", "partially synchronous, crash-recovery, at most 1 crash");
+    let submission = RETRYING.replace("60: pass", "60 and not waiting: indicate done")
+        + "    on recover: ask()\n    on OK: cancel retry\n";
+    let assignment = assignment.replace(" * 3", "").replace("30000", "100000");
+    assert_says(&graded(&assignment, &submission, &[], 1), "“once” is violated");
+}
