@@ -453,8 +453,10 @@ fn a_searched_script_doesnt_blame_a_program_for_an_early_timer() {
     let start = "language 2\nrole Server: pass\nrole Client:\n    on request go: timer t in 50 ms with now + 50 ms\n";
     let waiting = format!("{start}    on timer t with due when now >= due: indicate done\n");
     let polling = format!("{waiting}    on timer t with due: timer t in 1 ms with due\n");
-    for submission in [&waiting, &polling] {
-        assert_says(&graded(&assignment, submission, &[], 0), "timeouts, except in sample runs");
+    for (submission, skips_timeouts) in [(&waiting, true), (&polling, false)] {
+        let said = graded(&assignment, submission, &[], 0);
+        assert_says(&said, "a suspicious run in which timers fired early");
+        assert_eq!(said.contains("timeouts, except in sample runs"), skips_timeouts, "{said}");
     }
 
     // The violation is real in both cases, although only the second one also happens with an early timer.

@@ -20,6 +20,11 @@ stage s "S": search 30000 states
 
 const ENDS: &str = "eventually \"ends\" \"Every call ends.\": told == asked\n";
 
+/// One server, and a new call whenever the last one has ended.
+fn repeated_calls() -> String {
+    CALLS.replace("times(go) == 0", "times(go) == times(done)").replace(" * 3", "") + ENDS
+}
+
 /// It is correct until its line `pass` is replaced.
 const RETRYING: &str = "language 2
 role Server:
@@ -64,8 +69,11 @@ fn an_outage_can_cut_a_process_off_from_all_others() {
 
 #[test]
 fn a_request_can_follow_many_timeouts() {
-    let assignment = CALLS.replace("times(go) == 0", "times(go) == times(done)").replace(" * 3", "") + ENDS;
-    let submission = RETRYING.replace("True\n        ask()", "True\n        if tries < 100: ask()");
+    let assignment = repeated_calls();
+
+    // With a plain count, the long random runs would get there too.
+    let submission = RETRYING.replace("tries += 1\n        if tries == 60: pass", "tries += 50 ms");
+    let submission = submission.replace("True\n        ask()", "True\n        if tries < 5 s: ask()");
     assert_says(&graded(&assignment, &submission, &[], 1), "“ends” is violated");
 }
 
@@ -76,4 +84,28 @@ fn many_timeouts_can_follow_a_restart() {
         + "    on recover: ask()\n    on OK: cancel retry\n";
     let assignment = assignment.replace(" * 3", "").replace("30000", "100000");
     assert_says(&graded(&assignment, &submission, &[], 1), "“once” is violated");
+}
+
+#[test]
+fn a_later_request_doesnt_overflow_a_timeout_that_keeps_doubling() {
+    let assignment = repeated_calls().replace("partially synchronous", "asynchronous, fair-loss links");
+    let submission = "language 2
+role Server:
+    on ASK(k) from c: send OK(k) to c
+role Client:
+    state: n = 0, got = 0, d = 50 ms
+    def ask():
+        send ASK(n) to Server
+        timer t in d
+        d *= 2
+    on request go:
+        n += 1
+        ask()
+    on timer t: ask()
+    on OK(k) when k > got:
+        got = k
+        d = 50 ms
+        indicate done
+";
+    assert_says(&graded(&assignment, submission, &[], 0), "passed: no violation");
 }

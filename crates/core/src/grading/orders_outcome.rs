@@ -13,7 +13,7 @@ use crate::model::words::counted;
 use crate::sim::assumptions::has_fifo_link;
 use crate::sim::loose_ends::ignored_results;
 
-/// The outcome after the search and the sample runs.
+/// The outcome after the search and the sample runs. `earlier_states` belong to searches that had to start over.
 pub(super) fn outcome_of_orders(check: &mut StagedCheck, samples: &SampledOrders, earlier_states: u64) -> StageOutcome {
     let plan = samples.plan();
     let world = first_world(plan);
@@ -69,8 +69,11 @@ pub(super) fn outcome_of_orders(check: &mut StagedCheck, samples: &SampledOrders
         coverage.not.push(LAST_TIMEOUT.to_owned());
     }
     let mut unchecked = samples.unchecked();
+    if earlier_states > 0 {
+        unchecked.push("a suspicious run in which timers fired early (the program reads the clock)".to_owned());
+    }
     if !check.query().budget.allows(BudgetItem::Timers) {
-        unchecked.push("timeouts, except in sample runs (the program reads the clock)".to_owned());
+        unchecked.push("timeouts, except in sample runs".to_owned());
     }
     coverage.not.extend_from_slice(&unchecked);
     coverage.not.extend(gaps.phrases);

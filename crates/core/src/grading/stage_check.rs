@@ -47,9 +47,9 @@ struct Orders {
     /// The plan in which a counterexample makes the requests itself.
     plan: Plan,
     is_searched: bool,
-    /// The search that takes over if a counterexample depends on an early timer.
-    without_timeouts: CheckRequest,
-    /// The states of the search that it has replaced.
+    /// What the search tries. It starts over with less if a counterexample may depend on an early timer.
+    request: CheckRequest,
+    /// The states of the searches that were given up in that way.
     earlier_states: u64,
     /// The runs that follow the search.
     samples: SampledOrders,
@@ -181,16 +181,15 @@ fn search_orders(plan: Plan, stage: &Stage, algorithm: &dyn DynAlgorithm, proper
     let cycles = algorithm.card().timing == Synchrony::Asynchronous;
     let request = CheckRequest::new(properties.iter().map(|property| (*property, SearchGoal::Violation)))
         .pace(SchedulingMode::Free)
+        .budget(Budget::default().set(BudgetItem::Requests, requests).set(BudgetItem::Timers, UNLIMITED))
         .limits(SearchLimits { cycles, ..SearchLimits::default().states(states).bytes(usize::MAX) });
-    let budget = Budget::default().set(BudgetItem::Requests, requests);
-    let without_timeouts = request.clone().budget(budget.set(BudgetItem::Timers, 0));
-    let check = StagedCheck::new(first_world(&plan), request.budget(budget.set(BudgetItem::Timers, UNLIMITED)));
+    let check = StagedCheck::new(first_world(&plan), request.clone());
     let samples = SampledOrders::new(plan.clone(), stage);
     Method::Orders(Box::new(Orders {
         check,
         plan: Plan { script: Vec::new(), ..plan },
         is_searched: false,
-        without_timeouts,
+        request,
         earlier_states: 0,
         samples,
     }))
@@ -251,7 +250,7 @@ fn outcome_of_finding(finding: &Finding) -> StageOutcome {
 }
 
 fn advance_orders(orders: &mut Orders) -> Option<StageOutcome> {
-    let Orders { check, plan, is_searched, without_timeouts, earlier_states, samples } = orders;
+    let Orders { check, plan, is_searched, request, earlier_states, samples } = orders;
     if *is_searched {
         return Some(match samples.advance(SLICE)? {
             Ok(()) => outcome_of_orders(check, samples, *earlier_states),
@@ -263,9 +262,15 @@ fn advance_orders(orders: &mut Orders) -> Option<StageOutcome> {
         return check.is_flooded().then(|| StageOutcome::undecided(TOO_MANY_MESSAGES, None));
     };
     let start = first_world(plan);
+    let is_loop = schedule.round.is_some() && request.limits.cycles;
     let Some((property, schedule)) = with_due_timers(&start, property, schedule) else {
-        *earlier_states = check.totals().0;
-        *check = StagedCheck::new(first_world(samples.plan()), without_timeouts.clone());
+        if is_loop {
+            request.limits.cycles = false;
+        } else {
+            *request = request.clone().budget(check.query().budget.set(BudgetItem::Timers, 0));
+        }
+        *earlier_states += check.totals().0;
+        *check = StagedCheck::new(first_world(samples.plan()), request.clone());
         *is_searched = false;
         return None;
     };

@@ -25,8 +25,8 @@ impl PlainCheck {
             let count = with_commas(self.extremes.run_count());
             let runs = if self.extremes.run_count() == 1 { "run" } else { "runs" };
             coverage.partly.push(format!("{count} sample {runs} in extreme conditions"));
-            let beyond = "most runs with more retries than the bounds above allow (sample runs only try a few long \
-                          interruptions, and rarely together with other faults or later requests)";
+            let beyond = "most runs with more retries than the bounds above allow, especially together with other \
+                          faults or later requests";
             coverage.not.push(beyond.to_owned());
         }
         if random_runs == 0 && !self.rules.is_empty() {

@@ -85,8 +85,11 @@ impl Walk<'_> {
     /// In half of the runs, lets the system catch up after an interruption, and then sees whether it still serves requests.
     pub(super) fn play_later_requests(&mut self, notes: &Notes, step: &mut Step) {
         if self.dice.below(2) == 0 {
-            self.run_clock(STEPS_AHEAD, &|_| true, notes, step);
-            self.play_some_requests(notes, step);
+            // A request may double a timeout too, so it mustn't come when that is about to overflow.
+            let is_early = |world: &World| world.pending().back().is_some_and(|next| next.due <= Time(MAX_MICROS));
+            self.run_clock(STEPS_AHEAD, &is_early, notes, step);
+            self.take(Candidate::Request, notes, step);
+            self.take(Candidate::Request, notes, step);
         }
     }
 
