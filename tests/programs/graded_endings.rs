@@ -453,9 +453,12 @@ fn a_searched_script_doesnt_blame_a_program_for_an_early_timer() {
     let start = "language 2\nrole Server: pass\nrole Client:\n    on request go: timer t in 50 ms with now + 50 ms\n";
     let waiting = format!("{start}    on timer t with due when now >= due: indicate done\n");
     let polling = format!("{waiting}    on timer t with due: timer t in 1 ms with due\n");
-    for (submission, skips_timeouts) in [(&waiting, true), (&polling, false)] {
+    let asking = "language 2\nrole Server:\n    on ASK: send OK to Client\nrole Client:\n    \
+                  on request go: send ASK to Server\n    on OK when now > 50 ms: indicate done\n    \
+                  on OK: send ASK to Server\n";
+    for (submission, skips_timeouts) in [(&*waiting, true), (&*polling, false), (asking, false)] {
         let said = graded(&assignment, submission, &[], 0);
-        assert_says(&said, "a suspicious run in which timers fired early");
+        assert_says(&said, "a suspicious run in which no time passed");
         assert_eq!(said.contains("timeouts, except in sample runs"), skips_timeouts, "{said}");
     }
 

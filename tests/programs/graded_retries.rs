@@ -109,3 +109,58 @@ role Client:
 ";
     assert_says(&graded(&assignment, submission, &[], 0), "passed: no violation");
 }
+
+const DELIVERY: &str = r#"language 2
+assignment t "T"
+task "Deliver what was sent."
+role Client
+role Server
+request put(x in 1..1) at Client when times(put) == 0
+indication deliver(x) at Server
+observer: sent = {}, got = {}
+after request put(x): sent.add(x)
+after indication deliver(x): got.add(x)
+always "integrity" "Only the sent value is delivered.": got <= sent
+eventually "delivery" "It is delivered.": sent <= got
+stage s "S":
+    search 20000 states
+"#;
+
+#[test]
+fn years_of_losses_dont_use_up_a_backoff_in_a_synchronous_search() {
+    let assignment = format!("{DELIVERY}    assumes synchronous, fair-loss links\n");
+    let submission = "language 2
+role Client:
+    state: wait = 50 ms
+    on request put(x): transmit(x)
+    def transmit(x):
+        send D(x) to Server
+        wait *= 2
+        timer retry in wait with x
+    on timer retry with x: transmit(x)
+    on ACK: cancel retry
+role Server:
+    on D(x):
+        indicate deliver(x)
+        send ACK to Client
+";
+    assert_says(&graded(&assignment, submission, &["--explored"], 0), "and liveness while one is set");
+    assert_says(&graded(&assignment, &submission.replace("indicate deliver(x)", "pass"), &[], 1), "“delivery”");
+}
+
+#[test]
+fn a_program_with_many_random_delays_may_do_more_work() {
+    let assignment = DELIVERY.replace(" when times(put) == 0", "").replace("1..1", "1..3");
+    let submission = "language 2
+role Client:
+    on request put(x): send DATA(x) to Server
+role Server:
+    on DATA(x):
+        a = random(1, 30)
+        b = random(1, 30)
+        for _ in range(40): pass
+        timer t[x] in (a + b) * 1 ms
+    on timer t[x]: indicate deliver(x)
+";
+    assert_says(&graded(&assignment, submission, &[], 0), "passed: no violation");
+}

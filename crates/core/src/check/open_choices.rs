@@ -16,7 +16,8 @@ pub(super) const MAX_PROCESSES_IN_EVERY_SPLIT: u32 = 5;
 /// Only this many of the processes are ever cut off, because a choice has one bit for each.
 pub(super) const MAX_ISOLATED_PROCESSES: u32 = u64::BITS;
 /// What a grade has left out if it has skipped a timer for which `World::is_last_timeout` is true.
-pub(crate) const LAST_TIMEOUT: &str = "timeouts that are due more than a year into the run and cause an overflow";
+pub(crate) const LAST_TIMEOUT: &str = "timeouts that can be due more than a year into the run and cause an overflow \
+                                       (even where they are due sooner or don't overflow), and liveness while one is set";
 /// What every search by the clock leaves out.
 pub(super) const GAPS_BY_THE_CLOCK: [&str; 2] = [
     "most moments at which a request, a fault, a restart, or an early message could come, and other orders of events \

@@ -20,11 +20,12 @@ pub(super) fn when_due(world: &World, next: ReplayStep) -> Vec<ReplayStep> {
     exact_waits(micros).map(|wait| ReplayStep::Act(wait.action())).chain([next]).collect()
 }
 
-/// The counterexample with those waits and the property that it then violates, or `None` if it may need an early timer.
+/// The counterexample with those waits and the property that it then violates, or `None` if it may need a still clock.
 pub(super) fn with_due_timers(start: &World, property: u8, schedule: Schedule) -> Option<(u8, Schedule)> {
     let algorithm = &**start.algorithm();
     let has_timeout = schedule.choices.iter().flatten().any(|it| matches!(it, ReplayStep::Act(Action::Fire { .. })));
-    if !has_timeout || !algorithm.search_hints().reads_clock(algorithm) {
+    let takes_time = has_timeout || schedule.round.is_some();
+    if !takes_time || !algorithm.search_hints().reads_clock(algorithm) {
         return Some((property, schedule));
     }
 

@@ -29,6 +29,9 @@ const SLICE: u32 = 100;
 const BASE_FUEL: u64 = 10_000_000;
 /// The execution steps that it earns with each state that is searched.
 const FUEL_PER_STATE: u64 = 400;
+/// If it draws random values, it earns this many for each state of the budget that is used, because the search runs a
+/// handler once for each combination of draws.
+const FUEL_PER_STATE_WITH_DRAWS: u64 = 1_600;
 /// The transitions that a search may try for each state of its budget.
 const TRANSITIONS_PER_STATE: u64 = 50;
 
@@ -133,7 +136,11 @@ impl StageCheck {
 
     fn exceeded_limit(&self) -> Option<StageOutcome> {
         let (states, transitions) = self.totals();
-        let why = if self.fuel_used > BASE_FUEL + FUEL_PER_STATE * states {
+        let earned_fuel = match &self.method {
+            Method::Search(check) if self.algorithm.random_reaches_state() => FUEL_PER_STATE_WITH_DRAWS * check.work(),
+            _ => FUEL_PER_STATE * states,
+        };
+        let why = if self.fuel_used > BASE_FUEL + earned_fuel {
             "the program does too much work in its handlers"
         } else if transitions > TRANSITIONS_PER_STATE * self.max_states {
             TOO_MANY_MESSAGES

@@ -14,6 +14,7 @@ use super::unending::{Prover, pending_digest};
 use crate::check::{ReplayStep, SchedulingMode};
 use crate::model::{Map, Time};
 use crate::sim::directive::Directive;
+use crate::sim::referee::FAR_FUTURE;
 use crate::sim::verdict::{RunVerdict, Skip, Undecided};
 use crate::sim::{Cause, LivenessProgress, Step, World};
 
@@ -146,6 +147,7 @@ impl Undisturbed<'_> {
         let (Undisturbed { property, rules, notes }, mut step) = (*self, Step::default());
         let is_owed = |world: &World| rules.owes_progress(world) && !self.note_excuse(world);
         let (mut steps, mut true_for) = (0, 0);
+        let starts_late = world.now() > FAR_FUTURE;
         while steps < patience.steps || true_for > 0 {
             // Describing a false property can take much longer than a step, so a long run only does it now and then.
             let is_judged =
@@ -172,7 +174,10 @@ impl Undisturbed<'_> {
             }
             if world.is_out_of_time() {
                 notes.remarks().caps.insert(Cap::LastTimeout);
-                return if is_open(world, property) && is_owed(world) { Ending::Unreached } else { Ending::Fine };
+
+                // After faults that went on for years, even a correct program may have no retry left.
+                let is_overdue = !starts_late && is_open(world, property) && is_owed(world);
+                return if is_overdue { Ending::Unreached } else { Ending::Fine };
             }
             notes.add_step_in(world);
             if !world.advance(&mut step) {
