@@ -71,6 +71,7 @@ pub(super) fn outcome_of_orders(check: &mut StagedCheck, samples: &SampledOrders
     let mut unchecked = samples.unchecked();
     if earlier_states > 0 {
         unchecked.push("a suspicious run in which no time passed (the program reads the clock)".to_owned());
+        coverage.not.push("endless loops, except in sample runs".to_owned());
     }
     if !check.query().budget.allows(BudgetItem::Timers) {
         unchecked.push("timeouts, except in sample runs".to_owned());

@@ -94,7 +94,8 @@ pub(super) fn looks_stuck(world: &World, property: u8, calm: u32, rules: &Rules,
 pub(super) fn settle(start: &World, property: u8, patience: Patience, rules: &Rules, notes: &Notes) -> Ending {
     let steps = if patience.steps < MAX_STEPS { patience.steps } else { max_steps_from(start) };
     let calm = if rules.hints.is_open_ended { 0 } else { patience.calm };
-    let (run, patience) = (Undisturbed { property, rules, notes }, Patience { steps, calm });
+    let run = Undisturbed { property, rules, notes, starts_late: start.now() > FAR_FUTURE };
+    let patience = Patience { steps, calm };
     let mut world = start.clone();
     let ending = run.play(&mut world, DENSE_STEPS, patience);
     run.note_late_violations(start, &world);
@@ -138,16 +139,18 @@ struct Undisturbed<'a> {
     property: u8,
     rules: &'a Rules,
     notes: &'a Notes,
+    /// Whether more than a year had passed before the run was left alone.
+    starts_late: bool,
 }
 
 impl Undisturbed<'_> {
     /// Plays the run until the property has come true, the run stops, or the steps are used up. The property is judged
     /// after each of the first `dense_steps` steps.
     fn play(&self, world: &mut World, dense_steps: u32, patience: Patience) -> Ending {
-        let (Undisturbed { property, rules, notes }, mut step) = (*self, Step::default());
+        let Undisturbed { property, rules, notes, starts_late } = *self;
+        let mut step = Step::default();
         let is_owed = |world: &World| rules.owes_progress(world) && !self.note_excuse(world);
         let (mut steps, mut true_for) = (0, 0);
-        let starts_late = world.now() > FAR_FUTURE;
         while steps < patience.steps || true_for > 0 {
             // Describing a false property can take much longer than a step, so a long run only does it now and then.
             let is_judged =
