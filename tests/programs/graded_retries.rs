@@ -145,6 +145,7 @@ role Server:
         send ACK to Client
 ";
     assert_says(&graded(&assignment, submission, &["--explored"], 0), "and liveness while one is set");
+    graded(&assignment, &submission.replace("in wait", "in wait + random(0, wait)"), &[], 0);
     assert_says(&graded(&assignment, &submission.replace("indicate deliver(x)", "pass"), &[], 1), "“delivery”");
 }
 

@@ -13,6 +13,8 @@ use crate::model::{ProcessId, Time};
 
 /// A year into a run, which only a timeout that keeps growing reaches.
 pub(crate) const FAR_FUTURE: Time = Time(365 * 24 * 3_600 * 1_000_000);
+/// After 1,000 years, another draw or a later handler may overflow even if a trial of the timer's handler doesn't.
+const NEAR_OVERFLOW: Time = Time(1_000 * FAR_FUTURE.0);
 
 /// An immutable state of an assignment's observer.
 pub trait Referee: Any {
@@ -87,8 +89,11 @@ impl World {
     /// long, so grading doesn't fire it.
     pub(crate) fn is_last_timeout(&self, process: ProcessId, timer: u32) -> bool {
         let (Some(referee), Some(host)) = (self.referee(), self.host(process)) else { return false };
-        if !host.timers.iter().any(|armed| armed.timer == timer && armed.due > FAR_FUTURE) {
+        let Some(armed) = host.timers.iter().find(|armed| armed.timer == timer && armed.due > FAR_FUTURE) else {
             return false;
+        };
+        if armed.due > NEAR_OVERFLOW {
+            return true;
         }
         let mut after = self.clone();
         after.apply(&Action::Fire { process, timer }, Cause::User, &mut Step::default()).is_ok()
