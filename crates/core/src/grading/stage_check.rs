@@ -137,7 +137,7 @@ impl StageCheck {
     fn exceeded_limit(&self) -> Option<StageOutcome> {
         let (states, transitions) = self.totals();
         let earned_fuel = match &self.method {
-            Method::Search(check) if self.algorithm.random_reaches_state() => FUEL_PER_STATE_WITH_DRAWS * check.work(),
+            Method::Search(check) if check.searches_draws() => FUEL_PER_STATE_WITH_DRAWS * check.work(),
             _ => FUEL_PER_STATE * states,
         };
         let why = if self.fuel_used > BASE_FUEL + earned_fuel {

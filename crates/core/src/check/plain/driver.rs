@@ -283,6 +283,11 @@ impl PlainCheck {
         self.totals_with(None).0 + (self.notes.steps() + search_steps) / STEPS_PER_STATE
     }
 
+    /// Whether the searches choose the outcomes of random draws.
+    pub(crate) fn searches_draws(&self) -> bool {
+        self.rules.iter().any(|rules| rules.searches_draws)
+    }
+
     fn round_states(&self) -> u64 {
         // A state of a large system takes much longer, so its rounds start smaller.
         let first = FIRST_ROUND_STATES / (1 + u64::from(self.subject.plan.processes) / 16);
