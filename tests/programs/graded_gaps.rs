@@ -81,3 +81,38 @@ fn a_violation_on_a_slow_network_counts() {
                      else: timer t in 1 s\n";
     assert_says(&graded(&with_stage("search 20000 states"), impatient, &[], 1), "“once” is violated");
 }
+
+#[test]
+fn a_violation_counts_even_if_only_the_search_for_liveness_reaches_it() {
+    // Checking the queue uses up the states of the search for safety.
+    let assignment = r#"language 2
+assignment t "T"
+task "Answer each operation once."
+run 2 processes
+clients see queue
+request enqueue(x in 1..6)
+request dequeue
+observer: open = 0
+after request enqueue(x): open += 1
+after request dequeue: open += 1
+after answer: open -= 1
+indication lost
+observer: bad = False
+after indication lost: bad = True
+always "nothing lost" "No item is dropped.": not bad
+eventually "fine" "The queue answers no more than it is asked.": open >= 0
+stage s "S":
+    1 ms enqueue x=1 at A; 2 ms enqueue x=2 at A; 3 ms enqueue x=3 at A
+    4 ms enqueue x=4 at A; 5 ms enqueue x=5 at A; 6 ms enqueue x=6 at A; 7 ms dequeue at A
+    search 5000 states
+"#;
+    let submission = "language 2
+state: n = 0
+on request enqueue(x):
+    n += 1
+    if n > 6: indicate lost
+    answer
+on request dequeue: pass
+";
+    assert_says(&graded(assignment, submission, &[], 1), "“nothing lost” is violated");
+}

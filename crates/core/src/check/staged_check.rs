@@ -153,6 +153,12 @@ impl StagedCheck {
         }
     }
 
+    /// Makes the rounds for liveness report unsafe states too, because they may get further than those for safety.
+    pub(crate) fn finding_any_violation(mut self) -> StagedCheck {
+        self.prepare_each_search(Box::new(|search| search.system.finds_any_violation = true));
+        self
+    }
+
     /// Calls `prepare` with the current search, and with each later one before it runs.
     pub(super) fn prepare_each_search(&mut self, prepare: PrepareSearch) {
         prepare(&mut self.search);

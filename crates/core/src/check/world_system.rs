@@ -67,6 +67,8 @@ pub struct WorldSystem {
     pub(super) has_skipped_timeout: bool,
     /// Whether some world had no room for more messages. Then the search has followed runs that lose them.
     pub(super) is_out_of_room: bool,
+    /// Whether a state that violates any safety property also counts as found for a liveness goal.
+    pub(super) finds_any_violation: bool,
     crowding: u32,
     pub(super) memo: Memo,
     pub(super) sketches: Sketches,
@@ -115,6 +117,7 @@ impl WorldSystem {
             is_flooded: false,
             has_skipped_timeout: false,
             is_out_of_room: false,
+            finds_any_violation: false,
             crowding: 0,
             memo: Memo::default(),
             sketches: Sketches::default(),
@@ -418,6 +421,7 @@ impl TransitionSystem for WorldSystem {
                 PropertyInState::Holds
             }
             (SearchGoal::Witness, Some(PropertyKind::Always)) => PropertyInState::Holds,
+            _ if self.finds_any_violation && !world.violations().is_empty() => PropertyInState::Found,
             (SearchGoal::Violation, Some(_)) => match self.query.pace {
                 SchedulingMode::Free => match world.progress(property) {
                     // A loop that starves a timer only because the budget is used up isn't fair.

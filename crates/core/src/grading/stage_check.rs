@@ -190,7 +190,7 @@ fn search_orders(plan: Plan, stage: &Stage, algorithm: &dyn DynAlgorithm, proper
         .pace(SchedulingMode::Free)
         .budget(Budget::default().set(BudgetItem::Requests, requests).set(BudgetItem::Timers, UNLIMITED))
         .limits(SearchLimits { cycles, ..SearchLimits::default().states(states).bytes(usize::MAX) });
-    let check = StagedCheck::new(first_world(&plan), request.clone());
+    let check = StagedCheck::new(first_world(&plan), request.clone()).finding_any_violation();
     let samples = SampledOrders::new(plan.clone(), stage);
     Method::Orders(Box::new(Orders {
         check,
@@ -277,11 +277,13 @@ fn advance_orders(orders: &mut Orders) -> Option<StageOutcome> {
             *request = request.clone().budget(check.query().budget.set(BudgetItem::Timers, 0));
         }
         *earlier_states += check.totals().0;
-        *check = StagedCheck::new(first_world(samples.plan()), request.clone());
+        *check = StagedCheck::new(first_world(samples.plan()), request.clone()).finding_any_violation();
         *is_searched = false;
         return None;
     };
     let schedule = with_loop(schedule.choices, schedule.round);
     let run = StageRun::of_schedule(plan.clone(), &start, &schedule);
-    Some(StageOutcome::of_property(&schedule.replay_possible(&start).0, property, Some(run.events), run))
+    let end = schedule.replay_possible(&start).0;
+    let property = end.violations().first().map_or(property, |violation| violation.property);
+    Some(StageOutcome::of_property(&end, property, Some(run.events), run))
 }
