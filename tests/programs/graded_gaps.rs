@@ -116,3 +116,38 @@ on request dequeue: pass
 ";
     assert_says(&graded(assignment, submission, &[], 1), "“nothing lost” is violated");
 }
+
+#[test]
+fn setting_one_counterexample_aside_keeps_those_of_other_properties() {
+    let assignment = r#"language 2
+assignment t "T"
+task "T"
+run 2 processes
+request go when times(go) == 0
+indication early
+indication wrong
+observer: a = False, b = False
+after indication early: a = True
+after indication wrong: b = True
+always "on time" "Not early.": not a
+always "right" "Not wrong.": not b
+stage s "S":
+    1 ms go at A
+    search 5000 states
+"#;
+    let submission = "language 2
+state: n = 0, began = 0
+on request go:
+    began = now
+    send PING to B
+    timer t in 100 ms
+on timer t:
+    if now < began + 100 ms: indicate early
+    n += 1
+    if n == 5: indicate wrong
+    else: timer t in 100 ms
+on PING: send PONG to A
+on PONG: cancel t
+";
+    assert_says(&graded(assignment, submission, &[], 1), "is violated");
+}

@@ -165,3 +165,18 @@ role Server:
 ";
     assert_says(&graded(&assignment, submission, &[], 0), "passed: no violation");
 }
+
+#[test]
+fn moving_the_clock_ahead_doesnt_excuse_a_program_that_never_sends() {
+    let submission = "language 2
+role Client:
+    state: w = 100 ms
+    on request put(x): timer retry in w
+    on timer retry:
+        # Never sends anything. It only starts to back off after 30 days.
+        if now > 30 d: w *= 2
+        timer retry in w
+role Server: pass
+";
+    assert_says(&graded(DELIVERY, submission, &[], 1), "“delivery”");
+}

@@ -17,7 +17,7 @@ pub(super) const MAX_PROCESSES_IN_EVERY_SPLIT: u32 = 5;
 pub(super) const MAX_ISOLATED_PROCESSES: u32 = u64::BITS;
 /// What a grade has left out if it has skipped a timer for which `World::is_last_timeout` is true.
 pub(crate) const LAST_TIMEOUT: &str = "timeouts that can be due more than a year into the run and cause an overflow \
-                                       or be due after 1,000 years (even in the runs where they don't), and liveness while one is set";
+                                       or be due after 100 years (even in the runs where they don't), and liveness while one is set";
 /// What every search by the clock leaves out.
 pub(super) const GAPS_BY_THE_CLOCK: [&str; 2] = [
     "most moments at which a request, a fault, a restart, or an early message could come, and other orders of events \

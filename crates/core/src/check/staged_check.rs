@@ -340,11 +340,11 @@ impl StagedCheck {
         self.reported.get(goal)?.as_ref()
     }
 
-    /// A property that has a counterexample already, even in the middle of a round, with its steps.
-    pub(crate) fn first_found(&mut self) -> Option<(u8, Schedule)> {
+    /// The counterexamples so far, each with its property.
+    pub(crate) fn found_so_far(&mut self) -> Vec<(u8, Schedule)> {
         self.record_round();
-        let mut goals = self.request.goals.iter().zip(&self.counterexamples);
-        goals.find_map(|((property, _), found)| Some((*property, found.as_ref()?.schedule.clone())))
+        let goals = self.request.goals.iter().zip(&self.counterexamples);
+        goals.filter_map(|((property, _), found)| Some((*property, found.as_ref()?.schedule.clone()))).collect()
     }
 
     pub(crate) fn is_flooded(&self) -> bool {

@@ -68,6 +68,11 @@ pub(super) fn outcome_of_orders(check: &mut StagedCheck, samples: &SampledOrders
     if check.has_skipped_timeout {
         coverage.not.push(LAST_TIMEOUT.to_owned());
     }
+    let algorithm = &**world.algorithm();
+    if algorithm.search_hints().reads_clock(algorithm) {
+        let later = "code that waits for a later time, except in sample runs (the search doesn't move the clock)";
+        coverage.not.push(later.to_owned());
+    }
     let mut unchecked = samples.unchecked();
     if earlier_states > 0 {
         unchecked.push("a suspicious run in which no time passed (the program reads the clock)".to_owned());

@@ -265,12 +265,16 @@ fn advance_orders(orders: &mut Orders) -> Option<StageOutcome> {
         });
     }
     *is_searched = check.run_for(SLICE);
-    let Some((property, schedule)) = check.first_found() else {
+    let found = check.found_so_far();
+    if found.is_empty() {
         return check.is_flooded().then(|| StageOutcome::undecided(TOO_MANY_MESSAGES, None));
-    };
+    }
+
+    // Take the first counterexample that still fails when time passes, or else start over with less.
     let start = first_world(plan);
-    let is_loop = schedule.round.is_some() && request.limits.cycles;
-    let Some((property, schedule)) = with_due_timers(&start, property, schedule) else {
+    let is_loop = found.iter().all(|(_, schedule)| schedule.round.is_some()) && request.limits.cycles;
+    let confirmed = found.into_iter().find_map(|(property, schedule)| with_due_timers(&start, property, schedule));
+    let Some((property, schedule)) = confirmed else {
         if is_loop {
             request.limits.cycles = false;
         } else {

@@ -13,8 +13,9 @@ use crate::model::{ProcessId, Time};
 
 /// A year into a run, which only a timeout that keeps growing reaches.
 pub(crate) const FAR_FUTURE: Time = Time(365 * 24 * 3_600 * 1_000_000);
-/// After 1,000 years, another draw or a later handler may overflow even if a trial of the timer's handler doesn't.
-const NEAR_OVERFLOW: Time = Time(1_000 * FAR_FUTURE.0);
+/// After 100 years, another draw or a later handler may overflow even if a trial of the timer's handler doesn't. A search
+/// also can't wait any longer than that.
+const NEAR_OVERFLOW: Time = Time(100 * FAR_FUTURE.0);
 
 /// An immutable state of an assignment's observer.
 pub trait Referee: Any {
