@@ -149,5 +149,5 @@ on timer t:
 on PING: send PONG to A
 on PONG: cancel t
 ";
-    assert_says(&graded(assignment, submission, &[], 1), "is violated");
+    assert_says(&graded(assignment, submission, &[], 1), "“right” is violated");
 }

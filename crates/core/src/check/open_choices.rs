@@ -16,8 +16,8 @@ pub(super) const MAX_PROCESSES_IN_EVERY_SPLIT: u32 = 5;
 /// Only this many of the processes are ever cut off, because a choice has one bit for each.
 pub(super) const MAX_ISOLATED_PROCESSES: u32 = u64::BITS;
 /// What a grade has left out if it has skipped a timer for which `World::is_last_timeout` is true.
-pub(crate) const LAST_TIMEOUT: &str = "timeouts that can be due more than a year into the run and cause an overflow \
-                                       or be due after 100 years (even in the runs where they don't), and liveness while one is set";
+pub(crate) const LAST_TIMEOUT: &str = "very late timeouts, and liveness while one is set (the search may always skip \
+    a timeout that can cause an overflow after more than a year, or that can be due after 100 years)";
 /// What every search by the clock leaves out.
 pub(super) const GAPS_BY_THE_CLOCK: [&str; 2] = [
     "most moments at which a request, a fault, a restart, or an early message could come, and other orders of events \

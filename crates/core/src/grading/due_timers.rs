@@ -13,9 +13,9 @@ pub(super) fn when_due(world: &World, next: ReplayStep) -> Vec<ReplayStep> {
     let mut micros = 0;
     if let ReplayStep::Act(Action::Fire { process, timer }) = next
         && algorithm.search_hints().reads_clock(algorithm)
-        && let Some(armed) = world.host(process).and_then(|host| host.timers.iter().find(|it| it.timer == timer))
+        && let Some(due) = world.timer_due(process, timer)
     {
-        micros = armed.due.0.saturating_sub(world.now().0);
+        micros = due.0.saturating_sub(world.now().0);
     }
     exact_waits(micros).map(|wait| ReplayStep::Act(wait.action())).chain([next]).collect()
 }

@@ -7,6 +7,7 @@ use std::any::Any;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
+use super::directive::MAX_WAIT;
 use super::dyn_value::make_mut;
 use super::{Action, Cause, DynAlgorithm, DynValue, Host, PendingEvent, Step, World};
 use crate::model::{ProcessId, Time};
@@ -15,7 +16,7 @@ use crate::model::{ProcessId, Time};
 pub(crate) const FAR_FUTURE: Time = Time(365 * 24 * 3_600 * 1_000_000);
 /// After 100 years, another draw or a later handler may overflow even if a trial of the timer's handler doesn't. A search
 /// also can't wait any longer than that.
-const NEAR_OVERFLOW: Time = Time(100 * FAR_FUTURE.0);
+const NEAR_OVERFLOW: Time = Time(MAX_WAIT);
 
 /// An immutable state of an assignment's observer.
 pub trait Referee: Any {
@@ -86,14 +87,15 @@ impl World {
         (*self.ghost).as_any().downcast_ref().map(|Refereed(referee)| &**referee)
     }
 
-    /// Whether this timer of a submission has backed off so far that its handler would overflow. No real run lasts that
-    /// long, so grading doesn't fire it.
+    /// Whether this timer of a submission has backed off so far that its handler would overflow, or is due after
+    /// `NEAR_OVERFLOW` for any reason. No real run lasts that long, so grading doesn't fire it.
     pub(crate) fn is_last_timeout(&self, process: ProcessId, timer: u32) -> bool {
-        let (Some(referee), Some(host)) = (self.referee(), self.host(process)) else { return false };
-        let Some(armed) = host.timers.iter().find(|armed| armed.timer == timer && armed.due > FAR_FUTURE) else {
+        let Some(referee) = self.referee() else { return false };
+        let Some(due) = self.timer_due(process, timer) else { return false };
+        if due <= FAR_FUTURE {
             return false;
-        };
-        if armed.due > NEAR_OVERFLOW {
+        }
+        if due > NEAR_OVERFLOW {
             return true;
         }
         let mut after = self.clone();

@@ -289,6 +289,11 @@ impl World {
         self.hosts.get(process.index()).map(|host| &**host)
     }
 
+    /// When this timer is due, if it is set.
+    pub(crate) fn timer_due(&self, process: ProcessId, timer: u32) -> Option<Time> {
+        self.host(process)?.timers.iter().find(|armed| armed.timer == timer).map(|armed| armed.due)
+    }
+
     /// Whether a message is held, a message waits at a cut, or a process is paused. If not, everything pending can
     /// happen.
     pub fn has_obstacles(&self) -> bool {

@@ -272,11 +272,7 @@ impl Rules {
     pub fn micros_before(&self, world: &World, event: &ReplayStep) -> u64 {
         let earliest = match event {
             _ if !self.reads_clock || self.pace == SchedulingMode::Clock => None,
-            ReplayStep::Act(Action::Fire { process, timer }) => {
-                let armed =
-                    world.host(*process).and_then(|host| host.timers.iter().find(|armed| armed.timer == *timer));
-                armed.map(|armed| armed.due)
-            }
+            ReplayStep::Act(Action::Fire { process, timer }) => world.timer_due(*process, *timer),
             ReplayStep::Act(Action::Deliver { message }) => {
                 world.message(*message).map(|message| message.sent_at.after(self.shortest_delay))
             }

@@ -158,7 +158,10 @@ impl Walk<'_> {
         for number in 0..max_steps {
             let Some(candidate) = self.next_in_outage(number, end) else { return };
             let index = if let Candidate::Pending(index) = candidate { index } else { 0 };
-            let Some(next) = self.world.pending().iter().nth_back(index).filter(|next| next.due <= end) else { return };
+            let Some(next) = self.world.pending().iter().nth_back(index) else { return };
+            if next.due > end {
+                return;
+            }
             if let PendingEvent::Message(message) = &next.what
                 && message.id.to == process
             {
