@@ -6,9 +6,10 @@ use super::awaited::{UnsafeRun, needed_requests};
 use super::settings::hidden_by_settings;
 use super::stages::Bounds;
 use super::subject::Subject;
+use super::walk::heartbeats;
 use crate::check::{ReplayStep, SchedulingMode};
 use crate::model::argument::Argument;
-use crate::model::{FailureModel, LinkGuarantee, MILLISECOND, ProcessId, SECOND, Synchrony};
+use crate::model::{FailureModel, LinkGuarantee, MILLISECOND, ProcessId, SECOND, Set, Synchrony};
 use crate::sim::act::Act;
 use crate::sim::arguments::arguments_of;
 use crate::sim::assumptions::has_fifo_link;
@@ -69,6 +70,8 @@ pub(super) struct Rules {
     pub offers_at: Vec<Vec<u8>>,
     /// The arguments of each kind of request.
     pub arguments: Vec<Vec<Argument>>,
+    /// The kinds of messages that a submission sends as a matter of routine.
+    pub heartbeats: Set<u16>,
     pub hints: SearchHints,
     pub risks: ProgramRisks,
     /// The requests that some liveness property takes for granted (`awaited.rs`).
@@ -177,6 +180,7 @@ impl Rules {
             actors: actors(world),
             offers_at: ProcessId::all(plan.processes).map(offers_at).collect(),
             arguments: (0..).zip(algorithm.offers()).map(|(offer, _)| arguments_of(&**algorithm, offer)).collect(),
+            heartbeats: heartbeats(world),
             awaited: Vec::new(),
             guesses_awaited: false,
             unsafe_run: None,

@@ -12,10 +12,13 @@ mod replica_scouts;
 mod requests;
 mod scouts;
 mod slow_network;
+mod staggered;
+mod ticks;
 mod turns;
 
 pub(super) use self::extremes::Extremes;
 pub(super) use self::scouts::Scouts;
+pub(super) use self::ticks::heartbeats;
 
 use super::notes::Notes;
 use super::one_search::MAX_DEPTH;
@@ -83,6 +86,8 @@ struct Walk<'a> {
     /// The first world with its exact monitor, for as long as the monitor of `world` guesses.
     exact_start: Option<&'a World>,
     moves: Vec<Vec<ReplayStep>>,
+    /// How many of those moves only lead up to a timeout (`ticks.rs`).
+    tick_count: usize,
     /// What is left of the run's bounds.
     left: Bounds,
     /// What is left of its requests and timeouts, of which a long run has more than `left` can hold.
@@ -218,6 +223,7 @@ impl<'a> Walk<'a> {
             world,
             exact_start: None,
             moves: Vec::new(),
+            tick_count: 0,
             left: bounds,
             requests_left: bounds.requests.into(),
             timers_left: bounds.timers.into(),
@@ -249,7 +255,8 @@ impl<'a> Walk<'a> {
         let mut point = self.dice.below(candidates.iter().map(|(_, weight)| weight).sum());
         let chosen =
             candidates.iter().find(|(_, weight)| point.checked_sub(*weight).map(|rest| point = rest).is_none());
-        if let Some(steps) = chosen.and_then(|(candidate, _)| self.steps_of(*candidate)) {
+        let chosen = chosen.map(|&(candidate, _)| self.past_ticks(candidate, notes).unwrap_or(candidate));
+        if let Some(steps) = chosen.and_then(|candidate| self.steps_of(candidate)) {
             self.make(steps, notes, step);
         }
         true

@@ -20,6 +20,7 @@ const TIMEOUTS: u32 = 3;
 pub(super) struct Camp {
     world: World,
     moves: Vec<Vec<ReplayStep>>,
+    tick_count: usize,
     pub left: Bounds,
     requests_left: u32,
     timers_left: u32,
@@ -44,6 +45,7 @@ impl Camp {
         Camp {
             world: start.clone(),
             moves: Vec::new(),
+            tick_count: 0,
             left,
             requests_left: REQUESTS,
             timers_left: TIMEOUTS,
@@ -55,6 +57,7 @@ impl Camp {
         Camp {
             world: walk.world.clone(),
             moves: walk.moves.clone(),
+            tick_count: walk.tick_count,
             left: walk.left,
             requests_left: walk.requests_left,
             timers_left: walk.timers_left,
@@ -62,9 +65,13 @@ impl Camp {
         }
     }
 
+    fn length(&self) -> usize {
+        self.moves.len() - self.tick_count
+    }
+
     pub fn set_out(self, rules: &Rules, salt: u64, dice: Dice) -> Walk<'_> {
-        let Camp { world, moves, left, requests_left, timers_left, turns } = self;
-        Walk { moves, requests_left, timers_left, turns, ..Walk::new(rules, world, left, salt, dice) }
+        let Camp { world, moves, tick_count, left, requests_left, timers_left, turns } = self;
+        Walk { moves, tick_count, requests_left, timers_left, turns, ..Walk::new(rules, world, left, salt, dice) }
     }
 }
 
@@ -95,7 +102,7 @@ impl Camps {
     /// start. The salt breaks ties.
     pub fn choose(&mut self, prefers_near: bool, salt: u64, dice: &mut Dice) -> Option<Camp> {
         let with_camps = self.kinds.iter().filter(|(_, kind)| !kind.camps.is_empty());
-        let cost = |kind: &Kind| kind.uses * if prefers_near { kind.camps[0].moves.len() as u64 } else { 1 };
+        let cost = |kind: &Kind| kind.uses * if prefers_near { kind.camps[0].length() as u64 } else { 1 };
         let rarest = *with_camps.min_by_key(|(key, kind)| (cost(kind), splitmix64(**key ^ salt)))?.0;
         let kind = self.kinds.get_mut(&rarest)?;
         kind.uses += 1;
@@ -113,13 +120,13 @@ impl Camps {
             let kind = self.kinds.get_or_insert_with(key, Kind::default);
             kind.seen += 1;
             kind.uses += 1;
-            if walk.moves.len() > limits.moves {
+            if walk.length() > limits.moves {
                 continue;
             }
             let position = usize::try_from(splitmix64(key ^ kind.seen) % kind.seen).unwrap_or(usize::MAX);
             if kind.camps.len() < limits.camps_per_kind {
                 kind.camps.push(camp());
-            } else if let Some(kept) = kind.camps.get_mut(position).filter(|it| walk.moves.len() <= it.moves.len()) {
+            } else if let Some(kept) = kind.camps.get_mut(position).filter(|it| walk.length() <= it.length()) {
                 *kept = camp();
             }
         }

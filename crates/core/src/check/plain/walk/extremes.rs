@@ -41,10 +41,12 @@ enum Extreme {
     Outage = 7,
     /// One process times out again and again, and then the network is back to normal.
     Timeouts = 8,
+    /// Requests come at even intervals (`staggered.rs`).
+    Staggered = 9,
 }
 
 impl Extreme {
-    const ALL: [Extreme; 8] = [
+    const ALL: [Extreme; 9] = [
         Extreme::Downtime,
         Extreme::SlowNetwork,
         Extreme::Stragglers,
@@ -53,6 +55,7 @@ impl Extreme {
         Extreme::StalledNetwork,
         Extreme::Outage,
         Extreme::Timeouts,
+        Extreme::Staggered,
     ];
 
     fn is_allowed(self, rules: &Rules) -> bool {
@@ -62,6 +65,7 @@ impl Extreme {
             Extreme::StalledNetwork => minds_time(rules) && rules.pace == SchedulingMode::Free,
             Extreme::Timeouts => rules.risks.has_timers && rules.pace == SchedulingMode::Free,
             Extreme::Outage => rules.loses,
+            Extreme::Staggered => minds_time(rules) && rules.pace == SchedulingMode::Clock,
             Extreme::Stragglers | Extreme::BareQuorums => rules.pace == SchedulingMode::Free,
         }
     }
@@ -69,6 +73,7 @@ impl Extreme {
     /// The work that this kind gets if it is allowed. The kinds that need only a few long runs split one share.
     fn part_of(self, share: u64, rules: &Rules) -> u64 {
         match self {
+            Extreme::Staggered => 2 * share,
             Extreme::BareQuorums => share,
             Extreme::BriefDowntime | Extreme::StalledNetwork | Extreme::Outage | Extreme::Timeouts => share / 2,
             Extreme::Downtime | Extreme::SlowNetwork | Extreme::Stragglers => {
@@ -138,7 +143,8 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
         ..random_bounds(&mut dice, rules)
     };
     let wants_crash = matches!(extreme, Extreme::Downtime | Extreme::BriefDowntime | Extreme::BareQuorums)
-        || (extreme == Extreme::Timeouts && number.is_multiple_of(2));
+        || (extreme == Extreme::Timeouts && number.is_multiple_of(2))
+        || (extreme == Extreme::Staggered && !number.is_multiple_of(3));
     let has_crash = wants_crash && has_restarts(rules);
     let drops = if extreme == Extreme::Outage { UNLIMITED } else { 0 };
     let bounds = Bounds { crashes: has_crash.into(), drops, ..calm };
@@ -171,6 +177,7 @@ fn play(extreme: Extreme, number: u64, start: &World, rules: &Rules, notes: &Not
             walk.play_outage(notes, &mut step);
             walk.play_later_requests(notes, &mut step);
         }
+        Extreme::Staggered => walk.play_staggered(has_crash, notes, &mut step),
         Extreme::Stragglers => walk.play_stragglers(notes, &mut step),
         Extreme::BareQuorums => walk.play_bare_quorums(has_crash, notes, &mut step),
     }

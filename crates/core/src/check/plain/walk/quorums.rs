@@ -10,7 +10,7 @@ use crate::check::plain::notes::Notes;
 use crate::check::plain::values::{self, Width};
 use crate::faults::Fault;
 use crate::model::ProcessId;
-use crate::sim::{Action, InFlight, PendingEvent, Step};
+use crate::sim::{Action, InFlight, Step};
 
 /// A run has one of these numbers of operations before it starts to probe.
 const OPERATION_COUNTS: [u32; 5] = [2, 2, 3, 3, 3];
@@ -27,8 +27,8 @@ const MAX_ATTEMPTS: usize = 24;
 #[derive(Clone)]
 struct Operation {
     process: ProcessId,
-    /// A request or a timeout.
-    trigger: Action,
+    /// The kind and the argument of its request. Without one, it begins with a timeout.
+    request: Option<(u8, u32)>,
     /// The minority starts at this process, and goes on in a ring.
     first_left_out: ProcessId,
 }
@@ -39,10 +39,9 @@ impl Operation {
         process != self.process && distance < (process_count - 1) / 2
     }
 
-    /// The kind and the argument of its request, if it has one.
-    fn request(&self) -> Option<(u8, u32)> {
-        let Action::Request { offer, argument, .. } = self.trigger else { return None };
-        Some((offer, argument))
+    fn request_action(&self) -> Option<Action> {
+        let (offer, argument) = self.request?;
+        Some(Action::Request { process: self.process, offer, argument })
     }
 }
 
@@ -82,14 +81,14 @@ impl Walk<'_> {
             } else {
                 Selection::Updates
             };
-            let mut choices = self.operations(selection);
+            let mut choices = self.operations(selection, notes);
             if has_reads {
-                choices.retain(|it| it.request() != previous_request);
+                choices.retain(|it| it.request != previous_request);
             }
 
             // Play it. If the last one stalls, it may get the replies that were meant for earlier ones.
             if let Some(operation) = self.draw_possible(&mut choices) {
-                previous_request = operation.request();
+                previous_request = operation.request;
                 let stalls = if has_reads { is_last } else { self.dice.below(2) == 0 };
                 let first_serial = self.world.serials();
                 self.play_operation(&operation, Course { stalls, is_impatient }, notes, step);
@@ -112,7 +111,7 @@ impl Walk<'_> {
     }
 
     /// The selected operations, each with every minority that it can leave out. A process may refuse some of them.
-    fn operations(&self, selection: Selection) -> Vec<Operation> {
+    fn operations(&self, selection: Selection, notes: &Notes) -> Vec<Operation> {
         let is_selected = |offer: &u8| match selection {
             Selection::Reads => self.rules.risks.reads.contains(offer),
             Selection::Updates => !self.rules.risks.reads.contains(offer),
@@ -121,35 +120,27 @@ impl Walk<'_> {
         let mut triggers = Vec::new();
         for (process, offer, argument) in values::requests(&self.world, Width::Ends, self.rules, &Notes::default()) {
             if is_selected(&offer) {
-                triggers.push((process, Action::Request { process, offer, argument }));
+                triggers.push((process, Some((offer, argument))));
             }
         }
         if matches!(selection, Selection::RequestsAndTimeouts) {
-            triggers.extend(self.rules.actors.iter().filter_map(|it| Some((*it, self.next_timeout_at(*it)?))));
+            let waiting = self.rules.actors.iter().filter(|it| self.has_timeout(&self.timers_at(**it), notes));
+            triggers.extend(waiting.map(|it| (*it, None)));
         }
 
         let mut operations = Vec::new();
-        for (process, trigger) in triggers {
+        for (process, request) in triggers {
             let others = self.rules.actors.iter().filter(|other| **other != process);
-            operations.extend(others.map(|it| Operation { process, trigger: trigger.clone(), first_left_out: *it }));
+            operations.extend(others.map(|it| Operation { process, request, first_left_out: *it }));
         }
         operations
-    }
-
-    fn next_timeout_at(&self, owner: ProcessId) -> Option<Action> {
-        self.world.pending().iter().rev().find_map(|pending| match pending.what {
-            PendingEvent::Timer { process, timer } if process == owner => {
-                (!self.world.is_last_timeout(process, timer)).then_some(Action::Fire { process, timer })
-            }
-            _ => None,
-        })
     }
 
     /// Takes operations out of the list at random, and returns the first one that can begin now.
     fn draw_possible(&mut self, choices: &mut Vec<Operation>) -> Option<Operation> {
         for _ in 0..choices.len().min(MAX_ATTEMPTS) {
             let operation = choices.swap_remove(self.dice.below(choices.len() as u64) as usize);
-            if self.world.refusal(&operation.trigger).is_none() {
+            if operation.request_action().is_none_or(|request| self.world.refusal(&request).is_none()) {
                 return Some(operation);
             }
         }
@@ -159,7 +150,10 @@ impl Walk<'_> {
     fn play_operation(&mut self, operation: &Operation, course: Course, notes: &Notes, step: &mut Step) {
         let process = operation.process;
         let first_serial = self.world.serials();
-        self.act(operation.trigger.clone(), notes, step);
+        match operation.request_action() {
+            Some(request) => self.act(request, notes, step),
+            None => self.time_out(process, notes, step),
+        };
 
         // A process that sends its messages again may count its own reply twice.
         if course.is_impatient && self.time_out(process, notes, step) {
@@ -180,9 +174,10 @@ impl Walk<'_> {
         }
     }
 
-    /// Fires the next timer of this process. Returns whether it had one.
+    /// Plays the next timeout of this process. Returns whether it had one.
     fn time_out(&mut self, process: ProcessId, notes: &Notes, step: &mut Step) -> bool {
-        self.next_timeout_at(process).is_some_and(|timeout| self.act(timeout, notes, step))
+        let timers = self.timers_at(process);
+        !self.has_ended() && self.play_ticks(&timers, notes).is_some_and(|timer| self.act(timer.firing(), notes, step))
     }
 
     fn restart_any(&mut self, notes: &Notes, step: &mut Step) {
@@ -195,7 +190,7 @@ impl Walk<'_> {
     }
 
     /// Takes this action, unless it is impossible or the run has ended. Returns whether it did.
-    fn act(&mut self, action: Action, notes: &Notes, step: &mut Step) -> bool {
+    pub(super) fn act(&mut self, action: Action, notes: &Notes, step: &mut Step) -> bool {
         if self.has_ended() || self.world.refusal(&action).is_some() {
             return false;
         }
@@ -211,7 +206,8 @@ impl Walk<'_> {
         }
         let world = self.world.clone();
         let move_count = self.moves.len();
-        let mut untried = self.operations(selection);
+        let tick_count = self.tick_count;
+        let mut untried = self.operations(selection, notes);
         for _ in 0..MAX_PROBES {
             let Some(operation) = self.draw_possible(&mut untried) else { return };
             self.play_operation(&operation, course, notes, step);
@@ -222,6 +218,7 @@ impl Walk<'_> {
             self.note_skipped(&self.rules.goals, notes);
             self.world = world.clone();
             self.moves.truncate(move_count);
+            self.tick_count = tick_count;
         }
     }
 }

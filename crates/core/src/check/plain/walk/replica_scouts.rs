@@ -54,7 +54,7 @@ impl ReplicaScouts {
             if let Some(trace) = walk.unsafe_trace(start, &bounds) {
                 return Some(trace);
             }
-            if walk.moves.len() == move_count || walk.moves.len() > LIMITS.moves {
+            if walk.moves.len() == move_count || walk.length() > LIMITS.moves {
                 break;
             }
 

@@ -72,17 +72,32 @@ impl Walk<'_> {
 
     /// Begins an operation with a request or a timeout, and returns its process.
     fn begin(&mut self, notes: &Notes, step: &mut Step) -> Option<ProcessId> {
-        let first_serial = self.world.serials();
         let timeout = self.pick(&|event| matches!(event, PendingEvent::Timer { .. })).filter(|_| self.timers_left > 0);
         let request = (self.requests_left > 0).then_some(Candidate::Request);
         let starts = self.dice.among([[timeout, request], [request, timeout]]);
-        if !starts.into_iter().flatten().any(|start| self.take_in_turn(start, notes, step)) {
-            return None;
-        }
+        let first_serial = starts.into_iter().flatten().find_map(|start| {
+            let start = self.past_ticks(start, notes)?;
+            self.take_first(start, notes, step)
+        });
+
+        // If only routine is left, it may be all that this program does.
+        let first_serial = first_serial.or_else(|| self.take_first(timeout?, notes, step))?;
         let actor = step.row.at_process()?;
-        let serials = self.serials_of(&|message| message.serial >= first_serial);
+
+        // Heartbeats only make up a wave if there is nothing else.
+        let heartbeats = &self.rules.heartbeats;
+        let mut serials = self.serials_of(&|it| it.serial >= first_serial && !heartbeats.contains(&it.kind));
+        if serials.is_empty() {
+            serials = self.serials_of(&|it| it.serial >= first_serial);
+        }
         self.play_waves(actor, Wave::First, serials, notes, step);
         Some(actor)
+    }
+
+    /// Makes the first move of an operation if that is possible, and returns the serial at which its messages begin.
+    fn take_first(&mut self, start: Candidate, notes: &Notes, step: &mut Step) -> Option<u32> {
+        let first_serial = self.world.serials();
+        self.take_in_turn(start, notes, step).then_some(first_serial)
     }
 
     /// Lets a stalled wave go on. Returns whether there was one.
