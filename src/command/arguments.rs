@@ -418,7 +418,8 @@ pub struct CheckArguments {
     #[arg(long, value_name = "NAME=N,…", value_parser = values::parse_budget)]
     pub budget: Option<Budget>,
     /// Use ordered, unordered, or duplicating links in the search, or select a network preset as you would for “run”
-    /// (default: the links that the algorithm assumes, but a narrower search keeps the order of the run's own links).
+    /// (default: the links that the algorithm assumes; with --pace or --budget, messages stay in order if they do in the
+    /// run).
     #[arg(long, value_name = "KIND", value_parser = WithCompletions(values::network_ids))]
     pub network: Option<String>,
     /// Choose a breadth-first, depth-first, or random search.

@@ -342,3 +342,28 @@ fn a_scripted_stage_names_the_results_that_it_couldnt_judge() {
     let outcome = grade(&without_value, "on request write: answer\non request read: answer 42", "only");
     assert_says(&outcome.summary, "give the request “write” an argument");
 }
+
+#[test]
+fn a_backoff_that_counts_ticks_is_not_blamed_for_its_long_wait() {
+    let assignment = changed(shipped("consensus"), "in first, rivals,", "in first, order, rivals,");
+    let assignment = changed(&assignment, "200000", "150000");
+    let backs_off = "ticks_left = wait + 5 * sorted(processes).index(me)\n    wait = min(2 * wait, 500)";
+    let program = data("consensus/ticking.orr");
+    let program = changed(&program, "ticks_left = 5 + 5 * sorted(processes).index(me)", backs_off);
+    let program = changed(&program, "ticks_left = 0\n\n", "ticks_left = 0, wait = 10\n\n");
+
+    // The replies to heartbeats use up the steps for which a run is followed.
+    let program = changed(&program, "    send HEARTBEAT to others\n", "");
+    let program = changed(
+        &program,
+        "on start: timer tick in 20 ms",
+        "on start:\n    timer tick in 20 ms\n    timer beat in 20 ms",
+    );
+    let heartbeats = "on timer beat:\n    send HEARTBEAT to others\n    timer beat in 20 ms\n\
+                      on HEARTBEAT from q: send ALIVE to q\non ALIVE: pass";
+    let program = changed(&program, "on HEARTBEAT: pass", heartbeats);
+
+    let outcome = grade(&assignment, &program, "order");
+    assert_eq!(outcome.failure.map(|it| it.explanation), None);
+    assert_says(&outcome.explored.unwrap().not.join("\n"), "after many ticks of a timer");
+}

@@ -69,7 +69,7 @@ pub(super) enum Cap {
     LimitOnSlowNetwork,
     /// Such a run has used up its budget, so it was stopped.
     FloodOnSlowNetwork,
-    /// A run on a very slow network, or after an outage, was given up before it had made progress.
+    /// A run on a very slow network, or after an outage or free ticks, was given up before it had made progress.
     UnfinishedExtremeRun,
     /// An outage or a downtime ran out of steps before it had lost all the messages that it may lose.
     ShortOutage,
@@ -318,8 +318,9 @@ fn in_stuck_runs(remarks: &Remarks) -> Vec<String> {
         phrases.push("a run that looked stuck in the search, but not when it was replayed".to_owned());
     }
     if remarks.caps.contains(&Cap::UnfinishedExtremeRun) {
-        let phrase = "whether some runs on a very slow network or after an outage ever make progress (the checker \
-                      stopped waiting, because even a correct program can take a long time in those conditions)";
+        let phrase = "whether some runs on a very slow network, after an outage, or after many ticks of a timer ever \
+                      make progress (the checker stopped waiting, because even a correct program can take a long time in \
+                      those conditions)";
         phrases.push(phrase.to_owned());
     }
     if remarks.caps.contains(&Cap::SkippedAhead) {

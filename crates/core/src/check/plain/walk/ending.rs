@@ -40,7 +40,10 @@ impl Walk<'_> {
         let rules = self.rules;
         let missing = rules.missing_in(self.moves.iter().flatten());
         let calm = if self.salt.is_multiple_of(PATIENT_RUNS) { FEW_STEPS } else { Patience::SHORT_CALM };
-        let is_stuck = if self.has_extreme_outage { is_stuck_for_good } else { looks_stuck };
+
+        // After an outage or free ticks, a correct program may have backed off for longer than the run is followed.
+        let needs_proof = self.has_extreme_outage || self.tick_count > 0;
+        let is_stuck = if needs_proof { is_stuck_for_good } else { looks_stuck };
         let (stuck, own_notes) = self.find_stuck(goals, notes, &|world, goal, notes| {
             !goal.is_safety && goal.awaited & missing == 0 && is_stuck(world, goal.property, calm, rules, notes)
         });

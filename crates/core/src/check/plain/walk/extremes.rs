@@ -41,7 +41,7 @@ enum Extreme {
     Outage = 7,
     /// One process times out again and again, and then the network is back to normal.
     Timeouts = 8,
-    /// Requests come at even intervals (`staggered.rs`).
+    /// Requests come at intervals (`staggered.rs`).
     Staggered = 9,
 }
 

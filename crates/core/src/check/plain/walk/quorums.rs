@@ -70,6 +70,7 @@ impl Walk<'_> {
         let is_impatient = has_reads && self.dice.below(2) == 0;
         let restart_after = if can_restart { self.dice.among([0, count - 1, count, count, count]) } else { 0 };
 
+        self.begin_with_suspicions(notes);
         let mut previous_request = None;
         for number in 1..=count {
             // Choose an operation. An update that repeats the previous one would give a read nothing to tell apart.
@@ -186,6 +187,7 @@ impl Walk<'_> {
         let Some(process) = self.dice.one_of(&restartable) else { return };
         if self.act(Action::Fault(Fault::Crash { process }), notes, step) {
             self.act(Action::Fault(Fault::Recover { process }), notes, step);
+            self.miss_heartbeats(process, notes);
         }
     }
 

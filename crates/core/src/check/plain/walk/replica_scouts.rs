@@ -44,6 +44,7 @@ impl ReplicaScouts {
             walk.timers_left = TIMEOUTS;
             walk.turns.is_plain = walk.dice.below(3) == 0;
         }
+        walk.begin_with_suspicions(notes);
         let bounds = walk.left;
 
         let mut step = Step::default();

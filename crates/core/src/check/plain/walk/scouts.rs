@@ -108,6 +108,7 @@ impl Party {
             ..camp.set_out(rules, self.run_count, dice)
         };
 
+        walk.begin_with_suspicions(notes);
         let mut step = Step::default();
         let mut candidates = Vec::new();
         for _ in 0..habits.steps {

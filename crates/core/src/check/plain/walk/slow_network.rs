@@ -6,6 +6,7 @@
 use super::Walk;
 use super::ending::{extreme_ending, is_stuck_for_good};
 use super::outage::MAX_MICROS;
+use super::ticks::MAX_TICKS_IN_LONG_RUN;
 use crate::check::plain::notes::Notes;
 use crate::check::plain::rules::{Goal, Rules};
 use crate::check::plain::settle::{Ending, FEW_STEPS, MAX_STEPS, Patience, is_open};
@@ -87,8 +88,11 @@ impl Walk<'_> {
         let owners: Vec<ProcessId> = hosts.flat_map(|(id, host)| host.timers.iter().map(move |_| id)).collect();
         let Some(owner) = self.dice.one_of(&owners) else { return };
 
+        // Half of the bursts are long enough to count past any number in the program.
+        let long_count = self.rules.greatest_count().saturating_mul(2).clamp(FEW_STEPS.into(), MAX_TICKS_IN_LONG_RUN);
+        let count = if self.salt % 4 < 2 { long_count } else { FEW_STEPS.into() };
         let end = self.world.now().after(MAX_MICROS);
-        for _ in 0..FEW_STEPS {
+        for _ in 0..count {
             let Some(timeout) = self.extra_timeout(end, &|process| process == owner) else { return };
             if self.world.pending().len() >= MAX_BACKLOG || !self.take(timeout, notes, step) {
                 return;

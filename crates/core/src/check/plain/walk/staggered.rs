@@ -1,4 +1,4 @@
-//! Runs of a synchronous assignment in which requests come at even intervals, and everything else is on schedule.
+//! Runs of a synchronous assignment in which requests are spread out over time, and everything else is on schedule.
 //!
 //! Rivals that retry after a fixed time can interrupt each other forever, but only if they are spread out over that time.
 //! Other runs make their requests when something else happens, so they would miss that.
@@ -19,10 +19,11 @@ const MAX_STEPS: u32 = 100;
 impl Walk<'_> {
     /// Makes the requests. With `has_crash`, one of their processes then crashes, and it is down for one more interval.
     pub(super) fn play_staggered(&mut self, has_crash: bool, notes: &Notes, step: &mut Step) {
-        // A third rival could do the work that a crash has left undone.
+        // A third rival could do the work that a crash has left undone, so most runs with a crash have only two.
         let most = self.rules.actors.len().clamp(2, MAX_REQUESTS);
         let count = if has_crash { self.dice.among([2, 2, most]) } else { most };
-        let interval = self.draw_interval(count as u64);
+        let mut interval = self.draw_interval(count as u64);
+        let is_even = self.dice.below(2) == 0;
 
         // Timers that tick from the start would otherwise always be in step with the first request.
         let offset = self.dice.below(self.longest_delay()).next_multiple_of(MILLISECOND);
@@ -34,6 +35,9 @@ impl Walk<'_> {
                 requesters.extend(step.row.at_process());
             }
             self.let_pass(interval, notes, step);
+            if !is_even {
+                interval = self.draw_interval(count as u64);
+            }
         }
 
         requesters.retain(|process| self.rules.can_restart(*process));
@@ -60,7 +64,7 @@ impl Walk<'_> {
         micros.next_multiple_of(MILLISECOND)
     }
 
-    /// Lets this much time pass. Events that are due just as it ends are left for later in every other run.
+    /// Lets this much time pass. Events that are due just as it ends are left for later in half of the runs.
     fn let_pass(&mut self, micros: u64, notes: &Notes, step: &mut Step) {
         let end = self.world.now().after(micros);
         let limit = end.after(self.salt % 2);

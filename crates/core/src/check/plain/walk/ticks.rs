@@ -15,8 +15,16 @@ use crate::sim::{Action, EventKind, PendingEvent, Step, World};
 
 /// One in this many runs fires timers one tick at a time, because a tick that only changes a variable can matter too.
 const PLAIN_RUNS: u64 = 4;
-/// The most ticks before one timeout. Ticks also end when this many events are pending.
+/// One in this many of the other runs starts without any missed heartbeats.
+const TRUSTING_RUNS: u64 = 4;
+/// The most ticks before one timeout, in most runs and in the one in `LONG_RUNS` that waits longer.
 const MAX_TICKS: u64 = 200;
+pub(super) const MAX_TICKS_IN_LONG_RUN: u64 = 8_000;
+const LONG_RUNS: u64 = 17;
+/// The most times that each timer fires while a process comes to suspect the others.
+const MAX_MISSED_HEARTBEATS: u64 = 12;
+/// Free ticks end when this many events are pending, so that they can't push a correct program over its limit.
+const MAX_PENDING: usize = 200;
 /// The most timers that are tried in a search for one that leads to something.
 const MAX_TIMERS: usize = 8;
 /// The number of steps for which a program is watched to learn its heartbeats.
@@ -39,14 +47,59 @@ impl Timer {
     }
 }
 
-/// The routine ticks before a timeout, and the world after them.
+/// One firing of a timer that has done nothing that others can see, except for sending heartbeats.
+struct Tick {
+    steps: Vec<ReplayStep>,
+    world: World,
+    changes_state: bool,
+}
+
+/// Some ticks that aren't part of the run yet, and the world after them.
 struct Ticks {
     moves: Vec<Vec<ReplayStep>>,
     world: World,
 }
 
-/// The kinds of messages that a submission sends even if it never gets a request. If any of them causes more than a
-/// reply, the program is doing its real work unasked, so none of them counts as a heartbeat.
+impl Ticks {
+    fn none(world: &World) -> Ticks {
+        Ticks { moves: Vec::new(), world: world.clone() }
+    }
+
+    /// Fires this timer in a copy of the world. Returns `None` if that is impossible or does more than a tick.
+    fn quiet_tick(&self, timer: Timer, rules: &Rules) -> Option<Tick> {
+        let firing = ReplayStep::Act(timer.firing());
+        let mut steps: Vec<ReplayStep> = rules.wait_before(&self.world, &firing).collect();
+        steps.push(firing);
+
+        let mut world = self.world.clone();
+        let mut step = Step::default();
+        let is_quiet = Some(timer.id) != rules.hints.processing_timer
+            && steps.iter().all(|next| next.apply(&mut world, &mut step))
+            && step.sent.iter().all(|message| rules.heartbeats.contains(&message.kind))
+            && step.given_indications().is_empty()
+            && world.violations().is_empty()
+            && !world.is_exhausted();
+        let changes_state = !self.world.host(timer.process)?.has_same_values(world.host(timer.process)?);
+        is_quiet.then_some(Tick { steps, world, changes_state })
+    }
+
+    fn add(&mut self, tick: Tick) {
+        self.moves.push(tick.steps);
+        self.world = tick.world;
+    }
+
+    /// One long wait gets past any deadline, and it is easier to read than many ticks.
+    fn wait_long(&mut self, rules: &Rules) {
+        let Some(&micros) = rules.jumps.last() else { return };
+        let wait = ReplayStep::Act(Directive::Wait { micros }.action());
+        if wait.apply(&mut self.world, &mut Step::default()) {
+            self.moves.push(vec![wait]);
+        }
+    }
+}
+
+/// The kinds of messages that a submission sends even if it never gets a request. If any of them causes more than one
+/// message, the program is doing its real work unasked, so none of them counts as a heartbeat.
 pub(in crate::check::plain) fn heartbeats(start: &World) -> Set<u16> {
     let mut kinds = Set::new();
     if start.referee().is_none() {
@@ -73,12 +126,7 @@ fn most_ticks(rules: &Rules) -> u64 {
     let count = rules.greatest_count().max(longest / shortest);
 
     // Leave room for a timeout that is a sum or a multiple of those.
-    count.saturating_add(2).saturating_mul(3).min(MAX_TICKS)
-}
-
-fn has_same_state(one: &World, other: &World, process: ProcessId) -> bool {
-    let states = [one, other].map(|world| world.host(process).and_then(|host| host.state.as_deref()));
-    matches!(states, [Some(one), Some(other)] if one.is_identical(other))
+    count.saturating_add(2).saturating_mul(3)
 }
 
 impl Walk<'_> {
@@ -94,6 +142,9 @@ impl Walk<'_> {
         let Some(chosen) = Timer::of(&self.world.pending().iter().nth_back(index)?.what) else {
             return Some(candidate);
         };
+        if Some(chosen.id) == self.rules.hints.processing_timer {
+            return Some(candidate);
+        }
         let others = self.timers().filter(|timer| *timer != chosen);
         let timers: Vec<Timer> = [chosen].into_iter().chain(others).collect();
         let timer = self.play_ticks(&timers, notes)?;
@@ -114,11 +165,8 @@ impl Walk<'_> {
     /// Plays the ticks of the first of these timers that leads to something, and returns that timer.
     pub(super) fn play_ticks(&mut self, timers: &[Timer], notes: &Notes) -> Option<Timer> {
         let (timer, ticks) = self.first_timeout(timers, notes)?;
-        if let Some(Ticks { moves, world }) = ticks {
-            self.world = world;
-            self.tick_count += moves.len();
-            self.moves.extend(moves);
-            self.refused[timer.process.index()].clear();
+        if let Some(ticks) = ticks {
+            self.adopt(ticks, timer.process);
         }
         Some(timer)
     }
@@ -127,10 +175,22 @@ impl Walk<'_> {
         self.world.pending().iter().rev().filter_map(|next| Timer::of(&next.what))
     }
 
+    fn skips_ticks(&self) -> bool {
+        let is_plain_run = splitmix64(self.salt).is_multiple_of(PLAIN_RUNS) && !self.turns.is_suspicious;
+        !is_plain_run && self.world.referee().is_some() && self.rules.pace == SchedulingMode::Free
+    }
+
+    /// Makes these ticks part of the run.
+    fn adopt(&mut self, Ticks { moves, world }: Ticks, process: ProcessId) {
+        self.world = world;
+        self.tick_count += moves.len();
+        self.moves.extend(moves);
+        self.refused[process.index()].clear();
+    }
+
     /// The first of these timers that leads to something, with the ticks that it needs.
     fn first_timeout(&self, timers: &[Timer], notes: &Notes) -> Option<(Timer, Option<Ticks>)> {
-        let is_plain_run = splitmix64(self.salt).is_multiple_of(PLAIN_RUNS);
-        if is_plain_run || self.world.referee().is_none() || self.rules.pace != SchedulingMode::Free {
+        if !self.skips_ticks() {
             return Some((*timers.first()?, None));
         }
         timers.iter().take(MAX_TIMERS).find_map(|timer| Some((*timer, Some(self.ticks_of(*timer, notes)?))))
@@ -138,50 +198,68 @@ impl Walk<'_> {
 
     /// The ticks after which this timer does more than routine, or `None` if it doesn't seem to ever do that.
     fn ticks_of(&self, timer: Timer, notes: &Notes) -> Option<Ticks> {
-        let mut ticks = Ticks { moves: Vec::new(), world: self.world.clone() };
-        let mut step = Step::default();
-        for number in 0..most_ticks(self.rules) {
+        let mut ticks = Ticks::none(&self.world);
+        let limit = if self.salt.is_multiple_of(LONG_RUNS) { MAX_TICKS_IN_LONG_RUN } else { MAX_TICKS };
+        for number in 0..most_ticks(self.rules).min(limit) {
             if ticks.world.is_last_timeout(timer.process, timer.id) {
                 return None;
             }
-
-            // Try the next tick on a copy.
-            let firing = ReplayStep::Act(timer.firing());
-            let mut steps: Vec<ReplayStep> = self.rules.wait_before(&ticks.world, &firing).collect();
-            steps.push(firing);
-            let mut after = ticks.world.clone();
-            if !steps.iter().all(|next| next.apply(&mut after, &mut step)) || !self.is_routine(timer, &after, &step) {
+            let next = ticks.quiet_tick(timer, self.rules);
+            let Some(tick) = next.filter(|tick| tick.world.timer_due(timer.process, timer.id).is_some()) else {
                 return Some(ticks);
-            }
-            notes.add_step_in(&after);
+            };
+            notes.add_step_in(&tick.world);
 
             // A tick that changes nothing would repeat itself, unless the program is waiting for a deadline.
             let awaits_deadline = number == 0 && self.rules.reads_clock;
-            let is_idle = has_same_state(&ticks.world, &after, timer.process) && !awaits_deadline;
-            if is_idle || after.pending().len() as u64 >= MAX_TICKS {
+            if (!tick.changes_state && !awaits_deadline) || tick.world.pending().len() >= MAX_PENDING {
                 return None;
             }
-            ticks.moves.push(steps);
-            ticks.world = after;
-
-            // One long wait gets past any deadline, and it is easier to read than many ticks.
+            ticks.add(tick);
             if awaits_deadline {
-                let wait = ReplayStep::Act(Directive::Wait { micros: *self.rules.jumps.last()? }.action());
-                if wait.apply(&mut ticks.world, &mut step) {
-                    ticks.moves.push(vec![wait]);
-                }
+                ticks.wait_long(self.rules);
             }
         }
         None
     }
 
-    /// Whether this tick has set its timer again, and has done nothing that others can see except for heartbeats.
-    fn is_routine(&self, timer: Timer, after: &World, step: &Step) -> bool {
-        after.timer_due(timer.process, timer.id).is_some()
-            && Some(timer.id) != self.rules.hints.processing_timer
-            && step.sent.iter().all(|message| self.rules.heartbeats.contains(&message.kind))
-            && step.given_indications().is_empty()
-            && after.violations().is_empty()
-            && !after.is_exhausted()
+    /// Lets every process miss the others' heartbeats at the start of most runs.
+    ///
+    /// A program with a failure detector has no rivals until it suspects someone, and that takes several timeouts.
+    pub(super) fn begin_with_suspicions(&mut self, notes: &Notes) {
+        if !self.moves.is_empty() || self.rules.heartbeats.is_empty() || !self.skips_ticks() {
+            return;
+        }
+        self.turns.is_suspicious = self.dice.below(TRUSTING_RUNS) > 0;
+        for process in &self.rules.actors {
+            self.miss_heartbeats(*process, notes);
+        }
+    }
+
+    /// If this run is suspicious, fires the process's timers for as long as they only change its variables.
+    pub(super) fn miss_heartbeats(&mut self, process: ProcessId, notes: &Notes) {
+        if !self.turns.is_suspicious || self.has_ended() {
+            return;
+        }
+        let mut ticks = Ticks::none(&self.world);
+        if self.rules.reads_clock {
+            ticks.wait_long(self.rules);
+        }
+        let mut timers = self.timers_at(process);
+        timers.truncate(MAX_TIMERS);
+        for _ in 0..most_ticks(self.rules).min(MAX_MISSED_HEARTBEATS) {
+            timers.retain(|timer| {
+                notes.add_step_in(&ticks.world);
+                let Some(tick) = ticks.quiet_tick(*timer, self.rules) else { return false };
+                let is_wanted = tick.changes_state
+                    && tick.world.pending().len() < MAX_PENDING
+                    && !ticks.world.is_last_timeout(process, timer.id);
+                if is_wanted {
+                    ticks.add(tick);
+                }
+                is_wanted
+            });
+        }
+        self.adopt(ticks, process);
     }
 }

@@ -24,6 +24,8 @@ pub(super) struct Turns {
     /// Whether a later phase either reaches no process or a quorum. Otherwise it often reaches just one.
     pub is_plain: bool,
     pub has_crashed: bool,
+    /// Whether the processes miss each other's heartbeats (`ticks.rs`).
+    pub is_suspicious: bool,
     /// Whether some process has given an answer or an indication.
     pub has_result: bool,
     /// The slots of the variables that have ever fallen at some process, as far as a scout has noticed.
@@ -49,6 +51,7 @@ fn all_but_one(count: usize) -> usize {
 
 impl Walk<'_> {
     pub(super) fn play_turns(&mut self, notes: &Notes, step: &mut Step) {
+        self.begin_with_suspicions(notes);
         self.turns.is_plain = self.dice.below(2) == 0;
         for _ in 0..self.dice.among([3, 5, 7]) {
             self.play_turn(notes, step);
@@ -62,7 +65,7 @@ impl Walk<'_> {
         let turns_per_crash = if self.rules.recovers() && !stalled.is_empty() { 4 } else { 8 };
         let turns_per_resumption = if has_crashed || (is_plain && has_result) { 2 } else { 5 };
 
-        if self.left.crashes > 0 && !self.moves.is_empty() && self.dice.below(turns_per_crash) == 0 {
+        if self.left.crashes > 0 && self.length() > 0 && self.dice.below(turns_per_crash) == 0 {
             self.take_in_turn(Candidate::Crash, notes, step);
             return None;
         }
@@ -175,7 +178,9 @@ impl Walk<'_> {
         self.turns.has_result |= !step.given_indications().is_empty();
         if self.left.crashes < crashes_left {
             self.turns.has_crashed = true;
-            self.take(Candidate::Recover, notes, step);
+            if self.take(Candidate::Recover, notes, step) {
+                self.miss_heartbeats(step.row.process, notes);
+            }
         }
         true
     }
