@@ -365,5 +365,20 @@ fn a_backoff_that_counts_ticks_is_not_blamed_for_its_long_wait() {
 
     let outcome = grade(&assignment, &program, "order");
     assert_eq!(outcome.failure.map(|it| it.explanation), None);
-    assert_says(&outcome.explored.unwrap().not.join("\n"), "after many ticks of a timer");
+    assert_says(&outcome.explored.unwrap().not.join("\n"), "a timeout that counts ticks");
+}
+
+#[test]
+fn free_ticks_dont_push_a_program_over_its_limits() {
+    let while_waiting = "if amount != None: log.append(serial)\n        else: log = []";
+    let last_thousand = "ticks += 1\n        log.append(ticks)\n        if len(log) > 1000: log = log[1:]";
+    for (retry, period, body) in [("1 s", "1 ms", while_waiting), ("50 ms", "1 s", last_thousand)] {
+        let logging = format!(
+            "    state: ticks = 0, log = []\n    on start: timer tick in {period}\n    on timer tick:\n        {body}\n        \
+             timer tick in {period}\nrole Server:"
+        );
+        let program = changed(&reference("exactly-once"), "role Server:", &logging);
+        let program = changed(&program, "retry in 50 ms", &format!("retry in {retry}"));
+        assert_eq!(grade(shipped("exactly-once"), &program, "order").failure.map(|it| it.explanation), None);
+    }
 }

@@ -18,6 +18,7 @@ use crate::model::{ProcessId, Set, digest_of, fingerprint_of};
 use crate::program::assignment::{CRASHED, Occurrence, Specification};
 use crate::program::datum::RecordShape;
 use crate::program::interpreter::{DrawRange, Interpreter, Memory, Surroundings};
+use crate::program::limits::MAX_SUBMISSION_VALUES;
 use crate::program::output::Agenda;
 use crate::program::problem::Problem;
 use crate::program::reach::observed_by;
@@ -326,6 +327,12 @@ impl Referee for Observation {
     fn has_logic_error(&self, host: &Host) -> bool {
         let error = ProcessState::of_host(host).and_then(|state| state.error.as_ref());
         error.is_some_and(|error| !is_exceeded_limit(&error.problem))
+    }
+
+    fn is_filling_up(&self, host: &Host) -> bool {
+        let Some(state) = ProcessState::of_host(host) else { return false };
+        let count: u64 = state.variables.iter().map(|value| u64::from(value.size())).sum();
+        count > u64::from(MAX_SUBMISSION_VALUES / 10)
     }
 
     fn refusal(&self, process: ProcessId, request: Requested) -> Option<&'static str> {

@@ -318,9 +318,9 @@ fn in_stuck_runs(remarks: &Remarks) -> Vec<String> {
         phrases.push("a run that looked stuck in the search, but not when it was replayed".to_owned());
     }
     if remarks.caps.contains(&Cap::UnfinishedExtremeRun) {
-        let phrase = "whether some runs on a very slow network, after an outage, or after many ticks of a timer ever \
-                      make progress (the checker stopped waiting, because even a correct program can take a long time in \
-                      those conditions)";
+        let phrase = "whether some runs ever make progress on a very slow network, or after an outage, missed heartbeats, \
+                      or a timeout that counts ticks (the checker stopped waiting, because even a correct program can \
+                      take a long time in those conditions)";
         phrases.push(phrase.to_owned());
     }
     if remarks.caps.contains(&Cap::SkippedAhead) {

@@ -86,7 +86,7 @@ struct Walk<'a> {
     /// The first world with its exact monitor, for as long as the monitor of `world` guesses.
     exact_start: Option<&'a World>,
     moves: Vec<Vec<ReplayStep>>,
-    /// How many of those moves only lead up to a timeout (`ticks.rs`).
+    /// How many of those moves are free ticks, missed heartbeats, and the waits for them (`ticks.rs`).
     tick_count: usize,
     /// What is left of the run's bounds.
     left: Bounds,

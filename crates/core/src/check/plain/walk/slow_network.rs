@@ -88,11 +88,14 @@ impl Walk<'_> {
         let owners: Vec<ProcessId> = hosts.flat_map(|(id, host)| host.timers.iter().map(move |_| id)).collect();
         let Some(owner) = self.dice.one_of(&owners) else { return };
 
-        // Half of the bursts are long enough to count past any number in the program.
+        // Half of the bursts are longer if the program has a large number that it might count up to.
         let long_count = self.rules.greatest_count().saturating_mul(2).clamp(FEW_STEPS.into(), MAX_TICKS_IN_LONG_RUN);
         let count = if self.salt % 4 < 2 { long_count } else { FEW_STEPS.into() };
         let end = self.world.now().after(MAX_MICROS);
-        for _ in 0..count {
+        for number in 0..count {
+            if number >= FEW_STEPS.into() && self.world.is_filling_up(owner) {
+                return;
+            }
             let Some(timeout) = self.extra_timeout(end, &|process| process == owner) else { return };
             if self.world.pending().len() >= MAX_BACKLOG || !self.take(timeout, notes, step) {
                 return;

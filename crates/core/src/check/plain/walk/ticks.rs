@@ -17,13 +17,13 @@ use crate::sim::{Action, EventKind, PendingEvent, Step, World};
 const PLAIN_RUNS: u64 = 4;
 /// One in this many of the other runs starts without any missed heartbeats.
 const TRUSTING_RUNS: u64 = 4;
-/// The most ticks before one timeout, in most runs and in the one in `LONG_RUNS` that waits longer.
+/// The most ticks before one timeout, in most runs and in the one in `WAITING_RUNS` that waits longer.
 const MAX_TICKS: u64 = 200;
 pub(super) const MAX_TICKS_IN_LONG_RUN: u64 = 8_000;
-const LONG_RUNS: u64 = 17;
+const WAITING_RUNS: u64 = 17;
 /// The most times that each timer fires while a process comes to suspect the others.
 const MAX_MISSED_HEARTBEATS: u64 = 12;
-/// Free ticks end when this many events are pending, so that they can't push a correct program over its limit.
+/// Free ticks end when this many events are pending.
 const MAX_PENDING: usize = 200;
 /// The most timers that are tried in a search for one that leads to something.
 const MAX_TIMERS: usize = 8;
@@ -52,6 +52,8 @@ struct Tick {
     steps: Vec<ReplayStep>,
     world: World,
     changes_state: bool,
+    /// Whether messages or values are piling up, so that more ticks could push a correct program over a limit.
+    is_crowded: bool,
 }
 
 /// Some ticks that aren't part of the run yet, and the world after them.
@@ -80,7 +82,8 @@ impl Ticks {
             && world.violations().is_empty()
             && !world.is_exhausted();
         let changes_state = !self.world.host(timer.process)?.has_same_values(world.host(timer.process)?);
-        is_quiet.then_some(Tick { steps, world, changes_state })
+        let is_crowded = world.pending().len() >= MAX_PENDING || world.is_filling_up(timer.process);
+        is_quiet.then_some(Tick { steps, world, changes_state, is_crowded })
     }
 
     fn add(&mut self, tick: Tick) {
@@ -142,7 +145,7 @@ impl Walk<'_> {
         let Some(chosen) = Timer::of(&self.world.pending().iter().nth_back(index)?.what) else {
             return Some(candidate);
         };
-        if Some(chosen.id) == self.rules.hints.processing_timer {
+        if !self.skips_ticks() || Some(chosen.id) == self.rules.hints.processing_timer {
             return Some(candidate);
         }
         let others = self.timers().filter(|timer| *timer != chosen);
@@ -199,7 +202,7 @@ impl Walk<'_> {
     /// The ticks after which this timer does more than routine, or `None` if it doesn't seem to ever do that.
     fn ticks_of(&self, timer: Timer, notes: &Notes) -> Option<Ticks> {
         let mut ticks = Ticks::none(&self.world);
-        let limit = if self.salt.is_multiple_of(LONG_RUNS) { MAX_TICKS_IN_LONG_RUN } else { MAX_TICKS };
+        let limit = if self.salt.is_multiple_of(WAITING_RUNS) { MAX_TICKS_IN_LONG_RUN } else { MAX_TICKS };
         for number in 0..most_ticks(self.rules).min(limit) {
             if ticks.world.is_last_timeout(timer.process, timer.id) {
                 return None;
@@ -212,7 +215,7 @@ impl Walk<'_> {
 
             // A tick that changes nothing would repeat itself, unless the program is waiting for a deadline.
             let awaits_deadline = number == 0 && self.rules.reads_clock;
-            if (!tick.changes_state && !awaits_deadline) || tick.world.pending().len() >= MAX_PENDING {
+            if (!tick.changes_state && !awaits_deadline) || tick.is_crowded {
                 return None;
             }
             ticks.add(tick);
@@ -251,9 +254,8 @@ impl Walk<'_> {
             timers.retain(|timer| {
                 notes.add_step_in(&ticks.world);
                 let Some(tick) = ticks.quiet_tick(*timer, self.rules) else { return false };
-                let is_wanted = tick.changes_state
-                    && tick.world.pending().len() < MAX_PENDING
-                    && !ticks.world.is_last_timeout(process, timer.id);
+                let is_wanted =
+                    tick.changes_state && !tick.is_crowded && !ticks.world.is_last_timeout(process, timer.id);
                 if is_wanted {
                     ticks.add(tick);
                 }
