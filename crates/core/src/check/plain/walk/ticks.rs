@@ -28,7 +28,7 @@ const MAX_PENDING: usize = 200;
 /// The most timers that are tried in a search for one that leads to something.
 const MAX_TIMERS: usize = 8;
 /// The number of steps for which a program is watched to learn its heartbeats.
-const STEPS_WITHOUT_REQUESTS: u32 = 100;
+const STEPS_WITHOUT_REQUESTS: u32 = 200;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct Timer {
@@ -47,13 +47,21 @@ impl Timer {
     }
 }
 
-/// One firing of a timer that has done nothing that others can see, except for sending heartbeats.
+/// One firing of a timer that has done nothing that others can see, except for sending routine messages.
 struct Tick {
     steps: Vec<ReplayStep>,
     world: World,
     changes_state: bool,
     /// Whether messages or values are piling up, so that more ticks could push a correct program over a limit.
     is_crowded: bool,
+}
+
+/// The messages that a timer may send without that counting as a timeout.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Routine {
+    Heartbeats,
+    /// Any message, so that the timeout is the moment at which the process gives up.
+    Retries,
 }
 
 /// Some ticks that aren't part of the run yet, and the world after them.
@@ -68,7 +76,7 @@ impl Ticks {
     }
 
     /// Fires this timer in a copy of the world. Returns `None` if that is impossible or does more than a tick.
-    fn quiet_tick(&self, timer: Timer, rules: &Rules) -> Option<Tick> {
+    fn quiet_tick(&self, timer: Timer, routine: Routine, rules: &Rules) -> Option<Tick> {
         let firing = ReplayStep::Act(timer.firing());
         let mut steps: Vec<ReplayStep> = rules.wait_before(&self.world, &firing).collect();
         steps.push(firing);
@@ -77,7 +85,7 @@ impl Ticks {
         let mut step = Step::default();
         let is_quiet = Some(timer.id) != rules.hints.processing_timer
             && steps.iter().all(|next| next.apply(&mut world, &mut step))
-            && step.sent.iter().all(|message| rules.heartbeats.contains(&message.kind))
+            && step.sent.iter().all(|message| routine == Routine::Retries || rules.heartbeats.contains(&message.kind))
             && step.given_indications().is_empty()
             && world.violations().is_empty()
             && !world.is_exhausted();
@@ -101,8 +109,8 @@ impl Ticks {
     }
 }
 
-/// The kinds of messages that a submission sends even if it never gets a request. If any of them causes more than one
-/// message, the program is doing its real work unasked, so none of them counts as a heartbeat.
+/// The kinds of messages that a submission keeps sending even if it never gets a request. If any of them causes more
+/// than one message, the program is doing its real work unasked, so none of them counts as a heartbeat.
 pub(in crate::check::plain) fn heartbeats(start: &World) -> Set<u16> {
     let mut kinds = Set::new();
     if start.referee().is_none() {
@@ -110,14 +118,16 @@ pub(in crate::check::plain) fn heartbeats(start: &World) -> Set<u16> {
     }
     let mut world = start.clone();
     let mut step = Step::default();
-    for _ in 0..STEPS_WITHOUT_REQUESTS {
-        if world.is_out_of_time() || !world.advance(&mut step) {
-            break;
-        }
-        if step.row.kind == EventKind::Deliver && step.sent.len() > 1 {
+    for number in 0..STEPS_WITHOUT_REQUESTS {
+        let is_over = world.is_out_of_time() || !world.advance(&mut step);
+        if is_over || (step.row.kind == EventKind::Deliver && step.sent.len() > 1) {
             return Set::new();
         }
-        kinds.extend(step.sent.iter().map(|message| message.kind));
+
+        // An early message may be sent just once, such as a decision to abort because no votes have come.
+        if number >= STEPS_WITHOUT_REQUESTS / 2 {
+            kinds.extend(step.sent.iter().map(|message| message.kind));
+        }
     }
     kinds
 }
@@ -196,18 +206,25 @@ impl Walk<'_> {
         if !self.skips_ticks() {
             return Some((*timers.first()?, None));
         }
-        timers.iter().take(MAX_TIMERS).find_map(|timer| Some((*timer, Some(self.ticks_of(*timer, notes)?))))
+        let first_with = |routine: Routine| {
+            timers
+                .iter()
+                .take(MAX_TIMERS)
+                .find_map(|timer| Some((*timer, Some(self.ticks_of(*timer, routine, notes)?))))
+        };
+        let giving_up = if self.salt.is_multiple_of(WAITING_RUNS) { first_with(Routine::Retries) } else { None };
+        giving_up.or_else(|| first_with(Routine::Heartbeats))
     }
 
     /// The ticks after which this timer does more than routine, or `None` if it doesn't seem to ever do that.
-    fn ticks_of(&self, timer: Timer, notes: &Notes) -> Option<Ticks> {
+    fn ticks_of(&self, timer: Timer, routine: Routine, notes: &Notes) -> Option<Ticks> {
         let mut ticks = Ticks::none(&self.world);
         let limit = if self.salt.is_multiple_of(WAITING_RUNS) { MAX_TICKS_IN_LONG_RUN } else { MAX_TICKS };
         for number in 0..most_ticks(self.rules).min(limit) {
             if ticks.world.is_last_timeout(timer.process, timer.id) {
                 return None;
             }
-            let next = ticks.quiet_tick(timer, self.rules);
+            let next = ticks.quiet_tick(timer, routine, self.rules);
             let Some(tick) = next.filter(|tick| tick.world.timer_due(timer.process, timer.id).is_some()) else {
                 return Some(ticks);
             };
@@ -253,7 +270,7 @@ impl Walk<'_> {
         for _ in 0..most_ticks(self.rules).min(MAX_MISSED_HEARTBEATS) {
             timers.retain(|timer| {
                 notes.add_step_in(&ticks.world);
-                let Some(tick) = ticks.quiet_tick(*timer, self.rules) else { return false };
+                let Some(tick) = ticks.quiet_tick(*timer, Routine::Heartbeats, self.rules) else { return false };
                 let is_wanted =
                     tick.changes_state && !tick.is_crowded && !ticks.world.is_last_timeout(process, timer.id);
                 if is_wanted {
