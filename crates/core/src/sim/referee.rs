@@ -31,7 +31,7 @@ pub trait Referee: Any {
     fn has_overflowed(&self, host: &Host) -> bool;
     /// Whether this process has stopped with an error that no larger limit would have prevented.
     fn has_logic_error(&self, host: &Host) -> bool;
-    /// Whether this process holds more than a tenth of the values that it may hold.
+    /// Whether this process's variables hold more than a tenth of the values that it may hold.
     fn is_filling_up(&self, host: &Host) -> bool;
 }
 
@@ -111,7 +111,7 @@ impl World {
         matches!(next, Some(&PendingEvent::Timer { process, timer }) if self.is_last_timeout(process, timer))
     }
 
-    /// Whether this process of a submission is collecting values, so that many more events could exceed a limit.
+    /// Whether this process of a submission holds so many values that many more events could exceed its limit.
     pub(crate) fn is_filling_up(&self, process: ProcessId) -> bool {
         self.referee().zip(self.host(process)).is_some_and(|(referee, host)| referee.is_filling_up(host))
     }

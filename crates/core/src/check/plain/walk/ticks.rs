@@ -52,7 +52,7 @@ struct Tick {
     steps: Vec<ReplayStep>,
     world: World,
     changes_state: bool,
-    /// Whether messages or values are piling up, so that more ticks could push a correct program over a limit.
+    /// Whether there are many messages or values, so that more ticks could push a correct program over a limit.
     is_crowded: bool,
 }
 
@@ -60,7 +60,7 @@ struct Tick {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Routine {
     Heartbeats,
-    /// Any message, so that the timeout is the moment at which the process gives up.
+    /// Any message, so that the timeout is the moment at which the process indicates something or stops its timer.
     Retries,
 }
 
@@ -109,8 +109,8 @@ impl Ticks {
     }
 }
 
-/// The kinds of messages that a submission keeps sending even if it never gets a request. If any of them causes more
-/// than one message, the program is doing its real work unasked, so none of them counts as a heartbeat.
+/// The kinds of messages that a submission keeps sending even if it never gets a request. If any message causes more
+/// than one other, the program is doing its real work unasked, so none of them counts as a heartbeat.
 pub(in crate::check::plain) fn heartbeats(start: &World) -> Set<u16> {
     let mut kinds = Set::new();
     if start.referee().is_none() {
