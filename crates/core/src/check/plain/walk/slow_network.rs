@@ -15,7 +15,7 @@ use crate::model::{ProcessId, Synchrony};
 use crate::sim::{Step, World};
 
 /// The first property of every program says that no line fails, which includes exceeding a limit.
-const NO_RUNTIME_ERROR: u8 = 0;
+pub(super) const NO_RUNTIME_ERROR: u8 = 0;
 /// A burst of timeouts ends when this many events are pending, which leaves room for the replies.
 const MAX_BACKLOG: usize = 250;
 

@@ -5,6 +5,7 @@
 //! on such routine. So it looks ahead for a timer that really leads to something, and plays the ticks before that for
 //! free.
 
+use super::slow_network::NO_RUNTIME_ERROR;
 use super::{Candidate, Walk};
 use crate::check::plain::notes::Notes;
 use crate::check::plain::rules::Rules;
@@ -52,7 +53,7 @@ struct Tick {
     steps: Vec<ReplayStep>,
     world: World,
     changes_state: bool,
-    /// Whether there are many messages or values, so that more ticks could push a correct program over a limit.
+    /// Whether it has exceeded a limit, or has left so many messages or values that more ticks might.
     is_crowded: bool,
 }
 
@@ -90,8 +91,12 @@ impl Ticks {
             && world.violations().is_empty()
             && !world.is_exhausted();
         let changes_state = !self.world.host(timer.process)?.has_same_values(world.host(timer.process)?);
-        let is_crowded = world.pending().len() >= MAX_PENDING || world.is_filling_up(timer.process);
-        is_quiet.then_some(Tick { steps, world, changes_state, is_crowded })
+
+        // Even a correct program can exceed a limit after this many ticks, so a run must not be led there.
+        let exceeds_limit =
+            world.has_violated(NO_RUNTIME_ERROR) && !world.referee()?.has_logic_error(world.host(timer.process)?);
+        let is_crowded = exceeds_limit || world.pending().len() >= MAX_PENDING || world.is_filling_up(timer.process);
+        (is_quiet || exceeds_limit).then_some(Tick { steps, world, changes_state, is_crowded })
     }
 
     fn add(&mut self, tick: Tick) {
@@ -224,10 +229,11 @@ impl Walk<'_> {
             if ticks.world.is_last_timeout(timer.process, timer.id) {
                 return None;
             }
-            let next = ticks.quiet_tick(timer, routine, self.rules);
-            let Some(tick) = next.filter(|tick| tick.world.timer_due(timer.process, timer.id).is_some()) else {
+            let Some(tick) = ticks.quiet_tick(timer, routine, self.rules) else { return Some(ticks) };
+            let has_stopped = tick.world.timer_due(timer.process, timer.id).is_none();
+            if has_stopped && !tick.is_crowded {
                 return Some(ticks);
-            };
+            }
             notes.add_step_in(&tick.world);
 
             // A tick that changes nothing would repeat itself, unless the program is waiting for a deadline.
