@@ -111,7 +111,7 @@ impl World {
         matches!(next, Some(&PendingEvent::Timer { process, timer }) if self.is_last_timeout(process, timer))
     }
 
-    /// Whether this process of a submission holds so many values that many more events could exceed its limit.
+    /// Whether this process of a submission has used a tenth of its room for values.
     pub(crate) fn is_filling_up(&self, process: ProcessId) -> bool {
         self.referee().zip(self.host(process)).is_some_and(|(referee, host)| referee.is_filling_up(host))
     }

@@ -53,7 +53,7 @@ struct Tick {
     steps: Vec<ReplayStep>,
     world: World,
     changes_state: bool,
-    /// Whether it has exceeded a limit, or has left so many messages or values that more ticks might.
+    /// Whether it has exceeded a limit, or has left `MAX_PENDING` events or a process that is filling up.
     is_crowded: bool,
 }
 
