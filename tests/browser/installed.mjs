@@ -40,6 +40,14 @@ test("the installed command serves the page, and the first question can be answe
   assert.deepEqual(await faults(), []);
 });
 
+test("the installed command serves the guides", async (t) => {
+  const { origin, stop } = await served(program, ["serve"], { cwd: home, env });
+  t.after(stop);
+  const { page, faults } = await open({ browser, origin }, { path: "/guides/raft/", wait: false });
+  await page.getByRole("heading", { name: "Raft", level: 1 }).waitFor();
+  assert.deepEqual(await faults(), []);
+});
+
 test("the archive has the license notices of the command and of its page", { skip: process.env.ORRERY_WAY !== "archive" }, () => {
   const notices = readFileSync(join(dirname(program), "licenses.txt"), "utf8");
   for (const name of ["tiny-skia", "clap", "yew", "xz-decompress"]) assert.match(notices, new RegExp(`^${name} \\d`, "m"));

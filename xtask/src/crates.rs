@@ -1,4 +1,4 @@
-//! Packages the crates, with the built page inside two of them.
+//! Packages the crates, with the built page inside three of them.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -13,7 +13,23 @@ use crate::size::TEXTS;
 use crate::{TaskResult, registry_names, root, target_folder};
 
 /// The largest crate that crates.io accepts.
-pub const MAX_CRATE_BYTES: u64 = 10 << 20;
+const MAX_CRATE_BYTES: u64 = 10 << 20;
+
+/// The zip files that carry the built page, because one crate is too small for it. Each budget leaves room for the
+/// crate's source code and licenses.
+pub const CARRIERS: [Carrier; 3] = [
+    Carrier { file: "crates/site/site.zip", budget: MAX_CRATE_BYTES - 50_000 },
+    Carrier { file: "crates/single-file/single-file.zip", budget: MAX_CRATE_BYTES - 50_000 },
+    Carrier { file: "src/command/serve/guides.zip", budget: MAX_CRATE_BYTES - 2_500_000 },
+];
+
+/// A zip file that is empty in the repository, and holds a share of the built page in a packaged crate.
+pub struct Carrier {
+    /// Its path, from the top of the project.
+    pub file: &'static str,
+    /// How large it may be, in bytes.
+    pub budget: u64,
+}
 
 /// A crate that is published.
 pub struct Crate {
@@ -70,14 +86,14 @@ pub fn published() -> TaskResult<Vec<Crate>> {
     Ok(published.map(renamed).collect())
 }
 
-/// The zip files of `crates/site` and `crates/single-file`. The first one is nearly full, so the file with all texts
-/// and the algorithms' source code go into the second.
-pub fn packed(page: &[NamedFile]) -> TaskResult<[Vec<u8>; 2]> {
+/// The contents of [`CARRIERS`], in their order.
+pub fn packed(page: &[NamedFile]) -> TaskResult<[Vec<u8>; 3]> {
     let mut site = page.to_vec();
     let mut single_file = vec![site.remove(single_file_index(page)?)];
     single_file.extend(site.extract_if(.., |(name, _)| name.starts_with(TEXTS) || name.starts_with("source/")));
+    let guides: Vec<NamedFile> = site.extract_if(.., |(name, _)| name.starts_with("guides/")).collect();
     let zip = |files| orrery_site::zip(files).map_err(|error| format!("the page can't be packed: {error}."));
-    Ok([zip(&site)?, zip(&single_file)?])
+    Ok([zip(&site)?, zip(&single_file)?, zip(&guides)?])
 }
 
 /// Writes and verifies the `.crate` files. They are made from a copy of the source code, so that the checkout keeps its
@@ -85,8 +101,8 @@ pub fn packed(page: &[NamedFile]) -> TaskResult<[Vec<u8>; 2]> {
 pub fn package(page: &[NamedFile]) -> TaskResult<Vec<PathBuf>> {
     let (crates, source) = (published()?, target_folder().join("package-source"));
     copy_for_registry(&source)?;
-    for (name, zip) in ["crates/site/site.zip", "crates/single-file/single-file.zip"].into_iter().zip(packed(page)?) {
-        let file = source.join(name);
+    for (carrier, zip) in CARRIERS.iter().zip(packed(page)?) {
+        let file = source.join(carrier.file);
         fs::write(&file, zip).map_err(at(&file))?;
     }
     let mut command = cargo_command("package --locked --allow-dirty");
@@ -168,15 +184,23 @@ mod tests {
     fn each_file_of_the_page_is_in_exactly_one_crate() {
         let files = [
             ("index.html", 0),
-            ("guides/index.html", 0),
             ("orrery.html", 1),
             ("texts-1f.json", 1),
             ("source/mod.rs", 1),
+            ("guides/index.html", 2),
         ];
         let zips = packed(&files.map(|(name, _)| (name.to_owned(), Vec::new()))).unwrap();
         let sites = zips.map(|zip| orrery_site::Site::unpack(&[&zip]).unwrap());
         for (name, index) in files {
-            assert!(sites[index].has(name) && !sites[1 - index].has(name), "{name}");
+            let holders: Vec<usize> = (0..sites.len()).filter(|&other| sites[other].has(name)).collect();
+            assert_eq!(holders, [index], "{name}");
+        }
+    }
+
+    #[test]
+    fn every_carrier_is_an_empty_file_in_the_repository() {
+        for Carrier { file, .. } in CARRIERS {
+            assert_eq!(fs::read(root().join(file)).ok(), Some(Vec::new()), "{file}");
         }
     }
 

@@ -18,9 +18,6 @@ const LINK_BUDGET: u64 = 1_200_000;
 /// Budget of `orrery.html`, in bytes.
 const SINGLE_FILE_BUDGET: u64 = 9_000_000;
 
-/// Budget of the zip file in each crate that carries the page, in bytes. The rest is for source code and licenses.
-const CRATE_BUDGET: u64 = crates::MAX_CRATE_BYTES - 50_000;
-
 /// Prefix of the name of the file with all texts.
 pub const TEXTS: &str = "texts-";
 
@@ -51,9 +48,10 @@ pub fn check() -> TaskResult {
     within_budget(&format!("the largest link, to {largest},"), bytes_of(most), LINK_BUDGET)?;
     within_budget("the first download", first_bytes, BUDGET)?;
     within_budget("orrery.html", read(&dist, "orrery.html")?.len() as u64, SINGLE_FILE_BUDGET)?;
-    let [site, single_file] = crates::packed(&package::read_page(&dist)?)?;
-    within_budget("the site's crate", site.len() as u64, CRATE_BUDGET)?;
-    within_budget("the single file's crate", single_file.len() as u64, CRATE_BUDGET)
+    for (carrier, zip) in crates::CARRIERS.iter().zip(crates::packed(&package::read_page(&dist)?)?) {
+        within_budget(&format!("the packaged {}", carrier.file), zip.len() as u64, carrier.budget)?;
+    }
+    Ok(())
 }
 
 fn within_budget(what: &str, bytes: u64, budget: u64) -> TaskResult {

@@ -14,8 +14,8 @@ pub use site::{Site, SiteFile};
 /// The name of the file that holds the whole app.
 pub const SINGLE_FILE: &str = "orrery.html";
 
-/// A zip file with everything that isn't in `orrery-single-file`. It is empty in the repository, and
-/// `cargo xtask package` fills it in for the packaged crate.
+/// A zip file with the page, except for the guides and what is in `orrery-single-file`. It is empty in the repository,
+/// and `cargo xtask package` fills it in for the packaged crate.
 pub static PACKED: &[u8] = include_bytes!("../site.zip");
 
 static PROVIDED: OnceLock<&[u8]> = OnceLock::new();

@@ -13,6 +13,10 @@ pub const INDEX: &str = "index.html";
 /// The environment variable that names a folder to use instead of the installed page.
 const SITE_VARIABLE: &str = "ORRERY_SITE";
 
+/// A zip file with the guides, for which `orrery-site` has no room. It is empty in the repository, and
+/// `cargo xtask package` fills it in for the packaged crate.
+static PACKED_GUIDES: &[u8] = include_bytes!("guides.zip");
+
 /// The page. If Orrery was installed from its repository, the first call builds it.
 pub fn find() -> Result<Site, ServeError> {
     if let Some(folder) = env::var_os(SITE_VARIABLE).filter(|folder| !folder.is_empty()).map(PathBuf::from) {
@@ -21,7 +25,7 @@ pub fn find() -> Result<Site, ServeError> {
     let executable = env::current_exe().map_err(ServeError::Start)?;
     let damaged = |error: io::Error| ServeError::DamagedPage { place: executable.clone(), error };
     if !orrery_site::PACKED.is_empty() {
-        let zips = [orrery_site::PACKED, orrery_single_file::PACKED];
+        let zips = [orrery_site::PACKED, orrery_single_file::PACKED, PACKED_GUIDES];
         return Site::unpack(&zips).map_err(damaged);
     }
     if let Some(zip) = orrery_site::provided() {
