@@ -7,7 +7,7 @@ use crate::support::entries;
 use orrery::catalog::CatalogEntry;
 use orrery::faults::{Fault, When};
 use orrery::model::ProcessId;
-use orrery::scene::draw::display_list::DrawItem;
+use orrery::scene::draw::display_list::{DisplayList, DrawItem};
 use orrery::scene::draw::theme::Theme;
 use orrery::scene::input::scene_input::Selection;
 use orrery::scene::input::time_scale::TimeAxis;
@@ -119,13 +119,17 @@ fn seen(entry: &'static CatalogEntry, recording: &Recording, process: ProcessId,
     session
 }
 
-/// The name of what holds numbers that nobody reads.
-const SHAPES: &str = "shapes";
+/// Everything that the interface shows and says through a lens.
+struct Shown {
+    /// Each text, after the name of what says it.
+    texts: Vec<(String, String)>,
+    pictures: Vec<DisplayList>,
+}
 
-/// Everything that the interface shows and says through the lens, each thing under its name.
-fn everything(session: &mut Session) -> Vec<(String, String)> {
-    let mut all: Vec<(String, String)> = Vec::new();
-    let mut say = |name: &str, text: String| all.push((name.to_owned(), text));
+fn everything(session: &mut Session) -> Shown {
+    let mut texts = Vec::new();
+    let mut pictures = Vec::new();
+    let mut say = |name: &str, text: String| texts.push((name.to_owned(), text));
     let processes = session.recording().plan().processes;
     {
         let shown = session.visible();
@@ -150,7 +154,7 @@ fn everything(session: &mut Session) -> Vec<(String, String)> {
             });
             let words: Vec<String> = words.chain(list.hits.iter().map(|hit| hit.label.clone())).collect();
             say("words of a picture", words.join("\n"));
-            say(SHAPES, format!("{list:?}"));
+            pictures.push(list);
         }
         say("title", shown.run.title.clone());
         say("spoken", session.feedback.spoken.clone());
@@ -201,7 +205,7 @@ fn everything(session: &mut Session) -> Vec<(String, String)> {
         }
     }
     session.update(SelectionMessage::Select(Selection::Nothing));
-    all
+    Shown { texts, pictures }
 }
 
 /// What somebody does to the run, when, and whom it concerns.
@@ -287,10 +291,12 @@ fn what_is_shown_through_a_lens_depends_on_the_past_alone() {
                     "{} {} round {round}: {process} after {here} and {there}, {act:?} at {event}",
                     entry.card.id, shipped.id
                 );
-                let (mut one, mut other) = (seen(entry, &whole, process, here), seen(entry, &fork, process, there));
-                for ((what, one), (_, other)) in everything(&mut one).into_iter().zip(everything(&mut other)) {
+                let one = everything(&mut seen(entry, &whole, process, here));
+                let other = everything(&mut seen(entry, &fork, process, there));
+                for ((what, one), (_, other)) in one.texts.iter().zip(&other.texts) {
                     assert_eq!(one, other, "{name}: {what}");
                 }
+                assert_eq!(one.pictures, other.pictures, "{name}");
                 compared += 1;
                 different += u32::from(whole.world_at(here).digest() != fork.world_at(there).digest());
             }
@@ -320,9 +326,8 @@ fn what_was_never_heard_of_is_nowhere() {
         let Ok(mut alone) = whole.fork(whole.last(), &cut_off) else { continue };
         alone.record_to(alone.len() + 40);
         let words = |recording: &Recording, process: ProcessId| {
-            let all = everything(&mut seen(entry, recording, process, recording.last()));
-            let words = all.into_iter().filter(|(name, _)| name != SHAPES).map(|(_, text)| text);
-            words.collect::<Vec<_>>().join("\n")
+            let shown = everything(&mut seen(entry, recording, process, recording.last()));
+            shown.texts.into_iter().map(|(_, text)| text).collect::<Vec<_>>().join("\n")
         };
         let usual: String = ProcessId::all(shipped.plan.processes).map(|process| words(&alone, process)).collect();
         // A number that is nowhere else.
