@@ -123,6 +123,11 @@ fn filters_show_one_process_or_one_kind() {
 }
 
 #[test]
+fn a_log_gets_the_name_of_its_file_as_its_title() {
+    assert_eq!(opened(CALLS).run.title, "calls.jsonl");
+}
+
+#[test]
 fn a_client_history_goes_to_the_panel_that_judges_it() {
     let mut session = Session::landing();
     let text = "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok :read 1\n";

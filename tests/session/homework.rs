@@ -3,8 +3,8 @@
 use orrery::lesson::{Progress, Submission};
 use orrery::question::GivenAnswer;
 use orrery::session::{
-    ActMessage, BranchMessage, LessonMessage, Panel, PanelMessage, PlaybackMessage, QuestionMessage, RunMessage,
-    Session,
+    ActMessage, BranchMessage, ExerciseView, LessonMessage, Panel, PanelMessage, PlaybackMessage, QuestionMessage,
+    RunMessage, Session,
 };
 use serde_json::{Value, json};
 
@@ -86,6 +86,20 @@ fn each_check_of_different_blanks_is_a_try() {
     session.update(LessonMessage::Check);
     let row = graded(&session, "mutual-exclusion", "blanks-2.txt");
     assert_eq!((history(&row, 7), &row["beats"][7]["first_answer"]), (json!(["right", "wrong", 2]), &json!("3, 9")));
+}
+
+#[test]
+fn editing_a_blank_removes_the_marks_of_the_last_check() {
+    let first_mark = |session: &Session| match session.beat_view().expect("a beat is open").exercise {
+        ExerciseView::Fill(blanks) => blanks[0].is_right,
+        other => panic!("expected blanks, but found {other:?}"),
+    };
+    let mut session = open("mutual-exclusion", 7);
+    session.update(LessonMessage::Fill(0, "9".to_owned()));
+    session.update(LessonMessage::Check);
+    assert_eq!(first_mark(&session), Some(false));
+    session.update(LessonMessage::Fill(0, "3".to_owned()));
+    assert_eq!(first_mark(&session), None);
 }
 
 #[test]

@@ -207,3 +207,28 @@ fn change_phrase(variable: &Variable) -> String {
         None => format!("changes “{}”", variable.name),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::document::Document;
+    use crate::faults::Fault;
+    use crate::model::MessageId;
+    use crate::session::{ActMessage, PlaybackMessage, RunMessage, Session};
+    use crate::sim::Action;
+
+    #[test]
+    fn a_lost_message_is_named_with_its_sender_and_its_receiver() {
+        let source = "language 2\nstate: n = 0\non start when me == A: send ASK to B\non ASK: n += 1\n";
+        let document = Document::of_program(source).unwrap();
+        let mut session = Session::blank();
+        session.update(RunMessage::Open(document.to_json().unwrap()));
+        session.update(PlaybackMessage::Start);
+
+        let message = MessageId::new(ProcessId(0), ProcessId(1), 0);
+        let loss = Action::Fault(Fault::Drop { message });
+        session.update(ActMessage::Action(loss.clone()));
+        let run = StageRun { plan: document.plan, start_event: 0, acts: vec![(0, loss)], events: 1 };
+        assert_eq!(step_sentence(&session, &run), "The network loses ASK from A to B.");
+    }
+}

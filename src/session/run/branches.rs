@@ -388,6 +388,16 @@ mod tests {
     }
 
     #[test]
+    fn a_new_move_leaves_nothing_to_redo() {
+        let mut session = forked_by_crashes(&[(0, 20, 1)]);
+        send(&mut session, BranchMessage::Undo);
+        session.update(crash(2));
+        send(&mut session, BranchMessage::Redo);
+        assert_eq!(session.run.branch, 2, "the new fork is still shown");
+        assert_eq!(session.feedback.notice.as_ref().expect("a refusal").text, "There is nothing to redo.");
+    }
+
+    #[test]
     fn a_fork_that_was_taken_out_comes_back_with_its_children() {
         let mut session = forked_by_crashes(&[(0, 20, 1), (1, 30, 2), (0, 40, 3)]);
         let before = session.forks();

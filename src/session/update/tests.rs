@@ -297,3 +297,15 @@ fn a_film_is_named_by_its_steps() {
     session.update(SessionMessage::Field(FieldId::Figure(ExportField::Pace), "4".to_owned()));
     assert_eq!(film_length(&session), 1_500);
 }
+
+#[test]
+fn a_step_in_either_direction_pauses_a_run_that_is_playing() {
+    for steps in [1, -1] {
+        let mut session = Session::landing();
+        session.update(PlaybackMessage::TogglePlay);
+        session.update(PlaybackMessage::Tick(2));
+        assert!(session.playback.playing);
+        session.update(PlaybackMessage::Step(steps));
+        assert!(!session.playback.playing, "{steps}");
+    }
+}

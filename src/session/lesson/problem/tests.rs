@@ -58,6 +58,16 @@ fn every_type_can_be_solved_and_its_runs_lead_back_to_it() {
 }
 
 #[test]
+fn editing_an_unreadable_answer_removes_the_remark_about_it() {
+    let has_remark = |session: &Session| session.workspace.learning.open.as_ref().unwrap().remark.is_some();
+    let mut session = open("lamport/1/5/start-1");
+    answer(&mut session, &["two"]);
+    assert!(has_remark(&session));
+    session.update(LessonMessage::Fill(0, "2".to_owned()));
+    assert!(!has_remark(&session));
+}
+
+#[test]
 fn only_a_readable_first_try_without_help_counts_as_correct() {
     let mut session = open("lamport/1/5/start-1");
     answer(&mut session, &["two"]);

@@ -77,6 +77,15 @@ fn a_playground_keeps_running_beside_every_tool_but_steps_and_causality() {
 }
 
 #[test]
+fn causality_switches_from_the_network_to_the_timeline() {
+    let mut session = on_page();
+    session.handle(Input::Play(PlayMessage::Open(None)));
+    assert_eq!(session.picture(), Picture::Network);
+    session.handle(Input::Tool(Tool::Causality));
+    assert_eq!(session.picture(), Picture::Timeline);
+}
+
+#[test]
 fn nothing_opens_the_drawer_while_a_question_is_open() {
     let opening = QuestionRef::parse("two-phase-commit/both-voted-yes/1").unwrap();
     let keyed = crate::session::commands().into_iter().filter(|command| command.group == "View");
