@@ -60,6 +60,7 @@ test("the playback controls and the buttons of the filter move the step counter"
   for (const [name, step] of [["Go to the start", 0], ["Forward one step", 1], ["Forward one step", 2], ["Back one step", 1]]) {
     await click(page, name);
     assert.match(await counter.textContent(), new RegExp(`^Step ${step} · .*\\d ms`), name);
+    assert.equal(await page.getByRole("button", { name: "Back one step" }).isDisabled(), step === 0, name);
   }
   for (const [position, speed] of [["0", "¼× speed"], ["4", "4× speed"]]) {
     await page.getByRole("slider", { name: "Speed" }).fill(position);
@@ -74,6 +75,7 @@ test("the playback controls and the buttons of the filter move the step counter"
   }
 
   await click(page, "Go to the start");
+  assert.ok(await page.getByRole("button", { name: "Go to the start" }).isDisabled());
   await page.getByLabel("Filter the steps").fill("timer fires");
   await painted(page);
   const matches = await page.locator(".events button").allTextContents();

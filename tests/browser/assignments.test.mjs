@@ -62,6 +62,8 @@ test("a student finds a bug in its counterexample, replays the fix, and passes",
   await listed.getByRole("link", { name: "Reliable broadcast" }).click();
   await write(page, NO_RELAY);
   assert.match(await check(page), /^Stage 3 failed\. “agreement” is violated/i);
+  const violated = await page.locator(".requirements p", { hasText: "(violated)" }).allTextContents();
+  assert.deepEqual(violated, ["agreement (violated): Processes that stay up deliver the same messages."]);
   const [, order, , cost] = await stages(page);
   const stdout = command()("grade", "reliable-broadcast", join(folderOf(t, { "a.orr": NO_RELAY }), "a.orr"));
   assert.ok(stdout.includes(order.match(/in [\d,]+ states/)[0]), `the page says “${order}”, and the command says ${stdout}`);

@@ -46,6 +46,7 @@ test("an act in the past forks; the old future is one click away and as it was",
   const chips = (await openTool(page, "Forks")).locator(".fork-name");
   assert.equal(await chips.count(), 2);
   assert.equal(await chips.nth(1).getAttribute("aria-pressed"), "true");
+  assert.match(await chips.nth(1).textContent(), new RegExp(`forked from “Original run” after step ${event}\\b`));
   await chips.nth(0).click();
   await painted(page);
   assert.deepEqual(await rows(page), old);

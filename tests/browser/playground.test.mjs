@@ -287,6 +287,7 @@ test("you can drag a partition, scrub back, fork, and share a link that replays 
   assert.deepEqual([await chips(page), await isRunning(page)], [[], false]);
   await clickButton(page, "Back to live");
   assert.deepEqual([await chips(page), await isRunning(page)], [["Partition"], true]);
+  assert.match(await page.locator(".play-track p").textContent(), /^Live · /);
   await page.getByRole("slider", { name: "Time" }).fill("100");
   await chooseAt(page, "D", /^Crash D/);
   assert.match(await page.locator(".notice").textContent(), /^You changed the past/);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, goTo, open, orrery, overflow, ready, start, until } from "./harness.mjs";
+import { axe, goTo, open, orrery, overflow, press, ready, start, until } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -12,10 +12,26 @@ const click = (page, name) => page.getByRole("button", { name, exact: true }).cl
 const hasOutcomes = (page, expected) => until(async () => assert.deepEqual(await page.locator(".sbs-outcome").allInnerTexts(), expected));
 const isOnStep = (page, step) => until(async () => assert.equal(await page.getByRole("slider", { name: "Timeline" }).inputValue(), step));
 
+/** Goes from key event to key event until a jump that begins after the start skips a step, and returns where it began. */
+async function jumpOverSteps(page) {
+  const step = async () => Number(await page.getByRole("slider", { name: "Timeline" }).inputValue());
+  for (;;) {
+    const from = await step();
+    await press(page, "Shift+ArrowRight");
+    const to = await step();
+    assert.ok(to > from, `the key stays at step ${from}`);
+    if (from > 0 && to > from + 1) return from;
+  }
+}
+
 test("a built-in comparison is stepped through, broken, reloaded, repaired, and left", async () => {
   const { page, context, faults } = await open(site, { path: "/?compare=commit-no-failure", height: 657, view: null });
   await hasOutcomes(page, ["No violations", "No violations"]);
   assert.deepEqual(await axe(page), []);
+  await press(page, "Home");
+  const keyStep = await jumpOverSteps(page);
+  await press(page, "Shift+ArrowLeft");
+  await isOnStep(page, String(keyStep));
   for (const key of ["Home", "ArrowRight", "ArrowRight"]) await page.keyboard.press(key);
   await isOnStep(page, "2");
   await hasOutcomes(page, ["Waiting", "Waiting"]);

@@ -71,6 +71,13 @@ test("an entry that waits is added, happens, and comes back from the address", a
   await script(page).getByRole("button", { name: /^Remove: crash C/ }).click();
   await painted(page);
   assert.deepEqual((await texts(page)).filter((text) => text.includes("crash C")), []);
+
+  await page.locator("#script-act").selectOption({ label: "crash C" });
+  await page.locator("#script-moment").selectOption({ label: "a process becomes leader" });
+  await script(page).getByLabel("Delay in ms").fill("25");
+  await page.getByRole("button", { name: "Add to the script" }).click();
+  await painted(page);
+  assert.match((await texts(page)).join("\n"), /^crash C 25\sms after a process becomes leader/m);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

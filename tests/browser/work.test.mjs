@@ -77,6 +77,10 @@ test("two tabs keep each other's programs, and a deletion reaches both", async (
 
   await click(other, "Programs");
   await goTo(page, "Create");
+  for (const number of ["one", "two"]) {
+    const file = await downloaded(page, () => click(page, `Download Homework ${number}`));
+    assert.equal(file.name, `homework-${number}.orr`, "the list downloads the chosen program, not the one in the editor");
+  }
   await page.locator(".work").getByRole("button", { name: "Delete Homework one" }).click();
   await other.getByRole("button", { name: "Delete Homework one" }).waitFor({ state: "detached" });
   await edit(other, (text) => `${text}# more\n`);
