@@ -63,7 +63,7 @@ fn the_arrows_go_round_through_all_answers() {
     session.update(ExploreMessage::Choose(2));
     assert_eq!(session.workspace.explore.chosen, 1);
     search(&mut session, "no such thing as xyzzyplugh");
-    assert_eq!(session.workspace.explore.chosen, 0, "a new search starts at its first result");
+    assert_eq!(session.workspace.explore.chosen, 0, "a new search resets the selection");
     search(&mut session, "xyzzyplugh");
     session.update(ExploreMessage::Choose(1));
     assert!(session.found_groups().is_empty());

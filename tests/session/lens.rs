@@ -296,7 +296,9 @@ fn what_is_shown_through_a_lens_depends_on_the_past_alone() {
                 for ((what, one), (_, other)) in one.texts.iter().zip(&other.texts) {
                     assert_eq!(one, other, "{name}: {what}");
                 }
-                assert_eq!(one.pictures, other.pictures, "{name}");
+                for (index, (one, other)) in one.pictures.iter().zip(&other.pictures).enumerate() {
+                    assert_eq!(one, other, "{name}: picture {index}");
+                }
                 compared += 1;
                 different += u32::from(whole.world_at(here).digest() != fork.world_at(there).digest());
             }

@@ -1,7 +1,6 @@
 //! Carries `orrery.html` to those who install Orrery from crates.
 //!
-//! The file has a crate of its own because crates.io accepts at most 10 MB per crate, which is less than the whole
-//! page needs.
+//! The file has a crate of its own because the whole page doesn't fit in the 10 MB that crates.io accepts per crate.
 
 /// A zip file with `orrery.html`, the file with all texts, and the folder `source`. It is empty in the repository, and
 /// `cargo xtask package` fills it in.
