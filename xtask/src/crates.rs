@@ -224,6 +224,11 @@ mod tests {
         let expected = original.into_iter().map(|(name, targets)| (format!("distributed-{name}"), targets));
         assert_eq!(names(&copy), expected.collect::<Vec<_>>());
 
+        let manifest = fs::read_to_string(copy.join("Cargo.toml")).unwrap();
+        let profiles: Vec<&str> = manifest.lines().filter(|line| line.starts_with("[profile.")).collect();
+        assert!(profiles.contains(&"[profile.release]"), "{profiles:?}");
+        assert!(!profiles.iter().any(|table| table.contains(".package")), "{profiles:?}");
+
         // This fails unless every dependency, and the lock file, use the new names.
         let mut tree = cargo_command("tree --locked --offline --prefix none --package distributed-orrery");
         let output = tree.current_dir(&copy).output().unwrap();

@@ -34,16 +34,18 @@ fn in_manifest(text: &str, packages: &[&str]) -> String {
         if line.starts_with('[') {
             table = line;
         }
+        // These tables serve the workspace. `cargo install` would warn about each package in them that it doesn't build.
+        if table.starts_with("[profile.") && table.contains(".package") {
+            continue;
+        }
         let renamed = packages.iter().find_map(|name| {
             if table == "[package]" && line == format!("name = \"{name}\"") {
                 library = Some(name.replace('-', "_"));
                 Some(format!("name = \"{}\"", of(name)))
-            } else if let Some(rest) = line.strip_prefix(&format!("{name} = {{ path")) {
-                // The dependency keeps its key, so the source code and the features can still use the old name.
-                Some(format!("{name} = {{ package = \"{}\", path{rest}", of(name)))
             } else {
-                line.strip_suffix(&format!(".package.{name}]"))
-                    .map(|profile| format!("{profile}.package.{}]", of(name)))
+                // The dependency keeps its key, so the source code and the features can still use the old name.
+                let rest = line.strip_prefix(&format!("{name} = {{ path"))?;
+                Some(format!("{name} = {{ package = \"{}\", path{rest}", of(name)))
             }
         });
         lines.push(renamed.unwrap_or_else(|| line.to_owned()));
