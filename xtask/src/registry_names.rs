@@ -14,7 +14,7 @@ pub fn of(package: &str) -> String {
     format!("distributed-{package}")
 }
 
-/// Renames these packages in a manifest or a lock file.
+/// Renames these packages in a manifest or a lock file, and removes a manifest's per-package profiles.
 pub fn rename_in(file: &Path, packages: &[&str]) -> TaskResult {
     let text = fs::read_to_string(file).map_err(at(file))?;
     let renamed =
