@@ -106,6 +106,8 @@ test("a cut is two clicks from the home page, and it survives the guide and a re
   await backTo(page, /cut=/);
   await openTool(page, "Causality");
   assert.equal(await cut(page).textContent(), events, "Back from another run restores the cut");
+  // The app rewrites its address a moment after the tool has opened.
+  await page.waitForURL(({ searchParams }) => searchParams.has("cut") && searchParams.get("tool") === "causality");
   await page.goto(page.url().replace(/cut=[\d.]+/, "cut=0.999999.1"));
   assert.match(await cut(page).textContent(), /A0 B2 C0/);
 });
