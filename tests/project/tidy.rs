@@ -56,6 +56,13 @@ fn a_comment_names_its_number() {
 }
 
 #[test]
+fn the_atlas_has_no_unit_test_because_nothing_would_run_it() {
+    let with_tests = sources(&["crates/atlas/src"]).into_iter().filter(|source| source.text.contains("#[test]"));
+    let paths: Vec<String> = with_tests.map(|source| source.path).collect();
+    assert!(paths.is_empty(), "move these tests to tests/algorithms: {paths:#?}");
+}
+
+#[test]
 fn an_exemption_has_to_be_needed_and_explained() {
     let passes = |exemptions: &[(&str, &str)], failing: &[&str]| {
         let failures = failing.iter().map(|case| (case.to_string(), "It fails.".to_owned()));

@@ -137,8 +137,8 @@ fn cargo(line: &str) -> TaskResult {
 
 fn test_line(targets: &str) -> String {
     // What cuts the page is tested by the page, and the command of a release by its archive. The released API only has
-    // to compile.
-    let untested = "--exclude orrery-cut --exclude orrery-release --exclude orrery-released-api";
+    // to compile. `--lib` would build unit tests for the atlas, although its manifest says that it has none.
+    let untested = "--exclude orrery-atlas --exclude orrery-cut --exclude orrery-release --exclude orrery-released-api";
     format!("test --workspace {untested} --locked {targets}")
 }
 

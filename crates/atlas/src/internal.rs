@@ -1,5 +1,6 @@
 //! Items that Orrery's other crates need, but that are not part of the public API.
 
+pub use crate::algorithms::consensus::raft::committed::Committed;
 pub use crate::catalog::listing::{
     Listing, is_external, listed_program, listed_scenario, listed_scenarios, listing, program_of, register_listings,
     use_edited_scenarios,

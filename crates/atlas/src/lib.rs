@@ -2,9 +2,6 @@
 //!
 //! This crate is an implementation detail with no stable API. Depend on `orrery`, which re-exports it.
 
-// The unit tests have an empty catalog, so much of the crate is unused in them.
-#![cfg_attr(test, allow(unused))]
-
 // The derives write paths that begin with `::orrery`.
 extern crate orrery_core as orrery;
 

@@ -22,8 +22,7 @@ macro_rules! listing {
         listing!(@(entry::<$handlers>(scenarios)), program: None, read: ListedScenarios::of_file, $($content)*);
     };
     (@($entry:expr), $($content:tt)*) => {
-        /// Compiling the entries takes minutes, and the unit tests don't use them. `tests/algorithms` tests the real ones.
-        pub const ENTRY: CatalogEntry = if cfg!(test) { RECORDED } else { $entry };
+        pub const ENTRY: CatalogEntry = $entry;
         pub static LISTING: Listing = Listing { entry: ENTRY, text: TEXT, scenarios: OnceLock::new(), $($content)* };
 
         /// The scenarios that come with this algorithm.
@@ -43,7 +42,7 @@ macro_rules! atlas {
             use orrery_core::internal::{FormerProgram, ListedProgram, ListedScenarios};
 
             use super::Listing;
-            use crate::catalog::{CatalogEntry, RECORDED, entry};
+            use crate::catalog::{CatalogEntry, entry};
             use crate::sim::BuiltinScenario;
 
             $($(pub mod $module {

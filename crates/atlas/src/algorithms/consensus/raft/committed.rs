@@ -14,9 +14,9 @@ pub struct Committed {
     /// Log of the server that completed the last majority. It may go on beyond what is committed.
     pub(super) log: Log,
     /// Number of committed entries.
-    pub(super) last_index: u32,
+    pub last_index: u32,
     /// Each term in which entries were committed, with the first index committed in it, in order.
-    pub(super) term_starts: Rc<Vec<(u32, u32)>>,
+    pub term_starts: Rc<Vec<(u32, u32)>>,
 }
 
 /// Nothing reads the rest of the log, so it doesn't tell states apart.
@@ -49,19 +49,19 @@ impl Committed {
         if new_ends.clone().count() < majority { None } else { quorum_index(majority, new_ends) }
     }
 
-    /// Notes that entries up to `end` are committed, as this server has them.
-    pub(super) fn extend_to(&mut self, raft: &Raft, end: u32) {
+    /// Notes that entries up to `end` are committed, as a server has them in its `log` during `term`.
+    pub fn extend_to(&mut self, log: &Log, term: u32, end: u32) {
         let first_index = self.last_index + 1;
-        if raft.log.prefix_digest(self.last_index) == self.log.prefix_digest(self.last_index) {
-            self.log = raft.log.clone();
+        if log.prefix_digest(self.last_index) == self.log.prefix_digest(self.last_index) {
+            self.log = log.clone();
         } else {
             // This server lacks what was committed before.
             self.log.truncate(self.last_index);
-            (first_index..=end).filter_map(|index| raft.log.get(index)).for_each(|entry| self.log.push(entry));
+            (first_index..=end).filter_map(|index| log.get(index)).for_each(|entry| self.log.push(entry));
         }
         self.last_index = end;
-        if self.term_starts.last().is_none_or(|&(committed_in, _)| committed_in < raft.current_term) {
-            Rc::make_mut(&mut self.term_starts).push((raft.current_term, first_index));
+        if self.term_starts.last().is_none_or(|&(committed_in, _)| committed_in < term) {
+            Rc::make_mut(&mut self.term_starts).push((term, first_index));
         }
     }
 }
@@ -71,21 +71,4 @@ impl Committed {
 pub(super) fn committed_before(term: u32, entry_count: u32, term_starts: &[(u32, u32)]) -> u32 {
     let later = term_starts.iter().rev().take_while(|&&(committed_in, _)| committed_in >= term).last();
     later.map_or(entry_count, |&(_, first_index)| first_index - 1)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// `term_starts` grows with the number of terms, not of entries.
-    #[test]
-    fn term_starts_has_one_item_per_term() {
-        let (mut committed, mut raft) = (Committed::default(), Raft { current_term: 1, ..Raft::default() });
-        for command in 1..=50 {
-            raft.current_term = 1 + command / 26;
-            raft.log.push(LogEntry { term: raft.current_term, command });
-            committed.extend_to(&raft, command);
-        }
-        assert_eq!((committed.last_index, &**committed.term_starts), (50, &[(1, 1), (2, 26)][..]));
-    }
 }

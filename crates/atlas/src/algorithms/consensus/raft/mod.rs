@@ -15,7 +15,7 @@
 mod appearance;
 mod card;
 mod commands;
-mod committed;
+pub(crate) mod committed;
 mod election;
 mod label;
 mod lease;

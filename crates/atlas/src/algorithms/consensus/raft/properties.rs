@@ -133,7 +133,7 @@ pub(super) fn watch(view: &GlobalState<'_, Raft>) -> Option<Ghost> {
     let (_, raft) = server_that_stored(view)?;
     let end = view.ghost().committed.new_commit_index(raft, view)?;
     let mut ghost = view.ghost().clone();
-    ghost.committed.extend_to(raft, end);
+    ghost.committed.extend_to(&raft.log, raft.current_term, end);
     Some(ghost)
 }
 
