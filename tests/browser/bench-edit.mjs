@@ -22,8 +22,8 @@ const inFunction = (name) => (text, marker) =>
   text.replace(new RegExp(`fn ${name}\\([^{]*\\{`), (head) => `${head} std::hint::black_box("${marker}");`);
 
 const EDITS = [
-  { name: "ui", target: 20, file: "src/ui/app.rs", change: inFunction("perform") },
-  { name: "session", target: 20, file: "src/session/update/steps.rs", change: inFunction("update") },
+  { name: "ui", target: 12, file: "src/ui/app.rs", change: inFunction("perform") },
+  { name: "session", target: 12, file: "src/session/update/steps.rs", change: inFunction("update") },
   { name: "algorithm", target: 40, file: `${RAFT}/mod.rs`, change: inFunction("on_message") },
   { name: "text", target: 5, file: `${RAFT}/scenarios.orr`, change: (text, marker) => text.replace('situation "', `$&${marker} `) },
   { name: "style", target: 5, file: "static/watch.css", change: (text, marker) => `${text}.${marker} { color: red; }\n` },
