@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { createRequire } from "node:module";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { open, orrery, press, shareAs, start } from "./harness.mjs";
+import { open, orrery, painted, press, shareAs, start } from "./harness.mjs";
 
 const QUESTION = "#question=two-phase-commit/both-voted-yes/1";
 
@@ -34,33 +34,42 @@ async function read(part) {
   }, picture);
 }
 
-for (const theme of ["light", "dark"]) {
-  test(`the panel that shares: the code is its link (${theme})`, async () => {
-    const { page, context, faults } = await open(site, { theme, prepare: (page) => shareAs(page, "http://orrery.example/") });
-    await press(page, "y");
-    const panel = page.getByRole("dialog");
-    await panel.getByRole("img", { name: "QR code of the link" }).scrollIntoViewIfNeeded();
+const THEMES = ["light", "dark"];
+const shownTheme = (page) => page.evaluate(() => document.documentElement.dataset.theme);
+
+test("the panel that shares: the code is its link, in the light and in the dark", async () => {
+  const { page, context, faults } = await open(site, { prepare: (page) => shareAs(page, "http://orrery.example/") });
+  await press(page, "y");
+  const panel = page.getByRole("dialog");
+  await panel.getByRole("img", { name: "QR code of the link" }).scrollIntoViewIfNeeded();
+  for (const theme of THEMES) {
+    await page.emulateMedia({ colorScheme: theme });
+    await painted(page);
+    assert.equal(await shownTheme(page), theme);
     const link = await panel.locator("textarea[readonly]").inputValue();
     assert.ok(link.startsWith("http://orrery.example/?tool=steps#"), link);
-    assert.equal(await read(panel.locator(".share-code")), link);
-    assert.deepEqual(await faults(), []);
-    await context.close();
-  });
+    assert.equal(await read(panel.locator(".share-code")), link, theme);
+  }
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
 
-  test(`in front of a room: the code leads to the question (${theme})`, async () => {
-    const { page, context, faults } = await open(site, { width: 1280, height: 720, theme, path: `/${QUESTION}`, view: null });
-    await page.locator("button.answer").first().waitFor();
-    await press(page, "Shift+P", "y");
+test("in front of a room: the code leads to the question, in the light and in the dark", async () => {
+  const { page, context, faults } = await open(site, { width: 1280, height: 720, path: `/${QUESTION}`, view: null });
+  await page.locator("button.answer").first().waitFor();
+  await press(page, "Shift+P", "y");
+  for (const theme of THEMES) {
+    await page.emulateMedia({ colorScheme: theme });
+    await painted(page);
     // The room has a theme of its own; a presenter may still choose another one.
-    const shown = () => page.evaluate(() => document.documentElement.dataset.theme);
-    for (let presses = 0; presses < 3 && (await shown()) !== theme; presses++) await press(page, "Shift+T");
-    assert.equal(await shown(), theme);
+    for (let presses = 0; presses < 3 && (await shownTheme(page)) !== theme; presses++) await press(page, "Shift+T");
+    assert.equal(await shownTheme(page), theme);
     // All that the room sees, from which a telephone must pick out the code. Whoever opens it votes.
-    assert.equal(await read(page), `${site.origin}/?vote=1${QUESTION}`);
-    assert.deepEqual(await faults(), []);
-    await context.close();
-  });
-}
+    assert.equal(await read(page), `${site.origin}/?vote=1${QUESTION}`, theme);
+  }
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
 
 test("in a hand-written lecture, a step's code omits extra parameters, and the lab about a run can be stepped through", async () => {
   const prepare = (page) => shareAs(page, "http://orrery.example/");

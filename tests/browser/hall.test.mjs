@@ -51,7 +51,7 @@ test("a whole run can be presented with Page Down, Page Up, B and the full stop"
   await context.close();
 });
 
-test("the button, Shift F5 and the search lead there too; the buttons of the band lead through and out", async () => {
+test("the button, Shift F5 and the search lead there too; the buttons of the band lead through and out, and a reload keeps the step", async () => {
   const { page, context, faults } = await open(site);
   await page.getByRole("button", { name: "Present", exact: true }).click();
   await painted(page);
@@ -75,16 +75,11 @@ test("the button, Shift F5 and the search lead there too; the buttons of the ban
   await page.keyboard.type("start or stop presenting");
   await press(page, "Enter");
   assert.equal(await presenting(page), 1);
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
 
-test("a reload in the middle of a talk comes back to the same step, still presented", async () => {
-  const { page, context, faults } = await open(site);
-  await press(page, "Shift+P", "PageDown", "PageDown", "PageDown");
-  const event = await orrery(page, "event");
+  await press(page, "PageDown", "PageDown");
+  const step = await orrery(page, "event");
   await reload(page);
-  assert.equal(await orrery(page, "event"), event);
+  assert.equal(await orrery(page, "event"), step);
   assert.equal(await presenting(page), 1);
   await press(page, "Escape");
   assert.notEqual(await theme(page), "projector", "the hall's theme is not kept for the desk");
@@ -92,12 +87,16 @@ test("a reload in the middle of a talk comes back to the same step, still presen
   await context.close();
 });
 
-test("a ring follows the pointer, and marks still answer to it", async () => {
+test("a ring follows the pointer, without a trail if motion is reduced, and marks still answer to it", async () => {
   const { page, context, faults } = await open(site);
   await press(page, "Shift+P");
   await page.mouse.move(500, 300);
   const box = await page.locator(".ring").boundingBox();
   assert.deepEqual([Math.round(box.x + 14), Math.round(box.y + 14), Math.round(box.width)], [500, 300, 28]);
+  await page.mouse.move(300, 200);
+  await page.mouse.move(700, 320, { steps: 12 });
+  assert.equal(await page.evaluate(() => document.getAnimations().length), 0);
+  assert.ok(await page.locator(".ring").isVisible());
   assert.ok((await marks(page, "space-time")).length > 5);
   assert.deepEqual(await faults(), []);
   await context.close();
@@ -141,20 +140,14 @@ test("the spotlight dims all but what the pointer is on, and the trail fades by 
   await context.close();
 });
 
-test("who wants no motion has no trail", async () => {
+test("the theme follows the system at first; Shift T goes round the themes and the choice is kept", async () => {
   const { page, context, faults } = await open(site);
-  await page.emulateMedia({ reducedMotion: "reduce" });
-  await press(page, "Shift+P");
-  await page.mouse.move(300, 200);
-  await page.mouse.move(700, 320, { steps: 12 });
-  assert.equal(await page.evaluate(() => document.getAnimations().length), 0);
-  assert.ok(await page.locator(".ring").isVisible());
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
+  for (const colorScheme of ["dark", "light"]) {
+    await page.emulateMedia({ colorScheme });
+    await painted(page);
+    assert.equal(await theme(page), colorScheme);
+  }
 
-test("Shift T goes round the themes and the choice is kept", async () => {
-  const { page, context, faults } = await open(site);
   const seen = [];
   for (let turn = 0; turn < 3; turn++) {
     await press(page, "Shift+T");
@@ -166,17 +159,6 @@ test("Shift T goes round the themes and the choice is kept", async () => {
   await ready(page);
   assert.equal(await theme(page), "dark");
   assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("a page that nobody gave a theme follows the system", async () => {
-  const { page, context } = await open(site);
-  await page.emulateMedia({ colorScheme: "dark" });
-  await painted(page);
-  assert.equal(await theme(page), "dark");
-  await page.emulateMedia({ colorScheme: "light" });
-  await painted(page);
-  assert.equal(await theme(page), "light");
   await context.close();
 });
 

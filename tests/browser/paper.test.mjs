@@ -23,20 +23,23 @@ function words(pdf) {
   });
 }
 
-for (const view of ["simple", "tools"]) {
-  test(`a worksheet is printed with its solution on a second sheet of paper (${view})`, async () => {
-    const { page, context, faults } = await open(site, { view });
-    await press(page, "@");
-    await page.getByLabel("Worksheet timestamps").selectOption("all blank");
-    await painted(page);
-    const [sheet, back, solution, ...more] = words(await page.pdf({ preferCSSPageSize: true }));
-    assert.deepEqual([back, more], [0, []]);
-    assert.ok(sheet > 5 && solution > sheet, `${sheet} and ${solution} words`);
-    assert.equal(await page.locator(".paper").count(), 0);
-    assert.deepEqual(await faults(), []);
-    await context.close();
-  });
+/** Prints a drawing as a worksheet, and checks that its solution is on a second sheet of paper. */
+async function checkWorksheet(page) {
+  await press(page, "@");
+  await page.getByLabel("Worksheet timestamps").selectOption("all blank");
+  await painted(page);
+  const [sheet, back, solution, ...more] = words(await page.pdf({ preferCSSPageSize: true }));
+  assert.deepEqual([back, more], [0, []]);
+  assert.ok(sheet > 5 && solution > sheet, `${sheet} and ${solution} words`);
+  assert.equal(await page.locator(".paper").count(), 0);
 }
+
+test("a worksheet is printed with its solution on a second sheet of paper", async () => {
+  const { page, context, faults } = await open(site, { view: "simple" });
+  await checkWorksheet(page);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
 
 test("on both sides of A4 or Letter, every exam and the answer key begin on new paper", async () => {
   const program = executable();
@@ -59,11 +62,12 @@ test("on both sides of A4 or Letter, every exam and the answer key begin on new 
   await page.close();
 });
 
-test("a run is printed on one page", async () => {
+test("with the tools open, a run is printed on one page, and a worksheet on two sheets", async () => {
   const { page, context, faults } = await open(site);
   const [run, ...more] = words(await page.pdf({ preferCSSPageSize: true }));
   assert.deepEqual(more, []);
   assert.ok(run > 20, `${run} words`);
+  await checkWorksheet(page);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

@@ -83,47 +83,33 @@ const written = (page, least) =>
 const RUNS = ["two-phase-commit/both-voted-yes", "raft/two-crowns", "berkeley/three-clocks", "rumor-mongering/one-rumour"];
 
 for (const [width, height] of SCREENS) {
-  for (const run of RUNS) {
-    test(`at ${width} × ${height} no text of a picture is too small, in any theme: ${run}`, async () => {
-      const asks = run === RUNS[0];
-      const { page, context, faults } = await open(site, { width, height, path: asks ? QUESTION : "/", prepare: noteTexts });
+  test(`at ${width} × ${height} no text of a picture is too small, in any theme`, async () => {
+    const { page, context, faults } = await open(site, { width, height, path: QUESTION, prepare: noteTexts });
+    await page.locator("button.answer").first().waitFor();
+    for (const run of RUNS) {
       const [algorithm, scenario] = run.split("/");
-      if (asks) await page.locator("button.answer").first().waitFor();
-      else await orrery(page, "load", { algorithm, scenario });
+      if (run !== RUNS[0]) await orrery(page, "load", { algorithm, scenario });
       await press(page, "Shift+P");
+      assert.equal(await page.locator(".main.is-presenting").count(), 1, run);
+      assert.equal((await page.locator(".answer").count()) > 0, run === RUNS[0], run);
       await written(page, SMALLEST);
       const themes = new Set();
       for (let step = 0; step < 6; step++) {
         await press(page, "Shift+T", "PageDown");
         themes.add(await page.evaluate(() => document.documentElement.dataset.theme));
         const { texts, small: tiny } = await written(page, SMALLEST);
-        assert.ok(texts > 5, "the pictures have no text");
-        assert.deepEqual(tiny, []);
-        assert.deepEqual(await small(page, SMALLEST), []);
+        assert.ok(texts > 5, `${run}: the pictures have no text`);
+        assert.deepEqual(tiny, [], run);
+        assert.deepEqual(await small(page, SMALLEST), [], run);
       }
-      assert.deepEqual([...themes].sort(), ["dark", "light", "projector"]);
-      assert.deepEqual(await axe(page), []);
-      assert.deepEqual(await faults(), []);
-      await context.close();
-    });
-  }
+      assert.deepEqual([...themes].sort(), ["dark", "light", "projector"], run);
+      assert.deepEqual(await axe(page), [], run);
+      await press(page, "Escape");
+    }
+    assert.deepEqual(await faults(), []);
+    await context.close();
+  });
 }
-
-test("Page Down frames the answers and then reveals the right one, and a digit answers", async () => {
-  const { page, context, faults } = await present(1280, 720);
-  const stop = await orrery(page, "event");
-  await press(page, "PageDown");
-  assert.equal(await page.locator(".is-framed").count(), 1);
-  assert.equal(await orrery(page, "event"), stop);
-  await press(page, "3");
-  await narrates(page, CONSEQUENCE);
-  while ((await orrery(page, "event")) > stop) await press(page, "PageUp");
-  await page.locator("h1", { hasText: "What can B do now?" }).waitFor();
-  await press(page, "PageDown", "PageDown");
-  await narrates(page, CONSEQUENCE);
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
 
 test("no answer runs out of its box, before and after it was given", async () => {
   const folder = new URL("../../dist/questions/", import.meta.url);
@@ -148,15 +134,31 @@ test("no answer runs out of its box, before and after it was given", async () =>
     await painted(page);
     assert.deepEqual(await spilt(), [], place);
     await press(page, "1");
-    await painted(page);
     assert.deepEqual(await spilt(), [], `${place}, answered`);
   }
   assert.deepEqual(await faults(), []);
   await context.close();
 });
 
-test("a digit answers for the class, and nothing moves behind the curtain", async () => {
-  const { page, context, faults } = await present(1366, 768, { reducedMotion: false });
+test("Page Down frames and reveals the answer, a digit answers for the class, and nothing moves behind the curtain", async () => {
+  const { page, context, faults } = await present(1280, 720);
+  const stop = await orrery(page, "event");
+  const backToQuestion = async () => {
+    while ((await orrery(page, "event")) > stop) await press(page, "PageUp");
+    await page.locator("h1", { hasText: "What can B do now?" }).waitFor();
+  };
+  await press(page, "PageDown");
+  assert.equal(await page.locator(".is-framed").count(), 1);
+  assert.equal(await orrery(page, "event"), stop);
+  await press(page, "3");
+  await narrates(page, CONSEQUENCE);
+  await backToQuestion();
+  await press(page, "PageDown", "PageDown");
+  await narrates(page, CONSEQUENCE);
+
+  // With motion, the run takes a while to reach the outcome, so the curtain can stop it.
+  await backToQuestion();
+  await page.emulateMedia({ reducedMotion: "no-preference" });
   await press(page, "3", "b");
   await page.locator(".curtain").waitFor();
   const event = await orrery(page, "event");

@@ -63,7 +63,7 @@ test("a question is written with the keyboard, marked at once, and asked of whoe
   await other.context.close();
 });
 
-test("share gives no code for a local address, but HTML that works inside another page", async () => {
+test("share gives no code for a local address, but HTML that works inside another page, and undone changes on request", async () => {
   const { page, context, faults } = await open(site);
   await press(page, "y");
   await dialog(page).getByText("Embed in another page").click();
@@ -74,16 +74,10 @@ test("share gives no code for a local address, but HTML that works inside anothe
   const frame = await open(site, { path: source.slice(site.origin.length), width: 800, height: 500 });
   assert.equal(await orrery(frame.page, "event"), await orrery(page, "event"));
   assert.equal(await frame.page.locator(".is-embedded").count(), 1);
-  assert.deepEqual(await faults(), []);
   assert.deepEqual(await frame.faults(), []);
-  await context.close();
   await frame.context.close();
-});
 
-test("what was undone stays behind, unless it is wanted", async () => {
-  const { page, context, faults } = await open(site);
-  await press(page, "2", "ArrowDown", "x", "Control+z");
-  await press(page, "y");
+  await press(page, "Escape", "2", "ArrowDown", "x", "Control+z", "y");
   const link = () => dialog(page).locator("textarea[readonly]").first().inputValue();
   const without = await link();
   await dialog(page).getByLabel("Include the changes that you undid").check();
