@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { open, openTool, orrery, painted, press, ready, start } from "./harness.mjs";
+import { open, orrery, painted, press, ready, start } from "./harness.mjs";
 import { installManualClock } from "./live.mjs";
 
 let site;
@@ -45,6 +45,16 @@ const FIRST = {
   "Close the panel or clear the selection": ["ArrowDown"],
 };
 
+/** The keys that take back what a command has changed beyond its run. They only save loading the page again. */
+const AFTERWARD = [
+  [/^Faster$/, ["-"]],
+  [/^Slower$/, ["+"]],
+  [/^Rotate the diagram$/, ["o"]],
+  [/^Change the theme/, ["Shift+T", "Shift+T"]],
+  // Zooming switches back to the Timeline.
+  [/network layout/i, ["0"]],
+];
+
 const KEYS = { "→": "ArrowRight", "←": "ArrowLeft", "↑": "ArrowUp", "↓": "ArrowDown", "↵": "Enter", Esc: "Escape" };
 
 /** The key as the driver names it, from what is printed on its cap. */
@@ -68,12 +78,19 @@ async function visit(page) {
   await ready(page);
 }
 
-/** What the page shows of the run as it opens. */
+/** What the page shows of the run as it opens, with the drawer on Steps. It's one call, so that the steps between aren't painted. */
 async function opened(page) {
-  await press(page, "Escape", "Escape");
-  await orrery(page, "load", link);
-  await openTool(page, "Steps");
-  await page.evaluate(() => document.activeElement.blur());
+  await page.evaluate(async (link) => {
+    const send = async (key) => {
+      document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true, cancelable: true }));
+      await new Promise((handled) => setTimeout(handled));
+    };
+    await send("Escape");
+    await send("Escape");
+    orrery.load(link);
+    await send("e");
+    document.activeElement.blur();
+  }, link);
   return state(page);
 }
 
@@ -88,6 +105,7 @@ async function again(page, untouched, first) {
     if (step === MESSAGE) {
       await page.locator(".tray .is-message").first().hover();
       await page.getByRole("button", { name: "Inspect" }).first().click();
+      await page.mouse.move(1, 1);
     } else await press(page, step);
   }
   return state(page);
@@ -95,7 +113,6 @@ async function again(page, untouched, first) {
 
 /** All that a person could tell from the page: the run, its words and fields, and every pixel of the pictures. */
 async function state(page) {
-  await page.mouse.move(1, 1);
   await painted(page);
   return page.evaluate(() => ({
     event: orrery.event(),
@@ -112,10 +129,17 @@ async function state(page) {
   }));
 }
 
+/** The state after a command. The page is then ready for the next one. */
+async function outcome(page, name) {
+  const found = await state(page);
+  await press(page, ...(AFTERWARD.find(([pattern]) => pattern.test(name))?.[1] ?? []));
+  return found;
+}
+
 /** From the search to the list of all commands. */
 async function list(page) {
-  await page.getByRole("option", { name: "All commands" }).click();
-  await page.getByRole("group", { name: "Commands" }).waitFor();
+  await page.locator("#found").getByRole("option", { name: "All commands" }).click();
+  await page.locator("#found").getByRole("group", { name: "Commands" }).waitFor();
 }
 
 /** The parts of two states that differ. */
@@ -123,9 +147,10 @@ const parts = (one, other) => Object.keys(one).filter((part) => one[part] !== ot
 
 /** Does it by the pointer alone, from the button of the search on. */
 async function point(page, name) {
-  await page.getByRole("button", { name: "Search", exact: true }).click();
+  await page.locator(".top-search").click();
   await list(page);
-  await page.locator(".found a").filter({ has: page.getByText(name, { exact: true }) }).click();
+  await page.locator(".found a b").getByText(name, { exact: true }).click();
+  await page.mouse.move(1, 1);
 }
 
 /** Does it by its key, or by its name where it has none. */
@@ -154,22 +179,24 @@ test("every command does the same by the pointer alone and by the keyboard alone
   assert.deepEqual(Object.keys(FIRST).filter((name) => !known.has(name)), []);
   await visit(pointer);
   const untouched = await opened(pointer);
+  assert.ok(await pointer.getByRole("region", { name: "Steps", exact: true }).isVisible());
   const wrong = [];
   for (const [place, { name, cap }] of commands.entries()) {
     const before = await again(keyboard, untouched, FIRST[name] ?? []);
     await type(keyboard, name, cap);
-    const typed = await state(keyboard);
+    const typed = await outcome(keyboard, name);
     if (parts(before, typed).length === 0) wrong.push(`${name}: nothing by the keyboard`);
     if (place % POINTED !== 0) continue;
     await again(pointer, untouched, FIRST[name] ?? []);
     await point(pointer, name);
-    const pointed = await state(pointer);
+    const pointed = await outcome(pointer, name);
     const apart = parts(pointed, typed);
     if (apart.length > 0) wrong.push(`${name} (${cap}): other ${apart.join(", ")} by the keyboard`);
   }
   assert.deepEqual(wrong, []);
   await Promise.all([pointer, keyboard].map((page) => again(page, untouched, [])));
   await pointer.getByRole("button", { name: "Search", exact: true }).click();
+  await pointer.mouse.move(1, 1);
   await press(keyboard, "/");
   assert.deepEqual(parts(await state(pointer), await state(keyboard)), []);
   for (const { context, faults } of visitors) {
