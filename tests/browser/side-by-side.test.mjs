@@ -10,11 +10,12 @@ after(() => site?.close());
 
 const click = (page, name) => page.getByRole("button", { name, exact: true }).click();
 const hasOutcomes = (page, expected) => until(async () => assert.deepEqual(await page.locator(".sbs-outcome").allInnerTexts(), expected));
-const isOnStep = (page, step) => until(async () => assert.equal(await page.getByRole("slider", { name: "Timeline" }).inputValue(), step));
+const timeline = (page) => page.getByRole("slider", { name: "Timeline" });
+const isOnStep = (page, step) => until(async () => assert.equal(await timeline(page).inputValue(), step));
 
 /** Goes from key event to key event until a jump that begins after the start skips a step, and returns where it began. */
 async function jumpOverSteps(page) {
-  const step = async () => Number(await page.getByRole("slider", { name: "Timeline" }).inputValue());
+  const step = async () => Number(await timeline(page).inputValue());
   for (;;) {
     const from = await step();
     await press(page, "Shift+ArrowRight");
@@ -44,7 +45,7 @@ test("a built-in comparison is stepped through, broken, reloaded, repaired, and 
   await page.getByLabel("Time in ms").fill("15");
   await click(page, "Add fault");
   await page.getByText("crash A at 15 ms").waitFor();
-  await page.getByRole("slider", { name: "Timeline" }).fill("20");
+  await timeline(page).fill("20");
   await page.waitForURL(/#at=120000&step=\d+&faults=/);
   await page.reload();
   await ready(page);
