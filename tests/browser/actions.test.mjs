@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { goTo, marks, open, openTool, orrery, painted, press, sentences, start } from "./harness.mjs";
+import { axe, goTo, marks, open, openTool, orrery, painted, press, sentences, start } from "./harness.mjs";
 import { chips, chooseAt, clickAt, headline, playgroundPath } from "./live.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -121,7 +121,15 @@ test("zooming changes the labels and brings bars, and More opens the whole legen
   const page = await visit(t);
   const more = (await marks(page, "space-time")).find(({ text }) => text.startsWith("Also on screen"));
   await clickAt(page, more);
-  assert.match(await page.getByRole("dialog", { name: "Legend" }).textContent(), /At this step.*Hollow arrowhead/);
+  const legend = page.getByRole("dialog", { name: "Legend" });
+  assert.match(await legend.textContent(), /At this step.*Hollow arrowhead/);
+  await press(page, "Escape", "Shift+Q");
+  await legend.waitFor();
+  const entries = await legend.locator("dd").allTextContents();
+  assert.ok(entries.length >= 25 && new Set(entries).size === entries.length, `${entries.length} marks`);
+  const drawn = await legend.locator("dt > svg").evaluateAll((all) => all.filter((svg) => svg.getBBox().width >= 3).length);
+  assert.equal(drawn, entries.length, "each has its picture");
+  assert.deepEqual(await axe(page), []);
   await press(page, "Escape");
 
   await orrery(page, "record", 1_000);

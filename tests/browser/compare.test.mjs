@@ -63,7 +63,7 @@ test("two forks are compared by pointer", async () => {
   await context.close();
 });
 
-test("two forks are compared by keyboard alone", async () => {
+test("two forks are compared by keyboard alone, and drawn on the same lanes or one above the other", async () => {
   const { page, context, faults } = await open(site);
   await press(page, "Shift+F");
   assert.match(await page.getByRole("alert").textContent(), /only one run/);
@@ -80,6 +80,20 @@ test("two forks are compared by keyboard alone", async () => {
   assert.equal((await where(page)).fork, 0);
   await press(page, "Shift+F");
   assert.equal(await layout(page, "Stacked").count(), 0);
+
+  await orrery(page, "switchTo", 1);
+  await orrery(page, "seek", 21);
+  await orrery(page, "step", 8);
+  await press(page, "Shift+F");
+  assert.match(await picture(page), />This fork<.*>Original run</s);
+  const stacked = await page.locator("main canvas").screenshot();
+  await layout(page, "Overlaid").click();
+  await painted(page);
+  assert.ok(!stacked.equals(await page.locator("main canvas").screenshot()), "nothing was drawn anew");
+  assert.ok(await isOverlaid(page));
+  await press(page, "Shift+O");
+  assert.equal(await layout(page, "Stacked").getAttribute("aria-pressed"), "true");
+  assert.deepEqual(await axe(page), []);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -156,24 +170,6 @@ test("Control Z goes before the act and again after it, and nothing recorded cha
   assert.ok(await isOverlaid(page), "the replaced future is overlaid");
   await press(page, "Shift+G");
   assert.equal(await isOverlaid(page), false);
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("two forks are drawn on the same lanes, or one above the other", async () => {
-  const { page, context, faults } = await open(site);
-  await forked(page);
-  await orrery(page, "step", 8);
-  await press(page, "Shift+F");
-  assert.match(await picture(page), />This fork<.*>Original run</s);
-  const stacked = await page.locator("main canvas").screenshot();
-  await layout(page, "Overlaid").click();
-  await painted(page);
-  assert.ok(!stacked.equals(await page.locator("main canvas").screenshot()), "nothing was drawn anew");
-  assert.ok(await isOverlaid(page));
-  await press(page, "Shift+O");
-  assert.equal(await layout(page, "Stacked").getAttribute("aria-pressed"), "true");
-  assert.deepEqual(await axe(page), []);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

@@ -63,12 +63,8 @@ test("keys open and close the drawer, and Escape closes what is on top of it fir
     await press(page, key);
     assert.deepEqual(await openTools(page), expected, key);
   }
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
 
-test("Tab leads from the Tools button into the drawer, and closing it gives the focus back", async () => {
-  const { page, context, faults } = await openClosed();
+  // Tab leads from the Tools button into the drawer, and closing it gives the focus back.
   for (const [name, key] of [["Forks", "Escape"], ["Close the tools", "Enter"]]) {
     await button(page, "Tools").focus();
     await press(page, "Enter", "Tab");
@@ -99,7 +95,7 @@ for (const [query, name] of [["tool=charts", "Charts"], ["view=tools", "Steps"]]
   });
 }
 
-test("the drawer is beside the picture in a wide or low window, and under it in a narrower window", async () => {
+test("the drawer is beside or under the picture, and a notice covers neither it, the playback controls, nor the narration", async () => {
   const { page, context, faults } = await open(site);
   for (const [width, height, isBeside] of [[1200, 844, true], [1199, 844, false], [1000, 768, true], [999, 768, false], [390, 844, false]]) {
     await page.setViewportSize({ width, height });
@@ -109,12 +105,27 @@ test("the drawer is beside the picture in a wide or low window, and under it in 
     assert.ok(gap >= -1, `the drawer covers the picture at ${width}`);
     assert.equal(await overflow(page), 0);
   }
+
+  for (const height of [657, 900]) {
+    await page.setViewportSize({ width: 1366, height });
+    await press(page, "x");
+    const box = await page.locator(".notice").boundingBox();
+    for (const selector of ["#drawer", ".foot-time", ".ask h1"]) {
+      const { x, y, width, height } = await page.locator(selector).boundingBox();
+      const isApart = box.x >= x + width || box.x + box.width <= x || box.y >= y + height || box.y + box.height <= y;
+      assert.ok(isApart, `the notice covers ${selector}`);
+    }
+  }
   assert.deepEqual(await faults(), []);
   await context.close();
 });
 
-test("opening the drawer changes neither the top bar, the title, nor the narration", async () => {
+test("a scenario that disables rules keeps its title, and the drawer changes neither that, the top bar, nor the narration", async () => {
   const { page, context, faults } = await open(site, LAPTOP);
+  await orrery(page, "load", { algorithm: "retry-storm", scenario: "short-outage" });
+  await press(page, "ArrowRight");
+  assert.match(await page.locator(".title-line").textContent(), /One client and a short outage · with 5 rules disabled/);
+
   await orrery(page, "load", { algorithm: "raft", scenario: "deposed-leader" });
   await press(page, "Home", "ArrowRight");
   const header = async () => ({
@@ -130,8 +141,23 @@ test("opening the drawer changes neither the top bar, the title, nor the narrati
   await context.close();
 });
 
-test("Steps folds away the requests that a process would refuse, and gives the reasons on demand", async () => {
+test("Steps marks a rejection in words, shows a message's buttons under the pointer, and folds away refused requests", async () => {
   const { page, context, faults } = await open(site, LAPTOP);
+  // The name of this message already is a verdict.
+  await orrery(page, "load", { algorithm: "paxos", scenario: "one-proposer" });
+  await orrery(page, "seek", 2);
+  assert.doesNotMatch(await page.locator(".tray li", { hasText: "PROMISE" }).first().textContent(), /says/);
+
+  await orrery(page, "load", { algorithm: "raft", scenario: "split-vote" });
+  await orrery(page, "seek", 8);
+  const row = page.locator(".tray li", { hasText: /RequestVoteResponse.*says “no”/ }).first();
+  await row.waitFor();
+  assert.equal(await page.locator(".row-verbs").count(), 0);
+  await page.getByText("Hover over a message to drop, delay, or hold it.").waitFor();
+  await row.hover();
+  await row.getByRole("button", { name: "Drop" }).click();
+  await page.locator(".so-far [aria-current]", { hasText: /dropped|lost/ }).waitFor();
+
   await orrery(page, "load", { algorithm: "raft", scenario: "cold-start" });
   await press(page, "End");
   const refusal = page.locator(".tray li", { hasText: "write x=8 at A" }).getByText("only the leader accepts");
@@ -142,30 +168,9 @@ test("Steps folds away the requests that a process would refuse, and gives the r
   await page.getByText("Events that can't happen now").click();
   await refusal.waitFor();
   assert.deepEqual(await axe(page), []);
+  await page.locator(".tray").getByRole("button", { name: "write x=8 at B" }).click();
+  await page.locator(".so-far [aria-current]", { hasText: "x=8" }).waitFor();
   assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("Steps marks a rejection in words, and shows a message's buttons under the pointer", async () => {
-  const { page, context, faults } = await open(site, LAPTOP);
-  await orrery(page, "load", { algorithm: "raft", scenario: "split-vote" });
-  await orrery(page, "seek", 8);
-  const row = page.locator(".tray li", { hasText: /RequestVoteResponse.*says “no”/ }).first();
-  await row.waitFor();
-  assert.equal(await page.locator(".row-verbs").count(), 0);
-  await page.getByText("Hover over a message to drop, delay, or hold it.").waitFor();
-  await row.hover();
-  await row.getByRole("button", { name: "Drop" }).click();
-  await page.locator(".so-far [aria-current]", { hasText: /dropped|lost/ }).waitFor();
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("Steps quotes no verdict for a message whose name already is one", async () => {
-  const { page, context } = await open(site, LAPTOP);
-  await orrery(page, "load", { algorithm: "paxos", scenario: "one-proposer" });
-  await orrery(page, "seek", 2);
-  assert.doesNotMatch(await page.locator(".tray li", { hasText: "PROMISE" }).first().textContent(), /says/);
   await context.close();
 });
 
@@ -178,14 +183,6 @@ test("on a touch screen, the first message in Steps has its buttons from the sta
   await orrery(page, "load", { algorithm: "raft", scenario: "cold-start" });
   await orrery(page, "seek", 1);
   await page.locator(".tray li.first").getByRole("button", { name: "Drop" }).waitFor();
-  await context.close();
-});
-
-test("a scenario that disables several rules keeps its title", async () => {
-  const { page, context } = await open(site, LAPTOP);
-  await orrery(page, "load", { algorithm: "retry-storm", scenario: "short-outage" });
-  await press(page, "ArrowRight");
-  assert.match(await page.locator(".title-line").textContent(), /One client and a short outage · with 5 rules disabled/);
   await context.close();
 });
 
@@ -223,20 +220,6 @@ test("the tools are withheld until a question is answered", async () => {
   assert.deepEqual(await openTools(page), ["Steps"]);
   assert.deepEqual(await faults(), []);
   await context.close();
-});
-
-test("a notice covers neither the drawer, the playback controls, nor the narration", async () => {
-  for (const height of [657, 900]) {
-    const { page, context } = await open(site, { height });
-    await press(page, "x");
-    const box = await page.locator(".notice").boundingBox();
-    for (const selector of ["#drawer", ".foot-time", ".ask h1"]) {
-      const { x, y, width, height } = await page.locator(selector).boundingBox();
-      const isApart = box.x >= x + width || box.x + box.width <= x || box.y >= y + height || box.y + box.height <= y;
-      assert.ok(isApart, `the notice covers ${selector}`);
-    }
-    await context.close();
-  }
 });
 
 test("an open question stays visible in the projector theme and in a presentation", async () => {

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, notice, open, orrery, overflow, painted, press, start } from "./harness.mjs";
+import { axe, notice, open, orrery, painted, press, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -35,13 +35,5 @@ test("events are found by a word, by a process and as a request with its reply",
   await steps.getByRole("button", { name: "Clear" }).click();
   await painted(page);
   assert.equal((await rows()).length, all);
-  assert.deepEqual(await faults(), []);
-});
-
-test("the list fits into a phone", async () => {
-  const { page, faults } = await open(site, { width: 390, height: 844 });
-  await press(page, "e");
-  assert.ok((await overflow(page)) <= 0);
-  assert.deepEqual(await axe(page), []);
   assert.deepEqual(await faults(), []);
 });

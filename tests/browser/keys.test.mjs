@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, notice, open, orrery, painted, press, ready, reload, start } from "./harness.mjs";
+import { axe, notice, open, orrery, press, reload, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -40,8 +40,20 @@ test("a command gets another key, keeps it at the next visit, and gives it back"
   await context.close();
 });
 
-test("a key that is taken is refused with the other command's name, and another can be pressed", async () => {
+test("the sheet shows every command on demand, and gives any of them a key that isn't taken", async () => {
   const { page, context, faults } = await open(site);
+  await press(page, "Home", "?");
+  const rows = () => sheet(page).locator("li > span").allTextContents();
+  const now = await rows();
+  assert.ok(!now.includes("Previous step") && !now.includes("Remove the cut") && now.includes("Next step"));
+  await sheet(page).getByRole("checkbox", { name: /^Show all commands/ }).focus();
+  await press(page, "Space");
+  const all = await rows();
+  assert.ok(all.includes("Previous step") && all.includes("Remove the cut") && all.includes("Split the network into groups"));
+  await ask(page, "Heal the link both ways");
+  await press(page, "F6");
+  assert.match(await notice(page), /F6 is now/);
+
   await ask(page, "Play or pause");
   await press(page, "g");
   assert.match(await notice(page), /G is already the shortcut for “Choose an algorithm or a scenario”/);
@@ -60,59 +72,14 @@ test("a key that is taken is refused with the other command's name, and another 
 });
 
 test("what lies in the browser's storage is not trusted", async () => {
-  const { page, context, faults } = await open(site);
-  await page.evaluate(() => {
-    localStorage.setItem("orrery.keys", "g\tNext event\nF9\tNo such command\n\u0000\t\nF7\tNext event\n" + "x".repeat(9999));
-  });
-  await page.reload();
-  await ready(page);
-  await painted(page);
+  const stored = "g\tNext event\nF9\tNo such command\n\u0000\t\nF7\tNext event\n" + "x".repeat(9999);
+  const prepare = (page) => page.addInitScript((stored) => localStorage.setItem("orrery.keys", stored), stored);
+  const { page, context, faults } = await open(site, { prepare });
   const event = await orrery(page, "event");
   await press(page, "F7");
   assert.equal(await orrery(page, "event"), event + 1, "what fits is taken");
   await press(page, "g");
   await page.getByRole("heading", { name: "Raft scenarios" }).waitFor();
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("the sheet shows what is possible now, and everything when it is asked to", async () => {
-  const { page, context, faults } = await open(site);
-  await press(page, "Home", "?");
-  const rows = () => sheet(page).locator("li > span").allTextContents();
-  const now = await rows();
-  assert.ok(!now.includes("Previous step") && !now.includes("Remove the cut") && now.includes("Next step"));
-  await sheet(page).getByRole("checkbox", { name: /^Show all commands/ }).focus();
-  await press(page, "Space");
-  const all = await rows();
-  assert.ok(all.includes("Previous step") && all.includes("Remove the cut") && all.includes("Split the network into groups"));
-  await press(page, "Escape", "ArrowRight", "?");
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("an unusual command can be given a key", async () => {
-  const { page, context, faults } = await open(site);
-  await press(page, "?");
-  await sheet(page).getByRole("checkbox", { name: /^Show all commands/ }).focus();
-  await press(page, "Space");
-  await ask(page, "Heal the link both ways");
-  await press(page, "F6");
-  assert.match(await notice(page), /F6 is now/);
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("every mark is explained", async () => {
-  const { page, context, faults } = await open(site);
-  await press(page, "Shift+Q");
-  const dialog = page.getByRole("dialog", { name: "Legend" });
-  await dialog.waitFor();
-  const entries = await dialog.locator("dd").allTextContents();
-  assert.ok(entries.length >= 25 && new Set(entries).size === entries.length, `${entries.length} marks`);
-  const drawn = await dialog.locator("dt > svg").evaluateAll((all) => all.filter((svg) => svg.getBBox().width >= 3).length);
-  assert.equal(drawn, entries.length, "each has its picture");
-  assert.deepEqual(await axe(page), []);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

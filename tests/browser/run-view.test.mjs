@@ -65,8 +65,14 @@ for (const [name, screen] of Object.entries(SCREENS)) {
   });
 }
 
-test("Tab reaches the discs and the labeled messages, Enter opens one, and Escape returns to it", async () => {
-  const { page, context, faults } = await watch("raft", "cold-start", 1);
+test("a screen reader gets the state as a table and hears what changed, and the keyboard reaches the marks and their variables", async () => {
+  const { page, context, faults } = await watch("raft", "cold-start", 0);
+  await press(page, "ArrowRight");
+  assert.match(await page.locator(".main > [role=status]").textContent(), /RequestVote.* currentTerm of B: 1, was 0\./);
+  assert.deepEqual(await table(page).getByRole("rowheader").allTextContents(), ["A", "B", "C", "D", "E"]);
+  assert.match(await table(page).getByRole("row").nth(2).textContent(), /^Bcandidate1, was 0/);
+
+  // Tab reaches the discs and the labeled messages, Enter opens one, and Escape returns to it.
   await page.locator(".hub a").last().focus();
   const reached = [];
   while (!reached.at(-1)?.startsWith("mark-message-") && reached.length < 20) {
@@ -87,16 +93,7 @@ test("Tab reaches the discs and the labeled messages, Enter opens one, and Escap
   await press(page, "Escape");
   assert.equal(await popover.count(), 0);
   assert.equal(await focused(page), reached.at(-1));
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
 
-test("a screen reader gets the state as a table and hears which cell changed, and a variable can be pinned", async () => {
-  const { page, context, faults } = await watch("raft", "cold-start", 0);
-  await press(page, "ArrowRight");
-  assert.match(await page.locator(".main > [role=status]").textContent(), /RequestVote.* currentTerm of B: 1, was 0\./);
-  assert.deepEqual(await table(page).getByRole("rowheader").allTextContents(), ["A", "B", "C", "D", "E"]);
-  assert.match(await table(page).getByRole("row").nth(2).textContent(), /^Bcandidate1, was 0/);
   await press(page, "ArrowDown", "ArrowDown");
   await page.getByText("All variables").click();
   const pin = page.getByRole("button", { name: /^Pin .* as a column$/ }).first();
@@ -137,7 +134,7 @@ test("the labels of the timeline never overlap, and search finds the legend", as
   await context.close();
 });
 
-test("the switch chooses the picture by pointer, keyboard, or search, and the address keeps the choice", async () => {
+test("the switch chooses Network, which the address keeps, and which goes into a saved picture, a video, and an embedded page", async () => {
   const { page, context, faults } = await watch("raft", "two-crowns", 40);
   const pixels = () => page.$eval(".sheet canvas", (canvas) => canvas.toDataURL());
   const pressed = () => page.getByRole("group", { name: "Picture" }).getByRole("button", { pressed: true }).textContent();
@@ -161,12 +158,9 @@ test("the switch chooses the picture by pointer, keyboard, or search, and the ad
   await page.keyboard.type("network picture");
   await page.getByText("Switch to the Network picture").first().click();
   await page.getByRole("button", { name: "Network", pressed: true }).waitFor();
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
 
-test("Network goes into a saved picture, a video, and an embedded page", async () => {
-  const { page, context, faults } = await watch("raft", "cold-start", 7);
+  await orrery(page, "load", { algorithm: "raft", scenario: "cold-start" });
+  await orrery(page, "seek", 7);
   const saved = async (name) => {
     const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name }).click()]);
     return readFile(await download.path());

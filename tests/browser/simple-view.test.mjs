@@ -66,7 +66,7 @@ async function change(page, control) {
   await painted(page);
 }
 
-test("dragging the diagram or the now line, and clicking the timeline, move through the run", async () => {
+test("dragging and the timeline move through the run, and a click on the now line chooses a process or splits the network", async () => {
   const { page, context, faults } = await watch("raft", "cold-start", 7);
   const box = await page.locator(".sheet canvas").boundingBox();
   await drag(page, box.x + 60, box.y + 8, 112);
@@ -80,6 +80,18 @@ test("dragging the diagram or the now line, and clicking the timeline, move thro
   assert.equal(await stops.last().getAttribute("aria-current"), "step");
   await button(page, "Go to the start").click();
   assert.equal(await orrery(page, "event"), 0);
+
+  await orrery(page, "seek", 7);
+  await painted(page);
+  const [now, atB, atC] = [await nowLine(page), await pointAt(page, /^Step 7\. /), await pointAt(page, /^Step 2\. /)];
+  await page.mouse.click(now, atC.y);
+  await page.getByRole("dialog", { name: "C" }).waitFor();
+  await press(page, "Escape");
+  await page.mouse.click(now, (atB.y + atC.y) / 2);
+  await change(page, choice(page, /^Split here/));
+  assert.match(await story(page), /Split the network: A, B \| C, D, E/);
+  await press(page, "Control+z");
+  assert.doesNotMatch(await story(page), /Split the network/);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -103,19 +115,18 @@ test("a message that has arrived explains itself, and can still be lost", async 
   await context.close();
 });
 
-test("Enter in the field of a request makes that request, once", async () => {
+test("a process takes a request with a typed value, and shows its own view", async () => {
   const { page, context, faults } = await watch("raft", "cold-start", 17);
+  // Enter in the field makes the request, and only once.
   await press(page, "ArrowDown", "ArrowDown");
   await page.locator("#touched").getByRole("spinbutton").first().fill("42");
   await press(page, "Enter");
   const { branches } = await orrery(page, "scenario");
   assert.deepEqual(JSON.stringify(branches.at(-1).decisions).match(/"argument":\d+/g), ['"argument":42']);
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
 
-test("a process takes a request with a typed value, and shows its own view", async () => {
-  const { page, context, faults } = await watch("raft", "cold-start", 17);
+  await orrery(page, "load", { algorithm: "raft", scenario: "cold-start" });
+  await orrery(page, "seek", 17);
+  assert.doesNotMatch(await story(page), /x=42/);
   await press(page, "ArrowDown", "ArrowDown");
   await page.locator("#touched").getByRole("spinbutton").first().fill("42");
   await change(page, choice(page, /42/));
@@ -129,21 +140,6 @@ test("a process takes a request with a typed value, and shows its own view", asy
   assert.match(everything, /C receives RequestVote/);
   assert.match(await description(), /A receives RequestVote/);
   assert.doesNotMatch(await description(), /C receives RequestVote/);
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("a click on the now line chooses a process, or splits the network between two", async () => {
-  const { page, context, faults } = await watch("raft", "cold-start", 7);
-  const [now, atB, atC] = [await nowLine(page), await pointAt(page, /^Step 7\. /), await pointAt(page, /^Step 2\. /)];
-  await page.mouse.click(now, atC.y);
-  await page.getByRole("dialog", { name: "C" }).waitFor();
-  await press(page, "Escape");
-  await page.mouse.click(now, (atB.y + atC.y) / 2);
-  await change(page, choice(page, /^Split here/));
-  assert.match(await story(page), /Split the network: A, B \| C, D, E/);
-  await press(page, "Control+z");
-  assert.doesNotMatch(await story(page), /Split the network/);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

@@ -2,18 +2,32 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { marks, open, orrery, overflow, painted, press, start } from "./harness.mjs";
+import { axe, marks, open, orrery, overflow, painted, press, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
 after(() => site?.close());
 
+async function doesNotScroll(page) {
+  assert.equal(await page.evaluate(() => document.documentElement.scrollHeight - document.documentElement.clientHeight), 0, "the page scrolls");
+}
+
+async function showsTabs(page) {
+  const [tabs, foot] = [await page.locator(".drawer-tabs").boundingBox(), await page.locator(".foot").boundingBox()];
+  assert.ok(tabs.y + tabs.height <= foot.y + 1, "the footer covers the drawer's tabs");
+}
+
+async function passesAxe(page) {
+  assert.deepEqual(await axe(page), []);
+}
+
+/** A width, a height, and what else must be true when the page opens at that size. */
 const SIZES = [
-  [1366, 768],
-  [1920, 1080],
-  [1024, 768],
-  [820, 1180],
-  [390, 844],
+  [1366, 768, doesNotScroll],
+  [1920, 1080, doesNotScroll],
+  [1024, 768, doesNotScroll, showsTabs],
+  [820, 1180, showsTabs],
+  [390, 844, showsTabs, passesAxe],
   [320, 480],
   [3840, 2160],
   // 1366 × 768 at 200 %.
@@ -70,7 +84,7 @@ async function longNames(page) {
   });
 }
 
-for (const [width, height] of SIZES) {
+for (const [width, height, ...expectations] of SIZES) {
   test(`${width} × ${height}`, async () => {
     const { page, context, faults } = await open(site, { width, height });
     const check = async (state) => {
@@ -79,6 +93,7 @@ for (const [width, height] of SIZES) {
       assert.deepEqual(await overlaps(page), [], state);
     };
     await check("as it opens");
+    for (const expectation of expectations) await expectation(page);
     await press(page, "ArrowRight", "ArrowDown");
     await check("with a process selected");
     await press(page, "x");
@@ -97,24 +112,6 @@ for (const [width, height] of SIZES) {
     await context.close();
   });
 }
-
-test("a desk's screen does not scroll", async () => {
-  for (const [width, height] of [[1366, 768], [1920, 1080], [1024, 768]]) {
-    const { page, context } = await open(site, { width, height });
-    const tall = await page.evaluate(() => document.documentElement.scrollHeight - document.documentElement.clientHeight);
-    assert.equal(tall, 0, `${width} × ${height}`);
-    await context.close();
-  }
-});
-
-test("the footer leaves the drawer's tabs visible", async () => {
-  for (const [width, height] of [[360, 740], [390, 844], [820, 1180], [1024, 768]]) {
-    const { page, context } = await open(site, { width, height });
-    const [tabs, foot] = [await page.locator(".drawer-tabs").boundingBox(), await page.locator(".foot").boundingBox()];
-    assert.ok(tabs.y + tabs.height <= foot.y + 1, `${width} × ${height}`);
-    await context.close();
-  }
-});
 
 test("absurd sizes throw nothing", async () => {
   const { page, context, faults } = await open(site);
@@ -135,8 +132,8 @@ test("absurd sizes throw nothing", async () => {
 
 test("one process, and five hundred, on every screen", async () => {
   for (const [width, height] of [[1366, 768], [390, 844]]) {
+    const { page, context, faults } = await open(site, { width, height });
     for (const processes of [1, 500]) {
-      const { page, context, faults } = await open(site, { width, height });
       await page.evaluate((processes) => {
         orrery.load({ algorithm: "rumor-mongering", scenario: "one-rumour" });
         const document = orrery.scenario();
@@ -153,9 +150,9 @@ test("one process, and five hundred, on every screen", async () => {
       await press(page, "ArrowRight", "ArrowRight");
       assert.equal(await overflow(page), 0);
       assert.deepEqual(await overlaps(page), [], `${processes} on ${width} × ${height}`);
-      assert.deepEqual(await faults(), []);
-      await context.close();
     }
+    assert.deepEqual(await faults(), []);
+    await context.close();
   }
 });
 
@@ -197,13 +194,15 @@ test("on a telephone: step, tap a message, drop it, deliver another", async () =
   await context.close();
 });
 
-test("a broken rule leaves room for the Tools button", async () => {
-  for (const scenario of [
-    { algorithm: "raft", scenario: "half-majority" },
-    { algorithm: "abd-register", scenario: "no-write-back" },
-  ]) {
-    for (const width of [360, 390, 560]) {
-      const { page, context, faults } = await open(site, { width, height: 844 });
+test("in a narrow window, the drawer's tabs are visible, and a broken rule leaves room for the Tools button", async () => {
+  const { page, context, faults } = await open(site, { width: 360, height: 740 });
+  await showsTabs(page);
+  for (const width of [360, 390, 560]) {
+    await page.setViewportSize({ width, height: 844 });
+    for (const scenario of [
+      { algorithm: "raft", scenario: "half-majority" },
+      { algorithm: "abd-register", scenario: "no-write-back" },
+    ]) {
       await orrery(page, "load", scenario);
       await painted(page);
       assert.ok((await overflow(page)) <= 0, `${scenario.scenario} at ${width}`);
@@ -211,8 +210,8 @@ test("a broken rule leaves room for the Tools button", async () => {
       assert.match(await page.locator(".title-line").innerText(), /without the rule/);
       assert.ok(tools.y + tools.height <= title.y && tools.x + tools.width <= width, `${scenario.scenario} at ${width}`);
       assert.ok(title.x + title.width <= width, `${scenario.scenario} at ${width}`);
-      assert.deepEqual(await faults(), []);
-      await context.close();
     }
   }
+  assert.deepEqual(await faults(), []);
+  await context.close();
 });

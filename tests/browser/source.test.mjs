@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { axe, open, orrery, painted, press, start } from "./harness.mjs";
+import { axe, open, orrery, press, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -42,7 +42,6 @@ test("the source is loaded on demand and lit at the line that runs", async () =>
       assert.ok(inSight, `event ${event}: the lit line is out of sight`);
     }
     await press(page, "ArrowRight");
-    await painted(page);
   }
   assert.ok(seen.size > 3, [...seen].join());
   assert.equal((await loaded()).length, 1, "a file is loaded once");

@@ -17,7 +17,7 @@ async function retime(page, name, ms) {
   await press(page, "Enter");
 }
 
-test("the key shows the script of the run, and hides it", async () => {
+test("the key shows and hides the script, which takes a fault that is chosen, typed, or made by hand", async () => {
   const { page, context, faults } = await open(site);
   await press(page, "f");
   const shown = await texts(page);
@@ -26,6 +26,31 @@ test("the key shows the script of the run, and hides it", async () => {
   assert.deepEqual([await time(page, /split the network/).inputValue(), await time(page, /heal every link/).inputValue()], ["90", "230"]);
   assert.equal(await overflow(page), 0);
   assert.deepEqual(await axe(page), []);
+
+  // An entry that never applies says so, and what was done by hand can be taken over.
+  await page.locator("#script-act").selectOption({ label: "recover C" });
+  await page.getByRole("button", { name: "Add to the script" }).click();
+  await painted(page);
+  const [told] = (await texts(page)).filter((text) => text.includes("recover C"));
+  assert.match(told, /rejected after event \d+: C hasn't crashed/);
+  await script(page).getByRole("button", { name: /Add my changes/ }).click();
+  assert.match(await notice(page), /You haven't changed anything/);
+  await orrery(page, "act", { fault: { crash: { process: 4 } } });
+  await script(page).getByRole("button", { name: /Add my changes/ }).click();
+  await painted(page);
+  assert.equal((await texts(page)).filter((text) => text.startsWith("crash E")).length, 1);
+
+  // A fault is found by typing.
+  const groups = await page.locator("#script-act optgroup").evaluateAll((all) => all.map(({ label }) => label));
+  assert.ok(groups.length < 9 && groups.includes("Crash and recovery"), groups.join());
+  await script(page).getByRole("searchbox").fill("clock b back");
+  await painted(page);
+  const found = await page.locator("#script-act option").allTextContents();
+  assert.deepEqual(found, ["set B's clock 100 ms back"]);
+  await page.getByRole("button", { name: "Add to the script" }).click();
+  await painted(page);
+  assert.equal((await texts(page)).filter((text) => text.startsWith("set B's clock 100 ms back")).length, 1);
+
   await press(page, "f");
   assert.equal(await script(page).count(), 0);
   assert.deepEqual(await faults(), []);
@@ -78,40 +103,6 @@ test("an entry that waits is added, happens, and comes back from the address", a
   await page.getByRole("button", { name: "Add to the script" }).click();
   await painted(page);
   assert.match((await texts(page)).join("\n"), /^crash C 25\sms after a process becomes leader/m);
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("an entry that never applies says so; what was done by hand can be taken over", async () => {
-  const { page, context, faults } = await open(site);
-  await press(page, "f");
-  await page.locator("#script-act").selectOption({ label: "recover C" });
-  await page.getByRole("button", { name: "Add to the script" }).click();
-  await painted(page);
-  const [told] = (await texts(page)).filter((text) => text.includes("recover C"));
-  assert.match(told, /rejected after event \d+: C hasn't crashed/);
-  await script(page).getByRole("button", { name: /Add my changes/ }).click();
-  assert.match(await notice(page), /You haven't changed anything/);
-  await orrery(page, "act", { fault: { crash: { process: 4 } } });
-  await script(page).getByRole("button", { name: /Add my changes/ }).click();
-  await painted(page);
-  assert.equal((await texts(page)).filter((text) => text.startsWith("crash E")).length, 1);
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("a fault is found by typing", async () => {
-  const { page, context, faults } = await open(site);
-  await press(page, "f");
-  const groups = await page.locator("#script-act optgroup").evaluateAll((all) => all.map(({ label }) => label));
-  assert.ok(groups.length < 9 && groups.includes("Crash and recovery"), groups.join());
-  await script(page).getByRole("searchbox").fill("clock b back");
-  await painted(page);
-  const found = await page.locator("#script-act option").allTextContents();
-  assert.deepEqual(found, ["set B's clock 100 ms back"]);
-  await page.getByRole("button", { name: "Add to the script" }).click();
-  await painted(page);
-  assert.equal((await texts(page)).filter((text) => text.startsWith("set B's clock 100 ms back")).length, 1);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

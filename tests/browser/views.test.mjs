@@ -21,7 +21,10 @@ test("the diagram is turned, counts time, shows timestamps, and hides lanes", as
   await orrery(page, "load", { algorithm: "two-phase-commit", scenario: "both-voted-yes" });
   await orrery(page, "seek", 4);
   // Events 2 and 3 happen at B and at C, at the same time.
-  const pair = async () => [(await events(page)).get(2), (await events(page)).get(3)];
+  const pair = async () => {
+    const shown = await events(page);
+    return [shown.get(2), shown.get(3)];
+  };
   let [atB, atC] = await pair();
   assert.ok(atB.y < atC.y);
   const hasRuler = async () => />0 ms</.test(await orrery(page, "svg", { view: "space-time" }));
@@ -56,12 +59,14 @@ test("the diagram is turned, counts time, shows timestamps, and hides lanes", as
   await context.close();
 });
 
-test("charts are told in words, and found events are visited by key", async () => {
+test("charts are told in words and as a table, and found events are visited by key", async () => {
   const { page, context, faults } = await open(site);
   await orrery(page, "load", { algorithm: "two-phase-commit", scenario: "both-voted-yes" });
   await orrery(page, "seek", 1);
   await press(page, "Shift+D");
   assert.match(await page.locator("#drawer").getByRole("img").getAttribute("aria-label"), /Messages in flight: PREPARE 2\./);
+  await page.getByText("Show as a table").click();
+  assert.match(await page.getByRole("table", { name: "At step 1" }).getByRole("row", { name: /in flight/i }).innerText(), /\b2\b/);
   await press(page, "e");
   await page.getByLabel("Filter the steps").fill("timer fires");
   await page.getByLabel("Filter the steps").blur();
@@ -71,17 +76,6 @@ test("charts are told in words, and found events are visited by key", async () =
     stops.push(await orrery(page, "event"));
   }
   assert.deepEqual(stops, [7, 8, 7]);
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("the charts can be read as a table", async () => {
-  const { page, context, faults } = await open(site);
-  await orrery(page, "load", { algorithm: "two-phase-commit", scenario: "both-voted-yes" });
-  await orrery(page, "seek", 1);
-  await openTool(page, "Charts");
-  await page.getByText("Show as a table").click();
-  assert.match(await page.getByRole("table", { name: "At step 1" }).getByRole("row", { name: /in flight/i }).innerText(), /\b2\b/);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

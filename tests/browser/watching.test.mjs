@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { axe, open, orrery, overflow, painted, press, ready, start } from "./harness.mjs";
+import { axe, open, orrery, overflow, painted, press, start } from "./harness.mjs";
 import { firstQuestion, narrates, shippedStory } from "./texts.mjs";
 
 const STORY = shippedStory("consensus/raft", "cold-start");
@@ -54,10 +54,7 @@ test("a link shows a friend the same view, run and step", async () => {
   await page.locator(".top").getByRole("button", { name: "Share" }).click();
   const link = await page.locator(".share textarea").first().inputValue();
   assert.ok(link.startsWith(`${site.base}#`), link);
-  const friend = await context.browser().newContext();
-  const other = await friend.newPage();
-  await other.goto(link);
-  await ready(other);
+  const { page: other, context: friend } = await open(site, { path: link, view: null });
   await says(other, TIMEOUT);
   assert.equal(await other.locator("#drawer").count(), 0);
   assert.equal(await orrery(other, "event"), await orrery(page, "event"));
@@ -102,16 +99,7 @@ test("on a phone everything has its room, and a popover opens as a sheet", async
   await context.close();
 });
 
-test("a scenario says what is at stake in its crash", async () => {
-  const { page, context, faults } = await watch(SCRIPTED);
-  await orrery(page, "load", { algorithm: "two-phase-commit", scenario: "both-voted-yes" });
-  await orrery(page, "seek", 5);
-  await narrates(page, "Both have voted yes, so they are in doubt");
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("a term of the sentence says what it means", async () => {
+test("the second line explains its terms, and says what is at stake in a scenario's crash", async () => {
   const { page, context, faults } = await watch(SCRIPTED);
   await says(page, STORY.question);
   await orrery(page, "seek", 7);
@@ -122,6 +110,10 @@ test("a term of the sentence says what it means", async () => {
   await press(page, "Escape");
   assert.equal(await meaning(), "none");
   assert.match(await page.getByRole("table", { name: "State of the processes" }).getByRole("row").nth(2).textContent(), /^Bleader.*3 of 5/);
+
+  await orrery(page, "load", { algorithm: "two-phase-commit", scenario: "both-voted-yes" });
+  await orrery(page, "seek", 5);
+  await narrates(page, "Both have voted yes, so they are in doubt");
   assert.deepEqual(await faults(), []);
   await context.close();
 });

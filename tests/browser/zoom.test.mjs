@@ -14,23 +14,17 @@ async function shown(page) {
   return Number((await page.locator("#visible-span").textContent()).match(/(\d+) steps?/)[1]);
 }
 
-async function long() {
-  const { page, context } = await open(site, { reducedMotion: true });
+async function lengthen(page) {
   await orrery(page, "record", 2_000);
   await orrery(page, "seek", 1_000);
   await painted(page);
-  return { page, context };
 }
 
-test("zero fits the whole run, and again the usual size", async () => {
-  const { page, context } = await long();
-  const usual = await shown(page);
-  await press(page, "0");
-  assert.equal(await shown(page), 1_000);
-  await press(page, "0");
-  assert.equal(await shown(page), usual);
-  await context.close();
-});
+async function long() {
+  const { page, context } = await open(site, { reducedMotion: true });
+  await lengthen(page);
+  return { page, context };
+}
 
 test("the wheel zooms with Control and scrolls without it, and so does a drag of the ground", async () => {
   const { page, context } = await long();
@@ -55,7 +49,22 @@ test("the wheel zooms with Control and scrolls without it, and so does a drag of
 });
 
 test("the zoom control zooms and fits, and the keys scroll", async () => {
-  const { page, context } = await long();
+  const { page, context, faults } = await open(site);
+  // The buttons stay where they are when the diagram is zoomed and shifted.
+  const buttons = page.getByRole("button", { name: /^(Zoom in|Zoom out|Fit|Back one step|Forward one step|Tools)$/ });
+  const places = () => buttons.evaluateAll((all) => all.map((button) => button.getBoundingClientRect().left));
+  const before = await places();
+  assert.equal(before.length, 6);
+  for (const key of ["0", "0", "Shift+k", "]"]) {
+    await press(page, key);
+    const now = await places();
+    assert.equal(now.length, before.length, key);
+    // Parts of a pixel are nothing that a pointer would miss.
+    assert.ok(now.every((left, at) => Math.abs(left - before[at]) < 2), `${key}: ${now}`);
+  }
+
+  await page.getByRole("button", { name: "Reset the zoom" }).click();
+  await lengthen(page);
   const click = (name) => page.getByRole("group", { name: "Zoom" }).getByRole("button", { name }).click();
   const usual = await shown(page);
   await click("Zoom out");
@@ -68,28 +77,16 @@ test("the zoom control zooms and fits, and the keys scroll", async () => {
   assert.equal(await shown(page), 1_000);
   await click("Reset the zoom");
   assert.equal(await shown(page), usual);
+  await press(page, "0");
+  assert.equal(await shown(page), 1_000);
+  await press(page, "0");
+  assert.equal(await shown(page), usual);
   await press(page, "Shift+K");
   const earlier = await orrery(page, "event");
   assert.ok(earlier < 1_000);
   await press(page, "Shift+J");
   assert.ok((await orrery(page, "event")) > earlier);
   assert.deepEqual(await axe(page), []);
-  await context.close();
-});
-
-test("buttons stay where they are when the diagram is zoomed and shifted", async () => {
-  const { page, context, faults } = await open(site);
-  const buttons = page.getByRole("button", { name: /^(Zoom in|Zoom out|Fit|Back one step|Forward one step|Tools)$/ });
-  const places = () => buttons.evaluateAll((all) => all.map((button) => button.getBoundingClientRect().left));
-  const before = await places();
-  assert.equal(before.length, 6);
-  for (const key of ["0", "0", "Shift+k", "]"]) {
-    await press(page, key);
-    const now = await places();
-    assert.equal(now.length, before.length, key);
-    // Parts of a pixel are nothing that a pointer would miss.
-    assert.ok(now.every((left, at) => Math.abs(left - before[at]) < 2), `${key}: ${now}`);
-  }
   assert.deepEqual(await faults(), []);
   await context.close();
 });
