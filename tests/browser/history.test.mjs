@@ -40,7 +40,7 @@ async function paste(page, result, text) {
   await painted(page);
 }
 
-test("a point is dragged along its bar: the order fails, and the witness can be put back", async () => {
+test("a point is dragged along its bar, also in a hall: the order fails, and the witness can be put back", async () => {
   const { page, faults, result } = await opened(SMALL);
   assert.match(await verdict(result), /linearizable: there is a valid order that explains every result\./);
   const first = await order(result);
@@ -57,20 +57,14 @@ test("a point is dragged along its bar: the order fails, and the witness can be 
   await result.getByRole("button", { name: "Restore the checker's order" }).click();
   assert.deepEqual(await order(result), first);
   assert.match(await judged(result), /points explain every result/);
-  assert.deepEqual(await faults(), []);
-});
 
-test("in a hall the picture is larger, and its points are where they are drawn", async () => {
-  const { page, faults } = await open(site);
-  const result = page.getByRole("region", { name: "Client history" });
-  await orrery(page, "load", SMALL);
+  // In a hall the picture is larger, and its points are where they are drawn.
   while ((await page.getAttribute("html", "data-theme")) !== "projector") await press(page, "Shift+T");
-  await press(page, "Shift+X");
-  const canvas = await result.locator(".history-canvas").boundingBox();
+  const larger = await result.locator(".history-canvas").boundingBox();
   const whole = await result.locator(".history-whole").boundingBox();
-  assert.equal(canvas.height, whole.height, "all lanes are painted at once");
-  const y = canvas.y + 56 * 1.3;
-  await drag(page, [canvas.x + canvas.width * 0.2, y], [canvas.x + 2, y]);
+  assert.equal(larger.height, whole.height, "all lanes are painted at once");
+  const lane = larger.y + 56 * 1.3;
+  await drag(page, [larger.x + larger.width * 0.2, lane], [larger.x + 2, lane]);
   assert.deepEqual(await order(result), ["write 5 by B", "read → 0 by E", "read → 5 by D"]);
   assert.ok((await overflow(page)) <= 0);
   assert.deepEqual(await faults(), []);
@@ -108,7 +102,7 @@ test("a history that no order explains is refused, and weaker consistencies are 
   assert.deepEqual(await faults(), []);
 });
 
-test("files are opened in a picture that scrolls, and bad ones are refused with their line", async () => {
+test("files are opened however they were saved, in a picture that scrolls, and bad ones are refused with their line", async () => {
   const { page, faults, result } = await opened({ algorithm: "chang-roberts", scenario: "best-case" });
   await result.getByText("nothing to check").waitFor();
   await paste(page, result, "INFO  jepsen.util - 1\t:invoke\t:read\tnil\nINFO  jepsen.util - 1\t:invoke\t:read\tnil\n");
@@ -136,14 +130,9 @@ test("files are opened in a picture that scrolls, and bad ones are refused with 
   await press(page, "Enter");
   await result.getByText("nothing to check").waitFor();
   assert.equal(await page.evaluate(() => document.activeElement?.id), "panel-field");
-  assert.deepEqual(await faults(), []);
-});
 
-test("a file is opened however it was saved, and what its object holds at first can be said", async () => {
-  const { page, faults, result } = await opened(SMALL);
   const log = "0\t:invoke\t:read\tnil\r\n0\t:ok\t:read\t0.5\r\n1\t:invoke\t:write\t3\r\n1\t:ok\t:write\t3\r\n";
   const file = (name, buffer) => result.locator("input[type=file]").setInputFiles({ name, mimeType: "text/plain", buffer });
-  await result.getByText("Open a history", { exact: true }).click();
   await file("wide.log", Buffer.from(`\ufeff${log}`, "utf16le"));
   await result.getByRole("heading", { name: "wide.log" }).waitFor();
   assert.match(await verdict(result), /not linearizable/);

@@ -52,9 +52,15 @@ test("an SVG holds the picture on screen, with or without its table and its lege
   await context.close();
 });
 
-test("a PNG has the size and the sharpness that were chosen, with the keyboard alone", async () => {
+test("a PNG has the size and the sharpness that the keyboard or a script chooses, and a picture of no size is refused", async () => {
   const { page, context, faults } = await open(site);
   await press(page, "Shift+Y");
+  await dialog(page).getByLabel("height").fill("5");
+  await page.keyboard.press("Tab");
+  assert.match(await notice(page), /between 200 and 4000 pixels/);
+  await press(page, "Escape", "Shift+Y");
+  assert.equal(await dialog(page).getByLabel("height").inputValue(), "720");
+
   await dialog(page).getByLabel("width").focus();
   await page.keyboard.press("Control+A");
   await page.keyboard.type("640");
@@ -65,24 +71,7 @@ test("a PNG has the size and the sharpness that were chosen, with the keyboard a
   const { name, bytes } = await saved(page, () => page.keyboard.press("Enter"));
   assert.match(name, /^raft-two-crowns-step-\d+\.png$/);
   assert.deepEqual(size(bytes), [640 * 3, 720 * 3]);
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
 
-test("a picture of no size is refused and the old size stays", async () => {
-  const { page, context, faults } = await open(site);
-  await press(page, "Shift+Y");
-  await dialog(page).getByLabel("height").fill("5");
-  await page.keyboard.press("Tab");
-  assert.match(await notice(page), /between 200 and 4000 pixels/);
-  await press(page, "Escape", "Shift+Y");
-  assert.equal(await dialog(page).getByLabel("height").inputValue(), "720");
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("scripts get the same picture", async () => {
-  const { page, context, faults } = await open(site);
   const [kind, length, refused] = await page.evaluate(async () => {
     const blob = await orrery.png({ view: "arena", theme: "greys", width: 400, height: 300, scale: 2 });
     let refused = "";
@@ -145,7 +134,7 @@ test("paper holds the picture, its words and its address, and nothing else", asy
   await context.close();
 });
 
-test("a film of a few steps is a WebM; while it is made it can be given up", async () => {
+test("a film of a few steps is a WebM, it can be given up, and a browser that can't record one says so", async () => {
   const { page, context, faults } = await open(site);
   await press(page, "Shift+Y");
   const field = async (label, value) => {
@@ -184,21 +173,26 @@ test("a film of a few steps is a WebM; while it is made it can be given up", asy
   await painted(page);
   assert.match(await notice(page), /nothing was saved/);
   await record.waitFor();
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
 
-test("where films cannot be recorded the page says so", async () => {
-  const { page, context, faults } = await open(site);
   await page.evaluate(() => (delete window.VideoEncoder, delete window.MediaRecorder));
-  await press(page, "Shift+Y");
-  await dialog(page).getByRole("button", { name: /Record a video/ }).click();
+  await record.click();
+  await painted(page);
   assert.match(await notice(page), /can't record videos/);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
 
-test("canvases whose memory the browser took are painted again", async () => {
+test("canvases are painted again when the browser takes their memory, and in the person's own contrast and colours", async () => {
+  const tones = (page) =>
+    page.$eval(".picture canvas", (canvas) => {
+      const { data } = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
+      const seen = new Map();
+      for (let at = 0; at < data.length; at += 4) {
+        const key = `${data[at]},${data[at + 1]},${data[at + 2]}`;
+        seen.set(key, (seen.get(key) ?? 0) + 1);
+      }
+      return [...seen].sort((a, b) => b[1] - a[1]).map(([colour]) => colour);
+    });
   const { page, context, faults } = await open(site);
   const canvases = page.locator("main canvas, footer canvas");
   const kept = () => canvases.evaluateAll((all) => all.map((canvas) => canvas.toDataURL()));
@@ -211,22 +205,7 @@ test("canvases whose memory the browser took are painted again", async () => {
   await canvases.first().dispatchEvent("contextrestored");
   await painted(page);
   assert.deepEqual(await kept(), before);
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
 
-test("the person's own contrast and colours reach the canvases, and marks keep their shapes", async () => {
-  const tones = (page) =>
-    page.$eval(".picture canvas", (canvas) => {
-      const { data } = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
-      const seen = new Map();
-      for (let at = 0; at < data.length; at += 4) {
-        const key = `${data[at]},${data[at + 1]},${data[at + 2]}`;
-        seen.set(key, (seen.get(key) ?? 0) + 1);
-      }
-      return [...seen].sort((a, b) => b[1] - a[1]).map(([colour]) => colour);
-    });
-  const { page, context, faults } = await open(site);
   // RequestVote is blue, and the Timeline shows it only around an election.
   await orrery(page, "seek", 4);
   await painted(page);
