@@ -1,4 +1,5 @@
-// Runs of your own, as docs/recorded-runs.md lists them: dropped logs, drawings of a run, worksheets by link, and exports that reopen.
+// Runs of your own, as docs/recorded-runs.md lists them: dropped logs, drawings of a run, worksheets by link, and exports.
+// That the exported texts open again is tested in tests/session/drawing_files.rs.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
@@ -65,34 +66,22 @@ test("the run that is shown becomes a drawing, up to its current step", async ()
   await context.close();
 });
 
-test("a drawing is saved in every format, and the text formats open again", async () => {
+test("a drawing is saved in every format, and its worksheet's link has its clock and its blanks, but not the answers", async () => {
   const { page, context, faults } = await open(site);
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await press(page, "@");
   await text(page).fill(DRAWING);
   const files = {};
   for (const form of ["SVG", "PNG", "TikZ", "Mermaid", "PlantUML", "Text", "JSON lines"]) {
     const [download] = await Promise.all([page.waitForEvent("download"), button(page, form).click()]);
-    files[form] = { name: download.suggestedFilename(), bytes: await readFile(await download.path()) };
+    files[download.suggestedFilename().split(".").at(-1)] = await readFile(await download.path(), "utf8");
   }
-  const { SVG, PNG, ...texts } = files;
-  assert.match(SVG.bytes.toString(), /^<svg [^]*>ping</);
-  assert.equal(PNG.bytes.subarray(1, 4).toString(), "PNG");
-  for (const [form, { bytes }] of Object.entries(texts)) {
-    await orrery(page, "load", { algorithm: "raft" });
-    await orrery(page, "load", bytes.toString());
-    await press(page, "End", "^");
-    assert.equal((await text(page).inputValue()).replace(/^title: .*\n/, "").trim(), DRAWING, form);
-    await press(page, "Escape");
-  }
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
+  assert.deepEqual(Object.keys(files), ["svg", "png", "tex", "mmd", "puml", "txt", "jsonl"]);
+  const { png, ...texts } = files;
+  assert.equal(png.slice(1, 4), "PNG");
+  assert.match(files.svg, /^<svg [^]*>ping</);
+  for (const [form, saved] of Object.entries(texts)) assert.match(saved, /ping/, form);
 
-test("a worksheet's link has its clock and its blanks, but not the answers", async () => {
-  const { page, context, faults } = await open(site);
-  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
-  await press(page, "@");
-  await text(page).fill(DRAWING);
   await page.getByLabel(/^Timestamps/).selectOption({ label: "Lamport" });
   await page.getByLabel("Worksheet timestamps").selectOption({ label: "blank except the first in each lane" });
   await painted(page);

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { deflateRawSync } from "node:zlib";
 import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
-import { notice, open, orrery, painted, press, ready, refusal, start, where } from "./harness.mjs";
+import { addressed, notice, open, orrery, painted, press, ready, refusal, start, where } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -32,7 +32,7 @@ async function sameLength(page, events) {
   return shared(page);
 }
 
-test("a copied link opens the same event of the same run with the same forks", async () => {
+test("a copied link and a saved file open the same event of the same run with the same forks", async () => {
   const { page, context, faults } = await forked();
   const { events } = await where(page);
   await press(page, "y");
@@ -41,11 +41,37 @@ test("a copied link opens the same event of the same run with the same forks", a
   const address = await page.evaluate(() => navigator.clipboard.readText());
   assert.equal(address, await page.getByRole("dialog").locator("textarea[readonly]").inputValue());
   assert.ok(address.endsWith(await orrery(page, "link")));
-  const path = `/${address.slice(site.base.length)}`;
-  const other = await open(site, { path });
-  const { events: theirs } = await where(other.page);
-  const most = Math.max(events, theirs);
-  assert.deepEqual(await sameLength(other.page, most), await sameLength(page, most));
+  const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Save as a file" }).click()]);
+  assert.match(download.suggestedFilename(), /^raft-two-crowns\.orrery\.json$/);
+  const text = await readFile(await download.path(), "utf8");
+  assert.equal(JSON.parse(text).orrery, 5);
+
+  const other = await open(site, { path: `/${address.slice(site.base.length)}` });
+  const isSameRun = async (way) => {
+    const most = Math.max(events, (await where(other.page)).events);
+    assert.deepEqual(await sameLength(other.page, most), await sameLength(page, most), way);
+  };
+  await isSameRun("the link");
+
+  const dialog = other.page.getByRole("dialog");
+  const ways = {
+    async "a chosen file"() {
+      await press(other.page, "y");
+      await dialog.locator("input[type=file]").setInputFiles({ name: "run.orrery.json", mimeType: "application/json", buffer: Buffer.from(text) });
+      await dialog.waitFor({ state: "detached" });
+    },
+    "a script": () => orrery(other.page, "load", JSON.parse(text)),
+    async "a paste"() {
+      await press(other.page, "y");
+      await dialog.locator("textarea:not([readonly])").fill(text);
+      await press(other.page, "Tab");
+    },
+  };
+  for (const [way, openFile] of Object.entries(ways)) {
+    await orrery(other.page, "load", { algorithm: "raft", scenario: "gap" });
+    await openFile();
+    await isSameRun(way);
+  }
   assert.deepEqual(await faults(), []);
   assert.deepEqual(await other.faults(), []);
   await context.close();
@@ -85,38 +111,7 @@ test("a log that no link holds is still there after a reload, where it was left"
   await context.close();
 });
 
-test("a saved file, opened again, is the same run", async () => {
-  const { page, context, faults } = await forked();
-  const { events } = await where(page);
-  await press(page, "y");
-  const download = page.waitForEvent("download");
-  await page.getByRole("button", { name: "Save as a file" }).click();
-  const file = await (await download).path();
-  assert.match((await download).suggestedFilename(), /^raft-two-crowns\.orrery\.json$/);
-  const text = await readFile(file, "utf8");
-  assert.equal(JSON.parse(text).orrery, 5);
-  const other = await open(site);
-  await orrery(other.page, "load", { algorithm: "raft", scenario: "gap" });
-  await press(other.page, "y");
-  const chooser = other.page.getByRole("dialog").locator("input[type=file]");
-  await chooser.setInputFiles({ name: "run.orrery.json", mimeType: "application/json", buffer: Buffer.from(text) });
-  await other.page.getByRole("dialog").waitFor({ state: "detached" });
-  const most = Math.max(events, (await where(other.page)).events);
-  assert.deepEqual(await sameLength(other.page, most), await sameLength(page, most));
-  // The same through a paste, and through the interface for scripts.
-  await orrery(other.page, "load", JSON.parse(text));
-  assert.deepEqual(await sameLength(other.page, most), await sameLength(page, most));
-  await press(other.page, "y");
-  await other.page.getByRole("dialog").locator("textarea:not([readonly])").fill(text);
-  await press(other.page, "Tab");
-  assert.deepEqual(await sameLength(other.page, most), await sameLength(page, most));
-  assert.deepEqual(await faults(), []);
-  assert.deepEqual(await other.faults(), []);
-  await context.close();
-  await other.context.close();
-});
-
-test("a script loads an algorithm with or without a scenario, and is told what there is not", async () => {
+test("a script or another fragment in the address opens a run, and is told what there is not", async () => {
   const { page, context, faults } = await open(site);
   await orrery(page, "load", { algorithm: "paxos" });
   assert.equal((await orrery(page, "scenario")).algorithm, "paxos");
@@ -125,111 +120,68 @@ test("a script loads an algorithm with or without a scenario, and is told what t
   assert.equal(await refusal(page, "load", { algorithm: "raft", scenario: "gaps" }), "Raft doesn't have that scenario.");
   assert.equal(await refusal(page, "load", { algorithm: "rafts" }), "Unknown algorithm “rafts”.");
   assert.match(await refusal(page, "load", { plan: {}, algorithm: "raft" }), /format version field, such as "orrery": 5/);
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
 
-test("another fragment in the address opens", async () => {
-  const { page, context, faults } = await open(site);
-  const other = await open(site);
-  await orrery(other.page, "load", { algorithm: "raft", scenario: "figure-8" });
-  await orrery(other.page, "seek", 17);
-  const link = await orrery(other.page, "link");
+  await orrery(page, "load", { algorithm: "raft", scenario: "figure-8" });
+  await orrery(page, "seek", 17);
+  const link = await orrery(page, "link");
+  const { digest } = await where(page);
+  await orrery(page, "load", { algorithm: "raft", scenario: "two-crowns" });
+  await addressed(page);
+  assert.notEqual((await where(page)).digest, digest);
   await page.evaluate((link) => (location.hash = link), link);
-  await page.waitForFunction(() => orrery.event() === 17);
-  assert.equal((await where(page)).digest, (await where(other.page)).digest);
+  await page.waitForFunction(() => orrery.event() === 17 && orrery.scenario().origin === "figure-8");
+  assert.equal((await where(page)).digest, digest);
   await page.evaluate(() => (location.hash = "#s=AQCbbroken"));
   await page.getByRole("alert").waitFor();
   assert.match(await notice(page), /^Couldn't open the run: .*\.$/);
-  assert.equal((await where(page)).digest, (await where(other.page)).digest);
+  assert.equal((await where(page)).digest, digest);
   assert.deepEqual(await faults(), []);
   await context.close();
-  await other.context.close();
 });
 
-/** A link around this text, without a right checksum. */
-function packed(text, { version = 1, deflate = false } = {}) {
-  const body = deflate ? deflateRawSync(Buffer.from(text)) : Buffer.from(text);
-  return `#s=${Buffer.concat([Buffer.from([version, deflate ? 1 : 0, 0, 0]), body]).toString("base64url")}`;
+/** The checksum of a link of version 1, as `checksum` in src/document/link.rs computes it. */
+function checksum(flags, body) {
+  const padded = Buffer.concat([body, Buffer.alloc(-body.length & 7)]);
+  const words = Array.from({ length: padded.length / 8 }, (_, index) => padded.readBigUInt64LE(8 * index));
+  let hash = 0x6f72726572790001n;
+  for (const word of [BigInt(flags), BigInt(body.length), ...words]) {
+    const product = BigInt.asUintN(64, (hash ^ word) * 0x9e3779b97f4a7c15n);
+    hash = BigInt.asUintN(64, (product << 29n) | (product >> 35n)) ^ (product >> 32n);
+  }
+  hash = BigInt.asUintN(64, (hash ^ (hash >> 31n)) * 0xbf58476d1ce4e5b9n);
+  return Number(BigInt.asUintN(16, hash ^ (hash >> 29n)));
 }
 
-/** What is said about the same link with the right checksum: a hostile hand finds it by trying them all. */
-function refusalOfSummed(page, link) {
-  return page.evaluate((link) => {
-    const letters = (text) => btoa(text).replaceAll("+", "-").replaceAll("/", "_");
-    const bytes = atob(link.slice(3, 11).replaceAll("-", "+").replaceAll("_", "/"));
-    for (let sum = 0; sum < 65_536; sum++) {
-      const start = bytes.slice(0, 2) + String.fromCharCode(sum & 255, sum >> 8) + bytes.slice(4);
-      try {
-        orrery.load(`#s=${letters(start)}${link.slice(11)}`);
-        return "opened";
-      } catch ({ message }) {
-        if (!message.includes("is corrupted")) return message;
-      }
-    }
-    return "no checksum fits";
-  }, link);
+/** A link that unpacks into this text, with the right checksum. */
+function packed(text) {
+  const body = deflateRawSync(Buffer.from(text));
+  const header = Buffer.from([1, 1, 0, 0]);
+  header.writeUInt16LE(checksum(1, body), 2);
+  return `#s=${Buffer.concat([header, body]).toString("base64url")}`;
 }
 
-test("what is broken, cut short, too large, too new or hostile is refused in one sentence, and nothing changes", async () => {
+// tests/session/sharing.rs has many more texts. These are the ones that could exhaust the page's memory or its smaller stack.
+test("what is too large, too deep, or no run at all is refused in one sentence, and nothing changes", async () => {
   const { page, context, faults } = await forked();
   const before = await where(page);
-  const good = await orrery(page, "link");
-  const file = JSON.stringify(await orrery(page, "scenario"));
-  const changed = (change) => {
-    const document = JSON.parse(file);
-    change(document);
-    return JSON.stringify(document);
-  };
-  const deep = "[".repeat(20_000) + "]".repeat(20_000);
-  const texts = {
-    nothing: "",
-    prose: "hello",
-    "half a link": good.slice(0, good.length / 2),
-    "a link without its end": good.slice(0, -3),
-    "a changed letter": good.slice(0, 30) + (good[30] === "A" ? "B" : "A") + good.slice(31),
-    "not base64": "#s=%%%%",
-    "a link of 100,000 letters": `#s=${"A".repeat(100_000)}`,
-    "a link of a later version": packed('{"a":"raft"}', { version: 9 }),
-    "half a file": file.slice(0, file.length / 2),
-    "a file of a later version": changed((it) => (it.orrery = 99)),
-    "a file of nobody": changed((it) => delete it.orrery),
-    "an unknown algorithm": changed((it) => (it.algorithm = "paxos-made-harmful")),
-    "an unknown field": changed((it) => (it.script = "alert(1)")),
-    "a markup title of 5,000 letters": changed((it) => (it.title = "<img src=x onerror=alert(1)>".repeat(200))),
-    "a million processes": changed((it) => ((it.plan ?? it).processes = 1_000_000)),
-    "an event that is a word": changed((it) => (it.view = { event: "later" })),
-    "a deep hole": `{"orrery":1,"title":${deep}}`,
-    "a large file": `{"orrery":1,"title":"${"x".repeat(6_000_000)}"}`,
-  };
-  for (const [name, text] of Object.entries(texts)) {
+  const texts = [
+    ["a deep hole", `{"orrery":1,"title":${"[".repeat(20_000)}${"]".repeat(20_000)}}`],
+    ["a large file", `{"orrery":1,"title":"${"x".repeat(6_000_000)}"}`],
+    ["a link to a bomb", packed("[".repeat(20_000_000)), / unpacks to more than \d+ bytes/],
+    ["a link to a bottomless pit", packed("[".repeat(900_000)), /^Couldn't open the run: the link is invalid: /],
+  ];
+  for (const [name, text, reason] of texts) {
     const said = await refusal(page, "load", text);
     assert.match(said, /^Couldn't open the run: [^\n]*\.$/, name);
+    if (reason) assert.match(said, reason, name);
     assert.ok(said.length < 400, `${name}: ${said.length} letters`);
     await painted(page);
     assert.equal((await page.getByRole("alert").locator("span").first().textContent()).trim(), said, name);
     assert.deepEqual(await where(page), before, name);
   }
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
 
-test("a link that unpacks into a bomb, or into a bottomless pit, is refused although its checksum is right", async () => {
-  const { page, context, faults } = await open(site);
-  const before = await where(page);
-  const bomb = await refusalOfSummed(page, packed("[".repeat(20_000_000), { deflate: true }));
-  assert.match(bomb, /^Couldn't open the run: .* unpacks to more than \d+ bytes/);
-  const pit = await refusalOfSummed(page, packed("[".repeat(900_000), { deflate: true }));
-  assert.match(pit, /^Couldn't open the run: the link is invalid: .*\.$/);
-  assert.deepEqual(await where(page), before);
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("a file that is none, chosen or pasted, is refused in the same way", async () => {
-  const { page, context, faults } = await forked();
-  const before = await where(page);
   await press(page, "y");
+  await page.getByRole("alert").waitFor({ state: "detached" });
   const chooser = page.getByRole("dialog").locator("input[type=file]");
   for (const buffer of [Buffer.from("not a run"), Buffer.from([0xff, 0xfe, 0x00]), Buffer.alloc(8_000_000, 0x5b)]) {
     await chooser.setInputFiles({ name: "run.orrery.json", mimeType: "application/json", buffer });
