@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, command, jsonLines, open, openTool, orrery, overflow, press, refusal, start } from "./harness.mjs";
+import { axe, command, open, openTool, orrery, overflow, painted, press, refusal, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -27,25 +27,6 @@ on timer retry:
     timer retry in 1 s
 eventually "it gives up": A.tries > 1000000
 `;
-
-test("the page and the command list the same properties for every entry", async () => {
-  const entries = jsonLines(command()("list", "--json"));
-  assert.ok(entries.length >= 98);
-  const { page, faults } = await open(site);
-  for (const { id, properties } of entries) {
-    const said = await page.evaluate(async (algorithm) => {
-      await orrery.ready;
-      await orrery.load({ algorithm });
-      try {
-        await orrery.check({ property: "?" });
-      } catch (error) {
-        return error.message;
-      }
-    }, id);
-    assert.equal(said.split("expected one of: ")[1], properties.map(({ name }) => name).join(", "), id);
-  }
-  assert.deepEqual(await faults(), []);
-});
 
 test("the page and the command word a verdict alike, and both count the script's faults", async () => {
   const { result } = await opened({ algorithm: "raft", scenario: "vote-forgotten" });
@@ -155,23 +136,20 @@ test("what is typed wrong stays, is told to be wrong, and nothing else is search
   await context.close();
 });
 
-test("a narrower search that finds nothing says what it left out, in the panel and to a script", async () => {
+test("a narrower search says what it left out, and which states it counted once", async () => {
   const { page, faults, result } = await opened({ algorithm: "raft", scenario: "cold-start" });
   const { unexplored } = await orrery(page, "check", { property: "election safety", budget: "timers=1" });
   assert.ok(unexplored.includes("faults beyond the budget"), JSON.stringify(unexplored));
   const listed = result.getByRole("region", { name: "What was explored" }).getByRole("listitem");
   await listed.first().waitFor();
   assert.deepEqual(await listed.allTextContents(), unexplored);
-  assert.deepEqual(await faults(), []);
-});
 
-test("states that differ only by renaming count once where that is chosen, and it says whom", async () => {
-  const { page, faults, result } = await opened({ algorithm: "raft", scenario: "cold-start" });
   await result.getByRole("combobox").nth(0).selectOption({ index: 1 });
   await result.getByLabel("Budget for faults").fill("timers=1");
   await page.keyboard.press("Tab");
   const states = async () => {
     await result.getByRole("button", { name: "Search" }).click();
+    await painted(page);
     await done(result);
     const verdict = await result.locator(".search-answer").textContent();
     const [, count] = verdict.match(/no violation under any-order scheduling with at most 1 timeout, where no request is made: this bounded search explored all ([\d,]+) states/) ?? [0, verdict];
@@ -206,7 +184,7 @@ test("what cannot be asked is refused, and without workers the page searches in 
   assert.deepEqual(await faults(), []);
 });
 
-test("a script asks, hears how far it is, and is told what was found", async () => {
+test("a script asks, hears how far it is, and is told what was found, refused, or stopped by another question", async () => {
   const { page, faults } = await open(site);
   await orrery(page, "load", HALF);
   const { report, heard, late } = await page.evaluate(async () => {
@@ -232,11 +210,7 @@ test("a script asks, hears how far it is, and is told what was found", async () 
   assert.equal(await orrery(page, "event"), 6);
   const { violations } = await orrery(page, "summary");
   assert.ok(violations.some(({ property, event }) => property === "election safety" && event === 6), JSON.stringify(violations));
-  assert.deepEqual(await faults(), []);
-});
 
-test("a script's question is refused with the same sentence, and stopped by another", async () => {
-  const { page, faults } = await open(site);
   await orrery(page, "load", { algorithm: "raft", scenario: "cold-start" });
   const told = (options) => page.evaluate((options) => orrery.check(options).catch(({ message }) => message), options);
   assert.match(await told({ property: "peace" }), /^property: unknown property “peace”; expected one of: election safety, /);

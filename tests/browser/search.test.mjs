@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { axe, open, orrery, overflow, painted, press, ready, start, until } from "./harness.mjs";
+import { axeInBothThemes } from "./themes.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -19,7 +20,7 @@ async function searching(page) {
   await painted(page);
 }
 
-test("typing mistakes do not matter, and Enter opens what is meant", async () => {
+test("Enter opens what is meant despite typing mistakes, the arrows choose among the answers, and an unknown word has none", async () => {
   const { page, context, faults } = await open(site);
   for (const [typed, found] of [["splt brian", /split.brain/i], ["exatcly once", /exactly.once/i], ["CAP", /CAP/], ["lamprt clok", /Lamport/]]) {
     await searching(page);
@@ -34,12 +35,7 @@ test("typing mistakes do not matter, and Enter opens what is meant", async () =>
   await press(page, "ArrowDown", "ArrowUp", "Enter");
   await page.getByRole("dialog").waitFor({ state: "detached" });
   assert.equal(await origin(page), "two-crowns");
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
 
-test("the arrows choose among all answers, and a concept leads to its runs", async () => {
-  const { page, context, faults } = await open(site);
   await searching(page);
   await page.keyboard.type("quorum");
   await chosen(page).filter({ hasText: "Quorum" }).waitFor();
@@ -56,6 +52,12 @@ test("the arrows choose among all answers, and a concept leads to its runs", asy
   await press(page, "Enter");
   await page.getByRole("dialog").waitFor({ state: "detached" });
   assert.notEqual(await origin(page), "two-crowns");
+
+  await searching(page);
+  await page.keyboard.type("xyzzyplugh");
+  await page.getByText("Orrery doesn't cover “xyzzyplugh.”").waitFor();
+  await press(page, "Enter");
+  assert.ok(await page.getByRole("dialog", { name: "Search" }).getByRole("link", { name: "browse the algorithms" }).isVisible());
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -133,28 +135,6 @@ test("with the drawer closed, a run that was found opens at its question", async
   await context.close();
 });
 
-test("a term of the field explains itself where it stands", async () => {
-  const { page, context, faults } = await open(site);
-  await press(page, "a");
-  const term = page.locator(".term", { hasText: "Safety" });
-  await term.locator("summary").press("Enter");
-  await term.getByText(/nothing bad/).waitFor();
-  assert.deepEqual(await axe(page), []);
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("what nobody knows is said to be unknown, and the chapters are still there", async () => {
-  const { page, context, faults } = await open(site);
-  await searching(page);
-  await page.keyboard.type("xyzzyplugh");
-  await page.getByText("Orrery doesn't cover “xyzzyplugh.”").waitFor();
-  await press(page, "Enter");
-  assert.ok(await page.getByRole("dialog", { name: "Search" }).getByRole("link", { name: "browse the algorithms" }).isVisible());
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
 test("without the fetched texts there are still algorithms, runs and commands", async () => {
   let fetched;
   const prepare = (page) => {
@@ -171,14 +151,12 @@ test("without the fetched texts there are still algorithms, runs and commands", 
 });
 
 const SCREENS = [
-  { name: "a laptop" },
-  { name: "dark", theme: "dark" },
-  { name: "a phone", width: 390, height: 844 },
-  { name: "a phone, dark", width: 390, height: 844, theme: "dark" },
-  { name: "a laptop at 200 %", width: 683, height: 329 },
+  { name: "a laptop, light and dark", scan: axeInBothThemes },
+  { name: "a phone, light and dark", scan: axeInBothThemes, width: 390, height: 844 },
+  { name: "a laptop at 200 %", scan: axe, width: 683, height: 329 },
 ];
 
-for (const { name, ...screen } of SCREENS) {
+for (const { name, scan, ...screen } of SCREENS) {
   test(`the search can be used by everybody: ${name}`, async () => {
     const { page, context, faults } = await open(site, screen);
     await searching(page);
@@ -193,7 +171,7 @@ for (const { name, ...screen } of SCREENS) {
         await page.getByRole("option", { name: "All concepts" }).click();
         await page.getByRole("group", { name: "Concepts" }).waitFor();
       }
-      assert.deepEqual(await axe(page), [], step);
+      assert.deepEqual(await scan(page), [], step);
       assert.ok((await overflow(page)) <= 0 && (await wider()) <= 0, `${step}: scrolls sideways`);
     }
     assert.deepEqual(await faults(), []);

@@ -36,6 +36,7 @@ test("processes, seed, links and parameters change the run, and the panel stays 
   await different("processes");
   assert.equal((await plan(page)).processes, 7);
   assert.equal(Object.keys(await orrery(page, "state")).length, 7);
+  assert.equal(await number(page, "Seed").inputValue(), String((await plan(page)).seed));
   await change(page, number(page, "Seed"), 4_242);
   await different("seed");
   assert.equal(Number((await plan(page)).seed), 4_242);
@@ -44,36 +45,6 @@ test("processes, seed, links and parameters change the run, and the panel stays 
   await change(page, number(page, "Election timeout"), 77);
   await different("a parameter");
   assert.equal((await plan(page)).parameters["election-timeout"], 77);
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("what is out of range is refused with a sentence, and the run stays", async () => {
-  const { page, context, faults } = await open(site);
-  await press(page, "s");
-  const before = await where(page);
-  for (const [label, value] of [["Processes", 0], ["Processes", 9_999], ["Processes", ""], ["Heartbeat", -5], ["Message loss", 101], ["Seed", "x"]]) {
-    await change(page, number(page, label), value);
-    assert.match(await notice(page), /^[^\n]+\.$/, `${label} ${value}`);
-    assert.deepEqual(await where(page), before, `${label} ${value}`);
-  }
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("the same seed gives the same run", async () => {
-  const { page, context, faults } = await open(site);
-  await press(page, "s");
-  const seed = number(page, "Seed");
-  const first = await where(page);
-  const own = await seed.inputValue();
-  await change(page, seed, 77);
-  const other = await where(page);
-  await change(page, seed, own);
-  const { digest } = await where(page);
-  await change(page, seed, 77);
-  assert.equal((await where(page)).digest, other.digest);
-  assert.equal(digest, first.digest);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -135,7 +106,7 @@ test("a running playground disturbs neither typing nor dragging, and a change ke
   await context.close();
 });
 
-test("the card tells about the algorithm and lights the lines of this step", async () => {
+test("the card lights the lines of this step, and a term in it explains itself where it stands", async () => {
   const { page, context, faults } = await open(site);
   for (let step = 0; step < 6; step++) {
     await press(page, "ArrowRight", "a");
@@ -144,6 +115,12 @@ test("the card tells about the algorithm and lights the lines of this step", asy
     if (["deliver", "fire", "timer"].includes(kind)) assert.ok(lit.length > 0, "no line is lit");
     await press(page, "Escape");
   }
+
+  await press(page, "a");
+  const term = page.locator(".term", { hasText: "Safety" });
+  await term.locator("summary").press("Enter");
+  await term.getByText(/nothing bad/).waitFor();
+  assert.deepEqual(await axe(page), []);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -227,9 +204,16 @@ test("links, single links, timing, disks and clocks can be set, and a reload kee
   await context.close();
 });
 
-test("settings that contradict each other are explained, and nothing changes", async () => {
+test("settings that are out of range or contradict each other are explained, and nothing changes", async () => {
   const { page, context, faults } = await open(site);
   await press(page, "s");
+  const untouched = await where(page);
+  for (const [label, value] of [["Processes", 0], ["Processes", 9_999], ["Processes", ""], ["Heartbeat", -5], ["Message loss", 101], ["Seed", "x"]]) {
+    await change(page, number(page, label), value);
+    assert.match(await notice(page), /^[^\n]+\.$/, `${label} ${value}`);
+    assert.deepEqual(await where(page), untouched, `${label} ${value}`);
+  }
+
   const tool = settings(page);
   await unfold(page, "Links, clocks, and disks");
   await unfold(page, "Timing");
@@ -275,8 +259,17 @@ test("what the algorithm assumes and the run lacks is said in Settings, on the c
   await context.close();
 });
 
-test("more ways to interfere: by pointer, by keyboard and by name", async () => {
+test("a crash shows what is lost, and there are more ways to interfere: by pointer, by keyboard and by name", async () => {
   const { page, context, faults } = await open(site);
+  await orrery(page, "load", { algorithm: "raft", scenario: "cold-start" });
+  await press(page, "End", "ArrowDown", "x");
+  await page.getByText("All variables").click();
+  const lost = page.locator(".popover tr", { has: page.locator("mark") }).filter({ hasText: /lost \(was/ });
+  assert.ok((await lost.count()) > 1);
+  assert.match(await lost.allTextContents().then((rows) => rows.join()), /commitIndex/);
+  await press(page, "ArrowRight");
+  assert.equal(await lost.count(), 0);
+
   await orrery(page, "load", { algorithm: "raft", scenario: "cold-start" });
   await press(page, "End", "ArrowDown", ".");
   const dialog = page.getByRole("dialog", { name: /faults/i });
@@ -308,20 +301,6 @@ test("more ways to interfere: by pointer, by keyboard and by name", async () => 
   const crash = dialog.getByRole("button", { name: "Crash A there" });
   assert.ok(await crash.isDisabled());
   await dialog.getByText("A has crashed").first().waitFor();
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("what falls away at a crash is shown as lost", async () => {
-  const { page, context, faults } = await open(site);
-  await orrery(page, "load", { algorithm: "raft", scenario: "cold-start" });
-  await press(page, "End", "ArrowDown", "x");
-  await page.getByText("All variables").click();
-  const lost = page.locator(".popover tr", { has: page.locator("mark") }).filter({ hasText: /lost \(was/ });
-  assert.ok((await lost.count()) > 1);
-  assert.match(await lost.allTextContents().then((rows) => rows.join()), /commitIndex/);
-  await press(page, "ArrowRight");
-  assert.equal(await lost.count(), 0);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

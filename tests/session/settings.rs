@@ -356,3 +356,17 @@ fn every_key_of_the_table_does_what_the_table_says() {
         }
     }
 }
+
+#[test]
+fn the_same_seed_gives_the_same_run() {
+    let mut session = Session::landing();
+    let own_seed = plan(&session).seed;
+    let first = session.recording().head().digest();
+    let mut digest_with = |seed| {
+        session.update(RunMessage::Configure(SetupMessage::Seed(seed)));
+        session.recording().head().digest()
+    };
+    let other = digest_with(77);
+    assert_ne!(other, first);
+    assert_eq!([digest_with(own_seed), digest_with(77)], [first, other]);
+}
