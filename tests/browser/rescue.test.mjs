@@ -37,11 +37,8 @@ test("a bug of ours leaves a report with the link, and a way back to the last go
   assert.equal(await page.getByRole("alertdialog").count(), 0);
   await press(page, "ArrowRight");
   assert.equal(await orrery(page, "event"), before.event + 1);
-  await context.close();
-});
 
-test("the report can be reached and left by keyboard, and a second failure adds no second dialog", async () => {
-  const { page, context } = await open(site);
+  // The report can be reached and left by keyboard, and a second failure adds no second dialog.
   await fail(page);
   await fail(page);
   assert.equal(await page.getByRole("alertdialog").count(), 1);
