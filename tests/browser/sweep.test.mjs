@@ -113,32 +113,35 @@ test("a sweep that is stopped keeps what has come", async () => {
 });
 
 test("without workers the page does it on the main thread, with the same results", async () => {
-  const tables = [];
-  const without = [
-    async () => {},
-    (page) =>
-      page.evaluate(() => {
-        globalThis.Worker = class {
-          constructor() {
-            throw new Error("no workers here");
-          }
-        };
-      }),
-    (page) => page.route("**/worker*.js", (route) => route.fulfill({ status: 200, contentType: "text/javascript", body: "throw 1" })),
-  ];
-  for (const [place, take] of without.entries()) {
-    const { page, context, result } = await opened(ELECTION);
-    await take(page);
-    await result.getByLabel("Seeds").fill("40");
-    await press(page, "Tab");
+  const { page, context, result } = await opened(ELECTION);
+  await result.getByLabel("Seeds").fill("40");
+  await press(page, "Tab");
+  const sweep = async () => {
     await result.getByRole("button", { name: "Run", exact: true }).click();
+    await painted(page);
     await finished(result, 40);
-    assert.equal((await state(result).textContent()).includes("on the main thread"), place > 0, `${place}`);
     await result.getByRole("button", { name: "Decision" }).click();
     await painted(page);
-    tables.push((await result.locator(".sweep-sums").textContent()) + (await rows(result)).join());
-    await context.close();
-  }
-  assert.equal(tables[1], tables[0]);
-  assert.equal(tables[2], tables[0]);
+    return {
+      isOnMainThread: (await state(result).textContent()).includes("on the main thread"),
+      table: (await result.locator(".sweep-sums").textContent()) + (await rows(result)).join(),
+    };
+  };
+  const { isOnMainThread, table } = await sweep();
+  assert.equal(isOnMainThread, false);
+
+  await page.route("**/worker*.js", (route) => route.fulfill({ status: 200, contentType: "text/javascript", body: "throw 1" }));
+  assert.deepEqual(await sweep(), { isOnMainThread: true, table }, "the workers fail");
+
+  await page.evaluate(() => {
+    globalThis.Worker = class {
+      constructor() {
+        globalThis.wasWorkerRefused = true;
+        throw new Error("no workers here");
+      }
+    };
+  });
+  assert.deepEqual(await sweep(), { isOnMainThread: true, table }, "the workers don't start");
+  assert.ok(await page.evaluate(() => globalThis.wasWorkerRefused));
+  await context.close();
 });
