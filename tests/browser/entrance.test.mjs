@@ -2,8 +2,9 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { OPENING, axe, notice, open, orrery, overflow, painted, press, ready, start, until } from "./harness.mjs";
+import { OPENING, axe, notice, open, orrery, overflow, press, ready, start, until } from "./harness.mjs";
 import { firstQuestion, narrates, shippedQuestion } from "./texts.mjs";
+import { axeInBothThemes } from "./themes.mjs";
 
 const { ask: QUESTION, consequence: CONSEQUENCE, answers: ANSWERS } = firstQuestion();
 const [COMMIT, ABORT, WAIT] = ANSWERS.map(({ text }) => text);
@@ -42,25 +43,36 @@ async function future(page, event) {
   return after.map(({ sentence }) => sentence).filter((sentence) => !before.has(sentence));
 }
 
-test("the opening question is asked, and nothing tells the answer", async () => {
+test("the opening question is asked, every step back is painted, and nothing tells the answer", async () => {
   const { page, context, faults } = await visit();
   await says(page, QUESTION);
   assert.deepEqual(await answers(page), [COMMIT, ABORT, WAIT]);
   const stop = await orrery(page, "event");
+  const picture = () => page.$eval(".sheet canvas", (canvas) => canvas.toDataURL());
   for (const steps of [0, 1, 2]) {
     const event = stop - steps;
     const sentences = await future(page, event);
     assert.ok(sentences.length > 0, "the run has no future");
     const all = await told(page);
     for (const secret of [...sentences, CONSEQUENCE]) assert.ok(!all.includes(secret), `at ${event} the page says: ${secret}`);
+    const before = await picture();
     await press(page, "ArrowLeft");
+    assert.notEqual(await picture(), before, `the step back from ${event} isn't painted`);
   }
   assert.deepEqual(await faults(), []);
   await context.close();
 });
 
-test("a wrong answer: the run goes on, says what follows, and can be turned", async () => {
+test("a look at what B knows, and then a wrong answer: the run goes on, says what follows, and can be turned", async () => {
   const { page, context, faults } = await visit();
+  const eyes = page.getByRole("button", { name: /what B knows$/i });
+  await eyes.click();
+  await page.locator("[aria-pressed=true]").waitFor();
+  // B was not told that A crashed.
+  await page.waitForFunction(() => !document.getElementById("run-so-far").textContent.includes("Crash"));
+  await eyes.click();
+  await page.waitForFunction(() => document.getElementById("run-so-far").textContent.includes("Crash"));
+
   await page.getByRole("button", { name: COMMIT }).click();
   await narrates(page, CONSEQUENCE);
   assert.deepEqual(await answers(page), [`${COMMIT}You chose`, ABORT, `${WAIT}Correct`]);
@@ -120,34 +132,18 @@ test("the keyboard alone: answers, looks back and comes back", async () => {
   await context.close();
 });
 
-test("sees only what B knows, and everything again", async () => {
-  const { page, context, faults } = await visit();
-  const eyes = page.getByRole("button", { name: /what B knows$/i });
-  await eyes.click();
-  await page.locator("[aria-pressed=true]").waitFor();
-  // B was not told that A crashed.
-  await page.waitForFunction(() => !document.getElementById("run-so-far").textContent.includes("Crash"));
-  await eyes.click();
-  await page.waitForFunction(() => document.getElementById("run-so-far").textContent.includes("Crash"));
-  await page.getByRole("button", { name: COMMIT }).click();
-  await narrates(page, CONSEQUENCE);
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
 const SCREENS = [
-  { name: "a laptop" },
-  { name: "dark", theme: "dark" },
-  { name: "a phone", width: 390, height: 844 },
-  { name: "a laptop at twice its size", width: 683, height: 328 },
-  { name: "a small phone", width: 320, height: 568 },
+  { name: "a laptop, light and dark", scan: axeInBothThemes },
+  { name: "a phone", scan: axe, width: 390, height: 844 },
+  { name: "a laptop at twice its size", scan: axe, width: 683, height: 328 },
+  { name: "a small phone", scan: axe, width: 320, height: 568 },
 ];
 
-for (const { name, ...screen } of SCREENS) {
+for (const { name, scan, ...screen } of SCREENS) {
   test(`can be used by everybody: ${name}`, async () => {
     const { page, context, faults } = await visit(screen);
     await says(page, QUESTION);
-    assert.deepEqual(await axe(page), []);
+    assert.deepEqual(await scan(page), []);
     assert.ok((await overflow(page)) <= 0, "the page scrolls sideways");
     const apart = await page.$$eval(".answers .answer", (all) => {
       const boxes = all.map((answer) => answer.getBoundingClientRect());
@@ -161,7 +157,7 @@ for (const { name, ...screen } of SCREENS) {
     await page.getByRole("button", { name: COMMIT }).click();
     await narrates(page, CONSEQUENCE);
     await page.locator(".reason summary").click();
-    assert.deepEqual(await axe(page), []);
+    assert.deepEqual(await scan(page), []);
     assert.ok((await overflow(page)) <= 0, "the page scrolls sideways");
     assert.deepEqual(await faults(), []);
     await context.close();
@@ -221,16 +217,6 @@ test("who was sent a run gets the drawer only if the link asks for it", async ()
     assert.deepEqual(await faults(), []);
     await context.close();
   }
-});
-
-test("every step that a person takes is painted", async () => {
-  const { page, context } = await visit();
-  const picture = () => page.$eval(".sheet canvas", (canvas) => canvas.toDataURL());
-  const before = await picture();
-  await press(page, "ArrowLeft");
-  await painted(page);
-  assert.notEqual(await picture(), before);
-  await context.close();
 });
 
 test("on a phone the reason for a long answer leaves the buttons of time free", async () => {

@@ -106,7 +106,7 @@ test("a cut is two clicks from the home page, and it survives the guide and a re
   await backTo(page, /cut=/);
   await openTool(page, "Causality");
   assert.equal(await cut(page).textContent(), events, "Back from another run restores the cut");
-  // The app rewrites its address a moment after the tool has opened.
+  // The playground closed the drawer, so the app may have taken `tool=` out of the address before the tool was opened again.
   await page.waitForURL(({ searchParams }) => searchParams.has("cut") && searchParams.get("tool") === "causality");
   await page.goto(page.url().replace(/cut=[\d.]+/, "cut=0.999999.1"));
   assert.match(await cut(page).textContent(), /A0 B2 C0/);
@@ -137,20 +137,6 @@ test("without the Navigation API, Close leaves a comparison that is first in its
   await ready(page);
   await page.getByRole("button", { name: "Close" }).click();
   await page.waitForURL(/guides\/$/);
-});
-
-test("Back leads from a lecture to Teach, and then to the home page", async (t) => {
-  const page = await visit(t, "/");
-  await goTo(page, "Teach");
-  await clickButton(page, "Present: Consensus");
-  await page.locator(".room-slide").waitFor();
-  await press(page, "PageDown");
-  await page.locator(".answer").first().waitFor();
-  await press(page, "PageDown");
-  await page.goBack();
-  await page.getByRole("heading", { name: "Teach", exact: true }).waitFor();
-  await page.goBack();
-  assert.equal(new URL(page.url()).search, "");
 });
 
 test("Practice lists its lessons all at once, so that none moves under the pointer", async (t) => {

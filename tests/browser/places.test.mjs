@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { axe, goTo, open, orrery, overflow, painted, press, ready, start, until } from "./harness.mjs";
+import { axeInBothThemes } from "./themes.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -31,7 +32,7 @@ async function move(page, steps) {
 }
 
 test("each place has its address, title, and focus, and passes axe in both themes and on a phone", async (t) => {
-  for (const options of [{ theme: "light" }, { theme: "dark" }, { width: 390, height: 844 }]) {
+  for (const { scan, ...options } of [{ scan: axeInBothThemes }, { scan: axe, width: 390, height: 844 }]) {
     const page = await visit(t, options);
     await page.evaluate(() => (globalThis.isSameDocument = true));
     for (const place of ["Practice", "Teach", "Create"]) {
@@ -39,7 +40,7 @@ test("each place has its address, title, and focus, and passes axe in both theme
       assert.deepEqual([search(page), await page.title()], [`?page=${place.toLowerCase()}`, `${place} · Orrery`]);
       assert.equal(await page.locator("h1:focus").textContent(), place);
       assert.equal(await page.locator(".places [aria-current=page]").textContent(), place);
-      assert.deepEqual([await axe(page), await overflow(page)], [[], 0]);
+      assert.deepEqual([await scan(page), await overflow(page)], [[], 0]);
     }
     assert.ok(await page.evaluate(() => globalThis.isSameDocument), "a plain click doesn't reload");
     await page.reload();
@@ -179,7 +180,7 @@ test("Practice shows the score, lists a missed question until it is right, and f
   await until(async () => assert.equal(await page.getByLabel("Algorithm", { exact: true }).inputValue(), "raft"));
 });
 
-test("Back leaves a lecture for Teach", async (t) => {
+test("Back leads from a lecture's title slide or a later step to Teach, and then to the home page", async (t) => {
   const page = await visit(t);
   await goTo(page, "Teach");
   await page.getByRole("button", { name: /^Present/ }).first().click();
@@ -189,4 +190,15 @@ test("Back leaves a lecture for Teach", async (t) => {
   await page.locator(".room-slide").waitFor({ state: "detached" });
   await heading(page, "Teach");
   assert.equal(await page.locator(".is-presenting").count(), 0);
+
+  // The steps of a lecture add no entries to the history.
+  await page.getByRole("button", { name: "Present: Consensus" }).click();
+  await page.locator(".room-slide").waitFor();
+  await press(page, "PageDown");
+  await page.locator(".answer").first().waitFor();
+  await press(page, "PageDown");
+  await page.goBack();
+  await heading(page, "Teach");
+  await page.goBack();
+  assert.equal(search(page), "");
 });

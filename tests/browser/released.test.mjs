@@ -13,12 +13,13 @@ const released = (name) => readFileSync(new URL(`../data/released/${name}`, impo
 const STORED = JSON.parse(released("version-3-storage.json"));
 
 /** Opens the page in a browser that holds these keys and values. */
-async function openWith(stored) {
-  const found = await open(site, { view: null });
-  await found.page.evaluate((stored) => Object.assign(localStorage, stored), stored);
-  await found.page.goto(`${site.origin}/?again`);
-  await ready(found.page);
-  return found;
+function openWith(stored) {
+  const prepare = async (page) => {
+    // This file has the app's origin, but it doesn't start the app.
+    await page.goto(`${site.origin}/version.txt`);
+    await page.evaluate((stored) => Object.assign(localStorage, stored), stored);
+  };
+  return open(site, { view: null, path: "/?again", prepare });
 }
 
 async function click(page, name) {
