@@ -53,17 +53,13 @@ async function importBackup(page, text) {
   await chooser.setFiles({ name: "backup.json", mimeType: "application/json", buffer: Buffer.from(text) });
 }
 
-/** Opens the editor in a browser whose tabs have separate processes, as a user's do, so that one can read outdated storage. */
-async function openFirstTab(t) {
+test("two tabs keep each other's programs, a deletion reaches both, and a reload returns to the tab's own program", async (t) => {
+  // The tabs of this browser have separate processes, as a user's do, so one can read outdated storage.
   const ownSite = await start({ testsLoading: true });
   t.after(ownSite.close);
-  return { ...(await openWrite({}, ownSite)), base: ownSite.base };
-}
-
-test("two tabs keep each other's programs, and a deletion reaches both", async (t) => {
-  const { page, context, faults, base } = await openFirstTab(t);
+  const { page, context, faults } = await openWrite({}, ownSite);
   const other = await context.newPage();
-  await other.goto(`${base}#write`);
+  await other.goto(`${ownSite.base}#write`);
   await ready(other);
   await nameProgram(page, "Homework one");
   await other.getByRole("button", { name: "Delete Homework one" }).waitFor();
@@ -86,6 +82,17 @@ test("two tabs keep each other's programs, and a deletion reaches both", async (
   await edit(other, (text) => `${text}# more\n`);
   await reloadNow(other);
   assert.deepEqual(await savedTitles(other), ["Homework two"]);
+
+  // A third tab begins a draft over the program that the second one has open.
+  await addressed(other);
+  const mine = await editor(other).inputValue();
+  const third = await context.newPage();
+  await third.goto(other.url());
+  await ready(third);
+  await edit(third, () => 'algorithm "Draft": "Another one"\non PING from q\n');
+  await other.waitForFunction(() => localStorage.getItem("orrery.programs").includes("Draft"));
+  await reloadNow(other);
+  assert.equal(await editor(other).inputValue(), mine);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -201,8 +208,7 @@ test("with storage refused, the work can be exported and imported in another bro
 });
 
 test("the ticks on the route reach another browser in a backup, whose date is shown", async () => {
-  const home = await openWrite();
-  await home.page.goto(`${site.base}guides/route/`);
+  const home = await open(site, { path: "/guides/route/", wait: false, height: 657 });
   for (const index of [0, 1, 2]) await home.page.locator("tr[id] input").nth(index).check();
   await home.page.goto(`${site.base}?view=simple#write`);
   await ready(home.page);
@@ -256,21 +262,6 @@ test("a damaged entry is reported, and costs neither itself nor the good ones", 
   await click(page, "Delete unreadable data");
   assert.deepEqual([await names(), await notice(page), await page.locator(".work-problem").count()], [["Good"], "", 0]);
   assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("a reload returns to this tab's program, not to a draft that another tab began over it", async (t) => {
-  const { page, context } = await openFirstTab(t);
-  await nameProgram(page, "One");
-  await addressed(page);
-  const mine = await editor(page).inputValue();
-  const other = await context.newPage();
-  await other.goto(page.url());
-  await ready(other);
-  await edit(other, () => 'algorithm "Two": "Another one"\non PING from q\n');
-  await page.waitForFunction(() => localStorage.getItem("orrery.programs").includes("Two"));
-  await reloadNow(page);
-  assert.equal(await editor(page).inputValue(), mine);
   await context.close();
 });
 
