@@ -151,7 +151,9 @@ test("Tab and Shift+Tab shift the selected lines in every editor, and each can b
     await write(page, "# é🙂\n# one\n\n# two\n# three\n");
     await editor(page).focus();
     const after = async (...keys) => {
-      await press(page, ...keys);
+      // The earlier keys act on the text area at once, so only the last one needs to be waited for.
+      for (const key of keys) await page.keyboard.press(key);
+      await painted(page);
       return editor(page).inputValue();
     };
     const once = await after("Control+Home", "ArrowDown", "Shift+ArrowDown", "Shift+ArrowDown", "Shift+ArrowDown", "Tab");
@@ -204,13 +206,16 @@ test("a phone has tabs, and checks without a worker if it has to", async (t) => 
   assert.deepEqual(await axe(page), []);
 });
 
-test("a teacher writes an assignment, and grades a link and a folder with an endless program in it", async (t) => {
+test("a teacher writes an assignment, is warned about it, and grades a link and a folder with an endless program in it", async (t) => {
   const teacher = await visit(t, "/?page=teach");
   await button(teacher, "Write your own assignment").click();
   await button(teacher, "Language").click();
   await teacher.getByRole("heading", { name: "The teacher's file" }).waitFor();
   await press(teacher, "Escape");
-  const own = (await editor(teacher).inputValue()).replace('"Reliable broadcast"', '"Week 5"').replaceAll(/search \d+/g, "search 5000");
+  const own = (await editor(teacher).inputValue())
+    .replace('"Reliable broadcast"', '"Week 5"')
+    .replaceAll(/search \d+/g, "search 5000")
+    .replace("\nstarter:", 'stage idle "Idle": seed 3\n\nstarter:');
   await write(teacher, `${own}\nstage`);
   assert.equal(await headline(teacher).textContent(), "The specification has an error.");
   await goTo(teacher, "Teach");
@@ -234,15 +239,16 @@ test("a teacher writes an assignment, and grades a link and a folder with an end
   await teacher.getByLabel("Paste the submission links").fill(handedIn);
   await button(teacher, "Grade submissions").click();
   await teacher.getByRole("heading", { name: /Week 5.*by s17/ }).waitFor();
-  assert.match(await teacher.getByRole("main").getByRole("status").textContent(), /^4 of 4/);
+  assert.match(await teacher.getByRole("main").getByRole("status").textContent(), /^5 of 5/);
+  await teacher.getByText(/Warning: .*this stage never makes a request/).waitFor();
 
   await goTo(teacher, "Teach");
   const files = { "s1.orr": ENDLESS, "s2/main.orr": Buffer.from(`\ufeff${RELAY.replaceAll("\n", "\r\n")}`, "utf16le"), "s3.orr": "on on", "README.md": "Week 5", "task.orr": own, ".DS_Store": "" };
   await teacher.getByLabel("Choose a folder").setInputFiles(folderOf(t, files));
   await teacher.getByRole("table").waitFor();
   const rows = await teacher.locator("tbody tr").allInnerTexts();
-  const summary = (row) => [row.match(/\S+/)[0], row.match(/\d of 4|Not graded/)[0]];
-  assert.deepEqual(rows.map(summary), [["README", "Not graded"], ["s1", "0 of 4"], ["s2/main", "4 of 4"], ["s3", "0 of 4"], ["task", "Not graded"]]);
+  const summary = (row) => [row.match(/\S+/)[0], row.match(/\d of 5|Not graded/)[0]];
+  assert.deepEqual(rows.map(summary), [["README", "Not graded"], ["s1", "0 of 5"], ["s2/main", "5 of 5"], ["s3", "0 of 5"], ["task", "Not graded"]]);
   assert.match(rows[3], /Rejected because of an error on line 1/);
   await teacher.getByRole("heading", { name: "4 submitted" }).waitFor();
   await teacher.getByText("1 submission could not be graded.").waitFor();
@@ -259,20 +265,4 @@ test("every student in a zip file from Moodle gets a row, and skipped files are 
   assert.match(second, /hw1\.zip\/src\/broadcast\.orr[^]*2 of 4/);
   assert.match(third, /Not graded: no program was found[^]*broadcast\.docx/);
   assert.deepEqual(await axe(teacher), []);
-});
-
-test("the grades show a warning about the teacher's file", async (t) => {
-  const teacher = await visit(t, "/?page=teach");
-  await button(teacher, "Write your own assignment").click();
-  const own = (await editor(teacher).inputValue()).replaceAll(/search \d+/g, "search 1000");
-  await write(teacher, `${own}\nstage idle "Idle": seed 3\n`);
-  await reload(teacher);
-  await write(teacher, RELAY);
-  await teacher.getByLabel("Your name").fill("s17");
-  const handedIn = await copy(teacher, "Copy the submission link");
-
-  await goTo(teacher, "Teach");
-  await teacher.getByLabel("Paste the submission links").fill(handedIn);
-  await button(teacher, "Grade submissions").click();
-  await teacher.getByText(/Warning: .*this stage never makes a request/).waitFor();
 });

@@ -59,27 +59,28 @@ test("a lecture of one's own is kept, and goes through its link", async () => {
 });
 
 test("a phone votes: the answer fills its screen, and the outcome waits until it was shown", async () => {
+  const { page, context, faults } = await open(site, { width: 390, height: 844, view: null, path: `/?vote=1#question=${QUESTION}` });
+  await page.locator("#answer-2").click();
+  const vote = page.getByRole("region", { name: "Your vote" });
+  await vote.waitFor();
   for (const theme of ["light", "dark"]) {
-    const { page, context, faults } = await open(site, { width: 390, height: 844, theme, view: null, path: `/?vote=1#question=${QUESTION}` });
-    await page.locator("#answer-2").click();
-    const vote = page.getByRole("region", { name: "Your vote" });
-    await vote.waitFor();
+    await page.emulateMedia({ colorScheme: theme });
+    await page.locator(`html[data-theme=${theme}]`).waitFor();
     await vote.getByRole("img", { name: "Orange triangle" }).waitFor();
     assert.equal(await vote.getByRole("status").textContent(), answers[1].text);
     assert.equal(await page.locator("h1", { hasText: "What can B do now?" }).count(), 1);
-    assert.deepEqual(await axe(page), []);
-    await button(page, "Change my vote").click();
-    await page.locator("#answer-3").click();
-    await button(page, "Show the answer").click();
-    await narrates(page, consequence);
-    assert.deepEqual(await faults(), []);
-    await context.close();
+    assert.deepEqual(await axe(page), [], theme);
   }
+  await button(page, "Change my vote").click();
+  await page.locator("#answer-3").click();
+  await button(page, "Show the answer").click();
+  await narrates(page, consequence);
+  assert.deepEqual(await faults(), []);
+  await context.close();
 });
 
 test("what a class has handed in is marked at once", async () => {
-  const { page, context, faults } = await open(site);
-  await goTo(page, "Teach");
+  const { page, context, faults } = await open(site, { path: "/?page=teach" });
   const links = readFileSync(new URL("../../examples/handed-in.txt", import.meta.url), "utf8");
   await page.getByLabel("Paste the submission links, or the emails that contain them").fill(links);
   await button(page, "Grade submissions").click();
