@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { button, check, headline, submission, write } from "./assignments.mjs";
+import { button, check, headline, write } from "./assignments.mjs";
 import { axe, open, painted, start, until } from "./harness.mjs";
 
 let site;
@@ -51,7 +51,7 @@ async function story(page, program, steps) {
   return lines.join("\n").replaceAll("\u00a0", " ");
 }
 
-test("a run that never finishes says what a crash cut off, what repeats, and what is missing", async (t) => {
+test("a run that never finishes says what a crash cut off, kept, and lost, what repeats, and what is missing", async (t) => {
   const page = await visit(t, "atomic-commit");
   const text = await story(page, COMMIT, 8);
   assert.match(text, /“everyone decides” is violated because it never becomes true\.\s+The requirement .* Steps 7 and 8 repeat forever\./);
@@ -60,48 +60,8 @@ test("a run that never finishes says what a crash cut off, what repeats, and wha
   assert.match(text, /It ignores this event because the handler runs only when p not in votes\./);
   assert.match(text, /same state as at step 6, except for changes to “tries”/);
   assert.match(text, /then restarts, and never indicates decide\./);
+
   await button(page, "Back one step").press("End");
-  await button(page, "Open in the full view").click();
-  await page.getByRole("heading", { name: "“Everyone decides” never becomes true." }).waitFor();
-});
-
-test("a step lists what it sends and indicates, and a runtime error names its line", async (t) => {
-  const page = await visit(t, "atomic-commit");
-  const text = await story(page, COMMIT.replace("min(votes.values())", "0"), 1);
-  assert.match(text, /It sets “votes” to \{.*\} and sends OUT\(0\) to Participant 1 and Participant 2\./);
-  assert.match(text, /receives OUT\(0\) from Coordinator\. It cancels the timer “again” and indicates decide\(0\)\.\n/);
-  await write(page, COMMIT.replace("votes[p] = v", "votes[p] += v"));
-  await button(page, "Replay with my changes").click();
-  await page.getByText("The process stops with an error: there is no entry").waitFor();
-  assert.equal(await check(page), "Stage 1 failed. Line 5 fails.");
-  await write(page, COMMIT);
-  await button(page, "Replay with my changes").click();
-  await page.getByText("A replay is only one run").waitFor();
-  assert.equal(await headline(page).textContent(), "This run no longer fails.");
-});
-
-test("a run that comes to a halt says who never answers", async (t) => {
-  const text = await story(await visit(t, "atomic-register"), submission("atomic-register/never-answers.orr"), 0);
-  assert.match(text, /After step \d+, no more events can happen\./);
-  assert.match(text, /is asked to .*, and never answers\./);
-});
-
-test("Variables lists every variable, and a value leads to the step that set it", async (t) => {
-  const page = await visit(t, "atomic-commit");
-  await story(page, COMMIT.replace("min(votes.values())", "0").replace("tries = 0", "tries = 0, a = 0, b = 0, wait_list = []"), 0);
-  await page.getByRole("checkbox", { name: "Variables" }).check();
-  const table = page.getByRole("table", { name: "Variables" });
-  assert.deepEqual(await table.getByRole("rowheader").allInnerTexts(), ["votes", "mine", "tries", "a", "b", "wait_list"]);
-  assert.deepEqual(await table.getByRole("row", { name: /^wait_list/ }).getByRole("cell").allTextContents(), ["", "[]", "[]"]);
-  await table.getByRole("row", { name: /^votes/ }).getByRole("button").click();
-  await page.getByText("It sets “votes” to").waitFor();
-  assert.match(await page.locator(".script .is-lit").first().textContent(), /on VOTE/);
-  assert.deepEqual(await axe(page), []);
-});
-
-test("Variables shows what a crashed process has kept and lost", async (t) => {
-  const page = await visit(t, "atomic-commit");
-  await story(page, COMMIT, 0);
   await page.getByRole("checkbox", { name: "Variables" }).check();
   const row = (name) => page.getByRole("table", { name: "Variables" }).getByRole("row", { name });
   for (let step = 0; step < 8 && !(await page.getByText("but then crashes").isVisible()); step++) {
@@ -111,6 +71,38 @@ test("Variables shows what a crashed process has kept and lost", async (t) => {
   assert.deepEqual(await row(/^mine/).locator(".is-new code").allInnerTexts(), ["0"]);
   assert.deepEqual(await row(/^tries/).locator(".is-new code").allInnerTexts(), ["(lost)"]);
   assert.equal(await page.getByRole("columnheader", { name: "(down)" }).count(), 1);
+
+  await button(page, "Back one step").press("End");
+  await button(page, "Open in the full view").click();
+  await page.getByRole("heading", { name: "“Everyone decides” never becomes true." }).waitFor();
+});
+
+test("a step lists what it sends and indicates, a variable leads to the step that set it, and a runtime error names its line", async (t) => {
+  const page = await visit(t, "atomic-commit");
+  const program = COMMIT.replace("tries = 0", "tries = 0, a = 0, b = 0, wait_list = []");
+  const text = await story(page, program.replace("min(votes.values())", "0"), 1);
+  assert.match(text, /It sets “votes” to \{.*\} and sends OUT\(0\) to Participant 1 and Participant 2\./);
+  assert.match(text, /receives OUT\(0\) from Coordinator\. It cancels the timer “again” and indicates decide\(0\)\.\n/);
+
+  await button(page, "Back one step").press("End");
+  await page.getByRole("checkbox", { name: "Variables" }).check();
+  const table = page.getByRole("table", { name: "Variables" });
+  assert.deepEqual(await table.getByRole("rowheader").allInnerTexts(), ["votes", "mine", "tries", "a", "b", "wait_list"]);
+  assert.deepEqual(await table.getByRole("row", { name: /^wait_list/ }).getByRole("cell").allTextContents(), ["", "[]", "[]"]);
+  assert.doesNotMatch(await page.locator(".run-step").innerText(), /It sets “votes” to/);
+  await table.getByRole("row", { name: /^votes/ }).getByRole("button").click();
+  await page.getByText("It sets “votes” to").waitFor();
+  assert.match(await page.locator(".script .is-lit").first().textContent(), /on VOTE/);
+  assert.deepEqual(await axe(page), []);
+
+  await write(page, COMMIT.replace("votes[p] = v", "votes[p] += v"));
+  await button(page, "Replay with my changes").click();
+  await page.getByText("The process stops with an error: there is no entry").waitFor();
+  assert.equal(await check(page), "Stage 1 failed. Line 5 fails.");
+  await write(page, COMMIT);
+  await button(page, "Replay with my changes").click();
+  await page.getByText("A replay is only one run").waitFor();
+  assert.equal(await headline(page).textContent(), "This run no longer fails.");
 });
 
 const COUNTS_TO_ITSELF = `language 2

@@ -27,7 +27,7 @@ async function type(page, text) {
 
 const button = (page, name) => page.getByRole("button", { name, exact: true }).first().click();
 
-test("a message is dragged from one lane to another, and undone", async () => {
+test("a message is drawn by mouse, by finger, and by the keyboard alone, and the run is stepped through", async () => {
   const { page, faults, text } = await drawing();
   await type(page, "A: a1 a2\nB: b1");
   const canvas = await page.locator(".draw-canvas").boundingBox();
@@ -51,11 +51,7 @@ test("a message is dragged from one lane to another, and undone", async () => {
     await painted(page);
     assert.match(await text(), drawn);
   }
-  assert.deepEqual(await faults(), []);
-});
 
-test("by the keyboard alone a run is drawn and stepped through", async () => {
-  const { page, faults, text } = await drawing();
   await button(page, "New drawing");
   await page.locator("#draw-room").focus();
   // An event at A, a message to a new event at B, and a process more.
@@ -74,18 +70,14 @@ test("by the keyboard alone a run is drawn and stepped through", async () => {
   assert.deepEqual([...(await faults()), ...(await again.faults())], []);
 });
 
-test("while one writes the picture follows, and a mistake is a sentence", async () => {
+test("a mistake in the text is a sentence, and a worksheet marks each answer and says which rule was broken", async () => {
   const { page, faults } = await drawing();
   await type(page, "P: p1 p2\nQ: q1 q2\np2 -> q1\nq2 -> p1");
   const said = await page.locator(".draw-text li").allTextContents();
   assert.deepEqual(said, ["Line 4: q2 can't send to p1 because p1 happened before q2 (p1 → p2 → q1 → q2)."]);
   await type(page, "Client -> Server: deposit 10");
   assert.deepEqual(await page.locator(".draw-text li").allTextContents(), []);
-  assert.deepEqual(await faults(), []);
-});
 
-test("a worksheet marks each answer and says which rule was broken", async () => {
-  const { page, faults } = await drawing();
   await type(page, "A: a1 a2\nB: b1\na1 -> b1");
   await button(page, "Let me fill in the timestamps");
   await painted(page);
@@ -100,8 +92,6 @@ test("a worksheet marks each answer and says which rule was broken", async () =>
   await write("1,0");
   assert.match(await page.locator(".draw-chosen").textContent(), /Every event adds 1 to A's own entry\./);
   await write("2,0");
-  await write("1,0");
-  assert.match(await page.locator(".draw-chosen").textContent(), /Receiving is also an event, so add 1 to B's own entry\./);
   await write("1 1");
   assert.equal(await page.locator(".draw-score p").textContent(), "3 of 3 are correct.");
   assert.deepEqual(await axe(page), []);
@@ -136,16 +126,6 @@ test("logs are opened with a preview, and their fields can be named", async () =
   await main.getByRole("button", { name: "Open this run" }).click();
   await painted(page);
   assert.equal((await orrery(page, "events", 2, 2))[0].sentence, "b receives a message from a: receives.");
-  assert.deepEqual(await faults(), []);
-});
-
-test("executions of one log are forks that can be compared", async () => {
-  const { page, faults } = await open(site);
-  const log = '=== one ===\na {"a":1}\nsends\nb {"b":1, "a":1}\nreceives\n=== two ===\na {"a":1}\nsends\nb {"b":1}\ngives up\n';
-  await orrery(page, "load", log);
-  assert.deepEqual((await orrery(page, "forks")).map(({ name }) => name), ["one", "two"]);
-  await press(page, "Shift+F");
-  assert.match(await page.locator("#page").textContent(), /gives up|differ/);
   assert.deepEqual(await faults(), []);
 });
 

@@ -1,7 +1,6 @@
 // Write: an algorithm in the page, with its run beside it.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { addressed, axe, open, orrery, overflow, painted, press, start } from "./harness.mjs";
 
@@ -24,19 +23,25 @@ const button = async (page, name) => {
 const heading = (page) => page.locator(".ask h1").innerText();
 const lit = (page) => page.locator(".script .is-lit > button").allInnerTexts();
 
-/** Goes this number of steps on from the start, with the keyboard beside the program. */
-async function step(page, steps) {
+/** Leaves the editor and goes to this step. */
+async function seek(page, step) {
   await page.evaluate(() => document.activeElement.blur());
-  await press(page, "Home", ...Array(steps).fill("ArrowRight"));
+  await orrery(page, "seek", step);
+  await painted(page);
+}
+
+/** Replaces the whole program. */
+async function write(page, program) {
+  await page.locator("#program").fill(program);
+  await page.locator("#program").blur();
+  await painted(page);
 }
 
 /** Replaces a part of the program as somebody who types. */
 async function type(page, from, to) {
   const text = await page.locator("#program").inputValue();
   assert.ok(text.includes(from), from);
-  await page.locator("#program").fill(text.replace(from, to));
-  await page.locator("#program").blur();
-  await painted(page);
+  await write(page, text.replace(from, to));
 }
 
 test("an example is opened, changed, and kept by its name", async () => {
@@ -55,9 +60,10 @@ test("an example is opened, changed, and kept by its name", async () => {
   assert.deepEqual([...(await faults()), ...(await other.faults())], []);
 });
 
-test("a step lights its lines, and a line marks its events", async () => {
+test("a step lights its lines, a click or Ctrl Enter marks a line's events, and the editor indents and is left with Escape", async () => {
   const { page, faults } = await exclusion();
-  await step(page, 8);
+  await page.locator("#program").blur();
+  await press(page, "Home", ...Array(8).fill("ArrowRight"));
   // B has the answers of all others, and enters.
   const lines = (await page.locator("#program").inputValue()).split("\n");
   const number = (text) => String(lines.findIndex((line) => line.trim() === text) + 1);
@@ -69,23 +75,34 @@ test("a step lights its lines, and a line marks its events", async () => {
   await page.keyboard.press("Escape");
   await painted(page);
   assert.equal((await lit(page)).length, 6);
+
+  const editor = page.locator("#program");
+  await editor.evaluate((area) => {
+    const place = area.value.indexOf("send REPLY to q");
+    area.focus();
+    area.setSelectionRange(place, place);
+  });
+  await press(page, "Control+Enter");
+  assert.match(await heading(page), /^This line has run 3 times/);
+  await editor.fill("state:");
+  await press(page, "Enter", "n", "Enter", "Tab", "m");
+  assert.equal(await editor.inputValue(), "state:\n    n\n        m");
+  await press(page, "Shift+Tab", "Escape");
+  assert.equal(await editor.inputValue(), "state:\n    n\n    m");
+  assert.notEqual(await page.evaluate(() => document.activeElement.id), "program");
   assert.deepEqual(await faults(), []);
 });
 
-test("a mistake leaves the run, and is mended with a button", async () => {
+test("a typo leaves the run and is fixed with a button, and a bug is found and explained by its lines", async () => {
   const { page, faults } = await exclusion();
-  await step(page, 6);
+  await seek(page, 6);
   const before = await heading(page);
   await type(page, "if phase == held", "if phase == hold");
   assert.match(await page.locator(".script-strip").innerText(), /Line \d+\s*“hold” isn't defined; did you mean “held”\?/);
   assert.equal(await heading(page), before);
   await button(page, "Change to “held”");
   assert.equal(await page.locator(".script-strip").innerText(), "");
-  assert.deepEqual(await faults(), []);
-});
 
-test("a bug is found, and explained by its lines", async () => {
-  const { page, faults } = await exclusion();
   await type(page, "phase == held or ", "");
   await button(page, "Find a bug");
   await page.getByRole("button", { name: "Back to your run" }).waitFor();
@@ -103,46 +120,25 @@ test("a bug is found, and explained by its lines", async () => {
   assert.deepEqual(await faults(), []);
 });
 
-test("the headline of a bug names its processes, and their values come second", async () => {
-  const { page, faults } = await exclusion();
-  await page.locator("#program").fill(readFileSync(new URL("../data/plain-check/ack-after-vote.orr", import.meta.url), "utf8"));
-  await painted(page);
-  await button(page, "Find a bug");
-  await page.getByRole("button", { name: "Back to your run" }).waitFor();
-  assert.match(await heading(page), /is violated: it fails when l is Node 2 and p is Node 1\.$/);
-  assert.match(await page.locator(".ask").innerText(), /Node 2: role = leader, term = 2, log = \[\]/);
-  assert.deepEqual(await faults(), []);
-});
-
 test("it fits on a phone and in the dark, and a reader can use it", async () => {
-  for (const options of [{ width: 390, height: 844 }, { theme: "dark" }, { width: 683, height: 400 }]) {
-    const { page, faults } = await exclusion(options);
-    await step(page, 5);
+  const check = async ({ page, faults }) => {
     assert.equal(await overflow(page), 0);
     assert.deepEqual(await axe(page), []);
     assert.deepEqual(await faults(), []);
-  }
-});
+  };
+  const phone = await exclusion({ width: 390, height: 844 });
+  await seek(phone.page, 5);
+  await check(phone);
+  await phone.context.close();
 
-test("the editor indents with Tab and Enter, numbers a line's events with Ctrl Enter, and is left with Escape", async () => {
-  const { page, context, faults } = await exclusion();
-  const editor = page.locator("#program");
-  await step(page, 8);
-  await editor.evaluate((area) => {
-    const place = area.value.indexOf("send REPLY to q");
-    area.focus();
-    area.setSelectionRange(place, place);
-  });
-  await press(page, "Control+Enter");
-  assert.match(await heading(page), /^This line has run 3 times/);
-  await editor.fill("state:");
-  await press(page, "Enter", "n", "Enter", "Tab", "m");
-  assert.equal(await editor.inputValue(), "state:\n    n\n        m");
-  await press(page, "Shift+Tab", "Escape");
-  assert.equal(await editor.inputValue(), "state:\n    n\n    m");
-  assert.notEqual(await page.evaluate(() => document.activeElement.id), "program");
-  assert.deepEqual(await faults(), []);
-  await context.close();
+  const desk = await exclusion({ width: 683, height: 400 });
+  await seek(desk.page, 5);
+  await check(desk);
+  await desk.page.setViewportSize({ width: 1366, height: 657 });
+  await desk.page.emulateMedia({ colorScheme: "dark" });
+  await desk.page.locator("html[data-theme=dark]").waitFor();
+  await painted(desk.page);
+  await check(desk);
 });
 
 test("a built-in algorithm continues as a program at the same step, and Undo leads back", async () => {
@@ -159,8 +155,23 @@ test("a built-in algorithm continues as a program at the same step, and Undo lea
   await context.close();
 });
 
-test("a run that gets stuck without a proof is opened, and called neither a bug nor fixed", async () => {
+const TWO_LEADERS = `language 2
+run 2 processes
+state: leads = False
+on start: send GO to others
+on GO: leads = True
+always "one leader": all(p == q or not (p.leads and q.leads) for p in processes for q in processes)
+`;
+
+test("a search names the processes of a bug, and calls a run that gets stuck without a proof neither a bug nor fixed", async () => {
   const { page, faults } = await exclusion();
+  await write(page, TWO_LEADERS);
+  await button(page, "Find a bug");
+  await page.getByRole("button", { name: "Back to your run" }).waitFor();
+  assert.match(await heading(page), /is violated: it fails when p is A and q is B\.$/);
+  assert.match(await page.locator(".ask .second-line").innerText(), /A: leads = True/);
+  await button(page, "Back to your run");
+
   const program = [
     "language 2",
     "run 2 processes",
@@ -171,9 +182,7 @@ test("a run that gets stuck without a proof is opened, and called neither a bug 
     "    timer retry in 1 s",
     'eventually "it gives up": A.tries > 1000000',
   ];
-  await page.locator("#program").fill(program.join("\n"));
-  await page.locator("#program").blur();
-  await painted(page);
+  await write(page, program.join("\n"));
   await button(page, "Find a bug");
   await page.getByRole("button", { name: "Back to your run" }).waitFor();
   assert.match(await page.locator(".bug-search").innerText(), /“it gives up” is undecided: .* may indicate a livelock/);
@@ -184,9 +193,8 @@ test("a run that gets stuck without a proof is opened, and called neither a bug 
 
 test("a request with two arguments has a field for each", async () => {
   const { page, faults } = await exclusion();
-  await page.locator("#program").fill("language 2\nstate: data = {}\non request put(key in 1..3, value in 1..9): data[key] = value\n");
-  await page.locator("#program").blur();
-  await step(page, 0);
+  await write(page, "language 2\nstate: data = {}\non request put(key in 1..3, value in 1..9): data[key] = value\n");
+  await seek(page, 0);
   await press(page, "ArrowDown");
   await page.getByRole("spinbutton", { name: "key" }).fill("3");
   await painted(page);

@@ -27,6 +27,7 @@ fn check(told: &QuestionView, place: usize, question: &Question, name: &str) {
     assert!(!right(told).is_empty(), "{name}: no answer is marked as right");
     assert!(told.answers[place].chosen, "{name}");
     assert_eq!(told.is_right, Some(told.answers[place].happened), "{name}");
+    assert_eq!(told.heading().0, question.ask, "{name}");
     assert_eq!(told.consequence.as_ref(), Some(&question.consequence), "{name}");
 }
 
@@ -47,7 +48,11 @@ fn turn(session: &mut Session, question: &Question, name: &str) {
         session.playback.event > 0 && !session.visible().is_playhead_away_from(&turned),
         "{name}: the page does not show what came of it"
     );
-    assert!(turned.heading().0.contains(&turn.label), "{name}: the page doesn't say what changed");
+    assert_eq!(turned.is_right, None, "{name}: the change has a verdict");
+    // The line repeats the question only if one of the answers still fits.
+    let changed = format!("What changed: {}.", turn.label);
+    let line = if turned.answers.is_empty() { changed } else { format!("{changed} {}", question.ask) };
+    assert_eq!(turned.heading().0, line, "{name}");
     assert!(turned.answers.is_empty() || !right(&turned).is_empty(), "{name}: none of the answers that are shown fits");
     assert!(turned.answers.iter().all(|answer| !answer.chosen), "{name}: the old answer is graded in the new run");
     let is_asked = question.reach(&mut session.recording().clone()).is_some();
@@ -86,6 +91,7 @@ fn each_question_is_marked_by_its_run_tells_the_consequence_and_can_be_turned() 
             session.update(QuestionMessage::Open(place));
             let open = view(&mut session);
             assert_eq!((open.phase, &open.ask), (Phase::Open, &question.ask), "{name}");
+            assert_eq!(open.answers.len(), question.answers.len(), "{name}");
             let first = answer(&mut session, 0);
             check(&first, 0, question, &name);
             // The other way round: right after wrong, or wrong after right.

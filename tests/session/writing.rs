@@ -70,7 +70,9 @@ fn a_found_bug_names_its_processes_and_counts_the_start_as_run() {
     search(&mut session);
     let found = view(&session);
     let sentence = found.heading.and_then(|heading| heading.sentence).unwrap_or_default();
-    assert!(sentence.contains("is violated: it fails when l is Node 2 and p is Node 1. "), "{sentence}");
+    let (headline, values) = sentence.split_once(". ").expect("two sentences");
+    assert!(headline.ends_with("is violated: it fails when l is Node 2 and p is Node 1"), "{sentence}");
+    assert!(values.contains("Node 2: role = leader, term = 2, log = []"), "{sentence}");
     assert_eq!(found.hint, "2 lines never ran: 27, 29.");
     let is_lettered = |line: u16| found.lines.iter().any(|view| view.line == line && !view.event_numbers.is_empty());
     assert!(is_lettered(31), "the handler that accepts the stale APPEND: {:?}", found.lines);
