@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, command, open, openTool, orrery, overflow, painted, press, refusal, start } from "./harness.mjs";
+import { axe, command, jsonLines, open, openTool, orrery, overflow, painted, press, refusal, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -27,6 +27,26 @@ on timer retry:
     timer retry in 1 s
 eventually "it gives up": A.tries > 1000000
 `;
+
+// The published page adds “linearizable” in another way than a native build does: see `CatalogEntry::algorithm`.
+test("the page and the command list the same properties for every entry", async () => {
+  const entries = jsonLines(command()("list", "--json"));
+  assert.ok(entries.length >= 98);
+  const { page, faults } = await open(site);
+  for (const { id, properties } of entries) {
+    const said = await page.evaluate(async (algorithm) => {
+      await orrery.ready;
+      await orrery.load({ algorithm });
+      try {
+        await orrery.check({ property: "?" });
+      } catch (error) {
+        return error.message;
+      }
+    }, id);
+    assert.equal(said.split("expected one of: ")[1], properties.map(({ name }) => name).join(", "), id);
+  }
+  assert.deepEqual(await faults(), []);
+});
 
 test("the page and the command word a verdict alike, and both count the script's faults", async () => {
   const { result } = await opened({ algorithm: "raft", scenario: "vote-forgotten" });
@@ -136,14 +156,18 @@ test("what is typed wrong stays, is told to be wrong, and nothing else is search
   await context.close();
 });
 
-test("a narrower search says what it left out, and which states it counted once", async () => {
+test("a narrower search that finds nothing says what it left out, in the panel and to a script", async () => {
   const { page, faults, result } = await opened({ algorithm: "raft", scenario: "cold-start" });
   const { unexplored } = await orrery(page, "check", { property: "election safety", budget: "timers=1" });
   assert.ok(unexplored.includes("faults beyond the budget"), JSON.stringify(unexplored));
   const listed = result.getByRole("region", { name: "What was explored" }).getByRole("listitem");
   await listed.first().waitFor();
   assert.deepEqual(await listed.allTextContents(), unexplored);
+  assert.deepEqual(await faults(), []);
+});
 
+test("states that differ only by renaming count once where that is chosen, and it says whom", async () => {
+  const { page, faults, result } = await opened({ algorithm: "raft", scenario: "cold-start" });
   await result.getByRole("combobox").nth(0).selectOption({ index: 1 });
   await result.getByLabel("Budget for faults").fill("timers=1");
   await page.keyboard.press("Tab");

@@ -6,7 +6,6 @@ use orrery::session::{
 };
 
 use crate::support::sessions::open;
-use crate::support::shell::json;
 
 fn ask(session: &mut Session, message: CheckMessage) {
     session.update(SessionMessage::Check(message));
@@ -135,20 +134,4 @@ fn symmetry_that_no_round_can_use_is_refused() {
     choose(&mut session, "a leader exists");
     ask(&mut session, CheckMessage::Start);
     assert!(session.workspace.checks.last.is_none() && session.feedback.notice.is_some_and(|notice| notice.bad));
-}
-
-#[test]
-fn the_session_and_the_command_list_the_same_properties_for_every_entry() {
-    let entries = json(&["list", "--json"], 0);
-    assert!(entries.len() >= 98);
-    let mut session = Session::landing();
-    for entry in entries {
-        let id = entry["id"].as_str().expect("an id");
-        session.update(RunMessage::Load { algorithm: id.to_owned(), scenario: None });
-        let said = session.start_check_for_script(r#"{"property": "?"}"#).expect_err("no such property");
-
-        let properties = entry["properties"].as_array().expect("a list");
-        let names: Vec<&str> = properties.iter().map(|it| it["name"].as_str().expect("a name")).collect();
-        assert_eq!(said.split("expected one of: ").nth(1), Some(names.join(", ").as_str()), "{id}");
-    }
 }
