@@ -14,11 +14,11 @@ const STORED = JSON.parse(released("version-3-storage.json"));
 
 /** Opens the page in a browser that holds these keys and values. */
 function openWith(stored) {
-  const prepare = async (page) => {
-    // This file has the app's origin, but it doesn't start the app.
-    await page.goto(`${site.origin}/version.txt`);
-    await page.evaluate((stored) => Object.assign(localStorage, stored), stored);
+  const fillOnce = (stored) => {
+    if (!sessionStorage.isFilled) Object.assign(localStorage, stored);
+    sessionStorage.isFilled = true;
   };
+  const prepare = (page) => page.addInitScript(fillOnce, stored);
   return open(site, { view: null, path: "/?again", prepare });
 }
 
