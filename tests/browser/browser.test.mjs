@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { addressed, open, openTool, orrery, painted, press, ready, start, until, where } from "./harness.mjs";
+import { addressed, marks, open, openTool, orrery, painted, press, ready, start, until, where } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -47,8 +47,9 @@ test("Back and Forward go between the runs that were opened, each where it was l
   await context.close();
 });
 
-test("a reload keeps every future and the one that was abandoned in sight", async () => {
+test("a reload keeps every future, the abandoned one in sight, and a run that no link holds", async () => {
   const { page, context, faults } = await open(site);
+  const run = await orrery(page, "scenario");
   await press(page, "2", "ArrowDown", "x", "ArrowRight", "Escape");
   await page.waitForFunction(() => location.hash === orrery.link());
   const state = async () => ({ ...(await where(page)), forks: await orrery(page, "forks"), picture: await orrery(page, "svg", {}) });
@@ -56,32 +57,27 @@ test("a reload keeps every future and the one that was abandoned in sight", asyn
   await page.reload();
   await ready(page);
   assert.deepEqual(await state(), before);
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
 
-test("a run that no link holds survives a reload", async () => {
-  const { page, context, faults } = await open(site);
-  await page.evaluate(() => {
-    const run = orrery.scenario();
+  assert.notEqual(await page.evaluate(() => typeof history.state), "string");
+  await page.evaluate((run) => {
     const fault = (process) => ({ fault: { slow: { process, percent: 101 + Math.floor(Math.random() * 9000) } } });
     run.branches = [{ name: "main", decisions: Array.from({ length: 9000 }, (_, after) => ({ after, action: fault(after % 5) })) }];
     orrery.load(run);
-  });
+  }, run);
   assert.equal(await orrery(page, "link"), "", "it is too long for a link");
   await page.waitForFunction(() => typeof history.state === "string");
   // The digest covers all that is recorded, and the page looks further ahead than a script does.
   await orrery(page, "record", 9_500);
-  const before = await where(page);
+  const long = await where(page);
   await page.reload();
   await ready(page);
   await orrery(page, "record", 9_500);
-  assert.deepEqual(await where(page), before);
+  assert.deepEqual(await where(page), long);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
 
-test("whoever resizes the window after a panel was closed hears of no error", async () => {
+test("a panel that was closed ignores a new size of the window, and pictures are sharp on another screen", async () => {
   const { page, context, faults } = await open(site);
   await orrery(page, "load", { algorithm: "abd-register", scenario: "no-write-back" });
   for (const key of ["Shift+X", "Shift+X"]) {
@@ -92,12 +88,7 @@ test("whoever resizes the window after a panel was closed hears of no error", as
     await painted(page);
   }
   await page.evaluate(() => dispatchEvent(new Event("resize")));
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
 
-test("pictures are sharp on another screen", async () => {
-  const { page, context, faults } = await open(site);
   const session = await context.newCDPSession(page);
   const ratios = () =>
     page.$$eval("canvas", (all) => all.filter((one) => one.clientWidth).map((one) => Math.round((100 * one.width) / one.clientWidth) / 100));
@@ -114,8 +105,22 @@ test("pictures are sharp on another screen", async () => {
   await context.close();
 });
 
-test("a swipe stays on the page", async () => {
+test("the playhead can be dragged on the diagram and lets go, and a swipe stays on the page", async () => {
   const { page, context, faults } = await open(site);
+  const { event } = await where(page);
+  const head = (await marks(page, "space-time")).find(({ text }) => text === "now");
+  assert.ok(head, "the playhead is not to be found");
+  await page.mouse.move(head.x, head.y);
+  await page.mouse.down();
+  await page.mouse.move(head.x - 60, head.y, { steps: 6 });
+  await painted(page);
+  const back = await orrery(page, "event");
+  assert.ok(back < event, `dragged left from ${event} to ${back}`);
+  await page.mouse.up();
+  await page.mouse.move(head.x + 40, head.y, { steps: 4 });
+  await painted(page);
+  assert.equal(await orrery(page, "event"), back, "the playhead follows although it was let go");
+
   assert.equal(await page.$eval("html", (root) => getComputedStyle(root).overscrollBehaviorX), "none");
   await page.evaluate(() => {
     globalThis.kept = [];
@@ -143,11 +148,14 @@ for (const [width, height] of [[390, 844], [683, 328], [341, 164]]) {
       await press(page, ...keys);
       await page.evaluate(() => (document.activeElement?.blur(), scrollTo(0, 0)));
       for (const way of ["Tab", "Shift+Tab"]) {
+        await page.evaluate(() => (globalThis.visited = new Set()));
         for (let turn = 0; turn < 75; turn++) {
           await page.keyboard.press(way);
-          const under = await page.evaluate(() => {
+          const { under, hasGoneRound } = await page.evaluate(() => {
             const one = document.activeElement;
-            if (one === document.body) return "";
+            if (one === document.body) return {};
+            const hasGoneRound = globalThis.visited.has(one);
+            globalThis.visited.add(one);
             const { left, top, right, bottom } = one.getBoundingClientRect();
             const [x, y] = [(Math.max(left, 0) + Math.min(right, innerWidth)) / 2, (top + bottom) / 2];
             const over = document.elementFromPoint(x, y);
@@ -155,9 +163,10 @@ for (const [width, height] of [[390, 844], [683, 328], [341, 164]]) {
             const fixed = [...document.querySelectorAll(".foot, .notice")].filter((bar) => /fixed|sticky/.test(getComputedStyle(bar).position));
             const bar = fixed.find((bar) => !bar.contains(one) && bar.contains(over));
             const out = bottom <= 0 || top >= innerHeight;
-            return bar ? `${name(one)} under ${bar.className}` : out ? `${name(one)} out of sight` : "";
+            return { under: bar ? `${name(one)} under ${bar.className}` : out ? `${name(one)} out of sight` : "", hasGoneRound };
           });
           if (under) hidden.push(`${keys}, ${way}: ${under}`);
+          if (hasGoneRound) break;
         }
       }
     }
@@ -166,21 +175,6 @@ for (const [width, height] of [[390, 844], [683, 328], [341, 164]]) {
     await context.close();
   });
 }
-
-test("what opens by a key has the focus, and Escape closes it and gives the focus back", async () => {
-  const { page, context, faults } = await open(site);
-  for (const [key, part] of [["f", ".schedule"], ["Shift+W", ".result"]]) {
-    const opener = page.getByRole("button", { name: /Forward one step/ });
-    await opener.focus();
-    await press(page, key, "Tab");
-    assert.ok(await page.evaluate((part) => document.activeElement.matches(`${part} *`), part), `${part} cannot be reached`);
-    await press(page, "Escape");
-    assert.equal(await page.locator(part).count(), 0, `${part} stays open`);
-    assert.ok(await opener.evaluate((one) => one === document.activeElement), `${part}: the focus is not given back`);
-  }
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
 
 test("for a finger nothing is smaller than 24 px", async () => {
   const context = await site.browser.newContext({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, deviceScaleFactor: 2 });

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { open, orrery, painted, start, where } from "./harness.mjs";
+import { open, orrery, painted, refusal, start, where } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -19,29 +19,7 @@ async function warnings(page, call) {
   return heard;
 }
 
-test("options that a call ignores are named in a warning", async () => {
-  const { page, context, faults } = await open(site);
-  assert.deepEqual(await warnings(page, () => orrery.svg({ view: "arena", theme: "dark", axis: "real", width: 800, height: 300 })), []);
-  assert.deepEqual(await warnings(page, () => orrery.svg()), []);
-  for (const [call, named] of [
-    [() => orrery.svg({ widht: 300 }), /orrery\.svg: .*“widht”.*width/],
-    [() => orrery.svg({ width: "wide" }), /orrery\.svg: “width” is ignored/],
-    [() => orrery.svg({ width: 9 }), /“width” must be between 100 and 8000, so 100 is used instead/],
-    [() => orrery.svg("arena"), /orrery\.svg: .*object/],
-    [() => orrery.png({ view: 3 }), /orrery\.png: “view” is ignored/],
-    [() => orrery.png({ legends: true }), /orrery\.png: .*“legends”.*legend/],
-    [() => orrery.load({ algorithm: "raft", scenario: "gap", seed: 7 }), /orrery\.load: .*“seed”/],
-    [() => orrery.state(1e6), /orrery\.state: the latest event is \d+/],
-  ]) {
-    const heard = await warnings(page, call);
-    assert.equal(heard.length, 1, `${call}: ${heard}`);
-    assert.match(heard[0], named);
-  }
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("an impossible call is refused in a sentence, and the page stays as it was", async () => {
+test("an impossible call is refused in a sentence and changes nothing, and ignored options are named in a warning", async () => {
   const { page, context, faults } = await open(site);
   const before = await where(page);
   const told = await page.evaluate(async () => {
@@ -102,13 +80,36 @@ test("an impossible call is refused in a sentence, and the page stays as it was"
   const wrong = Object.entries(told).filter(([, text]) => inner.test(text.replace(own, " ")) || !/^[^\n]{12,700}$/.test(text));
   assert.deepEqual(Object.fromEntries(wrong), {});
   assert.deepEqual(await where(page), before);
+
+  assert.deepEqual(await warnings(page, () => orrery.svg({ view: "arena", theme: "dark", axis: "real", width: 800, height: 300 })), []);
+  assert.deepEqual(await warnings(page, () => orrery.svg()), []);
+  for (const [call, named] of [
+    [() => orrery.svg({ widht: 300 }), /orrery\.svg: .*“widht”.*width/],
+    [() => orrery.svg({ width: "wide" }), /orrery\.svg: “width” is ignored/],
+    [() => orrery.svg({ width: 9 }), /“width” must be between 100 and 8000, so 100 is used instead/],
+    [() => orrery.svg("arena"), /orrery\.svg: .*object/],
+    [() => orrery.png({ view: 3 }), /orrery\.png: “view” is ignored/],
+    [() => orrery.png({ legends: true }), /orrery\.png: .*“legends”.*legend/],
+    [() => orrery.load({ algorithm: "raft", scenario: "gap", seed: 7 }), /orrery\.load: .*“seed”/],
+    [() => orrery.state(1e6), /orrery\.state: the latest event is \d+/],
+  ]) {
+    const heard = await warnings(page, call);
+    assert.equal(heard.length, 1, `${call}: ${heard}`);
+    assert.match(heard[0], named);
+  }
   assert.deepEqual(await faults(), []);
   await context.close();
 });
 
-test("a script may take a call out of the object, and call the page while it is asked", async () => {
+test("a script hears of a step or a refusal at once, may take a call out of the object, and may call the page while it is asked", async () => {
   const { page, context, faults } = await open(site);
-  const before = await orrery(page, "event");
+  const first = await orrery(page, "event");
+  const steps = await page.evaluate(() => [orrery.step(1), orrery.step(1), orrery.step(-2), orrery.seek(3), orrery.event()]);
+  assert.deepEqual(steps, [first + 1, first + 2, first, 3, 3]);
+  assert.match(await refusal(page, "act", { fault: { recover: { process: 0 } } }), /hasn't crashed/);
+  assert.match(await page.getByRole("alert").textContent(), /hasn't crashed/);
+  assert.equal(await orrery(page, "event"), 3);
+
   const after = await page.evaluate(() => {
     const { step, event } = orrery;
     step(1);
@@ -120,7 +121,7 @@ test("a script may take a call out of the object, and call the page while it is 
     });
     return event();
   });
-  assert.equal(after, before + 2);
+  assert.equal(after, 5);
   // As scripts have always written them.
   assert.deepEqual(await page.evaluate(() => [orrery.seek("12"), orrery.step(-2.9), orrery.step(), orrery.seek(1e9) > 20]), [12, 10, 11, true]);
   assert.deepEqual(await faults(), []);

@@ -88,26 +88,32 @@ test("a cut is dragged, moved by key and by button, and says what it tears", asy
 });
 
 test("two events are compared by pointer and by key", async () => {
-  for (const keys of [false, true]) {
-    const { page, context, faults } = await at(keys ? 8 : 33);
-    if (keys) await press(page, "p", ...Array(33 - 8).fill("ArrowRight"));
-    else {
-      await openTool(page, "Causality");
-      await press(page, "0");
-      for (const step of [8, 33]) {
-        const point = await find(page, `Step ${step}. `);
-        await page.mouse.click(point.x, point.y);
-        await painted(page);
-      }
-    }
+  const { page, context, faults } = await at(8);
+  const check = async () => {
     assert.match(await said(page), /Step 8 could have influenced step 33 through one message/);
     assert.match(await said(page), /A shortest causal path/);
     assert.deepEqual(await page.locator(".picked li > b").allTextContents(), ["e: step 8", "f: step 33"]);
     assert.ok(await wasPainted(page, "causal path"), "the legend explains the path");
     assert.deepEqual(await axe(page), []);
-    assert.deepEqual(await faults(), []);
-    await context.close();
+  };
+  await press(page, "p");
+  await orrery(page, "seek", 32);
+  await press(page, "ArrowRight");
+  await check();
+
+  await orrery(page, "load", { algorithm: "raft", scenario: "two-crowns" });
+  await orrery(page, "seek", 33);
+  await press(page, "0");
+  assert.doesNotMatch(await said(page), /could have influenced step/);
+  await page.evaluate(() => globalThis.paintedWords.clear());
+  for (const step of [8, 33]) {
+    const point = await find(page, `Step ${step}. `);
+    await page.mouse.click(point.x, point.y);
+    await painted(page);
   }
+  await check();
+  assert.deepEqual(await faults(), []);
+  await context.close();
 });
 
 test("past and future follow the pointer and the selection", async () => {

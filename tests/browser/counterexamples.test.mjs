@@ -11,14 +11,22 @@ let site;
 before(async () => (site = await start()));
 after(() => site?.close());
 
-/** Checks a program with the command, and opens the link to its counterexample. */
-async function visit(t, name, screen) {
+/** The fragments that `counterexample` has found, by the names of their programs. */
+const fragments = new Map();
+
+/** Checks a program with the command, and returns the fragment of the link to its counterexample. */
+function counterexample(t, name) {
   const folder = mkdtempSync(join(tmpdir(), "orrery-"));
   t.after(() => rmSync(folder, { recursive: true }));
   const saved = join(folder, "run.orrery.json");
   const run = command();
   run("check", join(TOP, `tests/data/plain-check/${name}.orr`), "--max-states", "100000", "--save", saved);
-  const { page, context } = await open(site, { path: `/#${run("link", saved).trim().split("#")[1]}`, view: null, ...screen });
+  return run("link", saved).trim().split("#")[1];
+}
+
+async function visit(t, name, screen) {
+  if (!fragments.has(name)) fragments.set(name, counterexample(t, name));
+  const { page, context } = await open(site, { path: `/#${fragments.get(name)}`, view: null, ...screen });
   t.after(() => context.close());
   return page;
 }

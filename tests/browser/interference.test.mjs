@@ -1,8 +1,8 @@
-// Every act of interference: by key, by pointer, and each for a message, a process and a link.
+// The controls that interfere with a message, a process, or a link. tests/session/interference.rs has every key and refusal.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { marks, notice, open, openTool, orrery, painted, press, refusal, sentences, start, where } from "./harness.mjs";
+import { marks, notice, open, openTool, orrery, painted, press, refusal, sentences, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -72,31 +72,6 @@ async function moreFaults(page) {
   return page.locator(".interfere");
 }
 
-test("a message, by keys alone", async () => {
-  const { page, context, faults } = await newest();
-  await chooseMessage(page);
-  assert.match(await happens(page, () => press(page, "l")), /is delayed/);
-  assert.match(await happens(page, () => press(page, "h")), /is held back/);
-  await press(page, "Enter");
-  assert.match(await notice(page), /held/, "a held message was delivered");
-  assert.match(await happens(page, () => press(page, "r")), /is released/);
-  assert.match(await happens(page, () => press(page, "u")), /is duplicated/);
-  assert.match(await happens(page, () => press(page, "h")), /is held back/);
-  assert.match(await happens(page, () => press(page, "h")), /is released/);
-  assert.match(await happens(page, () => press(page, "Enter")), /receives/);
-  await press(page, "Escape");
-  await page.evaluate(() => {
-    while (!orrery.enabled().some(({ action }) => action.deliver)) orrery.step(1);
-  });
-  await painted(page);
-  await chooseMessage(page);
-  assert.match(await happens(page, () => press(page, "x")), /is dropped/);
-  await press(page, "x");
-  assert.match(await notice(page), /not in flight/);
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
 test("a message, by pointer: from its row and from its menu", async () => {
   const { page, context, faults } = await newest();
   const row = messageRow(page);
@@ -134,29 +109,8 @@ test("a process, by keys alone", async () => {
   await press(page, "h");
   assert.notEqual(await notice(page), "", "a crashed process was paused and nothing was said");
   assert.match(await happens(page, () => press(page, "r")), /^Recover B/);
-  assert.match(await happens(page, () => press(page, "h")), /^Pause B/);
-  assert.match(await happens(page, () => press(page, "r")), /^Resume B/);
-  assert.match(await happens(page, () => press(page, "h")), /^Pause B/);
-  assert.match(await happens(page, () => press(page, "h")), /^Resume B/);
-  assert.match(await happens(page, () => press(page, "l")), /^Run B at 50% speed/);
-  assert.match(await happens(page, () => press(page, "l")), /^Run B at normal speed/);
-  assert.match(await happens(page, () => press(page, "t")), /^B's .* timer fires/);
   assert.match(await happens(page, () => press(page, "i")), /^Split the network: B \| A, C, D, E/);
   assert.match(await happens(page, () => press(page, "\\")), /^Heal every link/);
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("a request, by key and by pointer, counts its numbers up", async () => {
-  const { page, context, faults } = await open(site);
-  await press(page, "End");
-  const written = [];
-  written.push(await happens(page, () => press(page, "w")));
-  for (const more of await page.locator(".tray summary", { hasText: /^\d+ more/ }).all()) await more.click();
-  const row = page.locator(".tray ol > li:not(.no) .what").filter({ hasText: "write x=" }).first();
-  written.push(await happens(page, () => row.click()));
-  for (const sentence of written) assert.match(sentence, /^Write x=\d+ at \w/);
-  assert.notEqual(written[0].match(/x=(\d+)/)[1], written[1].match(/x=(\d+)/)[1]);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -214,9 +168,7 @@ test("a process, by pointer: its menu, its chips, and More faults", async () => 
   assert.match(await click("D", /^Restart D/), /^Recover D/);
   assert.match(await click("D", /^Isolate/), /^Split the network: D \| A, B, C, E/);
   // C crashes by itself at its next send.
-  await page.evaluate(() => {
-    for (let step = 0; step < 300; step++) orrery.step(1);
-  });
+  await orrery(page, "step", 300);
   const all = await sentences(page, 0, 2_000);
   assert.ok(all.some((sentence) => /^C.* and C crashes\.$/.test(sentence)), "C never crashed after its send");
   assert.deepEqual(await faults(), []);
@@ -241,6 +193,15 @@ test("a link: cut and healed, both ways and one way", async () => {
     return chosen(page, name);
   };
   const chip = (name) => happens(page, () => page.locator(".fault-chips").getByRole("button", { name }).click());
+  // A link is found without a pointer, too.
+  await press(page, "ArrowDown");
+  await page.getByRole("button", { name: "Link A–B" }).focus();
+  await press(page, "Enter");
+  assert.equal(await page.locator("#popover-title").textContent(), "Between A and B");
+  assert.match(await happens(page, () => press(page, "x")), /^Cut the link between A and B/);
+  assert.match(await happens(page, () => press(page, "r")), /^Heal the link between A and B/);
+  await choose(page, "Close");
+
   await clickMark(page, "The link between A and D");
   assert.match(await happens(page, () => press(page, "x")), /^Cut the link between A and D/);
   assert.match(await happens(page, () => press(page, "r")), /^Heal the link between A and D/);
@@ -257,49 +218,6 @@ test("a link: cut and healed, both ways and one way", async () => {
   await form.getByLabel("Other end").selectOption({ label: "D" });
   assert.match(await happens(page, () => form.getByRole("button", { name: "Heal only A→D" }).click()), /^Heal the link from A to D/);
   assert.match(await chip(/^D→A cut/), /^Heal the link from D to A/);
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("a link is found without a pointer, too", async () => {
-  const { page, context, faults } = await newest();
-  await press(page, "ArrowDown");
-  await page.getByRole("button", { name: "Link A–B" }).focus();
-  await press(page, "Enter");
-  assert.equal(await page.locator("#popover-title").textContent(), "Between A and B");
-  assert.match(await happens(page, () => press(page, "x")), /^Cut the link between A and B/);
-  assert.match(await happens(page, () => press(page, "r")), /^Heal the link between A and B/);
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("what cannot be done is refused with a sentence, and nothing changes", async () => {
-  const { page, context, faults } = await newest();
-  const before = await where(page);
-  const refused = [
-    [{ fault: { recover: { process: 0 } } }, /hasn't crashed/],
-    [{ fault: { resume: { process: 1 } } }, /not paused/],
-    [{ fault: { crash: { process: 99 } } }, /no process/],
-    [{ fault: { "heal-all": null } }, /./],
-    [{ fault: { isolate: { group: [] } } }, /at least one/],
-    [{ fault: { isolate: { group: [0, 1, 2, 3, 4] } } }, /at least one/],
-    [{ fault: { slow: { process: 0, percent: 0 } } }, /between 10/],
-    [{ deliver: { message: { from: 0, to: 1, nth: 9_999 } } }, /not in flight/],
-    [{ fire: { process: 0, timer: 77 } }, /timer isn't set/],
-    [{ request: { process: 0, offer: 9, argument: 0 } }, /no such request/],
-    [{ nonsense: 1 }, /invalid action/],
-    ["crash A", /invalid action/],
-  ];
-  for (const [action, sentence] of refused) {
-    assert.match(await refusal(page, "act", action), sentence, JSON.stringify(action));
-    assert.deepEqual(await where(page), before, JSON.stringify(action));
-  }
-  await press(page, "Escape");
-  for (const key of ["x", "h", "l", "u", "r"]) {
-    await press(page, "Escape", key);
-    assert.match(await page.getByRole("alert").textContent(), /^\s*\w.*\.\s*$/, key);
-    assert.deepEqual(await where(page), before, key);
-  }
   assert.deepEqual(await faults(), []);
   await context.close();
 });

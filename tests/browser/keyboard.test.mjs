@@ -2,40 +2,13 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { open, orrery, painted, press, ready, sentences, start, where } from "./harness.mjs";
+import { notice, open, orrery, painted, press, ready, sentences, start, where } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
 after(() => site?.close());
 
-test("steps and jumps", async () => {
-  const { page, context, faults } = await open(site);
-  const { event, events } = await where(page);
-  const at = async (...keys) => {
-    await press(page, ...keys);
-    return orrery(page, "event");
-  };
-  assert.equal(await at("ArrowRight"), event + 1);
-  assert.equal(await at("ArrowLeft", "ArrowLeft"), event - 1);
-  assert.equal(await at("j", "j", "k"), event);
-  assert.equal(await at("PageDown"), event + 1);
-  assert.equal(await at("PageUp"), event);
-  assert.equal(await at("Home"), 0);
-  assert.equal(await at("ArrowLeft"), 0);
-  assert.equal(await at("End"), events - 1);
-  assert.equal(await at("Home"), 0);
-  const stops = [];
-  for (let stop = await at("Shift+ArrowRight"); stops.length < 5; stop = await at("Shift+ArrowRight")) stops.push(stop);
-  assert.deepEqual(stops, [...new Set(stops)].sort((a, b) => a - b));
-  assert.ok(stops.at(-1) < events, "interesting events of the scenario were passed over");
-  const back = await at("Shift+ArrowLeft", "Shift+ArrowLeft");
-  assert.equal(back, stops[3]);
-  assert.match(await page.locator("ol.events [aria-current=step]").getAttribute("class"), /is-interesting/);
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("plays and pauses, faster and slower", async () => {
+test("as time passes, a run plays at its speed until it is paused, and a notice goes away unless it is a refusal", async () => {
   const { page, context, faults } = await open(site, { hasOwnContext: true, prepare: (page) => page.clock.install() });
   const speed = page.getByRole("slider", { name: "Speed" });
   const usual = await speed.inputValue();
@@ -55,6 +28,18 @@ test("plays and pauses, faster and slower", async () => {
   // Any other act in time stops it, too.
   await press(page, "Space", "ArrowLeft");
   await page.getByRole("button", { name: /^Play/ }).waitFor();
+
+  await press(page, "Shift+U");
+  assert.match(await notice(page), /All lanes are shown/);
+  await page.clock.fastForward(12_000);
+  await page.locator(".notice").waitFor({ state: "detached" });
+  await press(page, "Shift+H");
+  assert.match(await notice(page), /select the process whose lane/);
+  await page.clock.fastForward(60_000);
+  await painted(page);
+  assert.match(await notice(page), /select the process whose lane/);
+  await press(page, "ArrowRight");
+  assert.equal(await notice(page), "");
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -130,28 +115,33 @@ const PANELS = ["a", "/", "y", "?"];
 test("a panel takes the focus, keeps it, closes with Escape and gives it back", async () => {
   const { page, context, faults } = await open(site);
   // After the last control comes the browser's own window, which the page sees as its body.
-  const inside = () => page.evaluate(() => document.activeElement.matches("body, [role=dialog] *"));
+  const focus = () =>
+    page.evaluate(() => {
+      const one = document.activeElement;
+      const hasGoneRound = one !== document.body && globalThis.visited.has(one);
+      globalThis.visited.add(one);
+      return { isInside: one.matches("body, [role=dialog] *"), hasGoneRound };
+    });
   for (const key of PANELS) {
     const opener = page.getByRole("button", { name: /Forward one step/ });
     await opener.focus();
     await press(page, key);
     assert.ok(await page.evaluate(() => document.activeElement.matches("[role=dialog] *")), `${key}: stays outside`);
     for (const move of ["Tab", "Shift+Tab"]) {
+      await page.evaluate(() => (globalThis.visited = new Set()));
       for (let turn = 0; turn < 70; turn++) {
         await page.keyboard.press(move);
-        assert.ok(await inside(), `${key}: ${move} leaves the panel after ${turn + 1} presses`);
+        const { isInside, hasGoneRound } = await focus();
+        assert.ok(isInside, `${key}: ${move} leaves the panel after ${turn + 1} presses`);
+        if (hasGoneRound) break;
       }
     }
     await press(page, "Escape");
     assert.equal(await page.getByRole("dialog").count(), 0, `${key}: Escape does not close`);
     assert.ok(await opener.evaluate((one) => one === document.activeElement), `${key}: the focus is not given back`);
   }
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
 
-test("a panel opened by its button gives the focus back to it", async () => {
-  const { page, context } = await open(site);
+  // The same goes for a panel that its button has opened.
   for (const name of ["Share", "Search"]) {
     const opener = page.getByRole("button", { name, exact: true }).first();
     await opener.focus();
@@ -160,24 +150,17 @@ test("a panel opened by its button gives the focus back to it", async () => {
     await press(page, "Escape");
     assert.ok(await opener.evaluate((one) => one === document.activeElement), name);
   }
-  await context.close();
-});
 
-test("typing never triggers commands", async () => {
-  const { page, context, faults } = await open(site);
-  const before = await where(page);
-  const typed = "xrhlutwi 123 jk";
-  await press(page, "ArrowDown", "/");
-  await page.keyboard.type(typed);
-  assert.equal(await page.getByRole("combobox", { name: "Search" }).inputValue(), typed);
-  await press(page, "Escape", "y");
-  await page.getByRole("dialog").locator("textarea:not([readonly])").focus();
-  await page.keyboard.type(typed);
-  await press(page, "ArrowLeft", "Home", "Space", "Escape");
-  await page.getByRole("searchbox", { name: "Filter the steps" }).focus();
-  await page.keyboard.type(typed);
-  await press(page, "ArrowLeft", "Home", "Space");
-  assert.deepEqual(await where(page), before);
+  // A part of the drawer takes the focus and gives it back too, but Tab may leave it.
+  for (const [key, part] of [["f", ".schedule"], ["Shift+W", ".result"]]) {
+    const opener = page.getByRole("button", { name: /Forward one step/ });
+    await opener.focus();
+    await press(page, key, "Tab");
+    assert.ok(await page.evaluate((part) => document.activeElement.matches(`${part} *`), part), `${part} cannot be reached`);
+    await press(page, "Escape");
+    assert.equal(await page.locator(part).count(), 0, `${part} stays open`);
+    assert.ok(await opener.evaluate((one) => one === document.activeElement), `${part}: the focus is not given back`);
+  }
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -190,6 +173,11 @@ test("the search finds a command and runs it", async () => {
   const { event, events } = await where(page);
   assert.equal(event, events - 1);
   assert.equal(await page.getByRole("dialog").count(), 0);
+  await press(page, "/");
+  await page.keyboard.insertText("Split the network, with the selected processes on one side");
+  await painted(page);
+  await press(page, "Enter");
+  assert.match(await notice(page), /^First choose one side/);
   await press(page, "/");
   await page.keyboard.type("seed");
   await press(page, "Enter");

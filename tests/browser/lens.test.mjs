@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, marks, notice, open, openTool, orrery, overflow, painted, press, start } from "./harness.mjs";
+import { axe, marks, notice, open, openTool, orrery, overflow, painted, press, reload, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -51,31 +51,48 @@ async function planted(page) {
 
 test("what was planted outside its past is nowhere in the page of a process", async () => {
   const { page, context, faults } = await open(site);
+  // The menus don't reveal a crash or a partition that the process hasn't heard of.
+  await orrery(page, "load", { algorithm: "raft", scenario: "cold-start" });
+  await orrery(page, "seek", 14);
+  const menus = async () => {
+    await choose(page, "A");
+    await page.locator("#mark-process-3").press("Enter");
+    await painted(page);
+    const choices = await page.locator(".popover button, .what-if-list button").allTextContents();
+    await choose(page, "All");
+    return choices;
+  };
+  const before = await menus();
+  assert.match(before.join(), /Crash D/);
+  await orrery(page, "act", { fault: { crash: { process: 3 } } });
+  await orrery(page, "act", { fault: { isolate: { group: [4] } } });
+  assert.deepEqual(await menus(), before);
+
+  await openTool(page, "Steps");
   const leader = await planted(page);
   assert.match(await said(page), new RegExp(PLANTED), "who sees everything sees it");
   const letters = [..."ABCDE"];
-  for (const [process, letter] of letters.entries()) {
-    if (process === leader) continue;
-    await choose(page, letter);
-    await painted(page);
-    for (const key of ["", "ArrowRight", "ArrowRight", "ArrowLeft", "End", "ArrowUp", "ArrowUp", "ArrowDown", "Escape"]) {
-      if (key) await press(page, key);
-      assert.doesNotMatch(await said(page), new RegExp(PLANTED), `${letter} after ${key || "its lens"}`);
-    }
-    for (const tool of ["Steps", "Causality", "Forks", "Code", "Charts", "Check", "Settings"]) {
-      await openTool(page, tool);
-      assert.doesNotMatch(await said(page), new RegExp(PLANTED), `${letter}, ${tool}`);
-    }
-    for (const key of ["e", "q", "m", "d", ".", "a", "s"]) {
-      await press(page, key);
-      assert.doesNotMatch(await said(page), new RegExp(PLANTED), `${letter}, panel ${key}`);
-      await press(page, "Escape");
-    }
-    for (const view of ["space-time", "arena"]) {
-      const sentences = (await marks(page, view)).map(({ text }) => text);
-      assert.ok(sentences.length > 0, "something can be pointed at");
-      assert.ok(!sentences.some((sentence) => sentence.includes(String(PLANTED))), `${letter} ${view}`);
-    }
+  // The page draws every view with the same code, and tests/session/lens.rs tries each process.
+  const letter = letters.find((_, process) => process !== leader);
+  await choose(page, letter);
+  await painted(page);
+  for (const key of ["", "ArrowRight", "ArrowRight", "ArrowLeft", "End", "ArrowUp", "ArrowUp", "ArrowDown", "Escape"]) {
+    if (key) await press(page, key);
+    assert.doesNotMatch(await said(page), new RegExp(PLANTED), `${letter} after ${key || "its lens"}`);
+  }
+  for (const tool of ["Steps", "Causality", "Forks", "Code", "Charts", "Check", "Settings"]) {
+    await openTool(page, tool);
+    assert.doesNotMatch(await said(page), new RegExp(PLANTED), `${letter}, ${tool}`);
+  }
+  for (const key of ["e", "q", "m", "d", ".", "a", "s"]) {
+    await press(page, key);
+    assert.doesNotMatch(await said(page), new RegExp(PLANTED), `${letter}, panel ${key}`);
+    await press(page, "Escape");
+  }
+  for (const view of ["space-time", "arena"]) {
+    const sentences = (await marks(page, view)).map(({ text }) => text);
+    assert.ok(sentences.length > 0, "something can be pointed at");
+    assert.ok(!sentences.some((sentence) => sentence.includes(String(PLANTED))), `${letter} ${view}`);
   }
   await choose(page, letters[leader]);
   await page.getByRole("group", { name: "Processes and messages" }).getByRole("button").nth(leader).press("Enter");
@@ -103,39 +120,11 @@ test("the lens is turned by a key and by the pointer, and steps along the proces
   assert.equal(await overflow(page), 0);
   await press(page, "x");
   assert.match(await notice(page), /A can only find out through messages|leave A's view and try again/);
+  await reload(page);
+  assert.match(await page.textContent("main"), /A's view/, "the address keeps the lens");
   await choose(page, "All");
   await painted(page);
   assert.doesNotMatch(await page.textContent("main"), /'s view/);
   assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("a link keeps the lens", async () => {
-  const { page, context } = await open(site);
-  await press(page, "ArrowDown", "ArrowDown", "Shift+E");
-  const link = await orrery(page, "link");
-  const again = await open(site, { path: `/${link.slice(link.indexOf("#"))}` });
-  assert.match(await again.page.textContent("main"), /B's view/);
-  await again.context.close();
-  await context.close();
-});
-
-test("the menus in a process's view don't reveal a crash or a partition that it hasn't heard of", async () => {
-  const { page, context } = await open(site);
-  await orrery(page, "load", { algorithm: "raft", scenario: "cold-start" });
-  await orrery(page, "seek", 14);
-  const menus = async () => {
-    await choose(page, "A");
-    await page.locator("#mark-process-3").press("Enter");
-    await painted(page);
-    const choices = await page.locator(".popover button, .what-if-list button").allTextContents();
-    await choose(page, "All");
-    return choices;
-  };
-  const before = await menus();
-  assert.match(before.join(), /Crash D/);
-  await orrery(page, "act", { fault: { crash: { process: 3 } } });
-  await orrery(page, "act", { fault: { isolate: { group: [4] } } });
-  assert.deepEqual(await menus(), before);
   await context.close();
 });

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, marks, notice, open, orrery, overflow, painted, press, sentences, start } from "./harness.mjs";
+import { axe, marks, open, orrery, overflow, painted, press, sentences, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -67,16 +67,6 @@ test("a line through Network parts it, and so does the button of a playground", 
   await page.getByRole("button", { name: "Heal", exact: true }).click();
   await page.getByRole("button", { name: "Partition", exact: true }).click();
   assert.match(await newest(page), /^Split the network: \w, \w \| \w, \w, \w/);
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("its command is in the search, and says how to choose a side", async () => {
-  const { page, context, faults } = await raft();
-  await press(page, "/");
-  await page.keyboard.type("Split the network, with the selected processes on one side");
-  await press(page, "Enter");
-  assert.match(await notice(page), /^First choose one side/);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

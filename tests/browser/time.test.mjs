@@ -2,85 +2,13 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { propertyStatuses, marks, open, openTool, orrery, painted, press, start, where } from "./harness.mjs";
+import { propertyStatuses, marks, open, orrery, painted, press, start, where } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
 after(() => site?.close());
 
 const headline = (page) => page.getByRole("heading", { level: 1 }).textContent();
-
-/** Everything that can be seen of the event at the playhead. */
-async function seen(page) {
-  await painted(page);
-  return page.evaluate(async () => {
-    const hash = async (text) => {
-      const bytes = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(text)));
-      return Array.from(bytes.slice(0, 8), (byte) => byte.toString(16).padStart(2, "0")).join("");
-    };
-    const views = ["space-time", "arena"].map((view) => hash(orrery.svg({ view, width: 900, height: 360 })));
-    return {
-      event: orrery.event(),
-      state: JSON.stringify(orrery.state()),
-      propertyStatuses: document.querySelector(".property-list").textContent,
-      next: JSON.stringify(orrery.enabled()),
-      pictures: await Promise.all(views),
-    };
-  });
-}
-
-test("back is exact", async () => {
-  const { page, context, faults } = await open(site);
-  await openTool(page, "Check");
-  await press(page, "Home");
-  const forward = [await seen(page)];
-  while (forward.length <= 20) {
-    await orrery(page, "step", 1);
-    forward.push(await seen(page));
-  }
-  assert.equal(new Set(forward.map(({ state, next }) => state + next)).size > 10, true, "little happens");
-  for (const event of [7, 20, 0, 13, 12, 11, 1]) {
-    assert.equal(await orrery(page, "seek", event), event);
-    assert.deepEqual(await seen(page), forward[event], `event ${event}`);
-  }
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("a script hears of a step when it is done, and of a refusal", async () => {
-  const { page, context } = await open(site);
-  const heard = await page.evaluate(() => {
-    const before = orrery.event();
-    const steps = [orrery.step(1), orrery.step(1), orrery.step(-2), orrery.seek(3), orrery.event()];
-    let refused = "";
-    try {
-      orrery.act({ fault: { recover: { process: 0 } } });
-    } catch (error) {
-      refused = error.message;
-    }
-    return { before, steps, refused, event: orrery.event() };
-  });
-  assert.deepEqual(heard.steps, [heard.before + 1, heard.before + 2, heard.before, 3, 3]);
-  assert.match(heard.refused, /hasn't crashed/);
-  assert.equal(heard.event, 3);
-  await context.close();
-});
-
-test("each step is announced in words", async () => {
-  const { page, context } = await open(site);
-  const live = page.locator("[role=status][aria-live=polite]");
-  const said = new Set();
-  for (let step = 0; step < 8; step++) {
-    await press(page, "ArrowRight");
-    const text = await live.textContent();
-    assert.ok(text.startsWith(await headline(page)), text);
-    said.add(text);
-  }
-  assert.equal(said.size, 8);
-  await press(page, "ArrowLeft");
-  assert.ok((await live.textContent()).startsWith(await headline(page)));
-  await context.close();
-});
 
 test("the list of events is a list, tells every event in words and leads there", async () => {
   const { page, context, faults } = await open(site);
@@ -96,18 +24,20 @@ test("the list of events is a list, tells every event in words and leads there",
     assert.equal(text, `${await orrery(page, "event")}${await headline(page)}`);
   }
   assert.equal(await orrery(page, "event"), event - 2);
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
 
-test("the headline and Steps say which way a clock was moved", async () => {
-  const { page, context, faults } = await open(site);
-  for (const [micros, sentence] of [[50_000, "B’s clock jumps 50 ms forward."], [-20_000, "B’s clock jumps 20 ms back."]]) {
-    await orrery(page, "act", { fault: { "step-clock": { process: 1, micros } } });
-    await painted(page);
-    assert.equal(await headline(page), sentence);
-    await page.getByRole("list", { name: "Steps" }).getByRole("button", { name: sentence }).waitFor();
+  // A screen reader is told the same words.
+  await orrery(page, "seek", event);
+  const live = page.locator("[role=status][aria-live=polite]");
+  const said = new Set();
+  for (let step = 0; step < 8; step++) {
+    await press(page, "ArrowRight");
+    const text = await live.textContent();
+    assert.ok(text.startsWith(await headline(page)), text);
+    said.add(text);
   }
+  assert.equal(said.size, 8);
+  await press(page, "ArrowLeft");
+  assert.ok((await live.textContent()).startsWith(await headline(page)));
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -122,33 +52,20 @@ test("the scrubber moves the playhead, by pointer and by key", async () => {
   await painted(page);
   const { event, events } = await where(page);
   assert.ok(event > 0 && event < 24, `step ${event}`);
-  await press(page, "ArrowRight");
-  assert.equal(await orrery(page, "event"), event + 1);
-  await press(page, "ArrowLeft", "ArrowLeft");
-  assert.equal(await orrery(page, "event"), event - 1);
-  await press(page, "Home");
-  assert.equal(await orrery(page, "event"), 0);
-  await press(page, "End");
-  assert.equal(await orrery(page, "event"), events - 1);
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("the playhead can be dragged on the diagram, and lets go", async () => {
-  const { page, context, faults } = await open(site);
-  const { event } = await where(page);
-  const head = (await marks(page, "space-time")).find(({ text }) => text === "now");
-  assert.ok(head, "the playhead is not to be found");
-  await page.mouse.move(head.x, head.y);
-  await page.mouse.down();
-  await page.mouse.move(head.x - 60, head.y, { steps: 6 });
-  await painted(page);
-  const back = await orrery(page, "event");
-  assert.ok(back < event, `dragged left from ${event} to ${back}`);
-  await page.mouse.up();
-  await page.mouse.move(head.x + 40, head.y, { steps: 4 });
-  await painted(page);
-  assert.equal(await orrery(page, "event"), back, "the playhead follows although it was let go");
+  const at = async (...keys) => {
+    await press(page, ...keys);
+    return orrery(page, "event");
+  };
+  assert.equal(await at("ArrowRight"), event + 1);
+  assert.equal(await at("ArrowLeft", "ArrowLeft"), event - 1);
+  assert.equal(await at("j", "PageDown"), event + 1);
+  assert.equal(await at("k", "PageUp"), event - 1);
+  assert.equal(await at("Home"), 0);
+  const stop = await at("Shift+ArrowRight");
+  assert.ok((await at("Shift+ArrowRight")) > stop);
+  assert.equal(await at("Shift+ArrowLeft"), stop);
+  assert.match(await page.locator("ol.events [aria-current=step]").getAttribute("class"), /is-interesting/);
+  assert.equal(await at("End"), events - 1);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

@@ -1,4 +1,4 @@
-// Whoever types while the search is open searches, and does nothing to the run behind it.
+// Typing in the search or in another field does nothing to the run behind it.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -8,23 +8,47 @@ let site;
 before(async () => (site = await start()));
 after(() => site?.close());
 
-for (const view of ["simple", "tools"]) {
-  test(`a title typed into the search is searched for (${view})`, async () => {
-    const { page, context, faults } = await open(site, { view });
-    const before = await where(page);
-    const search = page.getByRole("combobox", { name: "Search" });
-    await press(page, "/");
-    await page.keyboard.type("two leaders");
-    assert.equal(await search.inputValue(), "two leaders");
-    // From the Close button, too.
-    await search.fill("");
-    await press(page, "Tab");
-    assert.ok(await page.evaluate(() => document.activeElement.matches("[aria-label=Close]")));
-    await page.keyboard.type("x crash d");
-    assert.equal(await search.inputValue(), "x crash d");
-    await press(page, "Escape");
-    assert.deepEqual(await where(page), before);
-    assert.deepEqual(await faults(), []);
-    await context.close();
-  });
+/** Types into the search, both from its field and from its Close button, and closes it. */
+async function searchForTitle(page) {
+  const search = page.getByRole("combobox", { name: "Search" });
+  await press(page, "/");
+  await page.keyboard.type("two leaders");
+  assert.equal(await search.inputValue(), "two leaders");
+  await search.fill("");
+  await press(page, "Tab");
+  assert.ok(await page.evaluate(() => document.activeElement.matches("[aria-label=Close]")));
+  await page.keyboard.type("x crash d");
+  assert.equal(await search.inputValue(), "x crash d");
+  await press(page, "Escape");
 }
+
+test("a title typed into the search is searched for", async () => {
+  const { page, context, faults } = await open(site, { view: "simple" });
+  const before = await where(page);
+  await searchForTitle(page);
+  assert.deepEqual(await where(page), before);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("typing never triggers commands", async () => {
+  const { page, context, faults } = await open(site);
+  const before = await where(page);
+  await searchForTitle(page);
+  assert.deepEqual(await where(page), before);
+
+  const typed = "xrhlutwi 123 jk";
+  await press(page, "ArrowDown", "/");
+  await page.keyboard.type(typed);
+  assert.equal(await page.getByRole("combobox", { name: "Search" }).inputValue(), typed);
+  await press(page, "Escape", "y");
+  await page.getByRole("dialog").locator("textarea:not([readonly])").focus();
+  await page.keyboard.type(typed);
+  await press(page, "ArrowLeft", "Home", "Space", "Escape");
+  await page.getByRole("searchbox", { name: "Filter the steps" }).focus();
+  await page.keyboard.type(typed);
+  await press(page, "ArrowLeft", "Home", "Space");
+  assert.deepEqual(await where(page), before);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});

@@ -10,8 +10,9 @@ use crate::support::Dice;
 fn seen(session: &Session) -> (String, [DisplayList; 2]) {
     let (state, next) = (outside::state(session, session.playback.event), outside::enabled(session));
     let statuses = session.recording().world_at(session.playback.event).property_statuses();
+    let properties = session.property_views();
     let picture = |view| outside::picture(session, view, Theme::Light, (900.0, 360.0)).expect("a picture");
-    (format!("{state:?} {next:?} {statuses:?}"), ["space-time", "arena"].map(picture))
+    (format!("{state:?} {next:?} {statuses:?} {properties:?}"), ["space-time", "arena"].map(picture))
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! What the page says of causality: pairs, cuts, global states, explanations, and the stamps that leave the program.
 
+use super::run_page::{landing, press, seek};
 use crate::support::entries;
 use crate::support::golden::golden;
 use crate::support::sessions::open;
@@ -49,6 +50,16 @@ fn a_pinned_event_is_compared_with_the_one_at_the_playhead() {
         assert_eq!(session.causality().pinned, None, "pinning it again lets it go");
     }
     assert!(before > 50 && after > 50 && beside > 20, "{before} before, {after} after, {beside} concurrent");
+}
+
+#[test]
+fn an_event_stays_pinned_while_keys_step_away_from_it() {
+    let mut session = landing();
+    seek(&mut session, 8);
+    press(&mut session, &["p"]);
+    press(&mut session, &["ArrowRight"; 25]);
+    let path = session.causality().pair.expect("two events are compared").path;
+    assert_eq!((path.first().map(|step| step.0), path.last().map(|step| step.0)), (Some(8), Some(33)));
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use super::run_page::{act, call, loaded, press, seek};
 use crate::support::Dice;
 use crate::support::entries;
 use orrery::catalog::CatalogEntry;
@@ -120,13 +121,13 @@ fn seen(entry: &'static CatalogEntry, recording: &Recording, process: ProcessId,
 }
 
 /// Everything that the interface shows and says through a lens.
-struct Shown {
+struct Output {
     /// Each text, after the name of what says it.
     texts: Vec<(String, String)>,
     pictures: Vec<DisplayList>,
 }
 
-fn everything(session: &mut Session) -> Shown {
+fn everything(session: &mut Session) -> Output {
     let mut texts = Vec::new();
     let mut pictures = Vec::new();
     let mut say = |name: &str, text: String| texts.push((name.to_owned(), text));
@@ -205,7 +206,7 @@ fn everything(session: &mut Session) -> Shown {
         }
     }
     session.update(SelectionMessage::Select(Selection::Nothing));
-    Shown { texts, pictures }
+    Output { texts, pictures }
 }
 
 /// What somebody does to the run, when, and whom it concerns.
@@ -349,6 +350,46 @@ fn what_was_never_heard_of_is_nowhere() {
     }
     println!("{planted} lenses searched for what was planted");
     assert!(planted > 20);
+}
+
+#[test]
+fn a_value_written_at_an_isolated_leader_is_in_no_other_view_whatever_key_is_pressed() {
+    const PLANTED: &str = "877";
+    let mut session = loaded("raft", "cold-start");
+    session.record_to(120);
+    seek(&mut session, 100);
+    let leader = session.choices().into_iter().find_map(|row| match row.action {
+        Action::Request { process, .. } if row.possible => Some(process),
+        _ => None,
+    });
+    let leader = leader.expect("the leader accepts requests");
+    let isolate = Action::Fault(Fault::Isolate { group: vec![leader] });
+    call(&mut session, ActMessage::Action(isolate)).expect("it can be isolated");
+    let write = format!(r#"{{"request": {{"process": {}, "offer": 0, "argument": {PLANTED}}}}}"#, leader.0);
+    act(&mut session, &write).expect("it is still the leader");
+    session.record_to(200);
+
+    // Looking at everything changes the selection, which the next key needs.
+    let leak = |session: &mut Session| {
+        let selection = session.selection.selection;
+        let menus = format!("{:?} {:?}", session.visible().selection_menu(), session.visible().what_if_choices());
+        let mut texts = everything(session).texts;
+        texts.push(("menus".to_owned(), menus));
+        session.update(SelectionMessage::Select(selection));
+        texts.into_iter().find(|(_, text)| text.contains(PLANTED))
+    };
+    let moves = ["ArrowRight", "ArrowRight", "ArrowLeft", "End", "ArrowUp", "ArrowUp", "ArrowDown", "Escape"];
+    let panels = ["e", "q", "m", "d", ".", "a", "s"].into_iter().flat_map(|key| [key, "Escape"]);
+    for process in ProcessId::all(5).filter(|process| *process != leader) {
+        session.update(LensMessage::SeeAs(Some(process)));
+        assert_eq!(leak(&mut session), None, "{process}");
+        for key in moves.into_iter().chain(panels.clone()) {
+            press(&mut session, &[key]);
+            assert_eq!(leak(&mut session), None, "{process} after {key}");
+        }
+    }
+    session.update(LensMessage::SeeAs(Some(leader)));
+    assert!(leak(&mut session).is_some(), "the leader knows what it wrote");
 }
 
 #[test]

@@ -1,0 +1,57 @@
+//! Moving through a run by key, and what is said about a step.
+
+use orrery::scene::words::telling::narrate;
+use orrery::session::Session;
+
+use super::run_page::{act, landing, press};
+
+fn step_after(session: &mut Session, keys: &[&str]) -> u32 {
+    press(session, keys);
+    session.playback.event
+}
+
+#[test]
+fn keys_step_and_jump_to_either_end() {
+    let mut session = landing();
+    let event = session.playback.event;
+    let last = session.recording().last();
+    for (keys, expected) in [
+        (&["ArrowRight"][..], event + 1),
+        (&["ArrowLeft", "ArrowLeft"], event - 1),
+        (&["j", "j", "k"], event),
+        (&["PageDown"], event + 1),
+        (&["PageUp"], event),
+        (&["Home"], 0),
+        (&["ArrowLeft"], 0),
+        (&["End"], last),
+        (&["Home"], 0),
+    ] {
+        assert_eq!(step_after(&mut session, keys), expected, "{keys:?}");
+    }
+}
+
+#[test]
+fn shift_and_an_arrow_go_from_one_key_event_to_the_next() {
+    let mut session = landing();
+    let events = session.recording().len();
+    press(&mut session, &["Home"]);
+    let stops = [(); 6].map(|()| step_after(&mut session, &["Shift+ArrowRight"]));
+    assert!(stops.is_sorted_by(|earlier, later| earlier < later), "{stops:?}");
+    assert!(stops[4] < events, "key events of the scenario were skipped");
+
+    let back = step_after(&mut session, &["Shift+ArrowLeft", "Shift+ArrowLeft"]);
+    assert_eq!(back, stops[3]);
+    assert!(session.recording().row(back).is_some_and(|row| row.is_interesting()));
+}
+
+#[test]
+fn the_headline_and_the_list_of_steps_say_which_way_a_clock_was_moved() {
+    let mut session = landing();
+    for (micros, sentence) in [(50_000, "B’s clock jumps 50 ms forward."), (-20_000, "B’s clock jumps 20 ms back.")]
+    {
+        let action = format!(r#"{{"fault": {{"step-clock": {{"process": 1, "micros": {micros}}}}}}}"#);
+        act(&mut session, &action).expect("any clock can jump");
+        assert_eq!(session.watch_view().expect("it is narrated").sentence, sentence);
+        assert_eq!(narrate(session.recording(), session.playback.event), sentence);
+    }
+}
