@@ -1,16 +1,24 @@
-// The first question of each algorithm, answered in the page: wrong, right, and once more after the change that turns the outcome.
-// That every question is marked as it should be, native tests know: tests/session/shipped_questions.rs.
+// The first question of each algorithm is opened and answered in the page. A few are also answered the other way and turned, so
+// that the page draws every outcome. tests/session/shipped_questions.rs does all of that with every question.
 //
 // Which answer is right, nobody has written down: the page marks the first one that is given, and the test learns from that.
 
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { after, before, test } from "node:test";
 import { DIST, PATIENCE, open, painted, start } from "./harness.mjs";
 
-/** Number of pages that share the questions. */
-const PAGES = 2;
+/** The algorithms whose question is also answered the other way and turned, and what comes of the turn. */
+const TURNED = {
+  "berkeley": "no answers",
+  "byzantine-generals": "no answers",
+  "chandy-lamport": "marked again",
+  "echo-pif": "no turn",
+  "raft": "marked again",
+  "two-generals": "question gone",
+  "two-phase-commit": "next question",
+};
 /** What the page says where a changed run does not get to the question. */
 const GONE = "doesn't come up";
 
@@ -23,7 +31,8 @@ function shipped() {
   const folder = join(DIST, "questions");
   return readdirSync(folder).map((file) => {
     const [question] = JSON.parse(readFileSync(join(folder, file), "utf8"));
-    return { ...question, address: `#question=${file.replace(/\.json$/, "")}/${question.scenario}/1` };
+    const algorithm = basename(file, ".json");
+    return { ...question, algorithm, address: `#question=${algorithm}/${question.scenario}/1` };
   });
 }
 
@@ -87,12 +96,8 @@ function check(told, place, { consequence }) {
   assert.ok(told.text.startsWith(`${all.includes(place) ? "Correct." : "Not quite."} ${consequence}`), told.text);
 }
 
-async function go(page, question) {
-  const count = await visit(page, question);
-  assert.equal(count, question.answers.length);
-  const first = await answer(page, 0, question.ask);
-  check(first, 0, question);
-  // The other way round: right after wrong, or wrong after right.
+/** Answers the other way round, right after wrong or wrong after right, and then makes the change. Returns what came of it. */
+async function answerAgain(page, question, first) {
   const wasRight = right(first).includes(0);
   const other = first.answers.findIndex(({ isRight }) => isRight !== wasRight);
   assert.notEqual(other, -1, "every answer is right");
@@ -102,10 +107,10 @@ async function go(page, question) {
   check(second, other, question);
   assert.deepEqual(right(second), right(first), "another answer is right the second time");
   assert.equal(second.turn, question.turn?.label ?? "");
-  if (second.turn !== "") await turn(page, question);
+  return second.turn === "" ? "no turn" : turn(page, question);
 }
 
-/** Makes the change, and answers again. */
+/** Makes the change, and answers again. Returns what came of it. */
 async function turn(page, question) {
   const digest = () => page.evaluate(() => orrery.summary().digest);
   const before = await digest();
@@ -118,7 +123,7 @@ async function turn(page, question) {
     // The change leads to the question that follows.
     const told = await answer(page, 0, turned.sentence);
     assert.ok(right(told).length > 0, "no answer is marked as right after the change");
-    return;
+    return "next question";
   }
   assert.equal(turned.text.trim(), question.turn.then);
   assert.equal(turned.answers.length > 0, turned.line !== changed);
@@ -126,27 +131,33 @@ async function turn(page, question) {
   await page.keyboard.press("'");
   const again = await shown(page, { open: question.ask, refused: GONE });
   // After some changes the question does not come up any more, and the page says so.
-  if (!again.isOpen) return;
+  if (!again.isOpen) return "question gone";
   const told = await answer(page, 0, question.ask);
   // A change that alters the number of processes shows no answers, so there are no marks to compare.
-  if (turned.answers.length === 0) return;
+  if (turned.answers.length === 0) return "no answers";
   assert.deepEqual(right(told), right(turned), "the run is marked in another way than it was told");
+  return "marked again";
 }
 
 test("a question is marked by its run, tells the consequence, and can be turned", async () => {
   const questions = shipped();
   assert.ok(questions.length > 40, `${questions.length} algorithms have questions`);
+  const { page, context, faults } = await open(site, { path: `/${questions[0].address}`, view: "simple" });
   const failed = [];
-  let next = 0;
-  const work = async () => {
-    const { page, context, faults } = await open(site, { path: `/${questions[0].address}`, view: "simple" });
-    while (next < questions.length) {
-      const question = questions[next++];
-      await go(page, question).catch((error) => failed.push(`${question.address}: ${error.message}`));
+  const outcomes = {};
+  for (const question of questions) {
+    try {
+      assert.equal(await visit(page, question), question.answers.length);
+      const first = await answer(page, 0, question.ask);
+      check(first, 0, question);
+      assert.equal(first.turn, question.turn?.label ?? "");
+      if (question.algorithm in TURNED) outcomes[question.algorithm] = await answerAgain(page, question, first);
+    } catch (error) {
+      failed.push(`${question.address}: ${error.message}`);
     }
-    assert.deepEqual(await faults(), []);
-    await context.close();
-  };
-  await Promise.all(Array.from({ length: PAGES }, work));
+  }
   assert.deepEqual(failed, []);
+  assert.deepEqual(outcomes, TURNED);
+  assert.deepEqual(await faults(), []);
+  await context.close();
 });
