@@ -30,7 +30,7 @@ async function act(page, name) {
   await choose(page, name);
 }
 
-test("a challenge is solved from the list by the keyboard alone, kept, and shared, and the search leads to one whose solution is shown", async () => {
+test("a challenge is solved from the list by the keyboard alone, kept, and shared", async () => {
   const { page, context, faults } = await open(site, { height: 657, view: null });
   await press(page, "F2");
   await page.getByText(/^0 of \d+ solved/).waitFor();
@@ -64,16 +64,6 @@ test("a challenge is solved from the list by the keyboard alone, kept, and share
   await says(page, "even though every vote is yes");
   await press(page, "F2");
   await page.getByText(/^1 of \d+ solved/).waitFor();
-
-  await press(page, "/");
-  await page.keyboard.insertText("remove 1 from the set");
-  await page.getByRole("option", { name: "Remove the element 1 from the set, and then make it reappear." }).first().waitFor();
-  await page.keyboard.press("Enter");
-  await says(page, "Remove the element 1 from the set");
-  await choose(page, "Give up");
-  await says(page, "A removed only the addition that it had seen.");
-  await choose(page, "Try it yourself");
-  await says(page, "Remove the element 1 from the set");
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -102,6 +92,21 @@ test("what can't be done is said with its reason, and can be tried without the r
   await page.reload();
   await ready(page);
   await terms(page).getByText("Click Play to watch it").waitFor();
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a challenge is found by its goal, and its solution is shown on demand", async () => {
+  const { page, context, faults } = await open(site, { height: 657, view: null });
+  await press(page, "/");
+  await page.keyboard.type("remove 1 from the set");
+  await page.getByText("Remove the element 1 from the set, and then make it reappear.").first().waitFor();
+  await page.keyboard.press("Enter");
+  await says(page, "Remove the element 1 from the set");
+  await choose(page, "Give up");
+  await says(page, "A removed only the addition that it had seen.");
+  await choose(page, "Try it yourself");
+  await says(page, "Remove the element 1 from the set");
   assert.deepEqual(await faults(), []);
   await context.close();
 });

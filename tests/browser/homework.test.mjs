@@ -94,6 +94,15 @@ test("a teacher's own question is set, answered, handed in, and graded with its 
   await teacher.context.close();
 });
 
+test("each lesson has a link, which is shown when the browser refuses to copy it", async () => {
+  const refuse = (page) => page.addInitScript(() => (navigator.clipboard.writeText = () => Promise.reject(new Error("refused"))));
+  const { page, context, faults } = await open(site, { prepare: refuse });
+  await goTo(page, "Teach");
+  assert.equal(await copyByHand(page, "Copy link: All or nothing"), `${site.base}#lesson=transactions`);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
 test("frames that were due when Next was clicked don't play the next task", async () => {
   // A busy page draws frames between a click and its handling. This makes the next frame do that on request.
   const prepare = (page) =>
@@ -126,9 +135,8 @@ test("frames that were due when Next was clicked don't play the next task", asyn
   await context.close();
 });
 
-test("a summary's dashes stand clear of its text, Practice then lists the lessons, and Teach shows a link that it can't copy", async () => {
-  const refuse = (page) => page.addInitScript(() => (navigator.clipboard.writeText = () => Promise.reject(new Error("refused"))));
-  const { page, context, faults } = await open(site, { height: 657, path: "/#lesson=raft/99", prepare: refuse });
+test("the dashes of a summary stand clear of its text, and Practice then opens with its lists", async () => {
+  const { page, context, faults } = await open(site, { height: 657, path: "/#lesson=raft/99" });
   const indent = await page.locator(".lesson-end .plain li").first().evaluate((item) => {
     return parseFloat(getComputedStyle(item).paddingLeft) - parseFloat(getComputedStyle(item, "::before").width);
   });
@@ -136,10 +144,6 @@ test("a summary's dashes stand clear of its text, Practice then lists the lesson
   assert.equal(await overflow(page), 0);
   await goTo(page, "Practice");
   await page.getByRole("link", { name: "All or nothing" }).waitFor();
-
-  await page.setViewportSize({ width: 1366, height: 768 });
-  await goTo(page, "Teach");
-  assert.equal(await copyByHand(page, "Copy link: All or nothing"), `${site.base}#lesson=transactions`);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
