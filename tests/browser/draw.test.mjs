@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import mermaid from "mermaid";
-import { axe, notice, open, orrery, overflow, painted, press, start } from "./harness.mjs";
+import { addressed, axe, notice, open, orrery, overflow, painted, press, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -64,6 +64,7 @@ test("a message is drawn by mouse, by finger, and by the keyboard alone, and the
   await painted(page);
   assert.equal(await orrery(page, "event"), 2);
   assert.deepEqual((await orrery(page, "events", 1, 2)).map(({ sentence }) => sentence), ["A sends a message to B (a).", "B receives a message from A (b)."]);
+  await addressed(page);
   const link = await page.evaluate(() => location.hash);
   const again = await open(site, { path: `/${link}` });
   assert.equal((await orrery(again.page, "events", 2, 2))[0].sentence, "B receives a message from A (b).");

@@ -134,6 +134,7 @@ test("no answer runs out of its box, before and after it was given", async () =>
     await painted(page);
     assert.deepEqual(await spilt(), [], place);
     await press(page, "1");
+    await page.locator(".answer.came").first().waitFor();
     assert.deepEqual(await spilt(), [], `${place}, answered`);
   }
   assert.deepEqual(await faults(), []);

@@ -75,6 +75,7 @@ test("a step lights its lines, a click or Ctrl Enter marks a line's events, and 
   await page.keyboard.press("Escape");
   await painted(page);
   assert.equal((await lit(page)).length, 6);
+  assert.doesNotMatch(await heading(page), /^This line has run/);
 
   const editor = page.locator("#program");
   await editor.evaluate((area) => {
