@@ -53,6 +53,7 @@ test("the sheet shows every command on demand, and gives any of them a key that 
   await ask(page, "Heal the link both ways");
   await press(page, "F6");
   assert.match(await notice(page), /F6 is now/);
+  await press(page, "Escape", "ArrowRight", "?");
 
   await ask(page, "Play or pause");
   await press(page, "g");
