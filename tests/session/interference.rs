@@ -140,6 +140,7 @@ fn a_key_that_needs_a_selection_is_refused_without_one() {
         let before = position(&session);
         press(&mut session, &["Escape", key]);
         assert_eq!(notice(&session), "Select a message, a process, or a link first.", "{key}");
+        assert!(session.feedback.notice.as_ref().is_some_and(|notice| notice.bad), "{key}");
         assert_eq!(position(&session), before, "{key}");
     }
 }

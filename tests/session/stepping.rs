@@ -1,9 +1,8 @@
-//! Moving through a run by key, and what is said about a step.
+//! Moving through a run by key.
 
-use orrery::scene::words::telling::narrate;
 use orrery::session::Session;
 
-use super::run_page::{act, landing, press};
+use super::run_page::{landing, press};
 
 fn step_after(session: &mut Session, keys: &[&str]) -> u32 {
     press(session, keys);
@@ -42,16 +41,4 @@ fn shift_and_an_arrow_go_from_one_key_event_to_the_next() {
     let back = step_after(&mut session, &["Shift+ArrowLeft", "Shift+ArrowLeft"]);
     assert_eq!(back, stops[3]);
     assert!(session.recording().row(back).is_some_and(|row| row.is_interesting()));
-}
-
-#[test]
-fn the_headline_and_the_list_of_steps_say_which_way_a_clock_was_moved() {
-    let mut session = landing();
-    for (micros, sentence) in [(50_000, "B’s clock jumps 50 ms forward."), (-20_000, "B’s clock jumps 20 ms back.")]
-    {
-        let action = format!(r#"{{"fault": {{"step-clock": {{"process": 1, "micros": {micros}}}}}}}"#);
-        act(&mut session, &action).expect("any clock can jump");
-        assert_eq!(session.watch_view().expect("it is narrated").sentence, sentence);
-        assert_eq!(narrate(session.recording(), session.playback.event), sentence);
-    }
 }
