@@ -92,7 +92,7 @@ test("a panel that was closed ignores a new size of the window, and pictures are
   const session = await context.newCDPSession(page);
   const ratios = () =>
     page.$$eval("canvas", (all) => all.filter((one) => one.clientWidth).map((one) => Math.round((100 * one.width) / one.clientWidth) / 100));
-  await until(async () => assert.ok((await ratios()).every((ratio) => ratio === 1)));
+  await until(async () => assert.deepEqual([...new Set(await ratios())], [1]));
   for (const deviceScaleFactor of [2, 1.5, 1]) {
     // An emulated screen tells the page of its ratio only together with another size.
     const width = 1366 + 10 * deviceScaleFactor;

@@ -54,6 +54,7 @@ test("the sheet shows every command on demand, and gives any of them a key that 
   await press(page, "F6");
   assert.match(await notice(page), /F6 is now/);
   await press(page, "Escape", "ArrowRight", "?");
+  assert.equal(await sheet(page).count(), 1);
 
   await ask(page, "Play or pause");
   await press(page, "g");
