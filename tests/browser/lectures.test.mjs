@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { axe, goTo, open, overflow, painted, press, start } from "./harness.mjs";
 import { firstQuestion, narrates } from "./texts.mjs";
+import { useTheme } from "./themes.mjs";
 
 const QUESTION = "two-phase-commit/both-voted-yes/1";
 const { answers, consequence } = firstQuestion();
@@ -64,8 +65,7 @@ test("a phone votes: the answer fills its screen, and the outcome waits until it
   const vote = page.getByRole("region", { name: "Your vote" });
   await vote.waitFor();
   for (const theme of ["light", "dark"]) {
-    await page.emulateMedia({ colorScheme: theme });
-    await page.locator(`html[data-theme=${theme}]`).waitFor();
+    await useTheme(page, theme);
     await vote.getByRole("img", { name: "Orange triangle" }).waitFor();
     assert.equal(await vote.getByRole("status").textContent(), answers[1].text);
     assert.equal(await page.locator("h1", { hasText: "What can B do now?" }).count(), 1);

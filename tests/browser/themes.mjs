@@ -3,14 +3,14 @@
 import { axe, painted } from "./harness.mjs";
 
 /** Changes the system's color scheme, which the page follows until the user chooses a theme. */
-async function useTheme(page, theme) {
+export async function useTheme(page, theme) {
   await page.emulateMedia({ colorScheme: theme });
   await page.locator(`html[data-theme=${theme}]`).waitFor();
   await painted(page);
 }
 
 /** Axe's findings in the dark theme, for a page in the light one. It leaves the page as it was. */
-export async function axeInDark(page) {
+async function axeInDark(page) {
   await useTheme(page, "dark");
   const findings = await axe(page);
   await useTheme(page, "light");

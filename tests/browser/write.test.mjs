@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { addressed, axe, open, orrery, overflow, painted, press, start } from "./harness.mjs";
+import { useTheme } from "./themes.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -136,9 +137,7 @@ test("it fits on a phone and in the dark, and a reader can use it", async () => 
   await seek(desk.page, 5);
   await check(desk);
   await desk.page.setViewportSize({ width: 1366, height: 657 });
-  await desk.page.emulateMedia({ colorScheme: "dark" });
-  await desk.page.locator("html[data-theme=dark]").waitFor();
-  await painted(desk.page);
+  await useTheme(desk.page, "dark");
   await check(desk);
 });
 

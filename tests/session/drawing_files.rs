@@ -1,25 +1,22 @@
 //! A drawing that is saved as text opens again as the same drawing.
 
-use orrery::session::{DrawMessage, DrawingForm, RunMessage, Session, message_for_key};
+use orrery::session::{DrawMessage, DrawingForm, RunMessage, Session};
+
+use super::run_page::press;
 
 const DRAWING: &str = "A: a1 a2\nB: b1 b2\na1 -> b2: ping";
-
-fn press(session: &mut Session, key: &str) {
-    session.update(message_for_key(key, false).expect("a key"));
-}
 
 #[test]
 fn every_text_format_of_a_drawing_opens_again() {
     let mut author = Session::landing();
-    press(&mut author, "@");
+    press(&mut author, &["@"]);
     author.update(DrawMessage::Type(DRAWING.to_owned()));
     for form in [DrawingForm::Tikz, DrawingForm::Mermaid, DrawingForm::PlantUml, DrawingForm::Text, DrawingForm::Lines]
     {
         let (.., file) = author.workspace.drawing.file(form).expect("a text");
         let mut reader = Session::landing();
         reader.update(RunMessage::Open(file));
-        press(&mut reader, "End");
-        press(&mut reader, "^");
+        press(&mut reader, &["End", "^"]);
 
         let text = &reader.workspace.drawing.text;
         let title = text.split_once('\n').filter(|(first, _)| first.starts_with("title: "));

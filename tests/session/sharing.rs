@@ -2,23 +2,17 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use orrery::session::{RunMessage, Session, message_for_key, outside};
+use orrery::session::{RunMessage, Session};
 use serde_json::{Value, json};
+
+use super::run_page::{position, press};
 
 /// A run with a fork, in the middle of it.
 fn forked() -> Session {
     let mut session = Session::landing();
-    for key in ["2", "ArrowDown", "x", "ArrowRight", "ArrowRight", "ArrowLeft"] {
-        session.update(message_for_key(key, false).expect("a key"));
-    }
+    press(&mut session, &["2", "ArrowDown", "x", "ArrowRight", "ArrowRight", "ArrowLeft"]);
     assert!(session.forks().len() > 1);
     session
-}
-
-/// The current step, how much is recorded, and in which fork.
-fn position(session: &Session) -> (u32, u32, String, usize, usize) {
-    let summary = outside::summary(session);
-    (session.playback.event, summary.events, summary.digest, session.forks().len(), session.run.branch)
 }
 
 #[track_caller]
