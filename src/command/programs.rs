@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use orrery_atlas::internal::{Listing, listing};
-use orrery_core::internal::{ProgramScenario, ScenarioError, definition_of};
+use orrery_core::internal::{PlaygroundSection, ProgramScenario, ScenarioError, definition_of};
 
 use super::error::CommandError;
 use super::files::{self, RecordFile, STANDARD_INPUT, display_name};
@@ -32,14 +32,17 @@ pub fn read_scenarios(subject: &str) -> Result<(&'static CatalogEntry, Vec<Progr
     }
 }
 
-/// The scenarios of a built-in algorithm, unless there are errors in them or in its program's section `charts:`.
+/// The scenarios of a built-in algorithm, unless there are errors in them or in its sections `charts:` and
+/// `playground:`.
 pub fn listed_scenarios(listing: &Listing) -> Result<Vec<ProgramScenario>, CommandError> {
     let (id, scenarios) = (listing.entry.card.id, listing.scenarios());
     listing.program.map(|program| parse(id, program.text)).transpose()?;
-    match &scenarios.errors[..] {
-        [] => Ok(scenarios.all.iter().map(|scenario| scenario.declared.clone()).collect()),
-        errors => Err(refusal(id, errors)),
+    if !scenarios.errors.is_empty() {
+        return Err(refusal(id, &scenarios.errors));
     }
+    let declared: Vec<_> = scenarios.all.iter().map(|scenario| scenario.declared.clone()).collect();
+    let errors = PlaygroundSection::read(listing.current_text()).errors(&declared);
+    if errors.is_empty() { Ok(declared) } else { Err(refusal(id, &errors)) }
 }
 
 /// Opens a program as a document with one of its scenarios, or else with its default run.

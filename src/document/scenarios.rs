@@ -4,7 +4,8 @@ use std::rc::Rc;
 
 use orrery_atlas::internal::listed_scenario;
 use orrery_core::internal::{
-    Definition, ProgramScenario, ScenarioError, charts_header, default_plan, definition_of, scenarios,
+    Definition, PlaygroundSection, ProgramScenario, ScenarioError, charts_header, default_plan, definition_of,
+    scenarios,
 };
 use orrery_scene::internal::ChartChoices;
 
@@ -36,20 +37,24 @@ pub(crate) fn scenarios_of(plan: &Plan) -> Vec<ProgramScenario> {
     definition_of(plan).ok().and_then(|definition| scenarios(&definition).ok()).unwrap_or_default()
 }
 
-/// The errors in the scenarios and the section `charts:` of a program's text, if the rest of it has none.
+/// The errors in the scenarios and the sections `charts:` and `playground:` of a program, if the rest of it has none.
 pub(crate) fn scenario_errors(text: &str) -> Vec<ScenarioError> {
     let plan = Plan { program: Some(ProgramText::new(text)), ..Plan::new(&program_run::CARD) };
     definition_of(&plan).ok().and_then(|definition| checked_scenarios(&definition).err()).unwrap_or_default()
 }
 
-/// The scenarios of a program, unless there are errors in them or in its section `charts:`.
+/// The scenarios of a program, unless there are errors in them or in its sections `charts:` and `playground:`.
 pub(crate) fn checked_scenarios(definition: &Rc<Definition>) -> Result<Vec<ProgramScenario>, Vec<ScenarioError>> {
     let mut errors = Vec::new();
     if definition.text.lines().any(|line| charts_header(line.trim_start()).is_some()) {
         let algorithm = program_run::algorithm_of(&default_plan(definition));
         errors = ChartChoices::read(Some(definition.clone()), algorithm.declared_measures()).errors;
     }
-    match scenarios(definition) {
+    let read = scenarios(definition);
+    if let Ok(scenarios) = &read {
+        errors.extend(PlaygroundSection::read(&definition.text).errors(scenarios));
+    }
+    match read {
         Ok(scenarios) if errors.is_empty() => Ok(scenarios),
         read => {
             errors.extend(read.err().into_iter().flatten());

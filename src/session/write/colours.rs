@@ -26,7 +26,7 @@ pub struct ColouredNames {
 }
 
 /// Keywords that begin a section or a statement. Elsewhere in a line they are not highlighted.
-const KEYWORDS: [&str; 52] = [
+const KEYWORDS: [&str; 53] = [
     "language",
     "role",
     "record",
@@ -34,6 +34,7 @@ const KEYWORDS: [&str; 52] = [
     "rule",
     "scenario",
     "charts",
+    "playground",
     "gauge",
     "phases",
     "picture",

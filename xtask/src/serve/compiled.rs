@@ -20,12 +20,13 @@ pub fn catalog_texts(top: &Path) -> Option<Vec<String>> {
     Some(Atlas::read(top).ok()?.algorithms().map(compiled).collect())
 }
 
-/// The lines outside the scenarios. This doesn't ask the parser, because then every task would wait for it to compile.
+/// The lines outside the scenarios and the section `playground:`. This doesn't ask the parser, because then every task
+/// would wait for it to compile.
 fn code(text: &str) -> Vec<&str> {
     let mut is_code = false;
     let lines = text.lines().filter(|line| {
         if line.starts_with(char::is_alphabetic) {
-            is_code = !line.starts_with("scenario ");
+            is_code = !line.starts_with("scenario ") && !line.starts_with("playground:");
         }
         is_code
     });
@@ -38,7 +39,7 @@ mod tests {
 
     #[test]
     fn a_scenario_is_fetched_but_a_handler_is_compiled() {
-        let text = "on start:\n    pass\nscenario a \"A\":\n    seed 2\n\ncharts:\n    queue\n";
+        let text = "on start:\n    pass\nscenario a \"A\":\n    seed 2\n\ncharts:\n    queue\nplayground:\n    open timeline\n";
         assert_eq!(code(text), ["on start:", "    pass", "charts:", "    queue"]);
         let is_fetched = |name| is_fetched(&Path::new("crates/atlas/src/algorithms/consensus/raft").join(name));
         assert!(["scenarios.orr", "guide.md", "questions.json"].into_iter().all(is_fetched));

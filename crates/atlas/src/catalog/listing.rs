@@ -30,10 +30,12 @@ pub struct Listing {
 impl Listing {
     /// The scenarios. They are read when they are first needed, and kept from then on.
     pub fn scenarios(&self) -> &ListedScenarios {
-        self.scenarios.get_or_init(|| {
-            let edited = EDITED_TEXT.get().and_then(|text_of| text_of(self.entry.card.id));
-            (self.read)(edited.unwrap_or(self.text), self.entry.card, self.entry.behaviour)
-        })
+        self.scenarios.get_or_init(|| (self.read)(self.current_text(), self.entry.card, self.entry.behaviour))
+    }
+
+    /// Its text, with any edits that were made since the build.
+    pub fn current_text(&self) -> &'static str {
+        EDITED_TEXT.get().and_then(|text_of| text_of(self.entry.card.id)).unwrap_or(self.text)
     }
 
     pub fn builtin_scenarios(&'static self) -> Vec<BuiltinScenario> {

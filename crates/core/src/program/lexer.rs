@@ -6,7 +6,7 @@ use super::characters::continues_name;
 use super::limits::{MAX_LINE_CHARS, MAX_LINES, MAX_SOURCE_BYTES};
 use super::margin::unindented_lines;
 use super::mistake::{ErrorKind, ProgramError, SourceLocation};
-use super::scenario_text::{ScenarioHeader, charts_header, continues_scenario, scenario_header};
+use super::scenario_text::{ScenarioHeader, begins_skipped_section, continues_scenario, scenario_header};
 use crate::model::{MILLISECOND, SECOND};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -162,10 +162,9 @@ pub fn tokenise<'a>(text: &'a str, errors: &mut Vec<ProgramError>) -> Vec<TokenL
             continue;
         }
         let header = scenario_header(line).filter(|_| open_brackets.is_empty());
-        // The section `charts:` is skipped like the body of a scenario, because only the charts read it.
-        let begins_charts = open_brackets.is_empty() && charts_header(line).is_some();
-        is_in_scenario = header.is_some() || begins_charts;
-        if begins_charts {
+        let is_skipped = open_brackets.is_empty() && begins_skipped_section(line);
+        is_in_scenario = header.is_some() || is_skipped;
+        if is_skipped {
             continue;
         }
         if let Some(header) = header {

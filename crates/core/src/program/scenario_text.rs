@@ -2,6 +2,7 @@
 //! must leave it alone.
 
 use super::definition::ScenarioDeclaration;
+use super::margin::unindented_lines;
 use super::mistake::SourceLocation;
 use super::syntax::Name;
 
@@ -31,12 +32,41 @@ pub fn charts_header(line: &str) -> Option<&str> {
     line.strip_prefix("charts:")
 }
 
+/// The rest of a line that begins the section `playground:`. Returns `None` for any other line.
+fn playground_header(line: &str) -> Option<&str> {
+    line.strip_prefix("playground:")
+}
+
+/// Whether this line begins a section that has a reader of its own, so that the lexer skips it.
+pub fn begins_skipped_section(line: &str) -> bool {
+    charts_header(line).or(playground_header(line)).is_some()
+}
+
 /// The number of the line that begins the section `charts:`.
 pub fn charts_line(lines: &[&str]) -> Option<u16> {
     (1..).zip(lines).find(|(_, line)| charts_header(line).is_some()).map(|(number, _)| number)
 }
 
-/// Whether this line still belongs to the scenario or the section `charts:` above it.
+/// The number of the line that begins the section `playground:`.
+pub fn playground_line(lines: &[&str]) -> Option<u16> {
+    (1..).zip(lines).find(|(_, line)| playground_header(line).is_some()).map(|(number, _)| number)
+}
+
+/// The lines of the section `playground:`, each with its number.
+pub fn playground_body(text: &str) -> Vec<(u16, String)> {
+    let mut body = Vec::new();
+    let mut is_inside = false;
+    for (number, line) in (1..=u16::MAX).zip(unindented_lines(text)) {
+        let inline = playground_header(line);
+        is_inside = inline.is_some() || is_inside && continues_scenario(line);
+        if is_inside && !line.trim_start().starts_with('#') {
+            body.push((number, with_plain_spaces(inline.unwrap_or(line).trim())));
+        }
+    }
+    body
+}
+
+/// Whether this line still belongs to the scenario or the skipped section above it.
 pub fn continues_scenario(line: &str) -> bool {
     line.is_empty() || line.starts_with(char::is_whitespace) || line.starts_with('#')
 }
@@ -55,13 +85,18 @@ pub fn is_id_character(character: char) -> bool {
     character.is_alphanumeric() || "-_".contains(character)
 }
 
-/// The sections of a file that has only scenarios, and its lines that belong to none, each with its number.
+/// The scenarios in a file that has no code, and its lines that belong to no section, each with its number.
 pub fn scenario_file(text: &str) -> (Vec<ScenarioDeclaration>, Vec<(u16, &str)>) {
     let (lines, mut stray) = (text.lines().collect::<Vec<_>>(), Vec::new());
     let mut sections: Vec<ScenarioDeclaration> = Vec::new();
+    let mut has_header = false;
     for (number, &line) in (1..=u16::MAX).zip(&lines) {
         let is_blank = line.trim().is_empty() || line.trim().starts_with('#');
-        if is_blank || continues_scenario(line) && sections.len() + stray.len() > 0 {
+        if is_blank || continues_scenario(line) && has_header {
+            continue;
+        }
+        has_header = true;
+        if playground_header(line).is_some() {
             continue;
         }
         let section = scenario_header(line).and_then(|ScenarioHeader { id, title_start, body_start, .. }| {
@@ -80,11 +115,11 @@ pub fn scenario_file(text: &str) -> (Vec<ScenarioDeclaration>, Vec<(u16, &str)>)
     (sections, stray)
 }
 
-/// For each line of a program, whether it is outside its scenarios and its section `charts:`.
+/// For each line of a program, whether it is outside its scenarios and its skipped sections.
 pub fn code_lines(text: &str) -> impl Iterator<Item = bool> {
     text.lines().scan(true, |is_code, line| {
         if !continues_scenario(line) {
-            *is_code = scenario_header(line).is_none() && charts_header(line).is_none();
+            *is_code = scenario_header(line).is_none() && !begins_skipped_section(line);
         }
         Some(*is_code)
     })

@@ -11,7 +11,7 @@ use crate::program::limits::MAX_ERRORS;
 use crate::program::mistake::{ErrorKind, ProgramError, SourceLocation};
 use crate::program::parse_sections::SectionParser;
 use crate::program::resolve::resolve_names;
-use crate::program::scenario_text::charts_line;
+use crate::program::scenario_text::{charts_line, playground_line};
 use crate::program::syntax::{Local, Name, Statement, StatementKind};
 
 type Admitted<T> = Result<T, Box<AssignmentError>>;
@@ -51,9 +51,12 @@ pub fn parse_submission(text: &str, specification: &Specification) -> Result<Def
         parser.parse_section(line);
     }
     let StudentParser { sections, mut judge } = parser;
-    // The lexer skips this section.
-    if let Some(line) = charts_line(&sections.source_lines) {
-        judge.note(refuse(start_of_line(line), AssignmentProblem::NotInSubmission { word: "charts".to_owned() }));
+    // The lexer skips these sections.
+    let source_lines = &sections.source_lines;
+    for (word, line) in [("charts", charts_line(source_lines)), ("playground", playground_line(source_lines))] {
+        if let Some(line) = line {
+            judge.note(refuse(start_of_line(line), AssignmentProblem::NotInSubmission { word: word.to_owned() }));
+        }
     }
     let mut program = sections.finish().unwrap_or_else(|errors| {
         in_submission(errors).into_iter().for_each(|error| judge.note(Err(Box::new(error))));

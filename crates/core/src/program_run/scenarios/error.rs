@@ -35,6 +35,10 @@ pub enum ScenarioProblem {
     TextLength { given: usize, limit: usize },
     #[error("a scenario can have at most {limit} landmarks; remove one")]
     TooManyLandmarks { limit: usize },
+    #[error("a playground can have at most {limit} experiments; remove one")]
+    TooManyExperiments { limit: usize },
+    #[error("an experiment ends by stating its outcome; add an “ending” line to the scenario “{scenario}”")]
+    NoEnding { scenario: String },
     #[error("this question needs {0}")]
     IncompleteQuestion(&'static str),
     #[error("the parameter “{name}” must be {kind}; for example, write “set {name} = {example}”")]

@@ -125,7 +125,7 @@ impl ListedScenario {
     /// The event at which its ending is shown. A run that opens as charts doesn't end within its diagram's few events.
     pub fn ends_at(&self) -> u32 {
         let unstated = || if self.declared.opens_as_charts { u32::MAX } else { self.opening().settled_at };
-        self.declared.ends_at.map_or_else(unstated, |(_, event)| event)
+        self.declared.stated_ending().unwrap_or_else(unstated)
     }
 
     /// Its questions as JSON.

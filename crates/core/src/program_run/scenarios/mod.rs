@@ -1,11 +1,13 @@
 //! The scenarios of programs and of all catalog entries. `docs/scenarios.md` describes their syntax.
 //!
 //! The parser keeps a scenario's body as lines of text. `reader` turns them into a [`ProgramScenario`], with `questions`
-//! and `conditions` for its questions. `listed` reads them for the catalog.
+//! and `conditions` for its questions. `listed` reads them for the catalog, and `playground` reads which of them are
+//! experiments.
 
 mod conditions;
 mod error;
 mod listed;
+mod playground;
 mod quantity;
 mod questions;
 mod reader;
@@ -20,6 +22,7 @@ use std::rc::Rc;
 pub use conditions::LAST_EVENT;
 pub use error::{ScenarioError, ScenarioProblem};
 pub use listed::{FormerProgram, ListedProgram, ListedScenario, ListedScenarios};
+pub use playground::{DeclaredExperiment, PlaygroundSection};
 pub(super) use quantity::enable_quantities;
 pub use quantity::quantity_variable;
 pub use questions::ScenarioQuestion;

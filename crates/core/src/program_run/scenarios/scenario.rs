@@ -177,6 +177,11 @@ impl ProgramScenario {
         }
     }
 
+    /// The event at which the ending is shown, if the scenario states it.
+    pub fn stated_ending(&self) -> Option<u32> {
+        self.ends_at.map(|(_, event)| event)
+    }
+
     /// The property that it expects to be violated.
     pub fn expected_violation(&self) -> Option<&str> {
         match &self.expected {
