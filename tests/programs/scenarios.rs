@@ -47,7 +47,7 @@ fn a_file_and_its_entry_give_the_same_run_for_a_scenario() {
     let broken = summary(&[LINK, "--scenario", "lost-ack", "--variant", "drop_duplicates"], 1);
     assert_eq!(broken["violations"][0]["property"], "no duplicates");
     assert!(answer(&["render", LINK, "--scenario", "lost-ack"]).contains("An acknowledgment is lost"));
-    let known = "lost-message, lost-ack, no-retransmission, no-duplicate-check, no-buffer";
+    let known = "lost-message, lost-ack, no-retransmission, no-duplicate-check, no-buffer, cut-link";
     let unknown = format!("--scenario: {LINK} has no scenario “lost”; expected one of: {known}");
     refused(&["run", LINK, "--scenario", "lost"], &unknown);
 }
@@ -123,5 +123,6 @@ fn an_entry_opens_in_the_editor_where_its_run_follows_edits_to_its_scenario() {
     session.update(WriteMessage::SetText(edited("5 ms transmit at Nobody\n    expect violates")));
     let error = session.write_view().and_then(|view| view.first_error).expect("the mistake is shown");
     assert!(error.sentence.to_lowercase().contains("unknown process “nobody”"), "{}", error.sentence);
-    assert_eq!(usize::from(error.line), text.lines().count() - 2);
+    let edited_line = edited("Nobody").lines().position(|line| line.contains("Nobody")).expect("the edit applies") + 1;
+    assert_eq!(usize::from(error.line), edited_line);
 }
