@@ -21,7 +21,9 @@ export async function holdProgram({ files, sections }) {
   const download = async (file) => (await fetch(file)).arrayBuffer();
   for (const file of files) {
     if (file.startsWith("/parts/algorithm-")) continue;
-    const module = new WebAssembly.Module(await download(file));
+    const bytes = await download(file);
+    // Chromium refuses to compile more than 8 MB synchronously, and the page of `cargo xtask build --quick` is larger.
+    const module = bytes.byteLength > 8_000_000 ? await WebAssembly.compile(bytes) : new WebAssembly.Module(bytes);
     modules.set(file, module);
     for (const section of file.startsWith("/parts/everything-") ? sections : []) {
       modules.set(section, new WebAssembly.Module(WebAssembly.Module.customSections(module, section)[0]));
