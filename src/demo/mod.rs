@@ -11,16 +11,17 @@ use crate::scene::draw::display_list::DisplayList;
 use crate::session::run_page::picture::outline::outline;
 use crate::session::run_page::playground::buttons::button;
 use crate::session::run_page::playground::clock::{is_full, is_request_due, live_clock};
+use crate::session::run_page::playground::headline;
 use crate::session::{ActMessage, Input, PlayButton, PlayMessage, Session, SessionMessage};
 use crate::sim::Action;
 
 pub(crate) const ALGORITHM: &str = "raft";
 
-/// The moves that it repeats. Each waits until the cluster has had a leader for this many seconds since the last one.
+/// The moves that it repeats. Each waits until the clock has run with a leader for this many seconds since the last one.
 const MOVES: [(u64, PlayButton); 5] = [
     (4, PlayButton::MainRequest),
     (5, PlayButton::MainRequest),
-    (5, PlayButton::CrashOrRestart),
+    (3, PlayButton::CrashOrRestart),
     (4, PlayButton::MainRequest),
     (5, PlayButton::CrashOrRestart),
 ];
@@ -33,7 +34,7 @@ pub(crate) struct Demo {
     /// Whether the visitor has made a move.
     pub is_taken_over: bool,
     moves_made: usize,
-    /// Real time with a leader since the last move, µs.
+    /// The time for which the clock has run with a leader since the last move, in real microseconds.
     waited: u64,
 }
 
@@ -42,7 +43,7 @@ impl Demo {
         let mut demo = Demo { session: Session::blank(), is_taken_over: false, moves_made: 0, waited: 0 };
         demo.session.handle(Input::Play(PlayMessage::Open(Some(ALGORITHM.to_owned()))));
         while (demo.moves_made, demo.waited) < OPENING && demo.session.playback.playing {
-            demo.run(SECOND / 2);
+            demo.run(SECOND / 10);
         }
         demo
     }
@@ -52,6 +53,7 @@ impl Demo {
         if is_full(&self.session) {
             *self = Demo::new();
         }
+        let ran_before = self.running_time();
         self.session.run_clock(real_micros);
         if is_request_due(&self.session) {
             self.session.handle(Input::Play(PlayMessage::Press(PlayButton::MainRequest)));
@@ -59,7 +61,7 @@ impl Demo {
         if self.is_taken_over || !self.has_leader() {
             return;
         }
-        self.waited += real_micros;
+        self.waited += self.running_time().saturating_sub(ran_before);
         let (seconds, next) = MOVES[self.moves_made % MOVES.len()];
         if self.waited >= seconds * SECOND {
             self.make_move(next);
@@ -73,8 +75,8 @@ impl Demo {
         self.session.handle(input);
     }
 
-    pub fn headline(&self) -> &str {
-        self.session.live.as_ref().map_or("", |live| &live.text.0)
+    pub fn headline(&self) -> String {
+        headline::text(&self.session).0
     }
 
     pub fn picture(&self, screen: Screen, size: (f32, f32)) -> DisplayList {
@@ -82,6 +84,7 @@ impl Demo {
         let options = RunOptions {
             screen,
             clock: Some(live_clock(shown)),
+            told_process: headline::told(shown).and_then(|told| told.process),
             table_share: Some(0.34),
             hides_legend: true,
             hides_table: screen == Screen::Phone,
@@ -89,6 +92,10 @@ impl Demo {
         };
         let input = shown.scene_input(shown.playback.event as f32, None, 1.0);
         network_view(&input, &outline(shown), &options, size).list
+    }
+
+    fn running_time(&self) -> u64 {
+        self.session.live.as_ref().map_or(0, |live| live.holds.running_time)
     }
 
     fn has_leader(&self) -> bool {
@@ -106,8 +113,8 @@ impl Demo {
             Action::Fault(Fault::Recover { process }) => format!("{process} restarts and reloads its log from disk."),
             _ => "The leader receives a write and sends it to the other servers.".to_owned(),
         };
-        if let Some(live) = &mut self.session.live {
-            live.text = (headline, String::new());
+        if let Some(told) = self.session.live.as_mut().and_then(|live| live.told.as_mut()) {
+            told.headline = headline;
         }
     }
 }

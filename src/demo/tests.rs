@@ -9,7 +9,7 @@ fn headlines(demo: &mut Demo, seconds: u64) -> Vec<String> {
     let mut told = Vec::new();
     for _ in 0..4 * seconds {
         demo.run(SECOND / 4);
-        told.push(demo.headline().to_owned());
+        told.push(demo.headline());
     }
     told.dedup();
     told

@@ -3,6 +3,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use orrery_core::internal::PlaygroundSection;
+
 use crate::catalog::{self, CatalogEntry};
 use crate::document::Density;
 use crate::explore::Glossary;
@@ -141,6 +143,9 @@ pub(super) struct Caches {
     pub endings: EndingCache,
     /// The phases and the table's sizes for the run view.
     pub outline: OutlineCache,
+    pub playground_section: Cache<(), PlaygroundSection>,
+    /// The label and the question of each experiment.
+    pub experiment_menu: Cache<(), Vec<(String, String)>>,
     /// The scenario after the one with this id.
     pub next_scenario: Cache<&'static str, Option<BuiltinScenario>>,
     /// Comparison of two branches.

@@ -75,6 +75,7 @@ pub fn load_tools() {
 pub(crate) fn enable_tools() {
     enable_links();
     document::enable_shorthand();
+    playground::experiment::enable_programs();
     TOOLS.set(Some(ALL_TOOLS));
 }
 

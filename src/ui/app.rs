@@ -29,7 +29,7 @@ use super::{audience, home, learn, own_page, parts, search, tools};
 use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::Theme;
 use crate::session::route::Page;
-use crate::session::run_page::playground::clock::shows_load;
+use crate::session::run_page::playground::pace::shows_load;
 use crate::session::write::act::is_writing;
 use crate::session::{
     Drawer, ExploreMessage, Input, Keymap, LectureMessage, OpenMessage, PanelMessage, PinMessage, PlayMessage,
@@ -483,11 +483,15 @@ impl App {
         let preferences = PreferenceChanges::before(&input, &self.session.borrow());
         self.focus.remember_focused();
         let opens_playground = matches!(input, Input::Play(PlayMessage::Open(_) | PlayMessage::Continue));
+        let offers_experiment = matches!(input, Input::Play(PlayMessage::Open(_)));
         self.session.borrow_mut().handle(input);
         if opens_playground {
             let mut session = self.session.borrow_mut();
             session.playback.playing &= !browser::prefers_reduced_motion();
             open_usual_tool(&mut session);
+            if offers_experiment && self.embed.is_none() {
+                session.count_down_to_experiment();
+            }
         }
         preferences.store_changed(&self.session.borrow());
         restore_live_speed(&mut self.session.borrow_mut());

@@ -10,6 +10,7 @@ use super::widgets::menu;
 use crate::explore::name_and_purpose;
 use crate::session::combined::heading::Heading;
 use crate::session::route::{Page, Route, hub_tabs};
+use crate::session::run_page::playground::experiment;
 use crate::session::{Input, Shown};
 
 /// A link for each tab. `current` gives the value of `aria-current` for a tab's address.
@@ -64,8 +65,9 @@ pub fn run_heading(shown: &Shown, text: &Heading, extra: Html, dispatch: &Callba
             </>
         }
     });
+    let is_experiment = is_live && experiment::scripted(shown).is_some();
     let title = html! {
-        <div class={classes!("hub-line", is_live.then_some("is-live"))}>
+        <div class={classes!("hub-line", is_live.then_some("is-live"), is_experiment.then_some("is-experiment"))}>
             { tabs }
             <p class="title-line"><span>{ text.title.join(" · ") }</span>{ extra }</p>
         </div>

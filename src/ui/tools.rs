@@ -78,6 +78,9 @@ pub struct Drawer {
     pub page_classes: fn(&Shown) -> Classes,
     /// The one setting that a playground also shows beside its headline. It needs the parser.
     pub main_choice: fn(&Shown, &Callback<Input>) -> Option<Html>,
+    /// The contents of a playground's menus, which are closed at first.
+    pub more_menu: fn(&Shown, &Callback<Input>) -> Html,
+    pub rules_menu: fn(&Shown, &Callback<Input>) -> Html,
 }
 
 /// Functions of the tools, for the rest of the page.
@@ -206,6 +209,8 @@ pub fn install_drawer() {
         timeline_controls: drawer::timeline::controls,
         page_classes: drawer::timeline::page_classes,
         main_choice: playground::main_choice,
+        more_menu: playground::more_menu,
+        rules_menu: playground::rules_menu,
     }));
 }
 

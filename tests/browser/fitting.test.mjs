@@ -76,6 +76,7 @@ test("on a phone, Raft's log keeps its values after a later move", async () => {
 
 test("presented RGA replicas that hold operations back still show the IDs of their characters", async () => {
   const { page, context } = await openPaused("crdt-rga", 1280, 720);
+  await clickButton(page, /^Table$/);
   await clickButton(page, "Present");
   await skip(page, 40);
   await clickButton(page, "Partition");

@@ -35,10 +35,15 @@ export function installManualClock() {
 
 export const playgroundPath = (algorithm) => `/?algorithm=${algorithm}&page=playground`;
 
-/** Opens a playground as on a first visit. It is running, but time passes only in `elapse`. */
-export function openPlayground(site, algorithm, options = {}) {
+/**
+ * Opens a playground as on a first visit. It is running, but time passes only in `elapse`. Unless you pass `countsDown`,
+ * a key press keeps the first experiment from starting by itself.
+ */
+export async function openPlayground(site, algorithm, { countsDown = false, ...options } = {}) {
   const prepare = (page) => page.addInitScript(installManualClock);
-  return open(site, { width: 1366, height: 657, reducedMotion: false, view: null, path: playgroundPath(algorithm), prepare, ...options });
+  const opened = await open(site, { width: 1366, height: 657, reducedMotion: false, view: null, path: playgroundPath(algorithm), prepare, ...options });
+  if (!countsDown) await opened.page.keyboard.press("Shift");
+  return opened;
 }
 
 /** Lets this many seconds pass on the page's clock. */

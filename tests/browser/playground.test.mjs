@@ -36,6 +36,36 @@ async function present(algorithm, improvise) {
   await context.close();
 }
 
+test("the first experiment plays by itself and ends on its outcome, and the button and the menu lead to the others", async () => {
+  const { page, context, faults } = await openPlayground(site, "two-phase-locking", { countsDown: true });
+  const title = () => page.locator(".title-line").textContent();
+  const question = await headline(page);
+  await elapse(page, 2);
+  assert.ok((await page.locator(".play-try progress").evaluate((bar) => bar.value)) >= 40);
+  await elapse(page, 2.5);
+  assert.deepEqual([await title(), await headline(page)], ["Experiment 1 of 3", question]);
+  await untilHeadline(page, /^Shard 1 grants/);
+  assert.equal(await page.locator("h1 .is-told").textContent(), "Shard 1");
+  assert.match(await page.locator("#state-picture").textContent(), /shared/);
+  await untilHeadline(page, /^This is a deadlock/);
+  assert.match(await page.locator("[role=status][aria-live]").first().textContent(), /^This is a deadlock/);
+
+  await clickButton(page, /^Try this next Abort the younger one/);
+  assert.equal(await title(), "Experiment 2 of 3");
+  await clickButton(page, /^Table$/);
+  assert.equal(await page.locator("#state-picture").count(), 0);
+  await page.getByLabel("More experiments and requests").press("Enter");
+  assert.deepEqual(await axe(page), []);
+  await page.getByRole("button", { name: /^Release locks early/ }).press("Enter");
+  await painted(page);
+  assert.equal(await title(), "Experiment 3 of 3");
+  await page.getByLabel("More experiments and requests").click();
+  await clickButton(page, "Leave the experiment");
+  assert.deepEqual([await title(), await headline(page)], ["Playground", question]);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
 test("the status names the assumption that a move breaks, until the presenter slides back before it", () =>
   present("crdt-rga", async (page) => {
     const status = () => page.locator(".play-status").textContent();
@@ -150,8 +180,7 @@ test("the class adds a Paxos proposer, and a second one right after it", () =>
       assert.match(await headline(page), new RegExp(`^${letter} .*(propos|PREPARE)`, "i"));
     }
     await untilHeadline(page, /chosen|learns/);
-    await elapse(page, 5);
-    assert.deepEqual(await withRole(page, /^learner/), [..."ABCDE"]);
+    await runUntil(page, async () => (await withRole(page, /^learner/)).join("") === "ABCDE");
     const accepted = Object.values(await stateTable(page)).map((row) => /^\d+/.exec(row.accepted)[0]);
     assert.equal(new Set(accepted).size, 1);
   }));
@@ -254,7 +283,7 @@ test("without a rule, a stale read pauses the run and is explained", async () =>
   await clickButton(page, "Partition");
   await runUntil(page, async () => (await withRole(page, /^leader/)).some((leader) => leader !== old));
   await clickButton(page, "Write x=1");
-  await elapse(page, 2);
+  await untilHeadline(page, /commit.* x=1|x=1 .*commit/);
   await chooseAt(page, old, /^Read/);
   assert.equal(await isRunning(page), false);
   assert.match(await page.locator(".play-status").textContent(), /^Violates “/);
@@ -392,7 +421,7 @@ test("on a phone with reduced motion, it waits to be started, and everything has
   assert.equal(await orrery(page, "event"), 0);
   await clickButton(page, /^Play$/);
   await runUntil(page, () => leaderOf(page));
-  await page.getByLabel("More requests").click();
+  await page.getByLabel("More experiments and requests").click();
   await page.getByLabel("Automatic requests", { exact: true }).check();
   await press(page, "Escape");
   await runUntil(page, async () => /x=2/.test((await stateTable(page)).A.log));

@@ -18,8 +18,8 @@ pub use crate::scene::run_view::legend::Symbol;
 pub use crate::scene::run_view::moments::{StatePanel, moments, state_legend, state_panel};
 pub use crate::scene::run_view::network::partition::partition_sides;
 pub use crate::scene::run_view::network::{MAX_CAPTIONED, network_view};
+pub use crate::scene::run_view::news::Subject;
 pub use crate::scene::run_view::news::outcome::outcome_of_move;
-pub use crate::scene::run_view::news::overtaken::is_overtaken;
 pub use crate::scene::run_view::options::{
     Cut, CutKind, Landmarks, LiveClock, Picture, QuestionMarks, RunOptions, Screen,
 };

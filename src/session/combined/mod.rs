@@ -21,4 +21,6 @@ pub(in crate::session) mod speaker;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(crate) mod spoken_state;
 #[cfg(test)]
+mod playground_tests;
+#[cfg(test)]
 mod tests;

@@ -13,6 +13,7 @@ use crate::session::questions::exercise;
 use crate::session::run_page::footer::stops::{shown_story, story_milestones};
 use crate::session::run_page::heading::changed::change_up_to;
 use crate::session::run_page::heading::narration::{WatchView, build_watch_view, commentary, is_violated_at};
+use crate::session::run_page::playground::headline::told;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::{AnswerView, DrawnCut, Panel, Phase, Picture, QuestionView};
@@ -21,8 +22,30 @@ use crate::session::{AnswerView, DrawnCut, Panel, Phase, Picture, QuestionView};
 const MAX_CAUSES: usize = 4;
 
 impl Shown {
-    /// The picture in effect: the one that a question needs, else the user's choice, else the run's default.
+    /// The picture in effect. A playground shows the state picture beside the network, not instead of it.
     pub(crate) fn picture(&self) -> Picture {
+        if self.has_state_beside() { Picture::Network } else { self.wanted_picture() }
+    }
+
+    /// Whether the state picture takes the table's place beside the network.
+    pub(crate) fn has_state_beside(&self) -> bool {
+        self.is_live() && self.wanted_picture() == Picture::State
+    }
+
+    /// Whether the user can choose between the state picture and the table beside the network.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+    pub(crate) fn has_side_switch(&self) -> bool {
+        self.is_live() && self.picture() == Picture::Network && self.picture_title().is_some()
+    }
+
+    /// The choice that shows a playground's network with whatever is usually beside it.
+    pub(crate) fn usual_network(&self) -> Picture {
+        let has_state = self.is_live() && self.picture_title().is_some() && !self.playground_section().prefers_table;
+        if has_state { Picture::State } else { Picture::Network }
+    }
+
+    /// The picture that a question needs, else the user's choice, else the run's default.
+    fn wanted_picture(&self) -> Picture {
         let recording = self.recording();
         let has_shape = || self.lens.viewpoint().is_none() && recording.world_at(0).shape(None).is_some();
         // The editor marks the events of a program's lines, so a program keeps its diagram.
@@ -38,7 +61,8 @@ impl Shown {
         match chosen {
             _ if self.compared_fork().is_some() => Picture::Timeline,
             None if needs_diagram => Picture::Timeline,
-            None if self.live.is_some() => Picture::Network,
+            None if self.live.is_some() && self.playground_section().opens_on_timeline => Picture::Timeline,
+            None if self.live.is_some() => self.usual_network(),
             Some(_) if needs_diagram && self.reveal_limit().is_some() => Picture::Timeline,
             Some(picture) => picture,
             None if has_shape() || is_large && self.incident().is_none() => Picture::Network,
@@ -80,6 +104,13 @@ impl Shown {
         size: (f32, f32),
     ) -> RunPicture {
         match self.picture() {
+            // `orrery render --view state` asks for the state picture itself.
+            _ if self.has_state_beside() && options.is_exported && self.pins.picture.is_some() => {
+                state_view(input, outline, options, size)
+            }
+            _ if self.has_state_beside() => {
+                network_view(input, outline, &RunOptions { has_state_beside: true, ..options.clone() }, size)
+            }
             // Only the diagram can show a lesson's cut.
             Picture::Network if options.cuts.is_empty() => network_view(input, outline, options, size),
             Picture::State if options.cuts.is_empty() => state_view(input, outline, options, size),
@@ -132,7 +163,9 @@ pub(crate) fn add_watch_marks(shown: &Shown, options: &mut RunOptions) {
         matches!(shown.selection.selection, Selection::Process(_) | Selection::Message(_) | Selection::Link(..));
     options.preview =
         shown.selection.previewed_fault.clone().filter(|_| has_menu).or_else(|| shown.dragged_partition());
-    if !shown.is_live() {
+    if shown.is_live() {
+        options.told_process = told(shown).and_then(|told| told.process);
+    } else {
         let (story, event) = (shown_story(shown), shown.playback.event);
         options.is_ending = story.is_some_and(|story| story.ends_at == event);
         // Landmarks name the causes of a violation better than the key steps do.

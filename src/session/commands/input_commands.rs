@@ -120,7 +120,7 @@ pub fn input_commands() -> Vec<InputCommand> {
     .collect()
 }
 
-fn playground_commands() -> [InputCommand; 7] {
+fn playground_commands() -> [InputCommand; 9] {
     use crate::session::message::{PlayButton, PlayMessage};
     let command = |name, synonyms, message| InputCommand { name, synonyms, input: Input::Play(message) };
     let press = PlayMessage::Press;
@@ -128,6 +128,8 @@ fn playground_commands() -> [InputCommand; 7] {
         command("Open this algorithm's playground", &["sandbox", "free run", "live demo"][..], PlayMessage::Open(None)),
         command("Continue this run in the playground", &["keep running", "drop the script"], PlayMessage::Continue),
         command("Restart the playground", &["reset the playground"], PlayMessage::StartAgain),
+        command("Try the playground's next experiment", &["try this"], PlayMessage::Try(None)),
+        command("Leave the experiment", &["back to the free run"], PlayMessage::LeaveExperiment),
         command("Partition or heal the playground's network", &[], press(PlayButton::PartitionOrHeal)),
         command("Crash or restart the playground's leader", &["kill the leader"], press(PlayButton::CrashOrRestart)),
         command("Send the playground's main request", &[], press(PlayButton::MainRequest)),

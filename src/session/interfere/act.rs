@@ -12,6 +12,7 @@ use crate::session::interfere::split::{end_split, update_split};
 use crate::session::message::{ActMessage, Panel, QuickAction, SplitMessage};
 use crate::session::run::branches::{TOO_MANY_FORKS, clean_fork_name};
 use crate::session::run::document::fork_length;
+use crate::session::run::script::{RestOfScript, SCRIPT_KEPT, without_rest_of_script};
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
 use crate::sim::{Action, ProcessStatus};
@@ -62,7 +63,7 @@ pub(in crate::session) fn update_act(stage: &mut Stage<'_>, message: ActMessage)
     }
 }
 
-/// In the Simple view, two keys mean a pair of actions: wiping the disk of a process that is up, and moving a process
+/// While a run is watched, two keys mean a pair of actions: wiping the disk of a process that is up, and moving a process
 /// across a partition.
 fn compound_move(shown: &Shown, quick: QuickAction) -> Option<Vec<Fault>> {
     let (Selection::Process(process), world) = (shown.selection.selection, shown.world()) else { return None };
@@ -96,7 +97,7 @@ pub(in crate::session) fn act(stage: &mut Stage<'_>, action: &Action) -> Result<
 }
 
 /// Applies all of these actions as one move, or none of them. A playground first records the time that has passed
-/// since the current event, and keeps running.
+/// since the current event, and keeps running. In an experiment, the move replaces the rest of the script.
 fn act_together(stage: &mut Stage<'_>, actions: &[Action]) -> Result<(), Refused> {
     let is_live = stage.is_live();
     stage.playback.playing &= is_live;
@@ -110,7 +111,9 @@ fn act_together(stage: &mut Stage<'_>, actions: &[Action]) -> Result<(), Refused
     let wait = wait.map(|micros| Directive::Wait { micros }.action());
     let mut steps = wait.iter().chain(actions);
     let (Some(first), Some(last)) = (steps.next(), actions.last()) else { return Ok(()) };
-    let start = stage.recording().fork(event, first);
+    let is_experiment = stage.live.as_ref().is_some_and(|live| live.experiment.is_some());
+    let taken_over = is_experiment.then(|| without_rest_of_script(stage.recording(), event));
+    let start = taken_over.as_ref().map_or(stage.recording(), |(past, _)| past).fork(event, first);
     let fork = start.and_then(|start| steps.try_fold(start, |fork, action| fork.fork(fork.last(), action)));
     let fork = fork.map_err(|refusal| {
         stage.refuse(format!("You can't do that now: {refusal}."));
@@ -135,6 +138,13 @@ fn act_together(stage: &mut Stage<'_>, actions: &[Action]) -> Result<(), Refused
     } else {
         let old_recording = std::mem::replace(stage.recording_mut(), fork);
         stage.push_future_undo(undo_point, event, old_recording);
+    }
+    match taken_over.map(|(_, rest)| rest) {
+        Some(RestOfScript::Dropped) if !in_the_past => {
+            stage.notify("You took over, so the rest of the experiment won’t happen. Undo brings it back.".to_owned());
+        }
+        Some(RestOfScript::Kept) => stage.notify(SCRIPT_KEPT.to_owned()),
+        _ => {}
     }
     if !is_live {
         stage.record_to(fork_length(stage.playback.event, length));

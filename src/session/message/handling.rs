@@ -144,7 +144,9 @@ fn playback_row(message: &PlaybackMessage) -> Handling {
 fn playground_row(message: &PlayMessage) -> Handling {
     match message {
         PlayMessage::Open(_) | PlayMessage::Continue => TOOL,
-        PlayMessage::StartAgain | PlayMessage::Press(_) => Handling { changes_run: true, ..MOVE },
+        PlayMessage::StartAgain | PlayMessage::Try(_) | PlayMessage::LeaveExperiment | PlayMessage::Press(_) => {
+            Handling { changes_run: true, ..MOVE }
+        }
         PlayMessage::SeekTime(_) | PlayMessage::GoLive | PlayMessage::NextNews | PlayMessage::PreviousNews => MOVE,
         PlayMessage::SetSpeed(_) | PlayMessage::HoldTarget(_) => {
             Handling { keeps_notice: true, changes_address: false, ..FIRST_VISIT }

@@ -8,6 +8,10 @@ pub enum PlayMessage {
     Continue,
     /// Starts the playground again with the same settings, and without the user's moves.
     StartAgain,
+    /// Plays the experiment with this index, or else the next one.
+    Try(Option<usize>),
+    /// Returns from an experiment to the run that the playground opened with.
+    LeaveExperiment,
     /// Pauses at this simulated time, in microseconds.
     SeekTime(u64),
     /// Returns to the live edge, and runs on from there.

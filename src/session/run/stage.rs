@@ -4,6 +4,7 @@ use std::ops::{Deref, DerefMut};
 
 use crate::model::name_processes;
 use crate::question::QuestionRef;
+use crate::session::message::Picture;
 use crate::session::response::Notice;
 use crate::session::run::branches::UndoStack;
 use crate::session::run::policy::Guide;
@@ -75,6 +76,10 @@ impl Stage<'_> {
         // Cancel whatever was pending to be opened.
         (*self.awaited, self.run.opening) = (None, None);
         (self.waiting.pending_beat, self.waiting.pending_link) = (None, None);
+        // In a playground, that choice only says what is beside the network.
+        if self.live.is_some() {
+            self.pins.picture.take_if(|picture| *picture == Picture::State);
+        }
         (self.guide, self.live) = (Guide::Nobody, None);
         *self.undo_stack = UndoStack::default();
         self.replace_run(next);

@@ -1,8 +1,14 @@
-//! What a playground has besides its run: a clock that runs between events, and the news in its headline.
+//! What a playground has besides its run: a clock that runs between events, its headline, and its experiment.
 
-use crate::model::ProcessId;
+use std::rc::Rc;
 
-#[derive(Clone, Debug, Default)]
+use orrery_core::internal::ProgramScenario;
+use orrery_scene::internal::Subject;
+
+use crate::model::{IndicationKind, ProcessId, RoleStyle};
+use crate::sim::{EventKind, Plan, World};
+
+#[derive(Clone, Default)]
 pub(crate) struct Live {
     /// The branch and the event that the rest refers to. If the playhead is elsewhere, something has moved it.
     pub position: Option<(usize, u32)>,
@@ -10,16 +16,12 @@ pub(crate) struct Live {
     pub waited: u64,
     /// Simulated microseconds in a second, once the user has chosen a speed.
     pub chosen_speed: Option<u64>,
-    /// The headline and the second line.
-    pub text: (String, String),
-    /// The event that the text is about.
-    pub told_event: u32,
-    /// Whether that text is about the start or a move of the user's.
-    pub tells_move: bool,
-    /// How long that text has been on screen, in real microseconds.
-    pub text_age: u64,
-    /// The key events that wait for their turn in the headline: the first one after a move, and the newest one.
-    pub waiting_news: Vec<u32>,
+    /// The sentence in the headline. Without one, the headline is the playground's question.
+    pub told: Option<Told>,
+    pub holds: Holds,
+    pub experiment: Option<Experiment>,
+    /// The real time until the first experiment plays by itself, µs.
+    pub countdown: Option<u64>,
     /// Whether the run pauses at the next key event.
     pub stops_at_news: bool,
     /// Whether the main request goes out as soon as a process accepts it.
@@ -30,9 +32,75 @@ pub(crate) struct Live {
     pub ends_at_edge: bool,
 }
 
+/// A sentence about one event, which stays in the headline until what it describes has changed.
+#[derive(Clone)]
+pub(crate) struct Told {
+    pub event: u32,
+    pub headline: String,
+    pub detail: String,
+    pub subject: Subject,
+    /// The process that is marked, both in the sentence and in the picture.
+    pub process: Option<ProcessId>,
+    /// The world right after the event.
+    pub world: Rc<World>,
+}
+
+/// The pauses that the clock makes so that a sentence can be read. All times are real microseconds.
+#[derive(Clone, Default)]
+pub(crate) struct Holds {
+    /// How much longer the clock stands still.
+    pub left: u64,
+    /// How much longer it then takes to get back to full speed.
+    pub ramp: u64,
+    /// How long the clock has run, not counting the holds.
+    pub running_time: u64,
+    /// The running time at which the headline last got a sentence.
+    pub told_at: u64,
+    /// The kinds of event that have held the clock, each with the running time of its latest hold.
+    pub latest: Vec<(EventLabel, u64)>,
+}
+
+/// What two events have in common if their sentences differ only in names and numbers.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) struct EventLabel {
+    pub kind: EventKind,
+    /// The kind of the message that it handles.
+    pub message: Option<u16>,
+    pub new_role: Option<RoleStyle>,
+    pub mark: Option<IndicationKind>,
+}
+
+/// The scenario that the run began as.
+#[derive(Clone)]
+pub(crate) struct Experiment {
+    /// Its position among the playground's experiments.
+    pub index: usize,
+    pub scenario: Rc<ProgramScenario>,
+    /// The plan of its run. After a move or a change of settings, the run has another one.
+    pub plan: Rc<Plan>,
+    pub starts_at: u32,
+    pub ends_at: u32,
+    /// Simulated microseconds in a second. Each experiment has its own time scale, so this replaces `chosen_speed`.
+    pub speed: u64,
+}
+
+impl Experiment {
+    /// The same experiment for a run with this plan. If the settings are the original ones again, it goes on as written.
+    pub fn carried_over_to(&self, plan: &Rc<Plan>) -> Experiment {
+        Experiment { plan: if *plan == self.plan { plan } else { &self.plan }.clone(), ..self.clone() }
+    }
+}
+
 impl Live {
-    /// The state for the same playground under other settings. It has the clock of `next`, and the user's choices.
+    /// The state for the same playground with another run. It has the clock and the experiment of `next`, and the
+    /// user's choices.
     pub fn carried_over_to(&self, next: Live) -> Live {
-        Live { position: next.position, waited: next.waited, chosen_speed: self.chosen_speed, ..Live::default() }
+        Live {
+            position: next.position,
+            waited: next.waited,
+            experiment: next.experiment,
+            chosen_speed: self.chosen_speed,
+            ..Live::default()
+        }
     }
 }

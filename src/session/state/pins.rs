@@ -1,4 +1,4 @@
-//! What the user has pinned in the Simple view: extra columns, lanes, and the picture.
+//! What the user has pinned: extra columns, lanes, and the picture.
 
 use orrery_scene::internal::Picture;
 

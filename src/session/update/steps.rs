@@ -12,6 +12,7 @@ use crate::session::run_page::footer::stops::record_to_outcome;
 use crate::session::run_page::menus::inspector::selection_sentence;
 use crate::session::run_page::overlay::summary::record_seen;
 use crate::session::run_page::playground::clock::run_clock;
+use crate::session::run_page::playground::experiment::{COUNTDOWN_MICROS, next_index};
 use crate::session::session::Session;
 use crate::session::shown::DEFAULT_SPEED_INDEX;
 use crate::session::tools;
@@ -174,5 +175,19 @@ impl Session {
     #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
     pub(crate) fn run_clock(&mut self, real_micros: u64) -> bool {
         run_clock(&mut self.stage(), real_micros)
+    }
+
+    /// Starts the countdown to a playground's first experiment, unless the run is paused or presented.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+    pub(crate) fn count_down_to_experiment(&mut self) {
+        if self.is_live() && self.playback.playing && self.view.presenting.is_none() && next_index(self).is_some() {
+            self.live.iter_mut().for_each(|live| live.countdown = Some(COUNTDOWN_MICROS));
+        }
+    }
+
+    /// Ends that countdown, and returns whether there was one.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+    pub(crate) fn cancel_countdown(&mut self) -> bool {
+        self.live.as_mut().is_some_and(|live| live.countdown.take().is_some())
     }
 }

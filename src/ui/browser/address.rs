@@ -12,6 +12,7 @@ use crate::session::address::{LESSON_PREFIX, QUESTION_PREFIX, WRITE_FRAGMENT};
 pub(crate) use crate::session::address::{open_message, parse_question};
 use crate::session::questions::sharing::own_question_fragment;
 use crate::session::route::{Page, Route};
+use crate::session::run_page::playground::experiment;
 use crate::session::{Input, Picture, PlayMessage, RunMessage, Session, Tool};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::tools;
@@ -99,6 +100,9 @@ pub fn open_algorithm(session: &mut Session, algorithm: String) {
     if names_playground() {
         session.handle(Input::Play(PlayMessage::Open(Some(algorithm))));
         session.playback.playing &= !browser::prefers_reduced_motion();
+        if !browser::is_embedded() {
+            session.count_down_to_experiment();
+        }
         return;
     }
     let starter = || explore::starter_scenario(&algorithm).map(str::to_owned);
@@ -341,9 +345,12 @@ impl Address {
     }
 }
 
-/// Whether a playground has only run by itself since it was opened.
+/// Whether a playground has only run by itself since it was opened, perhaps into its first experiment.
 fn is_untouched(session: &Session) -> bool {
-    !session.can_undo() && session.pins.picture.is_none() && (session.playback.playing || session.playback.event == 0)
+    let is_first_experiment = experiment::scripted(session).is_some_and(|experiment| experiment.index == 0);
+    (is_first_experiment || !session.can_undo())
+        && session.pins.picture.is_none()
+        && (session.playback.playing || session.playback.event == 0)
 }
 
 /// Fragment for what is shown: its name if it has one, else the link of the run.

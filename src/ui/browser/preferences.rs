@@ -1,7 +1,7 @@
 //! Preferences that outlive the page: theme, keys, speeds, presentation mode.
 
 use super::browser;
-use crate::session::run_page::playground::clock::LIVE_SPEEDS;
+use crate::session::run_page::playground::pace::LIVE_SPEEDS;
 use crate::session::{Input, PlayMessage, PlaybackMessage, PresentMessage, Session, ViewMessage};
 use crate::ui::audience::screen;
 

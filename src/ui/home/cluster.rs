@@ -8,7 +8,7 @@ use crate::demo::{ALGORITHM, Demo};
 use crate::scene::draw::theme::{Theme, Tone};
 use crate::session::address::open_message;
 use crate::session::combined::spoken_state::spoken_state;
-use crate::session::run_page::playground::clock::{speed, speed_text};
+use crate::session::run_page::playground::pace::{speed, speed_text};
 use crate::session::{Input, PlayButton, PlayMessage};
 use crate::ui::browser::browser;
 use crate::ui::canvas::animation::AnimationLoop;
@@ -110,14 +110,14 @@ impl Component for Cluster {
         html! {
             <section class="cluster" data-theme="dark" aria-label="A live Raft cluster">
                 <div class="cluster-head">
-                    <p aria-live={politeness} aria-atomic="true">{ with_names(session, self.demo.headline()) }</p>
+                    <p aria-live={politeness} aria-atomic="true">{ with_names(session, &self.demo.headline()) }</p>
                     { play_button(session, act) }
                 </div>
                 <canvas ref={self.canvas.clone()} role="img" aria-label="The servers and their messages" onclick={open.clone()} />
                 <div class="cluster-foot">
                     { fault_button(session, PlayButton::CrashOrRestart, act) }
                     { fault_button(session, PlayButton::PartitionOrHeal, act) }
-                    { request_button(session, act) }
+                    { request_button(session, "primary", act) }
                     <p>{ format!("{}, {}", session.card().name, speed_text(speed(session))) }</p>
                     <a class="onward" href={format!("?algorithm={ALGORITHM}&page=playground")} onclick={open}>{ "Open in the playground" }</a>
                 </div>
@@ -130,7 +130,7 @@ impl Component for Cluster {
 impl Cluster {
     /// Runs the clock, and returns whether anything but the picture has changed.
     fn advance(&mut self, elapsed_ms: f64) -> bool {
-        let (event, headline) = (self.demo.session.playback.event, self.demo.headline().to_owned());
+        let (event, headline) = (self.demo.session.playback.event, self.demo.headline());
         self.demo.run((1_000.0 * elapsed_ms) as u64);
         let has_changed = event != self.demo.session.playback.event || headline != self.demo.headline();
         // A render paints too. With reduced motion, nothing else does.

@@ -8,9 +8,7 @@ use yew::prelude::*;
 
 use super::pinch::zoom_listeners;
 use crate::recorded::MAX_RECORD_BYTES;
-use crate::session::{
-    Input, PanelMessage, PlayButton, PlayMessage, PlaybackMessage, QuestionMessage, ReadMessage, RunMessage,
-};
+use crate::session::{Input, PanelMessage, PlaybackMessage, QuestionMessage, ReadMessage, RunMessage};
 use crate::ui::app::{App, AppMessage, SharedSession};
 use crate::ui::browser::browser;
 use crate::ui::browser::browser::{listen, listen_in_phase};
@@ -30,6 +28,16 @@ pub type Listener = EventListener;
 pub fn add_listeners(link: &Scope<App>, session: &SharedSession) -> Vec<Listener> {
     let mut listeners = Vec::new();
     if let Some(document) = browser::document() {
+        // Whoever clicks or types has begun to explore, so no experiment starts by itself after that.
+        for name in ["pointerdown", "keydown"] {
+            let link = link.clone();
+            let session = session.clone();
+            listeners.push(listen_in_phase(EventListenerPhase::Capture, &document, name, move |_| {
+                if session.try_borrow_mut().is_ok_and(|mut session| session.cancel_countdown()) {
+                    link.send_message(AppMessage::ClockRan);
+                }
+            }));
+        }
         let key_link = link.clone();
         listeners.push(listen(&document, "keydown", move |event| {
             key_link.send_message(AppMessage::Key(event.unchecked_into()));
@@ -109,8 +117,8 @@ impl App {
                 if frames.needs_paint {
                     picture.paint(&session.borrow());
                 }
-                if frames.sends_request {
-                    dispatch.emit(Input::Play(PlayMessage::Press(PlayButton::MainRequest)));
+                if let Some(message) = frames.due.take() {
+                    dispatch.emit(Input::Play(message));
                 } else if frames.needs_render {
                     clock_ran.emit(());
                 }

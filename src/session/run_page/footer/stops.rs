@@ -52,7 +52,7 @@ impl Shown {
     }
 }
 
-/// The step at which the Simple view opens the run. It is 0 unless the scenario begins with a long setup.
+/// The step at which the page opens the run. It is 0 unless the scenario begins with a long setup.
 pub(in crate::session) fn opening_step(shown: &Shown) -> u32 {
     let Some(shipped) = &shown.run.shipped else { return 0 };
     let recording = shown.recording();

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use orrery_scene::internal::{ColumnChoice, Outline};
 
+use crate::session::run_page::playground::experiment;
 use crate::session::shown::Shown;
 use crate::sim::Plan;
 use crate::trace::Decision;
@@ -28,8 +29,10 @@ pub(in crate::session) struct OutlineCache {
 
 /// The columns of the shown run's scenario, and those that the user has pinned.
 pub(crate) fn column_choice(shown: &Shown) -> ColumnChoice {
+    let scenario = shown.run.shipped.as_ref().map(|shipped| shipped.id).or(shown.original_scenario);
+    let of_experiment = experiment::current(shown).map(|experiment| experiment.scenario.id.as_str());
     ColumnChoice {
-        scenario: shown.run.shipped.as_ref().map(|shipped| shipped.id).or(shown.original_scenario).map(str::to_owned),
+        scenario: scenario.or(of_experiment).map(str::to_owned),
         pinned: shown.pins.columns.clone(),
         needed: shown.incident().map(|incident| incident.variables.clone()).unwrap_or_default(),
         follows_moves: shown.incident().is_none(),

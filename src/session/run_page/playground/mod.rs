@@ -1,4 +1,4 @@
-//! The playground: a run without a script, which goes on in simulated time while the user acts on it.
+//! The playground: a run that goes on in simulated time while the user acts on it.
 //!
 //! It records no further than it has shown. The end of its recording is therefore the live edge, where an action just
 //! extends the run, and an action anywhere before it makes a fork.
@@ -6,7 +6,10 @@
 pub(crate) mod assumptions;
 pub(crate) mod buttons;
 pub(crate) mod clock;
+pub(crate) mod experiment;
+pub(crate) mod headline;
 mod open;
+pub(crate) mod pace;
 pub(crate) mod scrubber;
 #[cfg(test)]
 mod tests;

@@ -1,31 +1,39 @@
 //! The ways into a playground: from its start, from the middle of another run, and once more from the start.
 
-use std::rc::Rc;
-
 use orrery_core::internal::playground_plan;
 
-use crate::catalog;
-use crate::faults::When;
+use super::experiment;
+use crate::catalog::{self, CatalogEntry};
+use crate::session::run::script::{RestOfScript, SCRIPT_KEPT, without_rest_of_script};
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
 use crate::session::state::live::Live;
-use crate::sim::{Plan, ScriptEntry};
-use crate::trace::{BranchTree, Recording};
+use crate::sim::Plan;
+use crate::trace::BranchTree;
 
 const TITLE: &str = "Playground";
 const NO_ALGORITHM: &str = "A recorded run has no algorithm to simulate, so you can't open it in the playground.";
 
 /// Opens the playground of the algorithm with this id, or of the one that is shown.
 pub(super) fn open(stage: &mut Stage<'_>, id: Option<&str>) {
-    let (entry, shown_plan) = (stage.run.entry, stage.recording().plan().clone());
-    let (entry, plan) = match id.map(|id| (id, catalog::find(id))) {
-        Some((_, Some(entry))) => (entry, Plan::new(entry.card)),
+    let next = match id.map(|id| (id, catalog::find(id))) {
+        Some((_, Some(entry))) => free_run(entry, Plan::new(entry.card)),
         Some((id, None)) => return stage.refuse(format!("Unknown algorithm “{id}”.")),
-        None if shown_plan.recorded.is_some() => return stage.refuse(NO_ALGORITHM.to_owned()),
-        None => (entry, Plan { program: shown_plan.program.clone(), ..Plan::new(stage.card()) }),
+        None if stage.recording().plan().recorded.is_some() => return stage.refuse(NO_ALGORITHM.to_owned()),
+        None => own_free_run(stage),
     };
+    enter(stage, next);
+}
+
+fn free_run(entry: &'static CatalogEntry, plan: Plan) -> Shown {
     let plan = playground_plan(&*entry.algorithm(&plan), plan);
-    enter(stage, Shown::with_plan(entry, plan, 1, 0));
+    Shown::with_plan(entry, plan, 1, 0)
+}
+
+/// The run with which the playground of the shown algorithm or program opens.
+fn own_free_run(shown: &Shown) -> Shown {
+    let program = shown.recording().plan().program.clone();
+    free_run(shown.run.entry, Plan { program, ..Plan::new(shown.card()) })
 }
 
 /// Keeps the shown run up to the current step, and drops the rest of its script.
@@ -37,39 +45,52 @@ pub(super) fn continue_run(stage: &mut Stage<'_>) {
     if stage.reveal_limit().is_some() {
         return stage.refuse("Answer the question first, and then you can continue in the playground.".to_owned());
     }
-    let world = stage.world();
-    let is_past = |entry: &&ScriptEntry| match entry.when {
-        When::At(at) => at <= world.now(),
-        When::After(events) => events < event,
-        When::Once(_) => true,
-    };
-    let script = recording.plan().script.iter().filter(is_past).cloned().collect();
-    let plan = Rc::new(Plan { script, ..(**recording.plan()).clone() });
-    let decisions = recording.decisions().iter().filter(|decision| decision.after < event).cloned().collect();
-    let mut past = Recording::new(recording.algorithm().clone(), plan, decisions);
-    past.record_to(event + 1);
-    if past.head().digest() != world.digest() {
-        // The run so far depends on an entry that was due later, so the whole script has to stay.
-        past = recording.truncated_with(event, []);
-    }
+    let (past, rest) = without_rest_of_script(recording, event);
     let mut next = Shown::from_branches(stage.run.entry, BranchTree::new(past), 0, event);
     next.pins = stage.pins.clone();
     enter(stage, next);
+    if rest == RestOfScript::Kept {
+        stage.notify(SCRIPT_KEPT.to_owned());
+    }
 }
 
 /// Goes back to the start with the same settings. It can be undone.
 pub(super) fn start_again(stage: &mut Stage<'_>) {
-    let (entry, recording) = (stage.run.entry, stage.recording());
-    let settings = (**recording.plan()).clone();
-    let script = playground_plan(&**recording.algorithm(), settings.clone()).script;
-    let mut next = Shown::with_plan(entry, Plan { script, ..settings }, 1, 0);
-    (next.run.title, next.pins) = (stage.run.title.clone(), stage.pins.clone());
+    let settings = Plan { script: Vec::new(), ..(**stage.recording().plan()).clone() };
+    let current = experiment::current(stage).cloned();
+    if let Some(experiment) = &current
+        && settings == (Plan { script: Vec::new(), ..(*experiment.plan).clone() })
+    {
+        experiment::start(stage, experiment.index);
+        stage.live.iter_mut().flat_map(|live| &mut live.experiment).for_each(|again| again.speed = experiment.speed);
+        return;
+    }
+    let script = playground_plan(&**stage.recording().algorithm(), settings.clone()).script;
+    let mut next = Shown::with_plan(stage.run.entry, Plan { script, ..settings }, 1, 0);
+    next.live = Some(Live { experiment: current, ..Live::default() });
+    switch_to(stage, next);
+}
+
+/// Goes from an experiment to the run that the playground opened with. It can be undone.
+pub(super) fn leave_experiment(stage: &mut Stage<'_>) {
+    if experiment::current(stage).is_none() {
+        return stage.refuse("No experiment is running.".to_owned());
+    }
+    let next = own_free_run(stage);
+    switch_to(stage, next);
+}
+
+/// Plays another run in the same playground, in a way that can be undone.
+pub(super) fn switch_to(stage: &mut Stage<'_>, mut next: Shown) {
+    next.run.title.clone_from(&stage.run.title);
+    next.pins = stage.pins.for_processes(next.recording().plan().processes);
     stage.replace_run_with_undo(next);
     stage.playback.playing = true;
 }
 
 fn enter(stage: &mut Stage<'_>, mut next: Shown) {
-    (next.run.title, next.live) = (TITLE.to_owned(), Some(Live::default()));
+    TITLE.clone_into(&mut next.run.title);
+    next.live = Some(Live { position: Some((0, next.playback.event)), ..Live::default() });
     stage.open_run(next);
     stage.show_run_alone();
     stage.view.hides_future = false;

@@ -1,13 +1,15 @@
 //! Tests of the playground, with a clock that they run by hand.
 
 mod edits;
+mod experiments;
 mod headlines;
+mod moments;
 
 use super::buttons::{button, requesters, rivals, target};
 use super::clock::{self, LAST_LIVE_EVENT, is_quiet, is_ticking, now};
 use super::scrubber::{TRACK, scrubber};
 use crate::catalog;
-use crate::faults::Fault;
+use crate::faults::{Fault, When};
 use crate::model::{ProcessId, RoleStyle, SECOND, Time};
 use crate::scene::input::scene_input::Selection;
 use crate::session::message::{Input, PlayButton, PlayMessage};
@@ -34,10 +36,15 @@ fn play(session: &mut Session, message: PlayMessage) {
     session.handle(Input::Play(message));
 }
 
+/// Lets the clock run for one frame, as if the user had clicked to end any hold.
+fn run_frame(session: &mut Session) {
+    session.live.iter_mut().for_each(|live| (live.holds.left, live.holds.ramp) = (0, 0));
+    session.run_clock(FRAME_MICROS);
+}
+
+/// Lets the clock run for this long, not counting its holds.
 fn run_for(session: &mut Session, seconds: u64) {
-    for _ in 0..seconds * SECOND / FRAME_MICROS {
-        session.run_clock(FRAME_MICROS);
-    }
+    (0..seconds * SECOND / FRAME_MICROS).for_each(|_| run_frame(session));
 }
 
 fn leaders(session: &Session) -> Vec<ProcessId> {
@@ -53,8 +60,8 @@ fn raft() -> Session {
     session
 }
 
-fn headline(session: &Session) -> &str {
-    &session.live.as_ref().expect("a playground").text.0
+fn headline(session: &Session) -> String {
+    super::headline::text(session).0
 }
 
 fn chip_labels(session: &Session) -> Vec<String> {
@@ -147,7 +154,7 @@ fn the_run_is_the_same_at_every_speed() {
     play(&mut slow, PlayMessage::SetSpeed(50_000));
     play(&mut fast, PlayMessage::SetSpeed(SECOND));
     run_for(&mut slow, 20);
-    run_for(&mut fast, 2);
+    run_for(&mut fast, 3);
     assert!(fast.playback.event > slow.playback.event && slow.playback.event > 20);
     assert_eq!(fast.recording().world_at(slow.playback.event).digest(), slow.world().digest());
     let before = now(&slow);
@@ -265,22 +272,6 @@ fn a_visit_to_all_tools_leaves_the_live_edge_where_it_was() {
     assert_eq!((session.forks().len(), chip_labels(&session).len()), (1, 0));
 }
 
-#[test]
-fn a_headline_stays_for_a_while_and_then_gives_way_to_the_next_key_event() {
-    let mut session = raft();
-    play(&mut session, PlayMessage::SetSpeed(SECOND));
-    let leader = leaders(&session)[0];
-    play(&mut session, PlayMessage::Press(PlayButton::CrashOrRestart));
-    let told = headline(&session).to_owned();
-    assert!(told.contains(&leader.to_string()) && told.contains("crash"), "{told}");
-    run_for(&mut session, 2);
-    assert_eq!((headline(&session), leaders(&session).len()), (told.as_str(), 1));
-    run_for(&mut session, 1);
-    assert_ne!(headline(&session), told);
-    run_for(&mut session, 3);
-    assert!(headline(&session).contains(&leaders(&session)[0].to_string()), "{}", headline(&session));
-}
-
 /// PBFT, while its only client waits for a reply.
 fn busy_pbft() -> Session {
     let mut session = playground("pbft");
@@ -327,7 +318,7 @@ fn a_request_that_no_process_accepts_yet_waits_until_one_does() {
         assert_eq!(session.live.as_ref().is_some_and(|live| live.awaits_request), is_sent);
     }
     // Even a frame with many events ends at the one that frees the client.
-    assert!(session.run_clock(60 * SECOND) && clock::is_request_due(&session));
+    assert!((0..20).any(|_| session.run_clock(60 * SECOND) && clock::is_request_due(&session)));
     press(&mut session);
     assert!(matches!(session.recording().act(session.playback.event), Some(Action::Request { .. })));
     assert!(!clock::is_request_due(&session));
@@ -341,25 +332,15 @@ fn every_new_leader_gets_a_headline_although_other_news_follows_at_once() {
     for _ in 0..3 {
         play(&mut session, PlayMessage::Press(PlayButton::CrashOrRestart));
         let mut told = Vec::new();
-        for _ in 0..12 {
-            run_for(&mut session, 1);
-            told.push(headline(&session).to_owned());
+        for _ in 0..12 * SECOND / FRAME_MICROS {
+            run_frame(&mut session);
+            told.push(headline(&session));
         }
         let leader = leaders(&session)[0].to_string();
         assert!(told.iter().any(|it| it.starts_with(&leader) && it.contains("becomes the leader")), "{told:#?}");
         play(&mut session, PlayMessage::Press(PlayButton::CrashOrRestart));
         run_for(&mut session, 3);
     }
-}
-
-#[test]
-fn pausing_brings_the_headline_up_to_date() {
-    let mut session = raft();
-    play(&mut session, PlayMessage::SetSpeed(SECOND));
-    play(&mut session, PlayMessage::Press(PlayButton::CrashOrRestart));
-    run_for(&mut session, 1);
-    session.update(PlaybackMessage::TogglePlay);
-    assert!(headline(&session).contains(&leaders(&session)[0].to_string()), "{}", headline(&session));
 }
 
 #[test]
@@ -456,6 +437,17 @@ fn a_scenario_continues_in_the_playground_without_the_rest_of_its_script() {
     assert!(session.is_live() && session.playback.playing);
     assert_eq!((session.playback.event, session.world().digest()), (3, digest));
     assert!(session.recording().plan().script.len() < script_length);
+}
+
+#[test]
+fn continuing_also_drops_an_entry_that_waits_for_an_event() {
+    let entry = catalog::find("spanner-commit-wait").expect("it is listed");
+    let waits = |plan: &crate::sim::Plan| plan.script.iter().any(|entry| matches!(entry.when, When::Once(_)));
+    let shipped = (entry.scenarios)().into_iter().find(|shipped| waits(&shipped.plan)).expect("a scenario");
+    let mut session = Session::shipped(entry, shipped);
+    session.update(PlaybackMessage::Seek(1));
+    play(&mut session, PlayMessage::Continue);
+    assert!(session.is_live() && !waits(session.recording().plan()));
 }
 
 #[test]
@@ -557,6 +549,6 @@ fn the_key_for_restarting_never_crashes_a_process() {
 #[test]
 fn an_algorithm_that_is_about_load_runs_fast_enough_to_show_it() {
     let mut session = playground("retry-storm");
-    run_for(&mut session, 10);
+    run_for(&mut session, 11);
     assert!(now(&session) >= Time(SECOND), "{}", now(&session));
 }

@@ -3,14 +3,17 @@
 use orrery_scene::internal::is_wait;
 
 use super::buttons::{button, can_await_request};
-use super::clock::{LIVE_SPEEDS, latest_news, move_to, set_waited, speed_index, tell};
-use super::open::{continue_run, open, start_again};
+use super::clock::{end_hold, move_to, set_waited};
+use super::experiment;
+use super::headline::{hold, latest_news, tell, tell_latest, told};
+use super::open::{continue_run, leave_experiment, open, start_again};
+use super::pace::{LIVE_SPEEDS, speed, speed_index};
 use crate::model::Time;
 use crate::scene::input::scene_input::Selection;
 use crate::session::interfere::act::update_act;
 use crate::session::lookup::time_of;
 use crate::session::message::{
-    ActMessage, Input, PlayButton, PlayMessage, PlaybackMessage, QuickAction, SessionMessage,
+    ActMessage, Input, PlayButton, PlayMessage, PlaybackMessage, QuickAction, SelectionMessage, SessionMessage,
 };
 use crate::session::run::stage::Stage;
 use crate::session::run_page::heading::narration::is_violated_at;
@@ -26,11 +29,17 @@ pub(in crate::session) fn update_playground(stage: &mut Stage<'_>, message: Play
             stage.refuse("That only works while the whole run is visible, outside questions and lessons.".to_owned())
         }
         PlayMessage::StartAgain => start_again(stage),
+        PlayMessage::Try(index) => {
+            let index = index.or_else(|| experiment::next_index(stage)).unwrap_or(0);
+            experiment::start(stage, index);
+        }
+        PlayMessage::LeaveExperiment => leave_experiment(stage),
         PlayMessage::SeekTime(micros) => seek_time(stage, Time(micros)),
         PlayMessage::GoLive => (stage.playback.event, stage.playback.playing) = (stage.recording().last(), true),
         PlayMessage::NextNews => {
             stage.playback.playing = true;
-            stage.live.iter_mut().for_each(|live| (live.stops_at_news, live.waiting_news) = (true, Vec::new()));
+            stage.live.iter_mut().for_each(|live| live.stops_at_news = true);
+            end_hold(stage);
         }
         PlayMessage::PreviousNews => {
             let before = stage.playback.event.saturating_sub(1);
@@ -57,21 +66,23 @@ pub(in crate::session) fn intercept(stage: &mut Stage<'_>, message: &Input) -> b
         // Going back must have an effect even if it ends at the current event.
         set_waited(stage, 0);
     }
+    if matches!(message, Input::Select(SelectionMessage::Select(_))) {
+        end_hold(stage);
+    }
     match message {
         Input::Playback(PlaybackMessage::TogglePlay) => {
             stage.playback.playing = !stage.playback.playing;
             stage.live.iter_mut().for_each(|live| live.stops_at_news = false);
-            // A picture that stands still should have the headline that belongs to it.
-            let newest = stage
-                .live
-                .as_ref()
-                .and_then(|live| live.waiting_news.last().copied().or((!live.tells_move).then_some(live.told_event)));
-            if let Some(event) = newest.filter(|_| !stage.playback.playing) {
+            end_hold(stage);
+            // A picture that stands still should have the sentence that belongs to it.
+            if !stage.playback.playing && told(stage).is_none() {
+                let event = stage.playback.event;
                 tell(stage, event);
             }
         }
         Input::Playback(PlaybackMessage::Faster) => {
-            set_speed(stage, LIVE_SPEEDS[(speed_index(stage) + 1).min(LIVE_SPEEDS.len() - 1)]);
+            let faster = LIVE_SPEEDS.into_iter().find(|other| *other > speed(stage));
+            set_speed(stage, faster.unwrap_or(u64::MAX));
         }
         Input::Playback(PlaybackMessage::Slower) => {
             set_speed(stage, LIVE_SPEEDS[speed_index(stage).saturating_sub(1)]);
@@ -103,21 +114,41 @@ pub(in crate::session) fn intercept(stage: &mut Stage<'_>, message: &Input) -> b
 /// Catches up with whatever a message has done to the run. If it `tells_step`, the headline is about the step that it
 /// went to, and otherwise about the latest key event.
 pub(in crate::session) fn follow(stage: &mut Stage<'_>, tells_step: bool) {
-    let (is_live, position) = (stage.is_live(), (stage.run.branch, stage.playback.event));
+    let is_live = stage.is_live();
+    let position @ (_, event) = (stage.run.branch, stage.playback.event);
+    let may_count_down = is_live && stage.playback.playing && stage.view.presenting.is_none();
     let Some(live) = &mut stage.live else { return };
-    let (has_moved, has_text) = (live.position != Some(position), !live.text.0.is_empty());
-    // A request that waits belongs to the moment at which the user asked for it.
-    live.awaits_request &= live.position.is_some_and(|(branch, event)| branch == position.0 && event <= position.1);
-    if std::mem::replace(&mut live.ends_at_edge, is_live) != is_live && is_live {
+    let is_new = live.position.is_none();
+    let has_moved = live.position != Some(position);
+    let becomes_live = !std::mem::replace(&mut live.ends_at_edge, is_live) && is_live;
+
+    // A request that waits, and the countdown, belong to the moment at which they began.
+    live.awaits_request &= live.position.is_some_and(|(branch, earlier)| branch == position.0 && earlier <= event);
+    live.countdown = live.countdown.filter(|_| may_count_down && !has_moved);
+    if !is_live || !(has_moved || becomes_live) {
+        return;
+    }
+    if becomes_live {
         discard_lookahead(stage);
     }
-    let event = position.1;
-    if is_live && has_moved {
+    if is_new {
+        experiment::recognize(stage);
+    }
+    if has_moved {
         move_to(stage, event);
     }
-    if is_live && (has_moved || !has_text) {
-        stage.playback.playing &= !is_violated_at(stage, event);
-        tell(stage, if tells_step { event } else { latest_news(stage, event).unwrap_or(event) });
+
+    // Find the words for the new moment, and leave time to read them if they are about this very event.
+    stage.playback.playing &= !is_violated_at(stage, event);
+    end_hold(stage);
+    if tells_step {
+        tell(stage, event);
+    } else {
+        tell_latest(stage);
+    }
+    let is_at_start = experiment::scripted(stage).is_some_and(|experiment| experiment.starts_at == event);
+    if stage.playback.playing && (is_at_start || told(stage).is_some_and(|told| told.event == event)) {
+        hold(stage);
     }
 }
 
@@ -153,7 +184,11 @@ fn seek_time(stage: &mut Stage<'_>, time: Time) {
 
 fn set_speed(stage: &mut Stage<'_>, speed: u64) {
     let speed = speed.clamp(LIVE_SPEEDS[0], LIVE_SPEEDS[LIVE_SPEEDS.len() - 1]);
-    stage.live.iter_mut().for_each(|live| live.chosen_speed = Some(speed));
+    let Some(live) = &mut stage.live else { return };
+    match &mut live.experiment {
+        Some(experiment) => experiment.speed = speed,
+        None => live.chosen_speed = Some(speed),
+    }
 }
 
 fn press(stage: &mut Stage<'_>, pressed: PlayButton) {

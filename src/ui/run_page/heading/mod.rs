@@ -45,16 +45,22 @@ pub fn heading(shown: &Shown, heading: &Heading, extra: Html, dispatch: &Callbac
 pub fn heading_under(title: Html, shown: &Shown, heading: &Heading, dispatch: &Callback<Input>) -> Html {
     let tools = tools::watching().filter(|_| shown.view.presenting.is_none());
     let terms = tools.map(|tools| (tools.glossary_terms)(shown, &heading.detail, dispatch)).unwrap_or_default();
+
+    // A playground marks the process that its sentence is about, and dims its question between sentences.
+    let live = shown.live.as_ref().filter(|_| shown.is_live());
+    let told_name = live.and_then(|live| Some(live.told.as_ref()?.process?.to_string()));
+    let is_resting = live.is_some_and(|live| live.told.is_none() && live.countdown.is_none() && live.holds.left == 0);
+    let names = process_names(shown);
     html! {
         <div id={HEADING_ID} class="ask">
             { title }
-            <h1>
+            <h1 class={(is_resting && shown.playback.playing).then_some("is-resting")}>
                 if let Some(is_correct) = heading.verdict {
                     <span class={if is_correct { "verdict is-correct" } else { "verdict" }}>{ heading.verdict_text() }</span>{ " " }
                 }
-                { with_names(shown, &heading.headline) }
+                { marked(&names, &heading.headline, &Terms::new(), told_name.as_deref()) }
             </h1>
-            <p class="second-line">{ marked(&process_names(shown), &heading.detail, &terms) }</p>
+            <p class="second-line">{ marked(&names, &heading.detail, &terms, None) }</p>
         </div>
     }
 }
@@ -66,7 +72,7 @@ pub fn with_names(shown: &Shown, text: &str) -> Html {
 
 /// The same, for a part of the page that doesn't hold on to the run.
 pub fn with_bold(names: &[String], text: &str) -> Html {
-    marked(names, text, &Terms::new())
+    marked(names, text, &Terms::new(), None)
 }
 
 /// A text that looks the same as ever, but in which a page translator leaves the usual names of processes alone.
@@ -84,12 +90,15 @@ pub fn process_names(shown: &Shown) -> Rc<[String]> {
 }
 
 /// A text with the names of processes in bold, and with terms that show their definitions when they have the focus.
-fn marked(names: &[String], text: &str, terms: &Terms) -> Html {
+/// The name `told` is highlighted.
+fn marked(names: &[String], text: &str, terms: &Terms, told: Option<&str>) -> Html {
     let (mut parts, mut start) = (Vec::new(), 0);
     for (piece, is_name) in split_names(text, names) {
         let end = start + piece.len();
         if is_name {
-            parts.push(html! { <b translate="no">{ piece.to_owned() }</b> });
+            parts.push(
+                html! { <b translate="no" class={(told == Some(piece)).then_some("is-told")}>{ piece.to_owned() }</b> },
+            );
         } else {
             let mut written = start;
             for (term, meaning) in terms.iter().filter(|(term, _)| start <= term.start && term.end <= end) {

@@ -5,7 +5,8 @@ use yew::prelude::*;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::text::{Font, FontTable, FontWeight, TextMeasure};
 use crate::session::run_page::overlay::chips::{Chip, ChipGroup, ChipKind, fitted};
-use crate::session::{BranchMessage, Input, Picture, Shown};
+use crate::session::run_page::playground::experiment;
+use crate::session::{BranchMessage, Input, Shown};
 use crate::ui::browser::browser;
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::{icon, sized_icon};
@@ -21,11 +22,12 @@ const ICON_WIDTH: f32 = 20.0;
 /// The row has the first of these that fits.
 const HINTS: [&str; 2] = ["Click a process, a link, or a message to break it.", "Click anything to break it."];
 
-/// The chips, and perhaps *Undo*. Until the user has acted in a playground, the row says how to do that.
+/// The chips, and perhaps *Undo*. Until the user has acted in a playground, the row says how to do that, or it keeps
+/// the question of the experiment in view.
 pub fn chip_bar(shown: &Shown, chips: Vec<Chip>, has_undo: bool, dispatch: &Callback<Input>) -> Html {
-    // A state picture has no links or messages to click.
-    let has_hint = shown.is_live() && !shown.is_changed() && shown.picture() != Picture::State;
-    html! { <ChipBar {chips} {has_undo} {has_hint} dispatch={dispatch.clone()} /> }
+    let has_hint = shown.is_live() && !shown.is_changed();
+    let question = experiment::title_and_question(shown).map(|(_, question)| question);
+    html! { <ChipBar {chips} {has_undo} {has_hint} {question} dispatch={dispatch.clone()} /> }
 }
 
 #[derive(Properties)]
@@ -33,6 +35,7 @@ struct Props {
     chips: Vec<Chip>,
     has_undo: bool,
     has_hint: bool,
+    question: Option<String>,
     dispatch: Callback<Input>,
 }
 
@@ -98,7 +101,7 @@ impl ChipBar {
     }
 }
 
-fn row(Props { chips, has_undo, has_hint, dispatch }: &Props, bar: ChipBar) -> Html {
+fn row(Props { chips, has_undo, has_hint, question, dispatch }: &Props, bar: ChipBar) -> Html {
     let class_of = |chip: &Chip| match chip.kind {
         ChipKind::Broken | ChipKind::Rule => "fault-chip is-broken",
         ChipKind::Degraded => "fault-chip is-degraded",
@@ -129,7 +132,8 @@ fn row(Props { chips, has_undo, has_hint, dispatch }: &Props, bar: ChipBar) -> H
         groups.len() <= MAX_IN_ROW && bar.spare(groups, has_folded, *has_undo) >= 0.0
     });
     let (count, spare) = (folded.len(), bar.spare(&groups, !folded.is_empty(), *has_undo));
-    let hint = HINTS.into_iter().find(|hint| *has_hint && FontTable.width(hint, Font::new(bar.font_size)) <= spare);
+    let mut hints = question.as_deref().into_iter().chain(HINTS);
+    let hint = hints.find(|hint| *has_hint && FontTable.width(hint, Font::new(bar.font_size)) <= spare);
     html! {
         <div id={CHIPS_ID} class="fault-chips" role="group" aria-label="Active faults">
             { for groups.iter().map(group) }
@@ -137,7 +141,7 @@ fn row(Props { chips, has_undo, has_hint, dispatch }: &Props, bar: ChipBar) -> H
             if *has_undo {
                 <button type="button" class="fault-chip" onclick={on_click_send(dispatch, BranchMessage::Undo)}>{ icon(GlyphKind::IconBack) }{ "Undo" }</button>
             }
-            if let Some(hint) = hint { <p>{ hint }</p> }
+            if let Some(hint) = hint { <p>{ hint.to_owned() }</p> }
         </div>
     }
 }

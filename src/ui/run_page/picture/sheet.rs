@@ -218,6 +218,7 @@ impl PictureCanvas {
             return (tools.draw_frame)(shown, &input, views, &options, size);
         }
         options.has_switch = shown.has_picture_switch();
+        options.has_zoom_control = shown.has_side_switch();
         (watching.draw_picture)(shown, &input, &outline(shown), &options, size)
     }
 
@@ -241,7 +242,14 @@ impl PictureCanvas {
         let rightmost = if is_network || self.is_vertical { width - popover_width - POPOVER_MARGIN } else { rightmost };
         let before_mark = mark.x - POPOVER_GAP - popover_width;
         let after_gap = if is_network { POPOVER_GAP } else { 3.0 * POPOVER_GAP };
-        let left = if before_mark >= POPOVER_MARGIN { before_mark } else { mark.x + after_gap };
+        let left = if is_network && shown.is_live() {
+            // A playground goes on while the menu is open, so the menu lies over the table instead of the network.
+            self.playhead_px + POPOVER_MARGIN
+        } else if before_mark >= POPOVER_MARGIN {
+            before_mark
+        } else {
+            mark.x + after_gap
+        };
         let top = (mark.y - 0.5 * popover_height).min(height - popover_height - POPOVER_MARGIN);
         let beside = Rect::new(left.min(rightmost), top, popover_width, popover_height);
         let shapes = || self.surface.list.hits.iter().filter(|hit| hit.id == target).map(|hit| hit.shape);

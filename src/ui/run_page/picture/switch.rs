@@ -1,4 +1,4 @@
-//! The switch between Timeline, Network, and the state picture, at the top right of the picture.
+//! The switch between Timeline, Network, and the state picture, and a playground's switch for what is beside its network.
 
 use orrery_core::internal::state_picture;
 use orrery_scene::internal::describe_picture;
@@ -7,13 +7,50 @@ use yew::prelude::*;
 use crate::session::{Input, Picture, PinMessage, Shown};
 use crate::ui::widgets::cached::cached;
 
-/// The switch, unless a question is open. Where space is short, the style sheet hides its words.
+const TIMELINE_ICON: &str = "M1 3H15M1 13H15M4 3L8 13L12 3";
+const NETWORK_ICON: &str = "M7 5L4 10M9 5L12 10M5 12H11M6 3.5a2 2 0 1 0 4 0a2 2 0 1 0-4 0M1 12a2 2 0 1 0 4 0a2 2 0 1 0-4 0M11 12a2 2 0 1 0 4 0a2 2 0 1 0-4 0";
+const STATE_ICON: &str = "M2 2H7V7H2ZM9 2H14V7H9ZM2 9H7V14H2ZM9 9H14V14H9Z";
+const TABLE_ICON: &str = "M2 3H14V13H2ZM2 6.5H14M2 10H14M6 3V13";
+
+#[derive(Clone, PartialEq)]
+struct Choice {
+    name: String,
+    icon: &'static str,
+    is_chosen: bool,
+    picture: Picture,
+}
+
+/// The switches, unless a question is open. Where space is short, the style sheet hides their words.
 pub fn picture_switch(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let (picture, title) = (shown.picture(), shown.picture_title());
+    let choice = |name: &str, icon, is_chosen, picture| Choice { name: name.to_owned(), icon, is_chosen, picture };
+    let picture = shown.picture();
+    let shows_state = picture == Picture::State || shown.has_state_beside();
+
+    // Clicking Network again keeps whatever is beside it.
+    let network = match picture {
+        Picture::Network if shows_state => Picture::State,
+        Picture::Network => Picture::Network,
+        _ => shown.usual_network(),
+    };
+    let mut main = vec![
+        choice("Timeline", TIMELINE_ICON, picture == Picture::Timeline, Picture::Timeline),
+        choice("Network", NETWORK_ICON, picture == Picture::Network, network),
+    ];
+
+    // The state picture is a third tab, except in a playground.
+    let state = shown.picture_title().map(|title| choice(title, STATE_ICON, shows_state, Picture::State));
+    let mut side = Vec::new();
+    if shown.has_side_switch() {
+        side.extend(state);
+        side.push(choice("Table", TABLE_ICON, !shows_state, Picture::Network));
+    } else if !shown.is_live() {
+        main.extend(state);
+    }
     html! {
         <>
-            if shown.has_picture_switch() { { cached((picture, title.map(str::to_owned)), dispatch, buttons) } }
-            if picture == Picture::State { <p id="state-picture" class="unseen">{ in_words(shown).unwrap_or_default() }</p> }
+            if shown.has_picture_switch() { { cached(("picture-switch", "Picture", main), dispatch, buttons) } }
+            if !side.is_empty() { { cached(("picture-switch is-side", "Beside the network", side), dispatch, buttons) } }
+            if shows_state { <p id="state-picture" class="unseen">{ in_words(shown).unwrap_or_default() }</p> }
         </>
     }
 }
@@ -26,25 +63,15 @@ fn in_words(shown: &Shown) -> Option<String> {
     Some(format!("{}. {}", shown.picture_title()?, describe_picture(&data)))
 }
 
-fn buttons((current, title): &(Picture, Option<String>), dispatch: &Callback<Input>) -> Html {
-    let button = |picture: Picture| {
-        let (name, icon) = match picture {
-            Picture::Timeline => ("Timeline", "M1 3H15M1 13H15M4 3L8 13L12 3"),
-            Picture::Network => (
-                "Network",
-                "M7 5L4 10M9 5L12 10M5 12H11M6 3.5a2 2 0 1 0 4 0a2 2 0 1 0-4 0M1 12a2 2 0 1 0 4 0a2 2 0 1 0-4 0M11 12a2 2 0 1 0 4 0a2 2 0 1 0-4 0",
-            ),
-            Picture::State => match title {
-                Some(title) => (title.as_str(), "M2 2H7V7H2ZM9 2H14V7H9ZM2 9H7V14H2ZM9 9H14V14H9Z"),
-                None => return html! {},
-            },
-        };
+fn buttons((class, label, choices): &(&'static str, &'static str, Vec<Choice>), dispatch: &Callback<Input>) -> Html {
+    let button = |choice: &Choice| {
+        let picture = choice.picture;
         html! {
-            <button type="button" aria-label={name.to_owned()} aria-pressed={if picture == *current { "true" } else { "false" }}
+            <button type="button" aria-label={choice.name.clone()} aria-pressed={if choice.is_chosen { "true" } else { "false" }}
                 onclick={dispatch.reform(move |_| Input::Pin(PinMessage::Picture(picture)))}>
-                <svg viewBox="0 0 16 16" aria-hidden="true"><path d={icon} /></svg><span class="picture-name">{ name }</span>
+                <svg viewBox="0 0 16 16" aria-hidden="true"><path d={choice.icon} /></svg><span class="picture-name">{ choice.name.clone() }</span>
             </button>
         }
     };
-    html! { <div class="picture-switch" role="group" aria-label="Picture">{ for Picture::ALL.map(button) }</div> }
+    html! { <div class={*class} role="group" aria-label={*label}>{ for choices.iter().map(button) }</div> }
 }

@@ -2,24 +2,20 @@
 
 use yew::prelude::*;
 
+use super::loading_menu;
 use super::scrubber::scrubber;
 use crate::model::ProcessId;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::run_page::menus::choices::request_choices;
-use crate::session::run_page::playground::buttons::{
-    INTERVALS_MS, button, can_await_request, request_every, requesters,
-};
-use crate::session::run_page::playground::clock::{LIVE_SPEEDS, is_full, speed, speed_index, speed_text};
-use crate::session::{
-    ActMessage, BranchMessage, Input, MenuChoice, PlayButton, PlayMessage, PlaybackMessage, Session, Shown,
-};
-use crate::sim::Action;
-use crate::ui::browser::browser;
+use crate::session::run_page::playground::buttons::{button, can_await_request};
+use crate::session::run_page::playground::clock::is_full;
+use crate::session::run_page::playground::experiment;
+use crate::session::run_page::playground::pace::{LIVE_SPEEDS, speed, speed_index, speed_text};
+use crate::session::{BranchMessage, Input, PlayButton, PlayMessage, PlaybackMessage, Session, Shown};
 use crate::ui::run_page::footer::question::playback_button;
 use crate::ui::run_page::footer::scenario;
 use crate::ui::run_page::heading::with_names;
+use crate::ui::tools;
 use crate::ui::widgets::buttons::on_click_send;
-use crate::ui::widgets::cached::cached;
 use crate::ui::widgets::icon::{icon, sized_icon};
 use crate::ui::widgets::menu;
 
@@ -29,6 +25,11 @@ pub fn footer(session: &Session, dispatch: &Callback<Input>) -> Html {
     let violated = violation.filter(|_| !session.playback.playing).map(|violation| violation.property);
     let hold = |holds| dispatch.reform(move |_: PointerEvent| Input::Play(PlayMessage::HoldTarget(holds)));
     let undo = session.can_undo().then(|| on_click_send(dispatch, BranchMessage::Undo));
+    let has_requests = !session.recording().algorithm().offers().is_empty();
+    let try_this = try_button(session, dispatch);
+    let has_experiments = try_this.is_some();
+    // Without experiments, the main request is the main button.
+    let main_button = try_this.or_else(|| violated.is_none().then(|| request_button(session, "primary", dispatch)));
     html! {
         <footer class={classes!("foot", "play-foot", violated.map(|_| "is-violated"))}>
             <div class="play-actions" role="group" aria-label="Actions" onpointerenter={hold(true)} onpointerleave={hold(false)}>
@@ -36,13 +37,16 @@ pub fn footer(session: &Session, dispatch: &Callback<Input>) -> Html {
                     aria-disabled={undo.is_none().then_some("true")} onclick={undo}>{ icon(GlyphKind::IconTurn) }<span>{ "Undo" }</span></button>
                 if let Some(property) = violated {
                     <button type="button" class="wide boxed" onclick={on_click_send(dispatch, PlaybackMessage::TogglePlay)}>{ "Keep running" }</button>
-                    <button type="button" class="wide primary" onclick={on_click_send(dispatch, Input::ShowWhy(property))}>{ "Show why" }</button>
+                    <button type="button" class={if has_experiments { "wide boxed" } else { "wide primary" }} onclick={on_click_send(dispatch, Input::ShowWhy(property))}>{ "Show why" }</button>
                 } else {
                     { fault_button(session, PlayButton::PartitionOrHeal, dispatch) }
                     { fault_button(session, PlayButton::CrashOrRestart, dispatch) }
-                    <div class="play-request">
-                        { request_button(session, dispatch) }
-                        if !session.recording().algorithm().offers().is_empty() { { request_menu(session, dispatch) } }
+                    if has_experiments && has_requests { { request_button(session, "boxed", dispatch) } }
+                }
+                if let Some(main_button) = main_button {
+                    <div class="play-main">
+                        { main_button }
+                        if has_experiments || has_requests { { more_menu(session, has_experiments, dispatch) } }
                     </div>
                 }
             </div>
@@ -79,7 +83,7 @@ fn speed_slider(shown: &Shown, dispatch: &Callback<Input>) -> Html {
 }
 
 /// The click decides what the button does, because the run may have moved on since the page was rendered.
-fn press(pressed: PlayButton, dispatch: &Callback<Input>) -> Callback<MouseEvent> {
+pub(super) fn press(pressed: PlayButton, dispatch: &Callback<Input>) -> Callback<MouseEvent> {
     on_click_send(dispatch, Input::Play(PlayMessage::Press(pressed)))
 }
 
@@ -99,7 +103,7 @@ pub fn fault_button(shown: &Shown, pressed: PlayButton, dispatch: &Callback<Inpu
 }
 
 /// The main request. Once the run has reached its result, "Start again" takes its place.
-pub fn request_button(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+pub fn request_button(shown: &Shown, look: &'static str, dispatch: &Callback<Input>) -> Html {
     let request = button(shown, PlayButton::MainRequest).filter(|_| !is_full(shown));
     let start_again = on_click_send(dispatch, Input::Play(PlayMessage::StartAgain));
     let (send, is_waiting) =
@@ -110,56 +114,30 @@ pub fn request_button(shown: &Shown, dispatch: &Callback<Input>) -> Html {
         None if is_waiting => ("Waiting to send…".to_owned(), Some("Click to cancel the request."), send),
         None => ("Send a request".to_owned(), Some("The request is sent as soon as a process can accept it."), send),
     };
-    html! { <button type="button" class="wide primary" {title} {onclick}><span>{ with_names(shown, &label) }</span></button> }
+    html! { <button type="button" class={classes!("wide", "play-request", look)} {title} {onclick}><span>{ with_names(shown, &label) }</span></button> }
 }
 
-fn request_menu(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let request = |process: ProcessId, choice: MenuChoice| {
-        html! {
-            <li><button type="button" disabled={choice.refusal.is_some()} title={choice.refusal.clone()} onclick={on_click_send(dispatch, choice.message)}>
-                { sized_icon(choice.icon, 16, "") }<span>{ with_names(shown, &format!("{} at {process}", choice.name)) }</span>
-            </button></li>
-        }
-    };
-    let interval_ms = shown.world().automatic_requests().map(|(_, interval_ms)| interval_ms);
+/// *Try this*, which plays the next experiment. A bar on it counts down until the first one plays by itself.
+fn try_button(shown: &Shown, dispatch: &Callback<Input>) -> Option<Html> {
+    let label = shown.playground_section().experiments.get(experiment::next_index(shown)?)?.label.clone();
+    let lead = if experiment::current(shown).is_some() { "Try this next" } else { "Try this" };
+    let countdown = shown.live.as_ref()?.countdown;
+    let bar = countdown.map(|left| (100 - 100 * left / experiment::COUNTDOWN_MICROS).to_string());
+    Some(html! {
+        <button type="button" class="wide primary play-try" onclick={on_click_send(dispatch, Input::Play(PlayMessage::Try(None)))}>
+            <small>{ lead }</small>{ " " }<span>{ label }</span>
+            if let Some(value) = bar { <progress aria-hidden="true" max="100" {value} /> }
+        </button>
+    })
+}
+
+/// The menu beside the main button. Its contents arrive with the drawer, so that a link needn't wait for them.
+fn more_menu(shown: &Shown, has_experiments: bool, dispatch: &Callback<Input>) -> Html {
+    let label = if has_experiments { "More experiments and requests" } else { "More requests" };
     html! {
         <details class="foot-menu" onkeydown={menu::close_on_escape}>
-            <summary class="wide primary has-menu" aria-label="More requests"></summary>
-            <div class="foot-list what-if-list">
-                <ul onclick={|event: MouseEvent| menu::close_enclosing(&event)}>
-                    for process in requesters(shown) { { for request_choices(shown, process).into_iter().map(|choice| request(process, choice)) } }
-                </ul>
-                <p>{ "Click any process to see more request options." }</p>
-                <label class="play-switch">
-                    <input type="checkbox" checked={interval_ms.is_some()} onclick={press(PlayButton::AutomaticRequests, dispatch)} />{ "Automatic requests" }
-                </label>
-                if let Some(interval_ms) = interval_ms { { interval_slider(shown, interval_ms, dispatch) } }
-            </div>
+            <summary class="wide primary has-menu" aria-label={label}></summary>
+            { tools::drawer().map_or_else(loading_menu, |drawer| (drawer.more_menu)(shown, dispatch)) }
         </details>
-    }
-}
-
-fn interval_slider(shown: &Shown, interval_ms: u32, dispatch: &Callback<Input>) -> Html {
-    let actions = INTERVALS_MS.map(|interval_ms| request_every(shown, interval_ms));
-    // The page is rendered several times a second, which would put the thumb back while it is being dragged.
-    cached((interval_ms, actions), dispatch, draw_interval_slider)
-}
-
-fn draw_interval_slider(
-    (interval_ms, actions): &(u32, [Option<Action>; INTERVALS_MS.len()]),
-    dispatch: &Callback<Input>,
-) -> Html {
-    let (interval_ms, actions) = (*interval_ms, actions.clone());
-    let onchange = dispatch.filter_reform(move |event: Event| {
-        let action = actions.get(browser::field_number::<usize>(&event)?)?.clone()?;
-        Some(ActMessage::Action(action).into())
-    });
-    let (text, index) = (format!("One every {interval_ms} ms"), INTERVALS_MS.partition_point(|ms| *ms < interval_ms));
-    html! {
-        <label class="play-interval">
-            <span aria-hidden="true">{ text.clone() }</span>
-            <input type="range" aria-label="Interval" aria-valuetext={text} max={(INTERVALS_MS.len() - 1).to_string()}
-                value={index.to_string()} onchange={move |event| _ = onchange.emit(event)} />
-        </label>
     }
 }

@@ -1,8 +1,9 @@
 //! One animation frame of a playground. The picture is painted in every frame, but the rest of the page less often.
 
 use crate::scene::draw::display_list::HitTarget;
-use crate::session::Session;
 use crate::session::run_page::playground::clock::{is_request_due, is_ticking};
+use crate::session::run_page::playground::experiment;
+use crate::session::{PlayButton, PlayMessage, Session};
 use crate::ui::browser::browser;
 
 /// The longest time between two renders of the page while the clock runs, ms.
@@ -16,8 +17,8 @@ pub struct LiveFrames {
     pub needs_render: bool,
     pub needs_paint: bool,
     pub needs_frame: bool,
-    /// Whether the request that the user has been waiting to send can go out now.
-    pub sends_request: bool,
+    /// What has been waiting for its moment: the user's request, or the first experiment.
+    pub due: Option<PlayMessage>,
 }
 
 /// Runs the clock for one frame. It waits for a message that is selected or pointed at, so that you can act on it.
@@ -34,7 +35,12 @@ pub fn advance(frames: &mut LiveFrames, session: &mut Session, pointed_at: Optio
     }
     let event = session.playback.event;
     let has_news = is_request_due(session) || session.run_clock((1_000.0 * elapsed_ms) as u64);
-    frames.sends_request = is_request_due(session);
+    if is_request_due(session) {
+        frames.due = Some(PlayMessage::Press(PlayButton::MainRequest));
+    } else if experiment::is_due(session) {
+        session.cancel_countdown();
+        frames.due = Some(PlayMessage::Try(Some(0)));
+    }
     frames.since_render_ms += elapsed_ms;
     frames.needs_frame = is_ticking(session);
     frames.needs_render = has_news || !frames.needs_frame || frames.since_render_ms >= RENDER_INTERVAL_MS;

@@ -2,12 +2,13 @@
 
 mod footer;
 mod frame;
+mod menus;
 mod scrubber;
 mod settings;
 
 pub use footer::{fault_button, play_button, request_button};
 pub use frame::{LiveFrames, advance};
-
+pub use menus::{more_menu, rules_menu};
 pub use settings::main_choice;
 
 use yew::prelude::*;
@@ -17,20 +18,27 @@ use super::overlay::chips::chip_bar;
 use crate::embedded::embedded_text;
 use crate::session::combined::heading::Heading;
 use crate::session::run_page::overlay::chips::{chips as fault_chips, setting_chips, view_chips};
+use crate::session::run_page::playground::{experiment, headline};
 use crate::session::{Input, Session};
 use crate::ui::browser::sheets;
 use crate::ui::hub;
 
 pub fn playground_parts(session: &Session, dispatch: &Callback<Input>) -> WatchParts {
     sheets::adopt_styles(embedded_text!("static/playground.css"));
-    let (headline, detail) = session.live.as_ref().map(|live| live.text.clone()).unwrap_or_default();
-    let text = Heading { title: vec![session.run.title.clone()], verdict: None, headline, detail };
+    let (headline, detail) = headline::text(session);
+    let title =
+        vec![experiment::title_and_question(session).map_or_else(|| session.run.title.clone(), |(title, _)| title)];
+    let text = Heading { title, verdict: None, headline, detail };
     let chips = [view_chips(session, session.picture()), fault_chips(session), setting_chips(session)].concat();
     WatchParts {
         heading: hub::run_heading(session, &text, html! {}, dispatch),
         beside: Some(settings::settings(session, dispatch)),
         overlay: chip_bar(session, chips, false, dispatch),
         footer: footer::footer(session, dispatch),
-        announcement: text.spoken(),
+        announcement: if headline::is_news(session) { text.spoken() } else { String::new() },
     }
+}
+
+fn loading_menu() -> Html {
+    html! { <div class="foot-list what-if-list"><p role="status">{ "Loading the menu…" }</p></div> }
 }

@@ -3,10 +3,9 @@
 use orrery_scene::internal::property_label;
 use yew::prelude::*;
 
-use crate::model::Variant;
+use super::loading_menu;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::control::Control;
-use crate::session::labels::rule_name;
 use crate::session::run_page::heading::live::violated_property;
 use crate::session::run_page::heading::parameters::playground_steppers;
 use crate::session::run_page::playground::assumptions::broken_assumption;
@@ -40,7 +39,10 @@ pub fn settings(shown: &Shown, dispatch: &Callback<Input>) -> Html {
             if !is_drawer_open {
                 <div class="play-steppers" role="group" aria-label="Settings">
                     for stepper in process_count.iter().chain(&parameters) { { parameters::stepper(stepper, dispatch) } }
-                    { rules_menu(shown, dispatch) }
+                    <details class="foot-menu play-rules" onkeydown={menu::close_on_escape}>
+                        <summary class="boxed has-menu">{ "Rules" }</summary>
+                        { crate::ui::tools::drawer().map_or_else(loading_menu, |drawer| (drawer.rules_menu)(shown, dispatch)) }
+                    </details>
                 </div>
             }
         </div>
@@ -70,36 +72,5 @@ fn status(shown: &Shown, dispatch: &Callback<Input>) -> Html {
         <button type="button" class="play-status is-violated" title={format!("{text}. Show why")} onclick={on_click_send(dispatch, Input::ShowWhy(property))}>
             { sized_icon(GlyphKind::Violation, 16, "") }<span>{ text }</span>
         </button>
-    }
-}
-
-fn rules_menu(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let rule = |variant: &Variant| {
-        let onclick = on_click_send(dispatch, shown.toggle_variant_message(variant.id));
-        html! {
-            <label class="play-switch" title={format!("{} Without this rule: {}", variant.rule, variant.instead)}>
-                <input type="checkbox" checked={!shown.has_variant(variant.id)} {onclick} />{ rule_name(shown, variant) }
-            </label>
-        }
-    };
-    let rules = shown
-        .run
-        .entry
-        .card
-        .variants
-        .iter()
-        .filter(|rule| shown.has_variant(rule.id) || shown.idle_variant(rule.id).is_none());
-    let all_settings = on_click_send(dispatch, Input::Tool(Tool::Settings));
-    html! {
-        <details class="foot-menu play-rules" onkeydown={menu::close_on_escape}>
-            <summary class="boxed has-menu">{ "Rules" }</summary>
-            <div class="foot-list what-if-list">
-                <p>{ "When you change a rule or a setting, the run starts again and replays your moves." }</p>
-                { for rules.map(rule) }
-                <ul onclick={|event: MouseEvent| menu::close_enclosing(&event)}>
-                    <li><button type="button" onclick={all_settings}>{ "Show all settings" }</button></li>
-                </ul>
-            </div>
-        </details>
     }
 }

@@ -17,6 +17,8 @@ use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::scene::words::sentence;
 use crate::sim::ProcessStatus;
 
+/// How far the mark of a playground's headline reaches beyond a disc, px.
+const HALO_WIDTH: f32 = 6.0;
 /// The opacity of a process of which nothing is known.
 pub(super) const UNKNOWN_OPACITY: f32 = 0.45;
 /// The role shown for a crashed process, which has no state to take one from.
@@ -69,6 +71,7 @@ pub(super) fn draw_processes(
             let name = geometry.band((0.0, geometry.start() - 8.0), across, geometry.pitch.min(44.0));
             list.hit(HitShape::Rect(name), HitTarget::Process(process.0), description);
         }
+        mark_if_told(list, options, process, (at, radius));
         if input.selection == Selection::Process(process) || input.hover == Some(HitTarget::Process(process.0)) {
             list.circle(at, 1.3 * radius, None, Some(Stroke::new(Tone::Focus, 2.5)));
         }
@@ -78,6 +81,18 @@ pub(super) fn draw_processes(
     }
     if let Some(across) = geometry.others {
         draw_others(list, input, geometry, across);
+    }
+}
+
+/// Puts a yellow halo behind the disc of the process that a playground's headline is about.
+pub(super) fn mark_if_told(
+    list: &mut DisplayList,
+    options: &RunOptions,
+    process: ProcessId,
+    (at, radius): (Point, f32),
+) {
+    if options.is_told(process) {
+        list.circle(at, radius + HALO_WIDTH, Some(Fill::Solid(Tone::Selection)), None);
     }
 }
 

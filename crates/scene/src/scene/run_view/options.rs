@@ -65,7 +65,7 @@ pub struct RunOptions {
     pub scroll_lag: f32,
     /// Whether the page puts the switch between Timeline and Network at the end of the phase strip.
     pub has_switch: bool,
-    /// Whether the page puts the zoom control at the end of the legend.
+    /// Whether the page puts a control, such as the zoom, at the end of the legend.
     pub has_zoom_control: bool,
     /// Whether lanes move closer together than usual before any is left out.
     pub has_tight_lanes: bool,
@@ -79,6 +79,10 @@ pub struct RunOptions {
     pub is_to_scale: bool,
     /// In a playground, the clock that runs on between events.
     pub clock: Option<LiveClock>,
+    /// With that clock, the process that the headline is about.
+    pub told_process: Option<ProcessId>,
+    /// Whether the state picture takes the table's place beside the network.
+    pub has_state_beside: bool,
     /// Whether the picture takes the room of the state table.
     pub hides_table: bool,
     /// The share of the width that a live table may take, if it should be narrower than usual.
@@ -147,6 +151,11 @@ impl RunOptions {
     /// Whether the diagram follows a playground's clock. It doesn't while older events have to stay in view.
     pub(super) fn is_scrolling_live(&self) -> bool {
         self.clock.is_some() && self.highlighted.is_empty() && self.kept_in_view.is_empty()
+    }
+
+    /// Whether this process is marked because a playground's headline is about it.
+    pub(super) fn is_told(&self, process: ProcessId) -> bool {
+        self.clock.is_some() && self.told_process == Some(process)
     }
 
     pub(super) fn open_question(&self) -> Option<&QuestionMarks> {

@@ -28,7 +28,9 @@ const STATE_BUTTON_WIDTH: f32 = 44.0;
 
 /// The room that the phase strip leaves for the page's switch.
 pub fn switch_width(input: &SceneInput<'_>, options: &RunOptions) -> f32 {
-    let (title, sizes) = (input.recording.algorithm().picture_title(), Sizes::of(options.screen));
+    // A playground has no button for the state picture here.
+    let title = input.recording.algorithm().picture_title().filter(|_| options.clock.is_none());
+    let sizes = Sizes::of(options.screen);
     let third = title.map_or(0.0, |_| STATE_BUTTON_WIDTH);
     let words = text_width(title.unwrap_or(""), sizes.label().weight(FontWeight::Strong));
     match options.screen {

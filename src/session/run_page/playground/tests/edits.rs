@@ -72,7 +72,7 @@ fn redo_returns_to_the_time_of_the_move_even_if_the_run_has_reached_the_same_ste
     session.update(ActMessage::Action(CRASH));
     let event = session.playback.event;
     session.update(BranchMessage::Undo);
-    session.run_clock(4 * SECOND);
+    run_for(&mut session, 4);
     assert_eq!((session.playback.event, now(&session)), (event, Time(40_000)));
     session.update(BranchMessage::Redo);
     assert_eq!((session.playback.event, now(&session)), (event, Time::ZERO));

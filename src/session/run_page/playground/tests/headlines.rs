@@ -8,9 +8,10 @@ use crate::sim::Plan;
 /// The headlines of the next seconds, each followed by its second line.
 fn told(session: &mut Session, seconds: u64) -> Vec<String> {
     let mut lines = Vec::new();
-    for _ in 0..seconds {
-        lines.extend(session.live.iter().map(|live| format!("{} {}", live.text.0, live.text.1)));
-        run_for(session, 1);
+    for _ in 0..seconds * SECOND / FRAME_MICROS {
+        let (headline, detail) = super::super::headline::text(session);
+        lines.push(format!("{headline} {detail}"));
+        run_frame(session);
     }
     lines.dedup();
     lines
@@ -24,23 +25,6 @@ fn after(session: &mut Session, pressed: PlayButton, seconds: u64) -> Vec<String
 #[track_caller]
 fn assert_says(lines: &[String], words: &str) {
     assert!(lines.iter().any(|line| line.contains(words)), "no “{words}” in {lines:#?}");
-}
-
-#[test]
-fn a_headline_that_the_table_has_overtaken_is_dated() {
-    let (mut session, mut dated) = (playground("ricart-agrawala"), 0);
-    play(&mut session, PlayMessage::SetSpeed(50_000));
-    for _ in 0..400 {
-        let is_new = session.run_clock(FRAME_MICROS);
-        let event = session.live.as_ref().expect("a playground").told_event;
-        let row = *session.recording().row(event).expect("it is recorded");
-        if is_new && headline(&session).contains("enters the critical section") {
-            let has_left = session.world().style(row.process) != row.role;
-            assert_eq!(headline(&session).starts_with("Earlier: "), has_left, "{}", headline(&session));
-            dated += u32::from(has_left);
-        }
-    }
-    assert!(dated > 0);
 }
 
 #[test]

@@ -73,7 +73,8 @@ impl Network<'_> {
                 list.circle(at, radius + 4.0, None, Some(Stroke::new(Tone::Focus, 2.5)));
             }
             let will_crash = self.options.preview == Some(Fault::Crash { process });
-            if self.options.clock.is_none() && input.acting_process() == Some(process) {
+            if self.options.is_told(process) || self.options.clock.is_none() && input.acting_process() == Some(process)
+            {
                 list.circle(at, radius + 6.0, Some(Fill::Solid(Tone::Selection)), Some(Stroke::new(Tone::Ink0, 1.0)));
             }
             let role = if will_crash { CRASHED } else { group_role(input, process) };

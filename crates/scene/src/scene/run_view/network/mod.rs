@@ -1,7 +1,7 @@
 //! The Network picture: the processes, their links, and the messages in flight at one moment.
 //!
-//! It takes the place of the diagram, beside the same state table. The picture depends only on the run up to the
-//! current event and on the time, so scrubbing, playback, and exported video agree.
+//! It takes the place of the diagram, beside the same state table or the state picture. It depends only on the run up
+//! to the current event and on the time, so scrubbing, playback, and exported video agree.
 
 // In reading order. (Empty lines keep rustfmt from sorting them.)
 
@@ -34,6 +34,8 @@ mod flights;
 mod messages;
 
 mod callouts;
+
+mod pane;
 
 pub(super) mod table;
 
@@ -70,14 +72,21 @@ fn draw(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, (width,
     // The captions come from the table, so it's planned even if it's hidden.
     let with_table = RunOptions { hides_table: false, ..options.clone() };
     let (mut geometry, mut plan) = table::lay_out(input, outline, &with_table, &path, (width, height));
-    let captions = options.hides_table.then(|| table::hide(input, outline, options, &mut geometry, &mut plan));
+    let has_table = !options.hides_table && !options.has_state_beside;
+    let captions = (!has_table).then(|| table::hide(input, outline, options, &mut geometry, &mut plan));
+    if options.has_state_beside {
+        pane::make_room(&mut geometry);
+    }
+
     let mut list = DisplayList::new(width, height);
     list.fill_rect(Rect::new(0.0, 0.0, width, height), Fill::Solid(Tone::Panel));
     list.fill_rect(geometry.past(), Fill::Solid(Tone::Canvas));
-    let (table, is_cut) = match options.hides_table {
-        true => (StateTable::default(), false),
-        false => table::draw(&mut list, input, outline, options, &geometry, &plan),
+    let (table, is_cut) = if has_table {
+        table::draw(&mut list, input, outline, options, &geometry, &plan)
+    } else {
+        (StateTable::default(), options.has_state_beside && pane::draw(&mut list, input, options, &geometry))
     };
+
     let mut network = Network::new(input, outline, options, geometry.plot, true);
     let lacks_rows = captions.is_none() && table.rows.len() < input.lanes().len();
     if lacks_rows && !network.layout.tiers.is_empty() && input.process_count() <= MAX_CAPTIONED {

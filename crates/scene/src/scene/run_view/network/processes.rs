@@ -10,7 +10,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Point, pt};
 use crate::scene::draw::text::FontWeight;
 use crate::scene::draw::theme::{Hue, Tone};
-use crate::scene::run_view::discs::{abbreviation, conflict, draw_process, is_stale};
+use crate::scene::run_view::discs::{abbreviation, conflict, draw_process, is_stale, mark_if_told};
 use crate::scene::run_view::legend::Symbol;
 use crate::scene::run_view::rich_text::{Span, TextBlock};
 use crate::scene::run_view::rows::timer_label;
@@ -44,6 +44,9 @@ impl Network<'_> {
             {
                 list.circle(at, outer + 2.0, Some(Fill::Solid(Tone::Selection)), None);
                 self.explain(Symbol::ThisStep);
+            }
+            if at == self.layout.place(process) {
+                mark_if_told(list, self.options, process, (at, outer));
             }
             if self.is_pointed_at(target) {
                 list.faded(0.2, |list| list.circle(at, outer + 8.0, Some(Fill::Solid(Tone::Focus)), None));

@@ -11,7 +11,7 @@ use crate::scene::draw::display_list::{DisplayList, HitShape, HitTarget, Stroke}
 use crate::scene::draw::path::{Rect, pt};
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::scene_input::SceneInput;
-use crate::scene::run_view::discs::{counted_name, draw_process, role_counts};
+use crate::scene::run_view::discs::{counted_name, draw_process, mark_if_told, role_counts};
 use crate::scene::run_view::geometry::Geometry;
 use crate::scene::run_view::options::{RunOptions, Screen};
 use crate::scene::run_view::outline::Outline;
@@ -169,6 +169,7 @@ pub fn draw(
     for &(process, middle) in &geometry.lanes {
         let (at, radius) = (pt(disc_x(geometry), middle), geometry.disc_radius());
         let tint = tint_of(input.world.style(process)).filter(|_| input.process_count() <= MAX_DISCS);
+        mark_if_told(list, options, process, (at, radius));
         draw_process(list, input, options, process, (at, radius), tint);
         list.hit(HitShape::Circle(at, radius), HitTarget::Cell(process.0, 0), format!("the state of {process}"));
     }

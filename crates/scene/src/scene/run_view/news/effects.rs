@@ -3,15 +3,16 @@
 
 use orrery_core::internal::listed;
 
-use super::overtaken::changed_cells;
-use super::{Claim, News, ReadStep, Weight, fits};
+use super::{News, ReadStep, Subject, Weight, fits};
 use crate::model::{ProcessId, RoleStyle};
 use crate::scene::run_view::rows::Reading;
 use crate::scene::words::forged::{ForgedText, lie_in};
 use crate::scene::words::generic::{names, noun_of_kind};
 use crate::scene::words::short::short_duration;
 use crate::scene::words::telling::has_new_disk;
-use crate::sim::{CellItem, DeliveryStatus, EventKind, PendingEvent, ProcessStatus, StateCell, World, flags};
+use crate::sim::{
+    CellItem, DeliveryStatus, EventKind, PendingEvent, ProcessStatus, StateCell, StateColumn, World, flags,
+};
 use crate::trace::MessageRow;
 
 /// A sentence names at most this many variables or log entries.
@@ -66,12 +67,7 @@ pub(super) fn obstacle(world: &World, process: ProcessId, reading: &Reading) -> 
             (format!("{process} can’t {action}, because {cause}."), format!("It needs to hear from all of the {noun}."))
         }
     };
-    fits(&headline).then_some(News {
-        headline,
-        reason,
-        weight: Weight::Obstacle,
-        claim: Some(Claim::Obstacle(process)),
-    })
+    fits(&headline).then_some(News { headline, reason, weight: Weight::Obstacle, subject: Subject::Process(process) })
 }
 
 /// Says that messages of this step were lost as they were sent. With `needs_all`, none of them may have got through.
@@ -243,4 +239,19 @@ pub(super) fn overwritten(step: &ReadStep<'_>, is_deposed: bool) -> Option<News>
         false => format!("In {process}’s log, {what} overwritten."),
     };
     step.news(headline, Weight::Loss)
+}
+
+/// The cells of `reading` that `other` doesn't have, each with its heading.
+fn changed_cells(world: &World, reading: &Reading, other: &Reading) -> Vec<(&'static str, StateCell)> {
+    let others = cells(world, other);
+    cells(world, reading).into_iter().filter(|cell| !others.contains(cell)).collect()
+}
+
+fn cells(world: &World, reading: &Reading) -> Vec<(&'static str, StateCell)> {
+    let cell = |column: &StateColumn| (column.heading, reading.cell(column));
+    match world.algorithm().view_spec().columns {
+        _ if !reading.row.pairs.is_empty() => reading.row.pairs.clone(),
+        [] => reading.names().into_iter().map(|name| cell(&StateColumn::new(name))).collect(),
+        columns => columns.iter().filter(|column| !column.is_optional).map(cell).collect(),
+    }
 }

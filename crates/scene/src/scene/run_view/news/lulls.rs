@@ -2,7 +2,7 @@
 
 use orrery_core::internal::typical_delay;
 
-use super::{Claim, News, ReadStep, Weight, effects, fits, is_new, obstacles};
+use super::{News, ReadStep, Subject, Weight, effects, fits, is_new, obstacles};
 use crate::model::{RoleStyle, Time};
 use crate::scene::words::narration::{MAX_REASON_CHARS, is_program};
 use crate::scene::words::sentence::{capital, with_full_stop};
@@ -46,8 +46,8 @@ impl Unreached {
         let verdict = format!("The property “{}” isn’t true yet.", self.name(world));
         let stopped = || world.next_event_time().is_none().then(|| STOPPED.to_owned());
         let headline = self.why.clone().or_else(stopped).filter(|headline| fits(headline))?;
-        let (reason, claim) = (self.with_promise(verdict, world), Some(Claim::Unreached(self.index)));
-        Some(News { headline, reason, weight: Weight::Passing, claim })
+        let reason = self.with_promise(verdict, world);
+        Some(News { headline, reason, weight: Weight::Passing, subject: Subject::System })
     }
 
     /// The verdict, followed by the exact statement of the property if there is room.
@@ -103,6 +103,7 @@ impl Lulls {
             && let Some(reason) = self.success(world)
         {
             let own = news.get_or_insert_with(|| step.own_news(Weight::Passing));
+            own.subject = Subject::System;
             own.reason = Some(format!("{} {reason}", own.reason).trim_start().to_owned())
                 .filter(|both| both.chars().count() <= MAX_REASON_CHARS)
                 .unwrap_or(reason);

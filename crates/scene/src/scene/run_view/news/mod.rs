@@ -5,7 +5,6 @@
 mod effects;
 mod lulls;
 pub mod outcome;
-pub mod overtaken;
 mod totals;
 
 use std::ops::Range;
@@ -52,28 +51,35 @@ pub struct News {
     pub headline: String,
     pub reason: String,
     weight: Weight,
-    claim: Option<Claim>,
+    pub subject: Subject,
 }
 
-/// A state that a piece of news describes, and that can end.
+/// What a piece of news is about, which decides how long it stays true.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Claim {
-    /// The liveness property with this index isn't true.
-    Unreached(u8),
-    Obstacle(ProcessId),
+pub enum Subject {
+    /// The step itself, and its process if it has one.
+    Step,
+    /// The state of this process, which needn't be the one that took the step.
+    Process(ProcessId),
+    /// A state of the whole system, such as a wait, which any process may end.
+    System,
+    /// The many steps of a period that has just ended.
+    Period,
 }
 
 impl News {
     fn new(headline: String, reason: String, weight: Weight) -> News {
-        News { headline, reason, weight, claim: None }
+        News { headline, reason, weight, subject: Subject::Step }
     }
 
-    pub fn is_decision(&self) -> bool {
-        self.weight == Weight::Decision
-    }
-
-    pub fn is_loss(&self) -> bool {
-        self.weight == Weight::Loss
+    /// Whether it must be told, however much else is going on: it is what came of a move, data is gone, or it is about
+    /// the whole system, which is reported only once.
+    pub fn is_urgent(&self) -> bool {
+        self.subject == Subject::System
+            || matches!(
+                self.weight,
+                Weight::Obstacle | Weight::Move | Weight::Effect | Weight::Loss | Weight::Violation
+            )
     }
 }
 
@@ -222,7 +228,7 @@ impl Reporter {
             news.reason = consequence.headline;
             return news;
         }
-        News { reason: news.headline, claim: None, ..consequence }
+        News { reason: news.headline, ..consequence }
     }
 }
 

@@ -2,14 +2,16 @@
 
 use orrery_core::internal::{LoadName, typical_delay};
 
-use super::{News, ReadStep, Weight, effects};
-use crate::model::{IndicationKind, ProcessId, RoleStyle, Time};
+use super::{News, ReadStep, Subject, Weight, effects};
+use crate::model::{IndicationKind, ProcessId, RoleStyle, SECOND, Time};
 use crate::scene::words::generic::names;
 use crate::scene::words::short::short_duration;
 use crate::sim::{EventKind, LocalEnv, PendingEvent, World, flags};
 
 /// The load is summed up after this many typical message delays, which take five seconds at the usual speed.
 const PERIOD_DELAYS: u64 = 50;
+/// On a fast network, that would be too short for more than a few requests.
+const MIN_PERIOD_MICROS: u64 = SECOND / 2;
 /// For this many delays after a move, a key event is more likely a coincidence than a consequence.
 const REACTION_DELAYS: u64 = 3;
 
@@ -45,12 +47,12 @@ impl Load {
         let leaves_or_returns = row.has(flags::ROLE) && styles.contains(&RoleStyle::Retired);
         let news = news.filter(|news| news.weight != Weight::KeyEvent || !is_too_soon);
         let news = news.or_else(|| leaves_or_returns.then(|| step.own_news(Weight::KeyEvent)));
-        if news.is_some() || delays < PERIOD_DELAYS {
+        if news.is_some() || delays < PERIOD_DELAYS || elapsed < MIN_PERIOD_MICROS {
             return news;
         }
         let next = Load { since: Some(row.at), earlier_successes: Some(self.successes), ..Load::default() };
         let summary = std::mem::replace(self, next).summary(world, elapsed);
-        effects::backlog(world).or(Some(summary))
+        Some(News { subject: Subject::Period, ..effects::backlog(world).unwrap_or(summary) })
     }
 
     fn measure(&mut self, world: &World, process: ProcessId) {
@@ -131,7 +133,8 @@ pub(super) fn reach(floods: &mut Vec<Flood>, step: &ReadStep<'_>, has_room: bool
             format!("The broadcast never reached {}, and none of its messages are still in flight.", names(&missed)),
         ),
     };
-    Some(News::new(format!("{}’s broadcast has reached {share} up.", reached.first()?), reason, Weight::Decision))
+    let headline = format!("{}’s broadcast has reached {share} up.", reached.first()?);
+    Some(News { headline, reason, weight: Weight::Decision, subject: Subject::System })
 }
 
 fn is_up(world: &World, process: ProcessId) -> bool {

@@ -80,11 +80,7 @@ pub fn state_view(input: &SceneInput<'_>, outline: &Outline, options: &RunOption
             plot.w -= NAME_WIDTH;
             draw_names(&mut list, &table, &geometry);
         }
-        if let Some(figure) = draw(input, options, &ZOOMS, pt(plot.w, plot.h)) {
-            let top = plot.y + (0.5 * (plot.h - figure.list.height)).max(0.0);
-            list.place(figure.list, pt(plot.x, top.round()));
-            is_cut |= figure.is_cut;
-        }
+        is_cut |= draw_centered(&mut list, input, options, plot);
         if options.clock.is_none() {
             let switch = phases::switch_width(input, options);
             phases::draw(&mut list, &outline.drawn_phases(input.event), &geometry, switch, false);
@@ -94,6 +90,14 @@ pub fn state_view(input: &SceneInput<'_>, outline: &Outline, options: &RunOption
         list.line(pt(0.0, 0.5), pt(size.0, 0.5), Stroke::new(Tone::Hairline, 1.0));
         RunPicture { list, geometry, table, legend, min_width: 0.0, is_cut }
     })
+}
+
+/// Draws the state picture in the middle of this area, and returns whether some of it didn't fit.
+pub(super) fn draw_centered(list: &mut DisplayList, input: &SceneInput<'_>, options: &RunOptions, area: Rect) -> bool {
+    let Some(figure) = draw(input, options, &ZOOMS, pt(area.w, area.h)) else { return false };
+    let top = area.y + (0.5 * (area.h - figure.list.height)).max(0.0);
+    list.place(figure.list, pt(area.x, top.round()));
+    figure.is_cut
 }
 
 /// Says whose row is whose, as the lanes do in the Timeline.

@@ -22,12 +22,12 @@ pub fn live_table(
     let columns: Vec<StateColumn> = plan.columns.iter().map(|planned| planned.column).collect();
     let mut table = table_of(input, outline, &processes, &columns);
     if let Some(clock) = options.clock {
-        follow_clock(&mut table, input, clock);
+        follow_clock(&mut table, input, options, clock);
     }
     table
 }
 
-fn follow_clock(table: &mut StateTable, input: &SceneInput<'_>, clock: LiveClock) {
+fn follow_clock(table: &mut StateTable, input: &SceneInput<'_>, options: &RunOptions, clock: LiveClock) {
     let (recording, world) = (input.recording, &input.world);
     let second_ago = Time(clock.now.0.saturating_sub(clock.micros_per_second));
     // When a message takes less than a tenth of a second, nearly every cell would flash.
@@ -36,7 +36,14 @@ fn follow_clock(table: &mut StateTable, input: &SceneInput<'_>, clock: LiveClock
     for row in &mut table.rows {
         // These marks belong to a single step, which goes by too quickly.
         row.is_acting = false;
-        let before = earlier.as_ref().and_then(|earlier| Reading::of(earlier, row.process, world.true_time()));
+        // The row that the headline is about shows what that very step has changed.
+        let is_told =
+            options.is_told(row.process) && input.acting_process() == Some(row.process) && clock.now == world.now();
+        let before_step = input.event.checked_sub(1).filter(|_| is_told).map(|event| recording.world_at(event));
+        let before = before_step
+            .as_ref()
+            .or(earlier.as_ref())
+            .and_then(|earlier| Reading::of(earlier, row.process, world.true_time()));
         let before = before.filter(|_| !row.is_down);
         let mark = |cell: &mut TableCell, was: Option<StateCell>| {
             let marked = TableCell::new(std::mem::take(&mut cell.content), was);

@@ -1,0 +1,66 @@
+//! Tests of a playground's picture: which one it opens on, what is beside the network, and what is marked.
+
+use orrery_core::internal::state_picture;
+use orrery_scene::internal::{RunOptions, Screen};
+
+use super::picture::run_options;
+use crate::model::{SECOND, Time};
+use crate::scene::draw::display_list::{DisplayList, HitTarget};
+use crate::session::message::{Input, Picture, PinMessage, PlayMessage, RunMessage};
+use crate::session::run_page::picture::outline::outline;
+use crate::session::run_page::playground::clock::live_clock;
+use crate::session::run_page::playground::headline::told;
+use crate::session::session::Session;
+
+fn playground(algorithm: &str) -> Session {
+    let mut session = Session::landing();
+    session.handle(Input::Play(PlayMessage::Open(Some(algorithm.to_owned()))));
+    session
+}
+
+fn drawn(session: &Session) -> DisplayList {
+    let options = RunOptions { clock: Some(live_clock(session)), ..run_options(session, Screen::Laptop) };
+    let input = session.scene_input(session.playback.event as f32, None, 1.0);
+    session.draw_picture(&input, &outline(session), &options, (1366.0, 420.0)).list
+}
+
+#[test]
+fn the_process_of_the_sentence_is_marked_in_both_pictures() {
+    for picture in [Picture::Network, Picture::Timeline] {
+        let mut session = playground("raft");
+        session.handle(Input::Pin(PinMessage::Picture(picture)));
+        assert!((0..200).any(|_| session.run_clock(SECOND / 10)) && told(&session).is_some());
+        let actor = session.recording().row(session.playback.event).unwrap().process;
+        assert_eq!(run_options(&session, Screen::Laptop).told_process, Some(actor));
+
+        let yellow = |session: &Session| format!("{:?}", drawn(session)).matches("Solid(Selection)").count();
+        let marked = yellow(&session);
+        session.live.as_mut().unwrap().told = None;
+        assert!(marked > yellow(&session), "{picture:?}");
+    }
+}
+
+#[test]
+fn a_state_picture_is_beside_the_network_and_the_table_is_one_click_away() {
+    let mut session = playground("merkle-anti-entropy");
+    let caption = state_picture(session.recording(), 0, None, Time::ZERO).unwrap().caption;
+    let has_links_caption_and_table = |session: &Session| {
+        let list = drawn(session);
+        let has = |is_wanted: fn(&HitTarget) -> bool| list.hits.iter().any(|hit| is_wanted(&hit.id));
+        let has_caption = format!("{list:?}").contains(&caption[..20]);
+        (has(|id| matches!(id, HitTarget::Link(..))), has_caption, has(|id| matches!(id, HitTarget::Cell(..))))
+    };
+    assert_eq!((session.picture(), has_links_caption_and_table(&session)), (Picture::Network, (true, true, false)));
+    session.handle(Input::Pin(PinMessage::Picture(Picture::Network)));
+    assert_eq!(has_links_caption_and_table(&session), (true, false, true));
+
+    // A scenario has no pane, so it doesn't inherit the choice.
+    session.handle(Input::Pin(PinMessage::Picture(Picture::State)));
+    session.update(RunMessage::Load { algorithm: "merkle-anti-entropy".to_owned(), scenario: None });
+    assert_eq!(session.picture(), Picture::Timeline);
+}
+
+#[test]
+fn an_algorithm_about_clocks_opens_on_the_timeline() {
+    assert_eq!(["lamport-clock", "raft"].map(|id| playground(id).picture()), [Picture::Timeline, Picture::Network]);
+}

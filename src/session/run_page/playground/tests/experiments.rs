@@ -1,0 +1,264 @@
+//! Tests of the experiments, and of the section `playground:` that declares them.
+
+use orrery_atlas::internal::listed_scenario;
+
+use super::super::{experiment, headline};
+use super::*;
+use crate::document::scenario_errors;
+use crate::session::message::{Picture, WriteMessage};
+use crate::sim::PropertyStatus;
+
+const PROGRAM: &str = r#"language 2
+on request greet:
+    send HELLO to others
+
+on HELLO from sender:
+    pass
+
+scenario lost "A greeting is lost":
+    situation "A greets the others."
+    ending "B never hears from A."
+    1 ms greet at A; 2 ms drop A->B #1
+"#;
+
+/// Runs the clock until the experiment has reached its ending, and returns how long that took.
+fn watch_to_ending(session: &mut Session) -> u64 {
+    let ends_at = experiment::current(session).unwrap_or_else(|| panic!("{}", notice(session))).ends_at;
+    let mut watched = 0;
+    while session.playback.event < ends_at && watched < 60 * SECOND {
+        session.run_clock(FRAME_MICROS);
+        watched += FRAME_MICROS;
+    }
+    watched
+}
+
+fn trying(algorithm: &str, index: usize) -> Session {
+    let mut session = playground(algorithm);
+    play(&mut session, PlayMessage::Try(Some(index)));
+    session
+}
+
+/// What is wrong with the experiment that has just started.
+fn fault_of_experiment(session: &mut Session, index: usize) -> Option<String> {
+    let declared = session.playground_section().experiments[index].clone();
+    let scenario = listed_scenario(session.card().id, &declared.scenario).unwrap();
+    let watched = watch_to_ending(session);
+
+    // The scenario's own run is the reference, and `orrery test` holds that to its `expect` lines.
+    let plan = scenario.declared.plan.clone();
+    let event = session.playback.event;
+    let reference = crate::session::Shown::with_plan(session.run.entry, plan, event + 1, event).world();
+    let is_at_ending = scenario.ends_at() == event || scenario.ends_at() == u32::MAX;
+    let is_broken = |status: &PropertyStatus| matches!(status, PropertyStatus::Broken { .. });
+    let is_violated = session.world().property_statuses().iter().any(is_broken);
+
+    // A scenario may name an ending that comes before its violation.
+    let expects_violation = scenario.declared.expected_violation().is_some();
+    let limit = if index == 0 { 15 } else { 30 };
+    if !is_at_ending || reference.digest() != session.world().digest() {
+        Some(format!("it stops at event {event}, which isn't its scenario's ending"))
+    } else if headline(session) != scenario.declared.ending {
+        Some(format!("it ends on “{}”", headline(session)))
+    } else if is_violated != expects_violation && (is_violated || scenario.declared.stated_ending().is_none()) {
+        Some(format!("at its ending, a property is {}violated", if is_violated { "" } else { "not " }))
+    } else if watched > limit * SECOND {
+        Some(format!("it takes {} ms", watched / 1_000))
+    } else {
+        None
+    }
+}
+
+#[test]
+fn every_experiment_ends_on_its_outcome_and_the_first_one_within_15_seconds() {
+    let mut faults = Vec::new();
+    for entry in catalog::loaded() {
+        let (id, mut session) = (entry.card.id, playground(entry.card.id));
+        let section = session.playground_section();
+        assert!((2..=3).contains(&section.experiments.len()), "{id} needs two or three experiments");
+        assert!(!section.setting.is_empty() && headline(&session) == section.question, "{id} needs a question");
+        for index in 0..section.experiments.len() {
+            play(&mut session, PlayMessage::Try(None));
+            faults.extend(fault_of_experiment(&mut session, index).map(|fault| format!("{id} {}: {fault}", index + 1)));
+
+            // The visitor can take over from there.
+            let event = session.playback.event;
+            play(&mut session, PlayMessage::Press(PlayButton::CrashOrRestart));
+            assert!(session.playback.event > event, "{id} {}: {}", index + 1, notice(&session));
+        }
+    }
+    assert!(faults.is_empty(), "\n{}", faults.join("\n"));
+}
+
+#[test]
+fn an_experiment_holds_at_its_landmarks_and_then_keeps_its_result_while_the_run_goes_on() {
+    let mut session = trying("raft", 0);
+    let started = experiment::current(&session).unwrap().clone();
+    let mut lines = Vec::new();
+    for _ in 0..40 * SECOND / FRAME_MICROS {
+        lines.extend(headline::told(&session).map(|told| (told.event, told.detail.clone())));
+        session.run_clock(FRAME_MICROS);
+    }
+    lines.dedup();
+    let landmarks = started.scenario.landmarks.iter().map(|landmark| landmark.event);
+    let on_the_way = landmarks.filter(|event| (started.starts_at + 1..started.ends_at).contains(event));
+    assert!(lines.iter().map(|(event, _)| *event).eq(on_the_way.chain([started.ends_at])), "{lines:#?}");
+    assert_eq!(Some(lines[0].1.as_str()), started.scenario.annotation_at(lines[0].0));
+
+    assert!(session.playback.playing && session.playback.event > started.ends_at);
+    let (question, detail) = headline::text(&session);
+    assert!(question.ends_with(&started.scenario.ending) || detail.ends_with(&started.scenario.ending), "{detail}");
+}
+
+#[test]
+fn a_move_drops_the_rest_of_the_script_and_undo_brings_it_back() {
+    let mut session = trying("retry-storm", 0);
+    let script_length = session.recording().plan().script.len();
+    run_frame(&mut session);
+    play(&mut session, PlayMessage::Press(PlayButton::PartitionOrHeal));
+    assert!(session.recording().plan().script.len() < script_length && experiment::scripted(&session).is_none());
+    assert!(notice(&session).starts_with("You took over"), "{}", notice(&session));
+    assert_eq!(reopened(&session).world().digest(), session.world().digest());
+
+    session.update(BranchMessage::Undo);
+    watch_to_ending(&mut session);
+    assert_eq!(headline(&session), experiment::scripted(&session).unwrap().scenario.ending);
+}
+
+#[test]
+fn a_move_in_the_past_of_an_experiment_makes_a_fork_that_its_link_keeps() {
+    let mut session = trying("retry-storm", 0);
+    watch_to_ending(&mut session);
+    session.update(PlaybackMessage::Seek(3));
+    play(&mut session, PlayMessage::Press(PlayButton::PartitionOrHeal));
+    session.update(PlaybackMessage::Step(400));
+    let other = reopened(&session);
+    assert_eq!((other.run.branch, other.world().digest()), (1, session.world().digest()));
+    assert!(other.recording().plan().script.len() < other.run.branches.get(0).recording.plan().script.len());
+}
+
+#[test]
+fn undo_and_leaving_both_return_to_the_free_run_and_starting_again_repeats_the_experiment() {
+    let mut session = raft();
+    let free = (session.playback.event, session.world().digest());
+    play(&mut session, PlayMessage::Try(Some(1)));
+    let start = session.world().digest();
+    run_for(&mut session, 8);
+    play(&mut session, PlayMessage::StartAgain);
+    assert_eq!((session.world().digest(), experiment::next_index(&session)), (start, Some(2)));
+
+    session.update(BranchMessage::Undo);
+    assert!(experiment::scripted(&session).is_some());
+    session.update(BranchMessage::Undo);
+    assert_eq!(((session.playback.event, session.world().digest()), experiment::next_index(&session)), (free, Some(0)));
+
+    play(&mut session, PlayMessage::Try(None));
+    play(&mut session, PlayMessage::LeaveExperiment);
+    assert!(experiment::current(&session).is_none());
+    assert_eq!(session.world().digest(), playground("raft").world().digest());
+}
+
+#[test]
+fn an_experiment_has_the_columns_that_its_annotations_mention() {
+    use crate::session::run_page::picture::outline::column_choice;
+    let session = trying("paxos", 0);
+    let scenario = column_choice(&session).scenario.unwrap();
+    assert!(session.recording().algorithm().view_spec().scenario(&scenario).columns.contains(&"chosen"));
+}
+
+#[test]
+fn an_experiment_goes_on_as_written_once_its_settings_are_back() {
+    let mut session = trying("raft", 0);
+    let seed = session.recording().plan().seed;
+    let is_scripted = [seed + 1, seed].map(|seed| {
+        session.update(RunMessage::Configure(SetupMessage::Seed(seed)));
+        experiment::scripted(&session).is_some()
+    });
+    assert_eq!(is_scripted, [false, true]);
+}
+
+#[test]
+fn the_remote_control_stops_at_each_hold_of_an_experiment() {
+    let mut session = trying("ricart-agrawala", 0);
+    let ends_at = experiment::current(&session).unwrap().ends_at;
+    session.update(PresentMessage::Toggle);
+    let stops = [(); 5].map(|()| {
+        session.update(PresentMessage::On);
+        run_for(&mut session, 20);
+        session.playback.event
+    });
+    assert!(stops[0] < ends_at && stops.contains(&ends_at), "{stops:?}");
+}
+
+#[test]
+fn the_link_of_an_experiment_plays_on_to_its_ending() {
+    let mut session = trying("paxos", 1);
+    run_for(&mut session, 4);
+    let mut other = reopened(&session);
+    assert_eq!(experiment::scripted(&other).map(|experiment| experiment.index), Some(1));
+    other.update(PlaybackMessage::TogglePlay);
+    watch_to_ending(&mut other);
+    assert_eq!(headline(&other), experiment::current(&session).unwrap().scenario.ending);
+}
+
+#[test]
+fn the_countdown_takes_four_seconds_and_ends_with_a_move_a_pause_or_a_presentation() {
+    let is_due_after = |seconds: u64, act: fn(&mut Session)| {
+        let mut session = playground("two-phase-commit");
+        session.count_down_to_experiment();
+        act(&mut session);
+        run_for(&mut session, seconds);
+        experiment::is_due(&session)
+    };
+    assert!(is_due_after(4, |_| {}) && !is_due_after(3, |_| {}));
+    assert!(!is_due_after(9, |session| play(session, PlayMessage::HoldTarget(true))));
+    assert!(!is_due_after(9, |session| play(session, PlayMessage::Press(PlayButton::CrashOrRestart))));
+    assert!(!is_due_after(9, |session| (0..2).for_each(|_| session.update(PlaybackMessage::TogglePlay))));
+    assert!(!is_due_after(9, |session| session.update(PresentMessage::Toggle)));
+}
+
+fn own_playground(section: &str) -> Session {
+    let mut session = Session::landing();
+    session.update(WriteMessage::Show);
+    session.update(WriteMessage::SetText(format!("{PROGRAM}{section}")));
+    play(&mut session, PlayMessage::Open(None));
+    session
+}
+
+#[test]
+fn your_own_program_has_a_question_an_opening_picture_and_experiments() {
+    let mut session =
+        own_playground("playground:\n    question \"Who hears A?\"\n    open timeline\n    try \"Lose it\": lost\n");
+    assert_eq!((headline(&session).as_str(), session.picture()), ("Who hears A?", Picture::Timeline));
+    assert_eq!(experiment::labels_and_questions(&session)[..], [("Lose it".to_owned(), "Who hears A?".to_owned())]);
+    play(&mut session, PlayMessage::Try(None));
+    watch_to_ending(&mut session);
+    assert_eq!(headline(&session), "B never hears from A.");
+
+    let mut late = own_playground("playground: try \"Lose it\": lost from 90\n");
+    play(&mut late, PlayMessage::Try(None));
+    assert!(is_refused(&late) && notice(&late).ends_with("so it can’t be played from 90."), "{}", notice(&late));
+}
+
+#[test]
+fn a_mistake_in_the_section_is_reported_on_its_line() {
+    let too_many = "try \"Go\": lost; ".repeat(6);
+    let mistakes = [
+        ("try \"Go\": found", "unknown scenario “found”; expected one of: lost, open-ended"),
+        ("try \"Go\": open-ended", "add an “ending” line to the scenario “open-ended”"),
+        ("try \"Go\" lost", "expected a line such as: try"),
+        ("try \"Go\": lost from the start", "expected an integer"),
+        ("try \"A label that is far too long to fit\": lost", "between 1 and 26"),
+        (&too_many, "at most 5 experiments"),
+        ("open charts", "expected “timeline” or “network”"),
+        ("beside table; beside picture", "“beside” appears twice"),
+        ("layout ring", "expected “question”, “open”, “beside”, or “try”"),
+    ];
+    for (line, expected) in mistakes {
+        let errors =
+            scenario_errors(&format!("{PROGRAM}scenario open-ended \"Open\": run 5 events\nplayground:\n    {line}\n"));
+        assert!(
+            matches!(&errors[..], [error] if error.line == 14 && error.to_string().contains(expected)),
+            "{errors:?}"
+        );
+    }
+}

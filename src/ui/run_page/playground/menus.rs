@@ -1,0 +1,131 @@
+//! The contents of a playground's two menus: its experiments and requests, and its rules.
+
+use yew::prelude::*;
+
+use super::footer::press;
+use crate::model::{ProcessId, Variant};
+use crate::session::labels::rule_name;
+use crate::session::run_page::menus::choices::request_choices;
+use crate::session::run_page::playground::buttons::{INTERVALS_MS, request_every, requesters};
+use crate::session::run_page::playground::experiment;
+use crate::session::{ActMessage, Input, MenuChoice, PlayButton, PlayMessage, Shown, Tool};
+use crate::sim::Action;
+use crate::ui::browser::browser;
+use crate::ui::run_page::heading::with_names;
+use crate::ui::widgets::buttons::on_click_send;
+use crate::ui::widgets::cached::cached;
+use crate::ui::widgets::icon::sized_icon;
+use crate::ui::widgets::menu;
+
+/// What the menu beside the main button lists.
+pub fn more_menu(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    let has_experiments = experiment::next_index(shown).is_some();
+    let has_requests = !shown.recording().algorithm().offers().is_empty();
+    html! {
+        <div class="foot-list what-if-list">
+            if has_experiments { { experiments(shown, dispatch) } }
+            if has_experiments && has_requests { <b>{ "Or do it yourself" }</b> }
+            if has_requests { { requests(shown, dispatch) } }
+        </div>
+    }
+}
+
+fn experiments(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    let current = experiment::current(shown).map(|experiment| experiment.index);
+    let item = |(index, (label, question)): (usize, &(String, String))| {
+        html! {
+            <li><button type="button" aria-current={(current == Some(index)).then_some("true")}
+                onclick={on_click_send(dispatch, Input::Play(PlayMessage::Try(Some(index))))}>
+                <i aria-hidden="true">{ index + 1 }</i><span>{ label.clone() }{ " " }<small>{ question.clone() }</small></span>
+            </button></li>
+        }
+    };
+    html! {
+        <>
+            <b>{ "Try this" }</b>
+            <ul class="play-experiments" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>
+                { for experiment::labels_and_questions(shown).iter().enumerate().map(item) }
+                if current.is_some() {
+                    <li><button type="button" onclick={on_click_send(dispatch, Input::Play(PlayMessage::LeaveExperiment))}>{ "Leave the experiment" }</button></li>
+                }
+            </ul>
+        </>
+    }
+}
+
+fn requests(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    let request = |process: ProcessId, choice: MenuChoice| {
+        html! {
+            <li><button type="button" disabled={choice.refusal.is_some()} title={choice.refusal.clone()} onclick={on_click_send(dispatch, choice.message)}>
+                { sized_icon(choice.icon, 16, "") }<span>{ with_names(shown, &format!("{} at {process}", choice.name)) }</span>
+            </button></li>
+        }
+    };
+    let interval_ms = shown.world().automatic_requests().map(|(_, interval_ms)| interval_ms);
+    html! {
+        <>
+            <ul onclick={|event: MouseEvent| menu::close_enclosing(&event)}>
+                for process in requesters(shown) { { for request_choices(shown, process).into_iter().map(|choice| request(process, choice)) } }
+            </ul>
+            <p>{ "Click any process to see more request options." }</p>
+            <label class="play-switch">
+                <input type="checkbox" checked={interval_ms.is_some()} onclick={press(PlayButton::AutomaticRequests, dispatch)} />{ "Automatic requests" }
+            </label>
+            if let Some(interval_ms) = interval_ms { { interval_slider(shown, interval_ms, dispatch) } }
+        </>
+    }
+}
+
+fn interval_slider(shown: &Shown, interval_ms: u32, dispatch: &Callback<Input>) -> Html {
+    let actions = INTERVALS_MS.map(|interval_ms| request_every(shown, interval_ms));
+    // The page is rendered several times a second, which would put the thumb back while it is being dragged.
+    cached((interval_ms, actions), dispatch, draw_interval_slider)
+}
+
+fn draw_interval_slider(
+    (interval_ms, actions): &(u32, [Option<Action>; INTERVALS_MS.len()]),
+    dispatch: &Callback<Input>,
+) -> Html {
+    let (interval_ms, actions) = (*interval_ms, actions.clone());
+    let onchange = dispatch.filter_reform(move |event: Event| {
+        let action = actions.get(browser::field_number::<usize>(&event)?)?.clone()?;
+        Some(ActMessage::Action(action).into())
+    });
+    let (text, index) = (format!("One every {interval_ms} ms"), INTERVALS_MS.partition_point(|ms| *ms < interval_ms));
+    html! {
+        <label class="play-interval">
+            <span aria-hidden="true">{ text.clone() }</span>
+            <input type="range" aria-label="Interval" aria-valuetext={text} max={(INTERVALS_MS.len() - 1).to_string()}
+                value={index.to_string()} onchange={move |event| _ = onchange.emit(event)} />
+        </label>
+    }
+}
+
+/// What the menu *Rules* lists.
+pub fn rules_menu(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    let rule = |variant: &Variant| {
+        let onclick = on_click_send(dispatch, shown.toggle_variant_message(variant.id));
+        html! {
+            <label class="play-switch" title={format!("{} Without this rule: {}", variant.rule, variant.instead)}>
+                <input type="checkbox" checked={!shown.has_variant(variant.id)} {onclick} />{ rule_name(shown, variant) }
+            </label>
+        }
+    };
+    let rules = shown
+        .run
+        .entry
+        .card
+        .variants
+        .iter()
+        .filter(|rule| shown.has_variant(rule.id) || shown.idle_variant(rule.id).is_none());
+    let all_settings = on_click_send(dispatch, Input::Tool(Tool::Settings));
+    html! {
+        <div class="foot-list what-if-list">
+            <p>{ "When you change a rule or a setting, the run starts again and replays your moves." }</p>
+            { for rules.map(rule) }
+            <ul onclick={|event: MouseEvent| menu::close_enclosing(&event)}>
+                <li><button type="button" onclick={all_settings}>{ "Show all settings" }</button></li>
+            </ul>
+        </div>
+    }
+}
