@@ -181,6 +181,10 @@ fn run_view_picture(
     let export_options = ExportOptions { width, height, ..defaults };
     session.view.set_narration(true);
     session.pins.picture = picture;
+    if picture == Some(Picture::State) {
+        // A playground would draw its network beside the picture that was asked for.
+        session.live = None;
+    }
     Ok((session.calm_figure(&export_options), export_options))
 }
 

@@ -104,10 +104,6 @@ impl Shown {
         size: (f32, f32),
     ) -> RunPicture {
         match self.picture() {
-            // `orrery render --view state` asks for the state picture itself.
-            _ if self.has_state_beside() && options.is_exported && self.pins.picture.is_some() => {
-                state_view(input, outline, options, size)
-            }
             _ if self.has_state_beside() => {
                 network_view(input, outline, &RunOptions { has_state_beside: true, ..options.clone() }, size)
             }

@@ -55,9 +55,12 @@ fn a_state_picture_is_beside_the_network_and_the_table_is_one_click_away() {
     assert_eq!(has_links_caption_and_table(&session), (true, false, true));
 
     // A scenario has no pane, so it doesn't inherit the choice.
-    session.handle(Input::Pin(PinMessage::Picture(Picture::State)));
-    session.update(RunMessage::Load { algorithm: "merkle-anti-entropy".to_owned(), scenario: None });
-    assert_eq!(session.picture(), Picture::Timeline);
+    for choice in [Picture::State, Picture::Network] {
+        let mut session = playground("merkle-anti-entropy");
+        session.handle(Input::Pin(PinMessage::Picture(choice)));
+        session.update(RunMessage::Load { algorithm: "merkle-anti-entropy".to_owned(), scenario: None });
+        assert_eq!(session.picture(), Picture::Timeline, "{choice:?}");
+    }
 }
 
 #[test]

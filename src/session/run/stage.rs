@@ -76,9 +76,9 @@ impl Stage<'_> {
         // Cancel whatever was pending to be opened.
         (*self.awaited, self.run.opening) = (None, None);
         (self.waiting.pending_beat, self.waiting.pending_link) = (None, None);
-        // In a playground, that choice only says what is beside the network.
-        if self.live.is_some() {
-            self.pins.picture.take_if(|picture| *picture == Picture::State);
+        // In a playground with a state picture, the choice only says what is beside the network.
+        if self.is_live() && self.recording().algorithm().picture_title().is_some() {
+            self.pins.picture.take_if(|picture| *picture != Picture::Timeline);
         }
         (self.guide, self.live) = (Guide::Nobody, None);
         *self.undo_stack = UndoStack::default();

@@ -72,9 +72,10 @@ fn question(shown: &Shown) -> (String, String) {
     let question = experiment::question(&section, experiment.index, scenario).to_owned();
     if shown.playback.event < experiment.ends_at {
         // After a turning point, the situation would read as if the run had started over.
-        let has_turned =
-            scenario.landmarks.iter().any(|it| (experiment.starts_at + 1..=shown.playback.event).contains(&it.event));
-        return (question, if has_turned { String::new() } else { scenario.situation.clone() });
+        let played = experiment.starts_at + 1..=shown.playback.event;
+        let latest = scenario.landmarks.iter().map(|landmark| landmark.event).rfind(|event| played.contains(event));
+        let dated = |event| format!("At {}: {}", time_of(shown.recording(), event), shown.narration(event).headline);
+        return (question, latest.map_or_else(|| scenario.situation.clone(), dated));
     }
     (question, format!("The result at {}: {}", time_of(shown.recording(), experiment.ends_at), scenario.ending))
 }
@@ -183,7 +184,8 @@ pub(super) fn tell(stage: &mut Stage<'_>, event: u32) {
 /// Finds the headline after the playhead has jumped: the latest narrated event, if its sentence is still true.
 pub(super) fn tell_latest(stage: &mut Stage<'_>) {
     let now = stage.playback.event;
-    tell(stage, latest_news(stage, now).unwrap_or(0));
+    let last_narrated = experiment::scripted(stage).map_or(now, |experiment| now.min(experiment.ends_at));
+    tell(stage, latest_news(stage, last_narrated).unwrap_or(0));
     let world = stage.world();
     let is_ended =
         |told: &Told| stage.recording().rows(told.event + 1, now).any(|(_, row)| is_ended_by(told, row, &world));
@@ -197,7 +199,7 @@ pub(super) fn tell_latest(stage: &mut Stage<'_>) {
 pub(super) fn latest_news(shown: &Shown, event: u32) -> Option<u32> {
     let experiment = experiment::scripted(shown);
     (start(shown).max(event.saturating_sub(LOOKBACK))..=event).rfind(|event| {
-        let holds = experiment.and_then(|experiment| experiment::holds_at(experiment, *event));
+        let holds = experiment.filter(|it| *event <= it.ends_at).and_then(|it| experiment::holds_at(it, *event));
         holds.unwrap_or_else(|| live::is_news(shown, *event))
     })
 }

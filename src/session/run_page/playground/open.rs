@@ -57,17 +57,27 @@ pub(super) fn continue_run(stage: &mut Stage<'_>) {
 /// Goes back to the start with the same settings. It can be undone.
 pub(super) fn start_again(stage: &mut Stage<'_>) {
     let settings = Plan { script: Vec::new(), ..(**stage.recording().plan()).clone() };
-    let current = experiment::current(stage).cloned();
-    if let Some(experiment) = &current
-        && settings == (Plan { script: Vec::new(), ..(*experiment.plan).clone() })
-    {
-        experiment::start(stage, experiment.index);
-        stage.live.iter_mut().flat_map(|live| &mut live.experiment).for_each(|again| again.speed = experiment.speed);
-        return;
+    if let Some(experiment) = experiment::current(stage).cloned() {
+        let plan = Plan { script: experiment.plan.script.clone(), ..settings.clone() };
+        if plan == *experiment.plan {
+            experiment::start(stage, experiment.index);
+            stage
+                .live
+                .iter_mut()
+                .flat_map(|live| &mut live.experiment)
+                .for_each(|again| again.speed = experiment.speed);
+            return;
+        }
+
+        // With other settings, the script still applies unless it names a process that is gone.
+        if stage.run.entry.validate(&plan).is_ok() {
+            let mut next = Shown::with_plan(stage.run.entry, plan, 1, 0);
+            next.live = Some(Live { experiment: Some(experiment), ..Live::default() });
+            return switch_to(stage, next);
+        }
     }
     let script = playground_plan(&**stage.recording().algorithm(), settings.clone()).script;
-    let mut next = Shown::with_plan(stage.run.entry, Plan { script, ..settings }, 1, 0);
-    next.live = Some(Live { experiment: current, ..Live::default() });
+    let next = Shown::with_plan(stage.run.entry, Plan { script, ..settings }, 1, 0);
     switch_to(stage, next);
 }
 

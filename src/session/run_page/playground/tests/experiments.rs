@@ -96,6 +96,7 @@ fn an_experiment_holds_at_its_landmarks_and_then_keeps_its_result_while_the_run_
     let mut lines = Vec::new();
     for _ in 0..40 * SECOND / FRAME_MICROS {
         lines.extend(headline::told(&session).map(|told| (told.event, told.detail.clone())));
+        assert!(session.playback.event == started.ends_at || !headline::text(&session).1.is_empty());
         session.run_clock(FRAME_MICROS);
     }
     lines.dedup();
@@ -174,19 +175,29 @@ fn an_experiment_goes_on_as_written_once_its_settings_are_back() {
         experiment::scripted(&session).is_some()
     });
     assert_eq!(is_scripted, [false, true]);
+
+    // Starting again with other settings repeats the experiment's faults.
+    let script = session.recording().plan().script.clone();
+    session.update(RunMessage::Configure(SetupMessage::Seed(seed + 1)));
+    play(&mut session, PlayMessage::StartAgain);
+    assert_eq!((&session.recording().plan().script, session.recording().plan().seed), (&script, seed + 1));
 }
 
 #[test]
 fn the_remote_control_stops_at_each_hold_of_an_experiment() {
     let mut session = trying("ricart-agrawala", 0);
-    let ends_at = experiment::current(&session).unwrap().ends_at;
+    let started = experiment::current(&session).unwrap().clone();
+    let landmarks = started.scenario.landmarks.iter().map(|landmark| landmark.event);
+    let on_the_way = landmarks.filter(|event| (started.starts_at + 1..started.ends_at).contains(event));
+    let stops: Vec<u32> = on_the_way.chain([started.ends_at]).collect();
     session.update(PresentMessage::Toggle);
-    let stops = [(); 5].map(|()| {
+    for stop in &stops {
         session.update(PresentMessage::On);
         run_for(&mut session, 20);
-        session.playback.event
-    });
-    assert!(stops[0] < ends_at && stops.contains(&ends_at), "{stops:?}");
+        assert_eq!((session.playback.event, session.playback.playing), (*stop, false));
+    }
+    session.update(PresentMessage::Back);
+    assert_eq!(session.playback.event, stops[stops.len() - 2]);
 }
 
 #[test]
