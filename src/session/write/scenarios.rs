@@ -77,6 +77,7 @@ mod tests {
             (current_scenario(&session).map(|scenario| scenario.id), session.has_variant("hold-back"), asked)
         };
         assert_eq!(send(ScenarioMessage::Open("no-buffer".into())), (Some("no-buffer".into()), true, None));
+        assert_eq!(send(ScenarioMessage::OpenNext), (Some("cut-link".into()), false, None));
         assert_eq!(send(ScenarioMessage::OpenNext), (Some("lost-message".into()), false, None));
         assert_eq!(send(ScenarioMessage::Ask).2.as_deref(), Some("What will the receiver do when message 2 arrives?"));
         assert_eq!(send(ScenarioMessage::Open(String::new())), (None, false, None));
