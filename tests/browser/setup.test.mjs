@@ -130,7 +130,9 @@ test("the Scenarios tab opens scenarios and playgrounds of every chapter", async
   await press(page, "g");
   const chapters = await page.$$eval("optgroup", (groups) => groups.map((group) => [...group.children].map(({ value }) => value)));
   assert.ok(chapters.length >= 7, "there are too few chapters");
-  const [scenario, playground] = [page.locator(".rows a").first(), page.getByRole("link", { name: "Playground", exact: true })];
+  // Another scenario may open as charts, but the one to start with always has steps.
+  const scenario = page.locator(".rows li", { hasText: "start here" }).getByRole("link");
+  const playground = page.getByRole("link", { name: "Playground", exact: true });
   for (const [chapter, ids] of chapters.entries()) {
     // Two of each chapter, with ORRERY_ALL=1 of each algorithm: that every scenario runs is shown by the test of the digests.
     const all = ids.flatMap((id) => [scenario, playground].map((link) => ({ id, link })));
