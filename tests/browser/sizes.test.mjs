@@ -175,10 +175,11 @@ test("on a telephone: step, tap a message, drop it, deliver another", async () =
     const box = await bar.getByRole("button", { name }).boundingBox();
     assert.ok(box.width >= 44 && box.height >= 44, `${name}: ${box.width} × ${box.height}`);
   }
+  const dropped = (await orrery(page, "event")) + 1;
   await bar.getByRole("button", { name: "Drop" }).click();
   assert.equal((await orrery(page, "forks")).length, 2, "a drop in the past forks");
-  // The run plays on after a drop, so the next message could arrive before it is tapped. Seeking pauses it.
-  await page.evaluate(() => globalThis.orrery.seek(globalThis.orrery.event()));
+  // The run plays on after a drop, for as long as this machine takes. Seeking pauses it at a known step.
+  await orrery(page, "seek", dropped);
   await page.getByRole("button", { name: /^Pause/ }).first().waitFor({ state: "detached" });
   const flying = async () => (await orrery(page, "enabled")).some(({ action, possible }) => possible && /eliver/.test(JSON.stringify(action)));
   for (let turn = 0; turn < 20 && !(await flying()); turn++) {
