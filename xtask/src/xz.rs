@@ -51,6 +51,8 @@ fn compress_file(path: &Path, purpose: Purpose) -> io::Result<()> {
         bytes.len().next_power_of_two().clamp(MIN_DICTIONARY_BYTES, MAX_DICTIONARY_BYTES) as u32;
     // WebAssembly's instructions aren't aligned, so the position of a byte says nothing about its value.
     options.lzma_options.pb = 0;
+    // The previous byte says a lot about it, so use as many of its bits as the format allows.
+    options.lzma_options.lc = 4;
     let mut writer = XzWriter::new(Vec::new(), options)?;
     writer.write_all(&bytes)?;
     fs::write(path.with_extension("wasm.xz"), writer.finish()?)
