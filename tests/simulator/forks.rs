@@ -13,7 +13,7 @@ use orrery::catalog::CatalogEntry;
 use orrery::faults::{Fault, When};
 use orrery::links::PRESETS;
 use orrery::model::{MessageId, ProcessId, Time};
-use orrery::sim::{Action, BuiltinScenario, EventKind, EventRow, Plan, SentMessage};
+use orrery::sim::{Action, BuiltinScenario, EventKind, EventRow, Plan, ScriptEntry, ScriptEntryStatus, SentMessage};
 use orrery::trace::{NEVER, Recording, unaffected_by};
 
 const SCENARIOS: usize = 200;
@@ -64,6 +64,24 @@ fn random_plan(entry: &CatalogEntry, scenarios: &[BuiltinScenario], dice: &mut D
         plan.network = usual;
     }
     plan
+}
+
+/// The run of this plan, without the cues that found their message gone. They change nothing here, but in a fork the
+/// message may still be waiting for a paused process, and then the cue would be a second act that differs.
+fn without_late_cues(entry: &CatalogEntry, plan: Plan) -> Recording {
+    let record = |plan: Plan| {
+        let mut recording = Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new());
+        recording.record_to(EVENTS);
+        recording
+    };
+    let whole = record(plan.clone());
+    let is_late = |(cue, status): &(&ScriptEntry, ScriptEntryStatus)| {
+        matches!(status, ScriptEntryStatus::Refused { .. })
+            && matches!(&cue.act, Action::Fault(fault) if fault.message().is_some())
+    };
+    let cues = plan.script.iter().zip(whole.head().script_status());
+    let script: Vec<ScriptEntry> = cues.filter(|cue| !is_late(cue)).map(|(cue, _)| cue.clone()).collect();
+    if script.len() == plan.script.len() { whole } else { record(Plan { script, ..plan }) }
 }
 
 /// A message that was under way for a while, and an event at which it was.
@@ -161,8 +179,7 @@ fn stopping_a_process_changes_only_what_that_could_have_influenced() {
         for number in 0..SCENARIOS / 2 {
             let plan = random_plan(entry, &scenarios, &mut dice);
             let processes = usize::from(plan.processes);
-            let mut whole = Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new());
-            whole.record_to(EVENTS);
+            let whole = without_late_cues(entry, plan);
             let event = dice.below(whole.last() as usize) as u32;
             let process = ProcessId(dice.below(processes) as u16);
             let other = ProcessId((process.0 + 1) % processes as u16);
