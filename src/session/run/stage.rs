@@ -77,7 +77,7 @@ impl Stage<'_> {
         (*self.awaited, self.run.opening) = (None, None);
         (self.waiting.pending_beat, self.waiting.pending_link) = (None, None);
         // In a playground with a state picture, the choice only says what is beside the network.
-        if self.is_live() && self.recording().algorithm().picture_title().is_some() {
+        if self.live.is_some() && self.recording().algorithm().picture_title().is_some() {
             self.pins.picture.take_if(|picture| *picture != Picture::Timeline);
         }
         (self.guide, self.live) = (Guide::Nobody, None);
