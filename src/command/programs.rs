@@ -13,6 +13,7 @@ use crate::catalog::CatalogEntry;
 use crate::document::{Document, Exercise, checked_scenarios, questions_of};
 use crate::model::strip_bom;
 use crate::program::ProgramError;
+use crate::sim::Plan;
 
 /// Reads the program in a file. Returns its entry, its default run, and its scenarios.
 pub fn read_program(path: &str) -> Result<(&'static CatalogEntry, Document, Vec<ProgramScenario>), CommandError> {
@@ -41,7 +42,8 @@ pub fn listed_scenarios(listing: &Listing) -> Result<Vec<ProgramScenario>, Comma
         return Err(refusal(id, &scenarios.errors));
     }
     let declared: Vec<_> = scenarios.all.iter().map(|scenario| scenario.declared.clone()).collect();
-    let errors = PlaygroundSection::read(listing.current_text()).errors(&declared);
+    let algorithm = listing.entry.algorithm(&Plan::new(listing.entry.card));
+    let errors = PlaygroundSection::read(listing.current_text()).errors(&*algorithm, &declared);
     if errors.is_empty() { Ok(declared) } else { Err(refusal(id, &errors)) }
 }
 

@@ -45,14 +45,14 @@ pub(crate) fn scenario_errors(text: &str) -> Vec<ScenarioError> {
 
 /// The scenarios of a program, unless there are errors in them or in its sections `charts:` and `playground:`.
 pub(crate) fn checked_scenarios(definition: &Rc<Definition>) -> Result<Vec<ProgramScenario>, Vec<ScenarioError>> {
+    let algorithm = program_run::algorithm_of(&default_plan(definition));
     let mut errors = Vec::new();
     if definition.text.lines().any(|line| charts_header(line.trim_start()).is_some()) {
-        let algorithm = program_run::algorithm_of(&default_plan(definition));
         errors = ChartChoices::read(Some(definition.clone()), algorithm.declared_measures()).errors;
     }
     let read = scenarios(definition);
     if let Ok(scenarios) = &read {
-        errors.extend(PlaygroundSection::read(&definition.text).errors(scenarios));
+        errors.extend(PlaygroundSection::read(&definition.text).errors(&*algorithm, scenarios));
     }
     match read {
         Ok(scenarios) if errors.is_empty() => Ok(scenarios),

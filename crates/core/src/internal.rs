@@ -41,7 +41,7 @@ pub use crate::program::margin::unindented_lines;
 pub use crate::program::output::timer_index;
 pub use crate::program::parse_atoms::is_keyword;
 pub use crate::program::resolve::parse_definition;
-pub use crate::program::scenario_text::{charts_header, code_lines, continues_scenario};
+pub use crate::program::scenario_text::{charts_header, code_lines, continues_scenario, section_lines};
 pub use crate::program::syntax::{ExprKind, Statement, StatementKind, Storage};
 pub use crate::program::traced_line::{LineRole, TracedLine};
 pub use crate::program::warning::{ProgramWarning, program_warnings};
@@ -49,9 +49,9 @@ pub use crate::program_run::algorithm::algorithm as program_algorithm;
 pub use crate::program_run::planned::definition_of;
 pub use crate::program_run::process::ProcessState;
 pub use crate::program_run::scenarios::{
-    DeclaredExperiment, FormerProgram, LAST_EVENT, ListedProgram, ListedScenario, ListedScenarios, Opening,
-    PlaygroundSection, ProgramScenario, ScenarioError, ScenarioProblem, ScenarioQuestion, ScenarioReport,
-    quantity_variable, scenarios,
+    Beside, DeclaredExperiment, FormerProgram, LAST_EVENT, ListedProgram, ListedScenario, ListedScenarios, NamedValues,
+    Opening, PlaygroundSection, ProgramScenario, RequestLabels, ScenarioError, ScenarioProblem, ScenarioQuestion,
+    ScenarioReport, quantity_variable, scenarios,
 };
 pub use crate::program_run::settings::{default_plan, plan_title, with_first_requests};
 pub use crate::program_run::tracing::trace_lines;

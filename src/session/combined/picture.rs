@@ -1,5 +1,6 @@
 //! The picture and the options of the run view for a question, a lesson, and a run that is watched.
 
+use orrery_core::internal::Beside;
 use orrery_scene::internal::{
     Cut, CutKind, Landmarks, MAX_CAPTIONED, Outline, QuestionMarks, RunOptions, RunPicture, Screen, network_view,
     run_view, state_view,
@@ -40,7 +41,7 @@ impl Shown {
 
     /// The choice that shows a playground's network with whatever is usually beside it.
     pub(crate) fn usual_network(&self) -> Picture {
-        let has_state = self.is_live() && self.picture_title().is_some() && !self.playground_section().prefers_table;
+        let has_state = self.is_live() && self.picture_title().is_some() && self.playground_section().beside != Beside::Table;
         if has_state { Picture::State } else { Picture::Network }
     }
 

@@ -52,18 +52,20 @@ pub fn playground_line(lines: &[&str]) -> Option<u16> {
     (1..).zip(lines).find(|(_, line)| playground_header(line).is_some()).map(|(number, _)| number)
 }
 
-/// The lines of the section `playground:`, each with its number.
-pub fn playground_body(text: &str) -> Vec<(u16, String)> {
-    let mut body = Vec::new();
+/// The lines of the section that `header` recognizes, each with its number.
+pub fn section_lines(text: &str, header: fn(&str) -> Option<&str>) -> impl Iterator<Item = (u16, &str)> {
     let mut is_inside = false;
-    for (number, line) in (1..=u16::MAX).zip(unindented_lines(text)) {
-        let inline = playground_header(line);
+    (1..=u16::MAX).zip(unindented_lines(text)).filter_map(move |(number, line)| {
+        let inline = header(line);
         is_inside = inline.is_some() || is_inside && continues_scenario(line);
-        if is_inside && !line.trim_start().starts_with('#') {
-            body.push((number, with_plain_spaces(inline.unwrap_or(line).trim())));
-        }
-    }
-    body
+        is_inside.then_some((number, inline.unwrap_or(line)))
+    })
+}
+
+/// The lines of the section `playground:` that aren't comments.
+pub fn playground_body(text: &str) -> Vec<(u16, String)> {
+    let lines = section_lines(text, playground_header).filter(|(_, line)| !line.trim_start().starts_with('#'));
+    lines.map(|(number, line)| (number, with_plain_spaces(line.trim()))).collect()
 }
 
 /// Whether this line still belongs to the scenario or the skipped section above it.

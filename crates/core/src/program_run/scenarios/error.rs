@@ -39,6 +39,8 @@ pub enum ScenarioProblem {
     TooManyExperiments { limit: usize },
     #[error("an experiment ends by stating its outcome; add an “ending” line to the scenario “{scenario}”")]
     NoEnding { scenario: String },
+    #[error("the argument “{argument}” has {needed} values, but this line names {given}; name each value once")]
+    ValueCount { argument: String, needed: u64, given: usize },
     #[error("this question needs {0}")]
     IncompleteQuestion(&'static str),
     #[error("the parameter “{name}” must be {kind}; for example, write “set {name} = {example}”")]
@@ -91,5 +93,14 @@ pub(super) fn position_of<'a>(of: &'static str, name: &str, known: impl Iterator
         of,
         name: name.to_owned(),
         known: known.into_iter().map(str::to_owned).collect(),
+    })
+}
+
+/// The position of a name that has to be written exactly as it is declared.
+pub(super) fn exact_position(of: &'static str, name: &str, known: Vec<&str>) -> Parsed<usize> {
+    known.iter().position(|other| *other == name).ok_or_else(|| {
+        let firsts = known.iter().enumerate().filter(|(index, other)| !known[..*index].contains(other));
+        let known = firsts.map(|(_, other)| (*other).to_owned()).collect();
+        ScenarioProblem::UnknownName { of, name: name.to_owned(), known }
     })
 }

@@ -11,6 +11,7 @@ mod playground;
 mod quantity;
 mod questions;
 mod reader;
+mod request_labels;
 mod scenario;
 pub(crate) mod statements;
 #[cfg(test)]
@@ -22,10 +23,11 @@ use std::rc::Rc;
 pub use conditions::LAST_EVENT;
 pub use error::{ScenarioError, ScenarioProblem};
 pub use listed::{FormerProgram, ListedProgram, ListedScenario, ListedScenarios};
-pub use playground::{DeclaredExperiment, PlaygroundSection};
+pub use playground::{Beside, DeclaredExperiment, PlaygroundSection};
 pub(super) use quantity::enable_quantities;
 pub use quantity::quantity_variable;
 pub use questions::ScenarioQuestion;
+pub use request_labels::{NamedValues, RequestLabels};
 pub use scenario::{Opening, ProgramScenario, ScenarioReport};
 
 use super::algorithm::algorithm;

@@ -1,17 +1,21 @@
-//! Reads the section `playground:`, which has a playground's question, its opening picture, and its experiments.
+//! Reads the section `playground:`, which has a playground's question, pictures, experiments, and request labels.
 //!
 //! The language's parser skips this section, so it never affects a run. docs/playground.md describes it.
 
-use super::error::{Parsed, ScenarioError, ScenarioProblem, malformed, position_of};
+use super::error::{Parsed, ScenarioError, ScenarioProblem, exact_position, malformed, position_of};
+use super::request_labels::RequestLabels;
 use super::scenario::ProgramScenario;
-use super::statements::{Statement, first_word, integer, quoted, statements};
+use super::statements::{Statement, first_word, integer, quoted, split_unquoted, statements};
 use crate::program::scenario_text::playground_body;
+use crate::sim::DynAlgorithm;
 
 const MAX_QUESTION_CHARS: usize = 70;
 const MAX_SETTING_CHARS: usize = 150;
 /// A label has to fit on the button *Try this*.
 const MAX_LABEL_CHARS: usize = 26;
 const MAX_EXPERIMENTS: usize = 5;
+
+const KEYWORDS: [&str; 7] = ["question", "open", "beside", "try", "request", "values", "text"];
 
 /// What the section says. Without one, the texts are empty and there are no experiments.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -21,10 +25,24 @@ pub struct PlaygroundSection {
     /// The second line under that question.
     pub setting: String,
     pub opens_on_timeline: bool,
-    /// Whether the table is beside the network at first, even if there is a state picture.
-    pub prefers_table: bool,
+    pub beside: Beside,
+    pub requests: RequestLabels,
     pub experiments: Vec<DeclaredExperiment>,
     errors: Vec<ScenarioError>,
+}
+
+/// What is beside the network at first.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum Beside {
+    /// The state picture, or the table if there is none.
+    #[default]
+    Picture,
+    Table,
+    /// A chart of these measures.
+    Chart {
+        measures: Vec<String>,
+        line: u16,
+    },
 }
 
 /// A scenario that the playground offers to play live.
@@ -51,9 +69,15 @@ impl PlaygroundSection {
         section
     }
 
-    /// The errors in the section, given the scenarios of the same text.
-    pub fn errors(&self, scenarios: &[ProgramScenario]) -> Vec<ScenarioError> {
+    /// The errors in the section, given the algorithm and the scenarios of the same text.
+    pub fn errors(&self, algorithm: &dyn DynAlgorithm, scenarios: &[ProgramScenario]) -> Vec<ScenarioError> {
         let mut errors = self.errors.clone();
+        errors.extend(self.requests.errors(algorithm));
+        if let Beside::Chart { measures, line } = &self.beside {
+            let known = || algorithm.declared_measures().iter().map(|measure| measure.name.as_str()).collect();
+            let unknown = measures.iter().find_map(|name| exact_position("measure", name, known()).err());
+            errors.extend(unknown.map(|problem| ScenarioError { line: *line, problem }));
+        }
         for experiment in &self.experiments {
             if let Err(problem) = experiment.check(scenarios) {
                 errors.push(ScenarioError { line: experiment.line, problem });
@@ -63,23 +87,25 @@ impl PlaygroundSection {
         errors
     }
 
-    /// `seen` has the keywords so far, of which only `try` may be repeated.
+    /// `seen` has the keywords so far that may not be repeated.
     fn read_statement(&mut self, statement: Statement<'_>, seen: &mut Vec<&'static str>) -> Parsed<()> {
         let (word, rest) = statement.keyword();
-        let Some(keyword) = ["question", "open", "beside", "try"].into_iter().find(|known| *known == word) else {
-            return Err(malformed(word, "“question”, “open”, “beside”, or “try”"));
+        let Some(keyword) = KEYWORDS.into_iter().find(|known| *known == word) else {
+            return Err(malformed(word, "“question”, “open”, “beside”, “try”, “request”, “values”, or “text”"));
         };
-        if keyword != "try" && seen.contains(&keyword) {
+        if seen.contains(&keyword) {
             return Err(ScenarioProblem::Repeated { keyword });
         }
-        seen.push(keyword);
+        if matches!(keyword, "question" | "open" | "beside") {
+            seen.push(keyword);
+        }
 
         match (keyword, rest) {
             ("question", _) => self.read_question(rest)?,
             ("open", "timeline" | "network") => self.opens_on_timeline = rest == "timeline",
             ("open", _) => return Err(malformed(rest, "“timeline” or “network”")),
-            ("beside", "picture" | "table") => self.prefers_table = rest == "table",
-            ("beside", _) => return Err(malformed(rest, "“picture” or “table”")),
+            ("beside", _) => self.beside = Beside::read(rest, statement.line)?,
+            ("request" | "values" | "text", _) => self.requests.read(keyword, statement)?,
             _ if self.experiments.len() == MAX_EXPERIMENTS => {
                 return Err(ScenarioProblem::TooManyExperiments { limit: MAX_EXPERIMENTS });
             }
@@ -98,6 +124,20 @@ impl PlaygroundSection {
         question.clone_into(&mut self.question);
         setting.clone_into(&mut self.setting);
         Ok(())
+    }
+}
+
+impl Beside {
+    fn read(text: &str, line: u16) -> Parsed<Beside> {
+        match first_word(text) {
+            ("picture", "") => Ok(Beside::Picture),
+            ("table", "") => Ok(Beside::Table),
+            ("chart", names) if !names.is_empty() && !names.contains('"') => {
+                let measures = split_unquoted(names, ",").into_iter().map(str::to_owned).collect();
+                Ok(Beside::Chart { measures, line })
+            }
+            _ => Err(malformed(text, "“picture”, “table”, or a list of measures, as in “chart goodput, queue”")),
+        }
     }
 }
 

@@ -3,8 +3,7 @@
 use std::rc::Rc;
 
 use orrery_core::internal::{
-    Definition, ScenarioError, ScenarioProblem, SweptSetting, charts_header, continues_scenario, read_values,
-    unindented_lines,
+    Definition, ScenarioError, ScenarioProblem, SweptSetting, charts_header, read_values, section_lines,
 };
 
 use super::choices::{BarChoice, ChartChoices, LoadChoice, SweepChoice, Theory};
@@ -26,16 +25,6 @@ fn malformed(given: &str, wanted: &'static str) -> ScenarioProblem {
 
 fn unknown(of: &'static str, name: &str, known: Vec<String>) -> ScenarioProblem {
     ScenarioProblem::UnknownName { of, name: name.trim().to_owned(), known }
-}
-
-/// The lines of the section with their numbers.
-fn section_lines(text: &str) -> impl Iterator<Item = (u16, &str)> {
-    let mut is_inside = false;
-    (1..).zip(unindented_lines(text)).filter_map(move |(number, line)| {
-        let inline = charts_header(line);
-        is_inside = inline.is_some() || is_inside && continues_scenario(line);
-        is_inside.then_some((number, inline.unwrap_or(line)))
-    })
 }
 
 /// Separates the quoted strings of a line from the rest of it, and drops its comment.
@@ -61,7 +50,7 @@ impl ChartChoices {
     pub fn read(program: Option<Rc<Definition>>, measures: &[Measure]) -> ChartChoices {
         let program = program.unwrap_or_default();
         let mut choices = ChartChoices { program: program.clone(), measures: measures.to_vec(), ..Default::default() };
-        for (line, text) in section_lines(&program.text) {
+        for (line, text) in section_lines(&program.text, charts_header) {
             if let Err(problem) = split_line(text).and_then(|(code, strings)| choices.read_line(&code, &strings)) {
                 choices.errors.push(ScenarioError { line, problem });
             }
