@@ -260,7 +260,7 @@ fn what_is_not_ours_is_refused_in_one_sentence() {
     refused("{", "the file is invalid: line 1, column 1: the JSON ends too early; close every bracket and string");
     refused(
         "{\"orrery\": 7, \"new\": [1, 2]}",
-        "this file requires format version 7, but this copy of Orrery only supports version 5; reload the page or \
+        "this file requires format version 7, but this copy of Orrery only supports version 6; reload the page or \
          update Orrery",
     );
     refused(
@@ -280,7 +280,7 @@ fn what_is_not_ours_is_refused_in_one_sentence() {
     refused("#s=A*AA", "the link is corrupted: it contains an invalid character; copy the whole link again");
     refused(
         "#s=CQAAAAAA",
-        "this link requires format version 9, but this copy of Orrery only supports version 5; reload the page or \
+        "this link requires format version 9, but this copy of Orrery only supports version 6; reload the page or \
          update Orrery",
     );
     refused(

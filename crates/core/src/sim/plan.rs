@@ -25,7 +25,7 @@ pub(super) const MAX_TIME: Time = Time(100_000_000 * SECOND);
 
 /// Current version of the algorithms' rules. It is numbered like the versions of documents, so that an older document
 /// keeps the rules that it was made with.
-pub const CURRENT_RULES: u8 = 5;
+pub const CURRENT_RULES: u8 = 6;
 
 /// Variant that stands for the rules of version 1 in documents of version 2 and in programs written for them.
 pub const VERSION_1: &str = "version-1";
