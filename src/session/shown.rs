@@ -28,6 +28,7 @@ use crate::session::run::run::Run;
 use crate::session::run_page::drawer::charts::ChartCache;
 use crate::session::run_page::footer::ending::EndingCache;
 use crate::session::run_page::panels::export::ExportOptions;
+use crate::session::run_page::picture::measures::LiveMeasures;
 use crate::session::run_page::picture::outline::OutlineCache;
 use crate::session::run_page::picture::zoom::DiagramState;
 use crate::session::state::lens::Lens;
@@ -57,6 +58,8 @@ pub struct Shown {
     pub questions: QuestionState,
     pub view: View,
     pub(crate) pins: Pins,
+    /// The text in a field of the selected process's menu, and the kind of request that it's for.
+    pub(crate) typed_text: Option<(u8, String)>,
     /// It is there if the run is shown on the page, as opposed to being used by the command or by a program.
     pub(crate) drawer: Option<Drawer>,
     /// Whether `feedback.spoken` is about something other than the step, such as the selection or a cut.
@@ -143,6 +146,8 @@ pub(super) struct Caches {
     pub endings: EndingCache,
     /// The phases and the table's sizes for the run view.
     pub outline: OutlineCache,
+    /// The chart beside a playground's network.
+    pub side_chart: RefCell<Option<Box<LiveMeasures>>>,
     pub playground_section: Cache<(), PlaygroundSection>,
     /// The label and the question of each experiment.
     pub experiment_menu: Cache<(), Vec<(String, String)>>,
@@ -181,6 +186,7 @@ impl Shown {
             questions: QuestionState::default(),
             view: View::default(),
             pins: Pins::default(),
+            typed_text: None,
             drawer: None,
             speaks_aside: false,
             live: None,

@@ -10,6 +10,7 @@ use crate::session::analysis::explanation::{explain_next_violation, toggle_expla
 use crate::session::events::causality::update_causality;
 use crate::session::events::cut::restore_cut;
 use crate::session::interfere::split::update_split;
+use crate::session::interfere::typing::type_text;
 use crate::session::lecture::edit::StepSources;
 use crate::session::message::{
     CausalityMessage, Input, LabMessage, LessonMessage, OpenMessage, PlayMessage, PresentMessage, RunMessage,
@@ -200,6 +201,8 @@ fn dispatch_input(session: &mut Session, input: Input) {
         Input::Work(message) => update_work(session, message),
 
         // These have no state but the run and its view.
+        Input::EditText(offer, text) => return stage.typed_text = Some((offer, text)),
+        Input::TypeText(request, text) => return type_text(stage, &request, &text),
         Input::Split(message) => return update_split(stage, message),
         Input::Field(field, text) => return set_field(stage, field, &text),
         Input::Script(message) => return edit_script(stage, message),

@@ -29,11 +29,10 @@ use super::{audience, home, learn, own_page, parts, search, tools};
 use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::Theme;
 use crate::session::route::Page;
-use crate::session::run_page::playground::pace::shows_load;
 use crate::session::write::act::is_writing;
 use crate::session::{
     Drawer, ExploreMessage, Input, Keymap, LectureMessage, OpenMessage, PanelMessage, PinMessage, PlayMessage,
-    PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, SPEEDS, Session, Tool,
+    PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, SPEEDS, Session,
 };
 
 /// The session, shared with the frame loop and the page's JavaScript interface.
@@ -45,8 +44,6 @@ pub type SharedPicture = Rc<RefCell<Option<PictureCanvas>>>;
 /// Above this speed in events per second, the text beside the picture is updated only at intervals of this many ms.
 const MAX_LEGIBLE_SPEED: f32 = 50.0;
 const TEXT_UPDATE_MS: f64 = 120.0;
-/// A window that has room for the drawer beside the picture and the table. `static/run-page.css` has the same width.
-const WIDE_WINDOW_QUERY: &str = "(min-width: 1200px)";
 
 /// Root component: the session, and the state of the page that is no part of it.
 pub struct App {
@@ -113,13 +110,6 @@ fn note_strip(app: &App) -> Option<bool> {
     browser::element("page")?.toggle_attribute_with_force("data-has-strip", has_strip).ok()
 }
 
-/// Opens Charts beside a playground that is about load, if the window has room for them.
-fn open_usual_tool(session: &mut Session) {
-    if session.is_live() && shows_load(session) && browser::matches_media(WIDE_WINDOW_QUERY) {
-        session.drawer = Some(Drawer { is_open: true, tool: Some(Tool::Charts) });
-    }
-}
-
 /// What the title of the browser's tab says before “Orrery”.
 fn page_title(session: &Session) -> Option<String> {
     match session.current_route() {
@@ -161,9 +151,8 @@ impl Component for App {
         }
         // What the address says about the view must not clear what there is to say about its run.
         let notice = session.feedback.notice.take();
-        match tool {
-            Some(tool) => session.handle(Input::Tool(tool)),
-            None => open_usual_tool(&mut session),
+        if let Some(tool) = tool {
+            session.handle(Input::Tool(tool));
         }
         if let Some(picture) = embed.and_then(Embed::picture).or_else(address::named_picture) {
             session.handle(Input::Pin(PinMessage::Picture(picture)));
@@ -488,7 +477,6 @@ impl App {
         if opens_playground {
             let mut session = self.session.borrow_mut();
             session.playback.playing &= !browser::prefers_reduced_motion();
-            open_usual_tool(&mut session);
             if offers_experiment && self.embed.is_none() {
                 session.count_down_to_experiment();
             }

@@ -38,6 +38,7 @@ use crate::scene::input::scene_input::SceneInput;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::session;
 use crate::session::route::Route;
+use crate::session::run_page::picture::side_chart;
 use crate::session::run_page::playground::clock::live_clock;
 use crate::session::{ExportOptions, ExportViews, Input, LoadingView, Session, Shown, Tool};
 
@@ -78,6 +79,8 @@ pub struct Drawer {
     pub page_classes: fn(&Shown) -> Classes,
     /// The one setting that a playground also shows beside its headline. It needs the parser.
     pub main_choice: fn(&Shown, &Callback<Input>) -> Option<Html>,
+    /// The chart beside a playground's network, for screen readers.
+    pub chart_in_words: fn(&Shown) -> String,
     /// The contents of a playground's menus, which are closed at first.
     pub more_menu: fn(&Shown, &Callback<Input>) -> Html,
     pub rules_menu: fn(&Shown, &Callback<Input>) -> Html,
@@ -176,7 +179,7 @@ fn not_loaded() -> String {
 
 const PLAIN_WATCHING: Watching = Watching {
     watch_parts: scenario::watch_parts,
-    draw_picture: Shown::draw_picture,
+    draw_picture: Shown::draw_without_chart,
     picture_switch: super::run_page::picture::switch::picture_switch,
     playground_parts: playground::playground_parts,
     home_page: super::home::page,
@@ -209,6 +212,7 @@ pub fn install_drawer() {
         timeline_controls: drawer::timeline::controls,
         page_classes: drawer::timeline::page_classes,
         main_choice: playground::main_choice,
+        chart_in_words: side_chart::in_words,
         more_menu: playground::more_menu,
         rules_menu: playground::rules_menu,
     }));

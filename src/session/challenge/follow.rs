@@ -39,7 +39,7 @@ impl Challenges {
         if matches!(message, Input::Challenge(_)) {
             return SessionChange::DismissInformation.into();
         }
-        let is_act = matches!(message, Input::Act(_));
+        let is_act = matches!(message, Input::Act(_) | Input::TypeText(..));
         let mut response = Response::of(is_act.then_some(SessionChange::DismissInformation));
         let Some((open, challenge)) = self.shown_challenge(shown) else { return response };
         let is_other_run = message.handling().changes_run && !is_act;

@@ -14,6 +14,7 @@ use crate::session::questions::exercise;
 use crate::session::run_page::footer::stops::{shown_story, story_milestones};
 use crate::session::run_page::heading::changed::change_up_to;
 use crate::session::run_page::heading::narration::{WatchView, build_watch_view, commentary, is_violated_at};
+use crate::session::run_page::picture::side_chart;
 use crate::session::run_page::playground::headline::told;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
@@ -23,26 +24,32 @@ use crate::session::{AnswerView, DrawnCut, Panel, Phase, Picture, QuestionView};
 const MAX_CAUSES: usize = 4;
 
 impl Shown {
-    /// The picture in effect. A playground shows the state picture beside the network, not instead of it.
+    /// The picture in effect. A playground shows its state picture or its chart beside the network, not instead of it.
     pub(crate) fn picture(&self) -> Picture {
-        if self.has_state_beside() { Picture::Network } else { self.wanted_picture() }
+        if self.side_pane().is_some() { Picture::Network } else { self.wanted_picture() }
     }
 
-    /// Whether the state picture takes the table's place beside the network.
-    pub(crate) fn has_state_beside(&self) -> bool {
-        self.is_live() && self.wanted_picture() == Picture::State
+    /// The state picture or the chart, if one of them takes the table's place beside the network.
+    pub(crate) fn side_pane(&self) -> Option<Picture> {
+        if !self.is_live() {
+            return None;
+        }
+        Some(self.wanted_picture()).filter(|picture| matches!(picture, Picture::State | Picture::Chart))
     }
 
-    /// Whether the user can choose between the state picture and the table beside the network.
+    /// Whether the user can choose what is beside the network.
     #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
     pub(crate) fn has_side_switch(&self) -> bool {
-        self.is_live() && self.picture() == Picture::Network && self.picture_title().is_some()
+        self.is_live() && self.picture() == Picture::Network && (self.picture_title().is_some() || self.has_chart())
     }
 
     /// The choice that shows a playground's network with whatever is usually beside it.
     pub(crate) fn usual_network(&self) -> Picture {
-        let has_state = self.is_live() && self.picture_title().is_some() && self.playground_section().beside != Beside::Table;
-        if has_state { Picture::State } else { Picture::Network }
+        match self.playground_section().beside {
+            Beside::Chart { .. } if self.has_chart() => Picture::Chart,
+            Beside::Picture if self.is_live() && self.picture_title().is_some() => Picture::State,
+            _ => Picture::Network,
+        }
     }
 
     /// The picture that a question needs, else the user's choice, else the run's default.
@@ -54,7 +61,11 @@ impl Shown {
         // The diagram of a larger run has no lane for most processes.
         let is_large = recording.plan().processes > MAX_CAPTIONED && is_built_in;
         let question = self.question_view();
-        let chosen = self.pins.picture.filter(|picture| *picture != Picture::State || self.picture_title().is_some());
+        let chosen = self.pins.picture.filter(|picture| match picture {
+            Picture::State => self.picture_title().is_some(),
+            Picture::Chart => self.has_chart(),
+            Picture::Timeline | Picture::Network => true,
+        });
         // Only the diagram has events and cuts to choose from.
         let needs_diagram = question
             .as_ref()
@@ -96,7 +107,7 @@ impl Shown {
         (has_two_sides && self.view.panel != Panel::Interfere).then_some(Fault::Isolate { group })
     }
 
-    /// Draws the picture in effect. The page calls this through a table, because Network isn't in its first download.
+    /// Draws the picture in effect.
     pub(crate) fn draw_picture(
         &self,
         input: &SceneInput<'_>,
@@ -104,9 +115,32 @@ impl Shown {
         options: &RunOptions,
         size: (f32, f32),
     ) -> RunPicture {
+        let mut picture = self.draw_without_chart(input, outline, options, size);
+        if self.side_pane() == Some(Picture::Chart) {
+            side_chart::draw(self, options, &mut picture);
+        }
+        picture
+    }
+
+    /// What a link draws until the drawer's code arrives. The page calls this through a table, because Network isn't in
+    /// its first download.
+    pub(crate) fn draw_without_chart(
+        &self,
+        input: &SceneInput<'_>,
+        outline: &Outline,
+        options: &RunOptions,
+        size: (f32, f32),
+    ) -> RunPicture {
         match self.picture() {
-            _ if self.has_state_beside() => {
-                network_view(input, outline, &RunOptions { has_state_beside: true, ..options.clone() }, size)
+            _ if let Some(pane) = self.side_pane() => {
+                let has_state_beside = pane == Picture::State;
+                let has_chart_beside = pane == Picture::Chart;
+                network_view(
+                    input,
+                    outline,
+                    &RunOptions { has_state_beside, has_chart_beside, ..options.clone() },
+                    size,
+                )
             }
             // Only the diagram can show a lesson's cut.
             Picture::Network if options.cuts.is_empty() => network_view(input, outline, options, size),

@@ -6,8 +6,9 @@ use orrery_scene::internal::{RunOptions, Screen};
 use super::picture::run_options;
 use crate::model::{SECOND, Time};
 use crate::scene::draw::display_list::{DisplayList, HitTarget};
-use crate::session::message::{Input, Picture, PinMessage, PlayMessage, RunMessage};
+use crate::session::message::{BranchMessage, Input, Picture, PinMessage, PlayButton, PlayMessage, RunMessage};
 use crate::session::run_page::picture::outline::outline;
+use crate::session::run_page::picture::side_chart::in_words;
 use crate::session::run_page::playground::clock::live_clock;
 use crate::session::run_page::playground::headline::told;
 use crate::session::session::Session;
@@ -66,4 +67,20 @@ fn a_state_picture_is_beside_the_network_and_the_table_is_one_click_away() {
 #[test]
 fn an_algorithm_about_clocks_opens_on_the_timeline() {
     assert_eq!(["lamport-clock", "raft"].map(|id| playground(id).picture()), [Picture::Timeline, Picture::Network]);
+}
+
+#[test]
+fn a_live_chart_is_beside_the_network_and_follows_a_move_and_its_undo() {
+    let mut session = playground("retry-storm");
+    let shows = |session: &Session, text: &str| format!("{:?}", drawn(session).items).contains(text);
+    (0..20).for_each(|_| _ = session.run_clock(SECOND / 10));
+    assert!(session.picture() == Picture::Network && shows(&session, "goodput"));
+
+    session.handle(Input::Play(PlayMessage::Press(PlayButton::CrashOrRestart)));
+    assert!(shows(&session, "Server: crash") && in_words(&session).contains("Fault: Server crash"));
+    session.update(BranchMessage::Undo);
+    assert!(!shows(&session, "Server: crash") && !in_words(&session).contains("Fault"));
+
+    session.handle(Input::Pin(PinMessage::Picture(Picture::Network)));
+    assert!(!shows(&session, "goodput") && session.has_side_switch());
 }

@@ -1,6 +1,5 @@
 //! The popover of the run page: the contents of the selected message or process, and then what can be done to it.
 
-use orrery_core::internal::{Argument, arguments_of};
 use orrery_scene::internal::{message_fields, message_name, state_table};
 
 use crate::faults::Fault;
@@ -9,6 +8,7 @@ use crate::scene::draw::display_list::HitTarget;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::words::{sentence, short};
+use crate::session::interfere::typing::requests_for;
 use crate::session::lesson::acts::move_name;
 use crate::session::message::{ActMessage, Picture, PlaybackMessage, SessionMessage};
 use crate::session::run_page::menus::choices::last_event_in_flight;
@@ -17,7 +17,7 @@ use crate::session::run_page::menus::selection::selection_menu;
 use crate::session::run_page::picture::outline::outline;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
-use crate::session::{ExerciseView, MenuChoice, RequestValue, VariableView};
+use crate::session::{ExerciseView, Input, MenuChoice, VariableView};
 use crate::sim::{Action, ColumnStyle, StateCell};
 
 /// A run with more processes than this doesn't give each of them a lane.
@@ -71,7 +71,9 @@ pub(crate) fn popover(session: &Session) -> Option<Popover> {
         }
         _ => return None,
     };
-    Some(Popover { actions: actions(session), links: links(session), ..contents })
+    let mut actions = actions(session);
+    actions.iter_mut().flatten().for_each(|choice| show_typed_text(session, choice));
+    Some(Popover { actions, links: links(session), ..contents })
 }
 
 /// The link of the selected message, or the links of the selected process if they are few.
@@ -213,7 +215,31 @@ fn process_contents(session: &Session, process: ProcessId) -> Popover {
     }
 }
 
-/// The arguments of the request whose number this is. Each of them gets a field.
-pub fn request_arguments(session: &Session, value: &RequestValue) -> Vec<Argument> {
-    arguments_of(&**session.visible().world().algorithm(), value.offer)
+/// The request of this choice and the text in its field, unless that is empty.
+fn typed_request<'a>(session: &'a Session, choice: &MenuChoice) -> Option<(Action, &'a str)> {
+    let (offer, text) = session.typed_text.as_ref()?;
+    let SessionMessage::Act(ActMessage::Action(request)) = &choice.message else { return None };
+    if text.is_empty() || choice.request_value.as_ref()?.offer != *offer {
+        return None;
+    }
+    Some((request.clone(), text))
+}
+
+/// Puts the typed text into the name of its request, and says what is wrong with it.
+fn show_typed_text(session: &Session, choice: &mut MenuChoice) {
+    let Some((request @ Action::Request { offer, argument, .. }, text)) = typed_request(session, choice) else {
+        return;
+    };
+    let algorithm = &**session.recording().algorithm();
+    let label = session.playground_section().requests.fill(algorithm, offer, argument, Some(text));
+    choice.name = label.unwrap_or_else(|| format!("Type “{text}”"));
+    choice.refusal = requests_for(session, &request, text).err().map(|error| error.to_string());
+}
+
+/// What a click on this choice sends.
+pub fn input_of(session: &Session, choice: &MenuChoice) -> Input {
+    match typed_request(session, choice) {
+        Some((request, text)) => Input::TypeText(request, text.to_owned()),
+        None => choice.message.clone().into(),
+    }
 }

@@ -41,6 +41,11 @@ pub fn input_commands() -> Vec<InputCommand> {
             input: Input::Pin(PinMessage::Picture(Picture::State)),
         },
         InputCommand {
+            name: "Show the chart beside the network",
+            synonyms: &["live chart", "side pane"],
+            input: Input::Pin(PinMessage::Picture(Picture::Chart)),
+        },
+        InputCommand {
             name: "Export the key events as slides",
             synonyms: &["pdf", "slide deck", "powerpoint", "keynote"],
             input: PanelMessage::Show(Panel::Picture).into(),

@@ -98,7 +98,7 @@ pub(in crate::session) fn act(stage: &mut Stage<'_>, action: &Action) -> Result<
 
 /// Applies all of these actions as one move, or none of them. A playground first records the time that has passed
 /// since the current event, and keeps running. In an experiment, the move replaces the rest of the script.
-fn act_together(stage: &mut Stage<'_>, actions: &[Action]) -> Result<(), Refused> {
+pub(super) fn act_together(stage: &mut Stage<'_>, actions: &[Action]) -> Result<(), Refused> {
     let is_live = stage.is_live();
     stage.playback.playing &= is_live;
     let undo_point @ (old_branch, event) = (stage.run.branch, stage.playback.event);

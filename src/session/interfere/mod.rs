@@ -7,3 +7,4 @@ pub(in crate::session) mod quick_action;
 pub(in crate::session) mod selection;
 pub(in crate::session) mod sides;
 pub(crate) mod split;
+pub(crate) mod typing;

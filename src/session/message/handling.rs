@@ -76,6 +76,7 @@ impl Input {
             Input::Select(message) => selection_row(message),
             Input::Act(ActMessage::Choose(number)) => Handling { answer: u16::from(*number).checked_sub(1), ..ACT },
             Input::Act(_) | Input::Branch(_) => ACT,
+            Input::TypeText(..) => Handling { needs_tools: true, ..ACT },
             Input::Script(_) => Handling { changes_run: true, is_act: true, ..TOOL },
             Input::Run(message) => run_row(message),
             Input::Diagram(message) => Handling { moves_diagram: !matches!(message, DiagramMessage::Follow), ..TOOL },
@@ -120,6 +121,7 @@ impl Input {
             | Input::Sheet(_)
             | Input::ShowLessonIdea
             | Input::Show { .. }
+            | Input::EditText(..)
             | Input::ShowWhy(_)
             | Input::Tool(_)
             | Input::Go(_) => TOOL,

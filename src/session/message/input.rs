@@ -22,6 +22,10 @@ macro_rules! input_with {
             Problem(ProblemMessage),
             Sheet(SheetMessage),
             Play(PlayMessage),
+            /// The text in the field of this kind of request has changed.
+            EditText(u8, String),
+            /// Makes this request once for each character of the text, as one move.
+            TypeText(crate::sim::Action, String),
             /// Shows the steps that violated the property with this index, in the Timeline and under Check.
             ShowWhy(u8),
             /// Searches again with the greatest limit of states.

@@ -315,7 +315,7 @@ pub(in crate::session) fn refresh_notes(stage: &mut Stage<'_>) {
 
 /// Updates the question's stop and phase after a message that may have changed the run or moved the playhead.
 pub(in crate::session) fn refresh_question(stage: &mut Stage<'_>, message: &Input) {
-    let is_act = matches!(message, Input::Act(_));
+    let is_act = matches!(message, Input::Act(_) | Input::TypeText(..));
     let changes_run = message.handling().changes_run;
     // The answer was about the run as it was, so the headline now follows the user's move instead.
     if is_act && stage.offers_moves() && is_move(stage.recording(), stage.playback.event) {

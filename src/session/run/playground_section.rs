@@ -3,11 +3,19 @@
 use std::rc::Rc;
 
 use orrery_atlas::internal::listing;
-use orrery_core::internal::PlaygroundSection;
+use orrery_core::internal::{Beside, PlaygroundSection};
 
 use crate::session::shown::Shown;
 
 impl Shown {
+    /// Whether this is a playground with a chart. A run that keeps older rules may lack the chart's measures.
+    pub(crate) fn has_chart(&self) -> bool {
+        let declared = self.recording().algorithm().declared_measures();
+        let is_declared = |name: &String| declared.iter().any(|measure| measure.name == *name);
+        self.is_live()
+            && matches!(&self.playground_section().beside, Beside::Chart { measures, .. } if measures.iter().all(is_declared))
+    }
+
     pub(crate) fn playground_section(&self) -> Rc<PlaygroundSection> {
         self.caches.playground_section.get_or_compute((), || {
             let own_text = self.recording().plan().program.as_ref().map(|program| program.text.as_str());

@@ -76,8 +76,8 @@ impl Stage<'_> {
         // Cancel whatever was pending to be opened.
         (*self.awaited, self.run.opening) = (None, None);
         (self.waiting.pending_beat, self.waiting.pending_link) = (None, None);
-        // In a playground with a state picture, the choice only says what is beside the network.
-        if self.live.is_some() && self.recording().algorithm().picture_title().is_some() {
+        // In a playground with a state picture or a chart, the choice only says what is beside the network.
+        if self.live.is_some() && self.recording().algorithm().picture_title().is_some() || self.has_chart() {
             self.pins.picture.take_if(|picture| *picture != Picture::Timeline);
         }
         (self.guide, self.live) = (Guide::Nobody, None);

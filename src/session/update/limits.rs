@@ -299,6 +299,7 @@ impl Shown {
             questions: questions_so_far(self),
             view: self.view.clone(),
             pins: self.pins.clone(),
+            typed_text: None,
             drawer: self.drawer,
             speaks_aside: self.speaks_aside,
             live: None,

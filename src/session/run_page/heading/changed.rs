@@ -66,7 +66,7 @@ pub(in crate::session) fn original_view(shown: &Shown, milestones: &[u32]) -> Op
 pub(in crate::session) fn notify_change_outcome(stage: &mut Stage<'_>, message: &Input) {
     let is_drawn = !stage.is_narrated() && !stage.hides_future() && stage.lens.process.is_none();
     if is_drawn
-        && matches!(message, Input::Act(_))
+        && matches!(message, Input::Act(_) | Input::TypeText(..))
         && is_at_fork_start(stage)
         && let Some(rest) =
             stage.feedback.notice.as_ref().and_then(|notice| notice.text.strip_prefix(PAST_CHANGED_NOTICE))

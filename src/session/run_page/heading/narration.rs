@@ -18,7 +18,8 @@ use crate::session::run_page::heading::changed::{
     OriginalRunView, change_summary, change_up_to, original_view, outcome_of_change,
 };
 use crate::session::run_page::heading::live::{is_news, live_text};
-use crate::session::run_page::menus::choices::{MenuChoice, action_choice, request_choices};
+use crate::session::run_page::menus::choices::{MenuChoice, action_choice};
+use crate::session::run_page::menus::requests::request_choices;
 use crate::session::run_page::overlay::summary::{SummaryView, is_summary_due, summary_view};
 use crate::session::run_page::picture::outline::outline;
 use crate::session::shown::Shown;

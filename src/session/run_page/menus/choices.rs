@@ -1,4 +1,4 @@
-//! The choices that the run page's menus are made of, the requests among them, and the menu *What if…?*.
+//! The choices that the run page's menus are made of, and the menu *What if…?*.
 
 use std::ops::RangeInclusive;
 
@@ -6,14 +6,10 @@ use crate::faults::Fault;
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::scene::words::sentence;
 use crate::session::lookup::messages_in_flight;
 use crate::session::message::{ActMessage, RunMessage, SelectionMessage, SessionMessage, SetupMessage};
 use crate::session::shown::Shown;
 use crate::sim::{Action, ProcessStatus};
-
-/// Most requests that are offered at a process.
-const MAX_REQUESTS: usize = 3;
 
 /// Most processes and rules that *What if…?* lists.
 const MAX_CRASH_CHOICES: usize = 7;
@@ -104,40 +100,6 @@ pub(in crate::session) fn action_choice(shown: &Shown, name: String, icon: Glyph
         refusal: refused,
         ..MenuChoice::new(name, icon, ActMessage::Action(action).into()).then_play_in(shown)
     }
-}
-
-/// What a client can ask of this process.
-pub(crate) fn request_choices(shown: &Shown, process: ProcessId) -> Vec<MenuChoice> {
-    let world = shown.world();
-    let offers = world.offers_at(process).take(MAX_REQUESTS);
-    let request = |(offer, kind): (u8, &crate::sim::RequestKind<&str>)| {
-        let argument = kind.argument.map_or(0, |argument| argument.default);
-        let mut action = shown.with_fresh_argument(Action::Request { process, offer, argument });
-        let mut value = None;
-        if let (Some(bounds), Action::Request { argument, .. }) = (kind.argument, &mut action) {
-            let typed = shown.selection.request_value.filter(|(typed_for, _)| *typed_for == offer);
-            *argument = typed.map_or(*argument, |(_, typed)| typed.clamp(bounds.min, bounds.max));
-            value = Some(RequestValue {
-                offer,
-                name: bounds.name.to_owned(),
-                range: bounds.min..=bounds.max,
-                current: *argument,
-            });
-        }
-        let name = request_name(shown, &action);
-        MenuChoice { request_value: value, ..action_choice(shown, name, GlyphKind::Invoke, action) }
-    };
-    // A refused request is listed only if none is possible, and then only the first.
-    let (possible, mut refused): (Vec<_>, Vec<_>) = offers.map(request).partition(|choice| choice.refusal.is_none());
-    refused.truncate(1);
-    if possible.is_empty() { refused } else { possible }
-}
-
-/// A request as the label of a button, without its process: "Write x=3".
-pub(in crate::session) fn request_name(shown: &Shown, request: &Action) -> String {
-    let text = sentence::action(&**shown.recording().algorithm(), request);
-    let Action::Request { process, .. } = request else { return text };
-    sentence::capital(text.strip_suffix(&format!(" at {process}")).unwrap_or(&text))
 }
 
 /// Choices of the menu *What if…?*, in groups with a heading.

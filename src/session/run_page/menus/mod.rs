@@ -2,5 +2,6 @@
 
 pub(crate) mod choices;
 pub(crate) mod inspector;
+pub(crate) mod requests;
 pub(crate) mod selection;
 pub(crate) mod term;

@@ -2,7 +2,8 @@
 
 use orrery_core::internal::{Directive, LinkChange};
 
-use super::choices::{MenuChoice, SelectionMenu, action_choice, request_choices};
+use super::choices::{MenuChoice, SelectionMenu, action_choice};
+use super::requests::request_choices;
 use crate::faults::{ByzantineStrategy, Fault};
 use crate::model::{FailureModel, MILLISECOND, ProcessId};
 use crate::scene::draw::glyph::GlyphKind;

@@ -12,6 +12,9 @@ pub(in crate::session) fn update_pins(stage: &mut Stage<'_>, message: PinMessage
     if matches!(message, PinMessage::Picture(Picture::State)) && stage.lens.process.is_some() {
         return stage.refuse("The state picture shows every process, so leave this process's view first.".to_owned());
     }
+    if matches!(message, PinMessage::Picture(Picture::Chart)) && !stage.has_chart() {
+        return stage.refuse("This run has no chart beside its network. Open Tools, and then Charts.".to_owned());
+    }
     let pins = &mut stage.shown.pins;
     match message {
         PinMessage::Column(variable) => pins.toggle_column(variable),

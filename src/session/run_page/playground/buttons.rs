@@ -8,7 +8,8 @@ use crate::model::{ProcessId, RoleStyle};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::interfere::quick_action::crash_action;
 use crate::session::message::PlayButton;
-use crate::session::run_page::menus::choices::{MenuChoice, action_choice, request_name};
+use crate::session::run_page::menus::choices::{MenuChoice, action_choice};
+use crate::session::run_page::menus::requests::{accepted_argument, request_name};
 use crate::session::shown::Shown;
 use crate::sim::{Action, ProcessStatus};
 
@@ -41,11 +42,10 @@ pub(crate) fn requesters(shown: &Shown) -> Vec<ProcessId> {
     let others = ProcessId::all(world.plan().processes.min(MAX_ASKED)).filter(|other| !rivals.contains(other));
     let (mut listed, mut covered) = (Vec::new(), Vec::new());
     for process in rivals.iter().copied().chain(others) {
-        let is_accepted = |offer: &u8| {
-            world.refusal(&Action::Request { process, offer: *offer, argument: world.fresh_argument(*offer) }).is_none()
-        };
-        let accepted: Vec<u8> = world.offers_at(process).map(|(offer, _)| offer).filter(is_accepted).collect();
-        if !accepted.is_empty() && (rivals.contains(&process) || accepted.iter().any(|it| !covered.contains(it))) {
+        let offers = world.offers_at(process).map(|(offer, _)| offer);
+        let wanted = offers.filter(|offer| rivals.contains(&process) || !covered.contains(offer));
+        let accepted: Vec<u8> = wanted.filter(|offer| accepted_argument(shown, process, *offer).is_some()).collect();
+        if !accepted.is_empty() {
             listed.push(process);
             covered.extend(accepted);
         }
@@ -69,7 +69,7 @@ pub(crate) fn button(shown: &Shown, button: PlayButton) -> Option<MenuChoice> {
             let is_alone = view.playground.target.is_some() || !view.tiers.is_empty();
             let target = modeled_crash(shown).map_or_else(|| target(shown), |(process, _)| process);
             let group = if is_alone { vec![target] } else { minority_with(target, process_count) };
-            fault("Partition".to_owned(), GlyphKind::IconKnife, Fault::Isolate { group })
+            fault(format!("Partition {target}"), GlyphKind::IconKnife, Fault::Isolate { group })
         }
         PlayButton::CrashOrRestart => {
             let is_down =

@@ -4,6 +4,7 @@ mod edits;
 mod experiments;
 mod headlines;
 mod moments;
+mod requests;
 
 use super::buttons::{button, requesters, rivals, target};
 use super::clock::{self, LAST_LIVE_EVENT, is_quiet, is_ticking, now};
@@ -15,7 +16,7 @@ use crate::scene::input::scene_input::Selection;
 use crate::session::message::{Input, PlayButton, PlayMessage};
 use crate::session::run_page::heading::live::violated_property;
 use crate::session::run_page::heading::narration::is_violated_at;
-use crate::session::run_page::menus::choices::request_choices;
+use crate::session::run_page::menus::requests::request_choices;
 use crate::session::run_page::menus::selection::selection_menu;
 use crate::session::run_page::overlay::chips::{chips, setting_chips};
 use crate::session::{

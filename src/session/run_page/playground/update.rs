@@ -205,4 +205,9 @@ fn press(stage: &mut Stage<'_>, pressed: PlayButton) {
         Some(SessionMessage::Act(message)) => update_act(stage, message),
         _ => stage.refuse("That action isn't possible in this run right now.".to_owned()),
     }
+
+    // The pointer is still on the buttons, but its next click should aim at the process that matters now.
+    if stage.live.as_mut().and_then(|live| live.held_target.take()).is_some() {
+        update_playground(stage, PlayMessage::HoldTarget(true));
+    }
 }

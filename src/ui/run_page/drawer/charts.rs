@@ -3,19 +3,15 @@
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use orrery_atlas::internal::program_of;
-use orrery_core::internal::{MeasuredRun, RunLimit};
-use orrery_scene::internal::{ChartChoices, Split, TimeCharts, least_height, time_picture};
+use orrery_scene::internal::{TimeCharts, least_height, time_picture};
 use yew::prelude::*;
 
-use crate::document::MAX_EVENTS;
 use crate::model::Time;
 use crate::scene::draw::theme::{Theme, Tone};
 use crate::session::run_page::drawer::charts::run_charts;
+use crate::session::run_page::picture::measures::{EVENTS_PER_SLICE, LiveMeasures, RunToMeasure};
 use crate::session::run_page::playground::clock::now;
 use crate::session::{ChartsCommand, Input, Shown};
-use crate::sim::{DynAlgorithm, Plan};
-use crate::trace::Decision;
 use crate::ui::browser::browser;
 use crate::ui::charts::has_measures;
 use crate::ui::own_page::Canvases;
@@ -24,10 +20,6 @@ use crate::ui::widgets::disclosure::Disclosure;
 
 const BOX_ID: &str = "play-charts";
 const RUN_BOX_ID: &str = "run-charts";
-/// Catching up with a long run takes several tasks of this many events, so that the page stays responsive.
-const EVENTS_PER_TASK: u32 = 250;
-/// The charts are computed again when the run has grown by this share of its length, which is about one pixel.
-const LEAST_GROWTH: u32 = 300;
 
 pub fn charts(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let (charts, now) = (Rc::new(run_charts(shown)), shown.world().now());
@@ -103,16 +95,7 @@ fn paint(canvases: &mut Canvases, id: &str, charts: &TimeCharts, now: Time, them
 }
 
 fn measures(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let recording = shown.recording();
-    let props = Props {
-        id: shown.run.entry.card.id,
-        algorithm: recording.algorithm().clone(),
-        plan: recording.plan().clone(),
-        decisions: recording.decisions().to_vec(),
-        events: recording.len(),
-        now: now(shown),
-        theme: shown.view.looks.theme,
-    };
+    let props = Props { run: RunToMeasure::of(shown), now: now(shown), theme: shown.view.looks.theme };
     html! {
         <>
             <LiveCharts ..props />
@@ -123,11 +106,7 @@ fn measures(shown: &Shown, dispatch: &Callback<Input>) -> Html {
 
 #[derive(Properties)]
 struct Props {
-    id: &'static str,
-    algorithm: Rc<dyn DynAlgorithm>,
-    plan: Rc<Plan>,
-    decisions: Vec<Decision>,
-    events: u32,
+    run: RunToMeasure,
     now: Time,
     theme: Theme,
 }
@@ -140,35 +119,20 @@ impl PartialEq for Props {
 }
 
 struct LiveCharts {
-    /// A second copy of the run, because a recording doesn't keep what the processes report.
-    run: MeasuredRun,
-    choices: ChartChoices,
-    /// The charts, and the number of events that they cover.
-    charts: Option<(TimeCharts, u32)>,
+    measures: LiveMeasures,
     canvases: Canvases,
     next_task: Option<Timeout>,
-}
-
-fn measured_run(props: &Props) -> (MeasuredRun, ChartChoices) {
-    let limit = RunLimit { events: MAX_EVENTS, until: None };
-    let run = MeasuredRun::new(props.algorithm.clone(), Plan::clone(&props.plan), props.decisions.clone(), limit);
-    (run, ChartChoices::read(program_of(props.id, &props.plan), props.algorithm.declared_measures()))
 }
 
 impl LiveCharts {
     /// Measures some more events. Returns whether that has caught up with the run.
     fn catch_up(&mut self, ctx: &Context<Self>) -> bool {
-        let missing = ctx.props().events.saturating_sub(self.run.measurements().events);
-        if !self.run.advance(missing.min(EVENTS_PER_TASK)) && missing > EVENTS_PER_TASK {
+        if !self.measures.measure(EVENTS_PER_SLICE) {
             let link = ctx.link().clone();
             self.next_task = Some(Timeout::new(0, move || link.send_message(())));
             return false;
         }
-        let measured = self.run.measurements();
-        if self.charts.as_ref().is_none_or(|(_, covered)| measured.events - covered > covered / LEAST_GROWTH) {
-            let charts = TimeCharts::of_runs(&[measured], &self.choices, Split::Automatic, &[]).pop();
-            self.charts = charts.map(|charts| (charts, measured.events));
-        }
+        self.measures.update_charts(&[], false);
         true
     }
 }
@@ -178,22 +142,14 @@ impl Component for LiveCharts {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let (run, choices) = measured_run(ctx.props());
-        let mut charts = LiveCharts { run, choices, charts: None, canvases: Canvases::new(1), next_task: None };
+        let measures = LiveMeasures::new(ctx.props().run.clone());
+        let mut charts = LiveCharts { measures, canvases: Canvases::new(1), next_task: None };
         charts.catch_up(ctx);
         charts
     }
 
-    fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
-        let props = ctx.props();
-        let is_same_run = Rc::ptr_eq(&props.plan, &old.plan) && self.run.measurements().events <= props.events;
-        if !(is_same_run && self.run.continue_with(&props.decisions)) {
-            ((self.run, self.choices), self.charts) = (measured_run(props), None);
-        }
-        if props.decisions != old.decisions {
-            // A fault must show at once, however little it adds to the run.
-            self.charts = None;
-        }
+    fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
+        self.measures.follow(ctx.props().run.clone());
         self.catch_up(ctx);
         true
     }
@@ -203,7 +159,7 @@ impl Component for LiveCharts {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let description = self.charts.as_ref().map(|(charts, _)| charts.description(ctx.props().now.min(charts.end)));
+        let description = self.measures.charts().map(|charts| charts.description(ctx.props().now.min(charts.end)));
         html! {
             // It can take the focus, so that the keyboard can scroll it.
             <div id={BOX_ID} tabindex="0" role="group" aria-label="Charts of this run" aria-busy={description.is_none().to_string()}>
@@ -213,7 +169,7 @@ impl Component for LiveCharts {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
-        if let Some((charts, _)) = &self.charts {
+        if let Some(charts) = self.measures.charts() {
             paint(&mut self.canvases, BOX_ID, charts, ctx.props().now, ctx.props().theme);
         }
     }

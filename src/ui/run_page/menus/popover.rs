@@ -1,21 +1,17 @@
 //! The popover of a message or a process: its contents and its actions. The variables of a process are folded
 //! away under its actions, so that they don't cover the picture.
 
-use orrery_core::internal::Argument;
-use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-use super::on_choose;
+use super::fields::fields;
+use super::on_choose_input;
 use crate::model::ProcessId;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::words::sentence::{capital, with_full_stop};
 use crate::session::combined::popover::{self, Entry, Section};
 use crate::session::run_page::menus::term::{TermView, explained_variable, message_lines};
-use crate::session::{
-    Input, MenuChoice, PinMessage, PlaybackMessage, RequestValue, SelectionMessage, Session, SessionMessage,
-};
+use crate::session::{Input, MenuChoice, PinMessage, PlaybackMessage, SelectionMessage, Session, SessionMessage};
 use crate::ui::browser::browser;
 use crate::ui::run_page::heading::{with_names, with_plain_names};
 use crate::ui::run_page::picture::marks::{POPOVER_ID, VARIABLES_ID};
@@ -62,7 +58,7 @@ pub fn popover(session: &Session, dispatch: &Callback<Input>) -> Html {
             { contents }
             if !view.actions.is_empty() || view.lane.is_some() {
                 <div class="popover-actions" role="group" aria-label="Actions">
-                    { for choices().map(|choice| action(session, choice, dispatch)) }
+                    { choices().enumerate().map(|(index, choice)| action(session, index, choice, dispatch)).collect::<Html>() }
                     if let Some((process, is_pinned)) = view.lane {
                         <button type="button" class="boxed" aria-pressed={is_pinned.to_string()}
                             onclick={dispatch.reform(move |_| Input::Pin(PinMessage::Lane(process)))}>{ "Pin lane" }</button>
@@ -176,14 +172,19 @@ fn value(entry: &Entry) -> Html {
     }
 }
 
-fn action(session: &Session, choice: &MenuChoice, dispatch: &Callback<Input>) -> Html {
+fn action(session: &Session, index: usize, choice: &MenuChoice, dispatch: &Callback<Input>) -> Html {
     // Going back in time leaves the popover open, because the message can be changed there. A panel needs the selection.
     let onclick = match choice.message {
         SessionMessage::Playback(_) | SessionMessage::Panel(_) => on_click_send(dispatch, choice.message.clone()),
-        _ => on_choose(dispatch, choice),
+        _ => on_choose_input(dispatch, popover::input_of(session, choice), choice.plays_on),
+    };
+    // Requests come and go while a playground runs, and a field has to stay with its own.
+    let key = match &choice.request_value {
+        Some(value) => format!("{:?} {}", session.selection.selection, value.offer),
+        None => index.to_string(),
     };
     html! {
-        <span class="popover-action">
+        <span {key} class="popover-action">
             <button type="button" class="boxed" disabled={choice.refusal.is_some()} {onclick}
                 onpointerenter={send_on_event(dispatch, choice.preview_message())} onpointerleave={send_on_event(dispatch, SelectionMessage::Preview(None))}
                 onfocus={send_on_event(dispatch, choice.preview_message())} onblur={send_on_event(dispatch, SelectionMessage::Preview(None))}>
@@ -191,7 +192,7 @@ fn action(session: &Session, choice: &MenuChoice, dispatch: &Callback<Input>) ->
                 if let Some(key) = &choice.shortcut { <kbd class="kbd">{ key.clone() }</kbd> }
             </button>
             if let Some(value) = &choice.request_value {
-                { for popover::request_arguments(session, value).into_iter().map(|argument| value_field(value, argument, dispatch)) }
+                { fields(session, value, dispatch) }
             }
         </span>
     }
@@ -199,26 +200,4 @@ fn action(session: &Session, choice: &MenuChoice, dispatch: &Callback<Input>) ->
 
 fn send_on_event<Event: 'static>(dispatch: &Callback<Input>, message: SelectionMessage) -> Callback<Event> {
     dispatch.reform(move |_| message.clone().into())
-}
-
-/// Field for one argument of a request. The button beside it says what will be asked, and Enter asks it.
-fn value_field(value: &RequestValue, argument: Argument, dispatch: &Callback<Input>) -> Html {
-    let (request_index, number, edited) = (value.offer, value.current, argument.clone());
-    let typed = dispatch.filter_reform(move |event: InputEvent| {
-        let typed = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
-        Some(SelectionMessage::RequestValue(request_index, edited.set_in(number, typed)).into())
-    });
-    html! {
-        <input class="field" type="number" aria-label={argument.name.clone()} title={format!("{} ({} to {})", argument.name, argument.min, argument.max)}
-            onkeydown={|event| _ = press_button_on_enter(&event)} min={argument.min.to_string()} max={argument.max.to_string()}
-            placeholder={argument.value_in(number).to_string()} oninput={move |event| _ = typed.emit(event)} />
-    }
-}
-
-/// Presses the button beside the field in which Enter was pressed. A disabled button ignores that.
-fn press_button_on_enter(event: &KeyboardEvent) -> Option<()> {
-    let field = event.target_dyn_into::<HtmlInputElement>().filter(|_| event.key() == "Enter")?;
-    // Otherwise the key would also press the button that gets the focus next.
-    event.prevent_default();
-    field.parent_element()?.query_selector("button").ok()??.dyn_ref::<HtmlElement>().map(HtmlElement::click)
 }

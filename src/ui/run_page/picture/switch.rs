@@ -5,11 +5,13 @@ use orrery_scene::internal::describe_picture;
 use yew::prelude::*;
 
 use crate::session::{Input, Picture, PinMessage, Shown};
+use crate::ui::tools;
 use crate::ui::widgets::cached::cached;
 
 const TIMELINE_ICON: &str = "M1 3H15M1 13H15M4 3L8 13L12 3";
 const NETWORK_ICON: &str = "M7 5L4 10M9 5L12 10M5 12H11M6 3.5a2 2 0 1 0 4 0a2 2 0 1 0-4 0M1 12a2 2 0 1 0 4 0a2 2 0 1 0-4 0M11 12a2 2 0 1 0 4 0a2 2 0 1 0-4 0";
 const STATE_ICON: &str = "M2 2H7V7H2ZM9 2H14V7H9ZM2 9H7V14H2ZM9 9H14V14H9Z";
+const CHART_ICON: &str = "M2 2V14H14M4 11L7 6L10 9L14 3";
 const TABLE_ICON: &str = "M2 3H14V13H2ZM2 6.5H14M2 10H14M6 3V13";
 
 #[derive(Clone, PartialEq)]
@@ -24,14 +26,12 @@ struct Choice {
 pub fn picture_switch(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let choice = |name: &str, icon, is_chosen, picture| Choice { name: name.to_owned(), icon, is_chosen, picture };
     let picture = shown.picture();
-    let shows_state = picture == Picture::State || shown.has_state_beside();
+    let pane = shown.side_pane();
+    let shows_state = pane.unwrap_or(picture) == Picture::State;
+    let shows_chart = pane == Some(Picture::Chart);
 
     // Clicking Network again keeps whatever is beside it.
-    let network = match picture {
-        Picture::Network if shows_state => Picture::State,
-        Picture::Network => Picture::Network,
-        _ => shown.usual_network(),
-    };
+    let network = if picture == Picture::Network { pane.unwrap_or(picture) } else { shown.usual_network() };
     let mut main = vec![
         choice("Timeline", TIMELINE_ICON, picture == Picture::Timeline, Picture::Timeline),
         choice("Network", NETWORK_ICON, picture == Picture::Network, network),
@@ -41,8 +41,11 @@ pub fn picture_switch(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let state = shown.picture_title().map(|title| choice(title, STATE_ICON, shows_state, Picture::State));
     let mut side = Vec::new();
     if shown.has_side_switch() {
+        if shown.has_chart() {
+            side.push(choice("Chart", CHART_ICON, shows_chart, Picture::Chart));
+        }
         side.extend(state);
-        side.push(choice("Table", TABLE_ICON, !shows_state, Picture::Network));
+        side.push(choice("Table", TABLE_ICON, pane.is_none(), Picture::Network));
     } else if !shown.is_live() {
         main.extend(state);
     }
@@ -51,6 +54,7 @@ pub fn picture_switch(shown: &Shown, dispatch: &Callback<Input>) -> Html {
             if shown.has_picture_switch() { { cached(("picture-switch", "Picture", main), dispatch, buttons) } }
             if !side.is_empty() { { cached(("picture-switch is-side", "Beside the network", side), dispatch, buttons) } }
             if shows_state { <p id="state-picture" class="unseen">{ in_words(shown).unwrap_or_default() }</p> }
+            if shows_chart { <p id="state-picture" class="unseen">{ tools::drawer().map(|drawer| (drawer.chart_in_words)(shown)) }</p> }
         </>
     }
 }

@@ -91,10 +91,8 @@ pub fn fault_button(shown: &Shown, pressed: PlayButton, dispatch: &Callback<Inpu
     let Some(choice) = button(shown, pressed) else { return html! {} };
     // The style sheet makes room for the longest label, so that the buttons stay where they are.
     let names = ProcessId::all(shown.recording().plan().processes).map(|process| process.to_string());
-    let widest = match pressed {
-        PlayButton::CrashOrRestart => format!("Restart {}", names.max_by_key(String::len).unwrap_or_default()),
-        _ => "Partition".to_owned(),
-    };
+    let verb = if pressed == PlayButton::CrashOrRestart { "Restart" } else { "Partition" };
+    let widest = format!("{verb} {}", names.max_by_key(String::len).unwrap_or_default());
     html! {
         <button type="button" class="wide boxed play-fault" onclick={press(pressed, dispatch)}>
             { sized_icon(choice.icon, 16, "") }<span data-widest={widest}>{ with_names(shown, &choice.name) }</span>

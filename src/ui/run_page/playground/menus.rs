@@ -1,17 +1,20 @@
 //! The contents of a playground's two menus: its experiments and requests, and its rules.
 
+use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::footer::press;
 use crate::model::{ProcessId, Variant};
+use crate::scene::input::scene_input::Selection;
 use crate::session::labels::rule_name;
-use crate::session::run_page::menus::choices::request_choices;
+use crate::session::run_page::menus::requests::request_choices;
 use crate::session::run_page::playground::buttons::{INTERVALS_MS, request_every, requesters};
 use crate::session::run_page::playground::experiment;
-use crate::session::{ActMessage, Input, MenuChoice, PlayButton, PlayMessage, Shown, Tool};
+use crate::session::{ActMessage, Input, MenuChoice, PlayButton, PlayMessage, SelectionMessage, Shown, Tool};
 use crate::sim::Action;
 use crate::ui::browser::browser;
 use crate::ui::run_page::heading::with_names;
+use crate::ui::run_page::picture::marks::POPOVER_ID;
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::cached::cached;
 use crate::ui::widgets::icon::sized_icon;
@@ -58,22 +61,34 @@ fn requests(shown: &Shown, dispatch: &Callback<Input>) -> Html {
         html! {
             <li><button type="button" disabled={choice.refusal.is_some()} title={choice.refusal.clone()} onclick={on_click_send(dispatch, choice.message)}>
                 { sized_icon(choice.icon, 16, "") }<span>{ with_names(shown, &format!("{} at {process}", choice.name)) }</span>
-            </button></li>
+            </button>
+            if choice.request_value.is_some() { { edit_button(process, &choice.name, dispatch) } }
+            </li>
         }
     };
     let interval_ms = shown.world().automatic_requests().map(|(_, interval_ms)| interval_ms);
     html! {
         <>
-            <ul onclick={|event: MouseEvent| menu::close_enclosing(&event)}>
+            <ul class="play-requests" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>
                 for process in requesters(shown) { { for request_choices(shown, process).into_iter().map(|choice| request(process, choice)) } }
             </ul>
-            <p>{ "Click any process to see more request options." }</p>
+            <p>{ "To send a request to another process, click that process." }</p>
             <label class="play-switch">
                 <input type="checkbox" checked={interval_ms.is_some()} onclick={press(PlayButton::AutomaticRequests, dispatch)} />{ "Automatic requests" }
             </label>
             if let Some(interval_ms) = interval_ms { { interval_slider(shown, interval_ms, dispatch) } }
         </>
     }
+}
+
+/// Opens the process's own menu, which has the fields for the request's arguments.
+fn edit_button(process: ProcessId, request: &str, dispatch: &Callback<Input>) -> Html {
+    let onclick = dispatch.reform(move |_| {
+        // That menu isn't in the page yet.
+        Timeout::new(0, || _ = browser::focus(POPOVER_ID)).forget();
+        SelectionMessage::Select(Selection::Process(process)).into()
+    });
+    html! { <button type="button" aria-description={request.to_owned()} {onclick}>{ "Edit…" }</button> }
 }
 
 fn interval_slider(shown: &Shown, interval_ms: u32, dispatch: &Callback<Input>) -> Html {

@@ -27,10 +27,12 @@ pub enum Picture {
     Network,
     /// What the algorithm draws from its state, if it draws anything.
     State,
+    /// In a playground, the network beside a chart of its measures.
+    Chart,
 }
 
 impl Picture {
-    pub const ALL: [Picture; 3] = [Picture::Timeline, Picture::Network, Picture::State];
+    pub const ALL: [Picture; 4] = [Picture::Timeline, Picture::Network, Picture::State, Picture::Chart];
 
     /// Its name in an address.
     pub fn id(self) -> &'static str {
@@ -38,6 +40,7 @@ impl Picture {
             Picture::Timeline => "timeline",
             Picture::Network => "network",
             Picture::State => "state",
+            Picture::Chart => "chart",
         }
     }
 }
@@ -83,6 +86,8 @@ pub struct RunOptions {
     pub told_process: Option<ProcessId>,
     /// Whether the state picture takes the table's place beside the network.
     pub has_state_beside: bool,
+    /// Whether that place is left empty for a chart.
+    pub has_chart_beside: bool,
     /// Whether the picture takes the room of the state table.
     pub hides_table: bool,
     /// The share of the width that a live table may take, if it should be narrower than usual.

@@ -72,9 +72,10 @@ fn draw(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, (width,
     // The captions come from the table, so it's planned even if it's hidden.
     let with_table = RunOptions { hides_table: false, ..options.clone() };
     let (mut geometry, mut plan) = table::lay_out(input, outline, &with_table, &path, (width, height));
-    let has_table = !options.hides_table && !options.has_state_beside;
+    let has_pane = options.has_state_beside || options.has_chart_beside;
+    let has_table = !options.hides_table && !has_pane;
     let captions = (!has_table).then(|| table::hide(input, outline, options, &mut geometry, &mut plan));
-    if options.has_state_beside {
+    if has_pane {
         pane::make_room(&mut geometry);
     }
 
@@ -84,7 +85,7 @@ fn draw(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, (width,
     let (table, is_cut) = if has_table {
         table::draw(&mut list, input, outline, options, &geometry, &plan)
     } else {
-        (StateTable::default(), options.has_state_beside && pane::draw(&mut list, input, options, &geometry))
+        (StateTable::default(), has_pane && pane::draw(&mut list, input, options, &geometry))
     };
 
     let mut network = Network::new(input, outline, options, geometry.plot, true);

@@ -1,4 +1,4 @@
-//! The pane that shows the state picture beside the network, or on a phone under it.
+//! The pane that shows the state picture or a chart beside the network, or on a phone under it.
 
 use super::CONTROLS_HEIGHT;
 use crate::scene::draw::display_list::{DisplayList, Fill, Stroke};
@@ -34,5 +34,5 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, options: &RunOptions
     let past = geometry.past();
     list.fill_rect(geometry.table, Fill::Solid(Tone::Canvas));
     list.line(geometry.point(geometry.now, 0.0), pt(past.right(), past.bottom()), Stroke::new(Tone::Hairline, 1.0));
-    draw_centered(list, input, options, geometry.table.inflate(-MARGIN))
+    options.has_state_beside && draw_centered(list, input, options, geometry.table.inflate(-MARGIN))
 }

@@ -1,0 +1,89 @@
+//! The requests in a process's menu, each in plain words and with arguments that the process accepts.
+
+use orrery_core::internal::arguments_of;
+
+use super::choices::{MenuChoice, RequestValue, action_choice};
+use crate::model::ProcessId;
+use crate::scene::draw::glyph::GlyphKind;
+use crate::scene::words::sentence;
+use crate::session::shown::Shown;
+use crate::sim::Action;
+
+/// If a process refuses the usual value of an argument, the menu tries this many others.
+const MAX_VALUES_TRIED: usize = 100;
+
+/// What a client can ask of this process. If it accepts nothing, the first request is listed with the reason.
+pub(crate) fn request_choices(shown: &Shown, process: ProcessId) -> Vec<MenuChoice> {
+    let world = shown.world();
+    let mut choices = Vec::new();
+    for (offer, _) in world.offers_at(process) {
+        let Some(accepted) = accepted_argument(shown, process, offer) else { continue };
+        // A request stays in the menu while its user types a value that is refused.
+        let typed = shown.selection.request_value.filter(|(typed_for, _)| *typed_for == offer);
+        choices.push(request_choice(shown, process, offer, typed.map_or(accepted, |(_, typed)| typed)));
+    }
+    if choices.is_empty()
+        && let Some((offer, _)) = world.offers_at(process).next()
+    {
+        let typed = shown.selection.request_value.filter(|(typed_for, _)| *typed_for == offer);
+        let argument = typed.map_or_else(|| usual_argument(shown, process, offer), |(_, typed)| typed);
+        choices.push(request_choice(shown, process, offer, argument));
+    }
+    choices
+}
+
+fn request_choice(shown: &Shown, process: ProcessId, offer: u8, argument: u32) -> MenuChoice {
+    let bounds = shown.recording().algorithm().offers()[usize::from(offer)].argument;
+    let argument = bounds.map_or(0, |bounds| argument.clamp(bounds.min, bounds.max));
+    let request_value = bounds.map(|bounds| RequestValue {
+        offer,
+        name: bounds.name.to_owned(),
+        range: bounds.min..=bounds.max,
+        current: argument,
+    });
+    let action = Action::Request { process, offer, argument };
+    MenuChoice { request_value, ..action_choice(shown, request_name(shown, &action), GlyphKind::Invoke, action) }
+}
+
+fn usual_argument(shown: &Shown, process: ProcessId, offer: u8) -> u32 {
+    let bounds = shown.recording().algorithm().offers()[usize::from(offer)].argument;
+    let default = bounds.map_or(0, |bounds| bounds.default);
+    match shown.with_fresh_argument(Action::Request { process, offer, argument: default }) {
+        Action::Request { argument, .. } => argument,
+        _ => default,
+    }
+}
+
+/// An argument with which the process accepts this kind of request now, such as an element that it can remove.
+pub(in crate::session) fn accepted_argument(shown: &Shown, process: ProcessId, offer: u8) -> Option<u32> {
+    let world = shown.world();
+    let is_accepted =
+        |argument: &u32| world.refusal(&Action::Request { process, offer, argument: *argument }).is_none();
+    let usual = usual_argument(shown, process, offer);
+    if is_accepted(&usual) {
+        return Some(usual);
+    }
+
+    // Changing one argument is usually enough.
+    let arguments = arguments_of(&**world.algorithm(), offer);
+    for varied in &arguments {
+        let values = (varied.min..=varied.max).take(MAX_VALUES_TRIED);
+        if let Some(argument) = values.map(|value| varied.set_in(usual, value)).find(is_accepted) {
+            return Some(argument);
+        }
+    }
+    if arguments.len() < 2 {
+        return None;
+    }
+    let combinations = world.algorithm().offers()[usize::from(offer)].argument?;
+    (combinations.min..=combinations.max).take(MAX_VALUES_TRIED).find(is_accepted)
+}
+
+/// A request as the label of a button, without its process: "Write x=3".
+pub(in crate::session) fn request_name(shown: &Shown, request: &Action) -> String {
+    let algorithm = &**shown.recording().algorithm();
+    let text = sentence::action(algorithm, request);
+    let Action::Request { process, offer, argument } = *request else { return text };
+    let label = shown.playground_section().requests.fill(algorithm, offer, argument, None);
+    label.unwrap_or_else(|| sentence::capital(text.strip_suffix(&format!(" at {process}")).unwrap_or(&text)))
+}
