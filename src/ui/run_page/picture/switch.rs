@@ -54,7 +54,7 @@ pub fn picture_switch(shown: &Shown, dispatch: &Callback<Input>) -> Html {
             if shown.has_picture_switch() { { cached(("picture-switch", "Picture", main), dispatch, buttons) } }
             if !side.is_empty() { { cached(("picture-switch is-side", "Beside the network", side), dispatch, buttons) } }
             if shows_state { <p id="state-picture" class="unseen">{ in_words(shown).unwrap_or_default() }</p> }
-            if shows_chart { <p id="state-picture" class="unseen">{ tools::drawer().map(|drawer| (drawer.chart_in_words)(shown)) }</p> }
+            if shows_chart { <p id="state-picture" class="unseen">{ tools::drawer().map(|drawer| (drawer.chart_in_words)(shown)).unwrap_or_default() }</p> }
         </>
     }
 }
