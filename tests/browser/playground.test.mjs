@@ -377,6 +377,15 @@ test("a hidden playground runs no scripts, and it goes on where it was", async (
 
 test("an overload algorithm opens with charts, which follow the run and show a crash", async () => {
   const { page, context, faults } = await openPlayground(site, "retry-storm");
+  await elapse(page, 1);
+  const beside = page.locator("#state-picture");
+  assert.match(await beside.textContent(), /^Charts from 0 to .*goodput \d/);
+  await clickButton(page, "Table");
+  assert.equal(await beside.count(), 0);
+  await clickButton(page, /^Chart$/);
+  assert.equal(await beside.count(), 1);
+
+  await openTool(page, "Charts");
   const charts = page.getByRole("region", { name: "Charts", exact: true });
   const description = () => charts.getByRole("img").first().getAttribute("aria-label");
   await elapse(page, 2);
@@ -427,6 +436,48 @@ test("on a phone with reduced motion, it waits to be started, and everything has
   await runUntil(page, async () => /x=2/.test((await stateTable(page)).A.log));
   assert.equal(await overflow(page), 0);
   assert.deepEqual(await axe(page), []);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a request takes your own text by keyboard, and says what it can't type", async () => {
+  const { page, context, faults } = await openPlayground(site, "crdt-rga");
+  await page.getByLabel("More experiments and requests").press("Enter");
+  await page.getByRole("listitem").filter({ hasText: /^Type/ }).first().getByRole("button", { name: "Edit…" }).press("Enter");
+  const menu = page.getByRole("dialog");
+  await menu.and(page.locator(":focus")).waitFor();
+  await menu.getByRole("textbox", { name: "Your text" }).pressSequentially("wix€");
+  assert.match(await menu.textContent(), /You can’t type “€” here/);
+  assert.deepEqual(await axe(page), []);
+  await press(page, "Backspace", "Enter");
+  await clickButton(page, "Table");
+  await runUntil(page, async () => (await rowsWith(page, /w\W*i\W*x/)).length > 1);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("you can choose a request's value by name", async () => {
+  const { page, context, faults } = await openPlayground(site, "crdt-or-set");
+  await clickAt(page, await centerOf(page, 0));
+  const list = page.getByRole("dialog").getByRole("combobox").first();
+  const item = await list.getByRole("option").last().textContent();
+  await list.selectOption({ label: item });
+  await clickButton(page, `Add ${item}`);
+  assert.match(await headline(page), new RegExp(`adds ${item}`));
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("the picture keeps its place and its size while the headline and the buttons change", async () => {
+  const { page, context, faults } = await openPlayground(site, "isolation-levels", { width: 1280, height: 720 });
+  await clickButton(page, "Present");
+  const box = () => page.locator(".sheet").boundingBox();
+  const first = await box();
+  await clickButton(page, /^Try this/);
+  await runUntil(page, async () => {
+    assert.deepEqual(await box(), first, await headline(page));
+    return page.getByRole("button", { name: "Show why" }).isVisible();
+  });
   assert.deepEqual(await faults(), []);
   await context.close();
 });

@@ -39,10 +39,6 @@ pub(super) const EASE_MICROS: u64 = 300_000;
 /// While it eases, the clock keeps at least this percentage of its speed.
 const MIN_EASE_PERCENT: u64 = 20;
 
-pub(crate) fn shows_load(shown: &Shown) -> bool {
-    is_about_load(shown.recording())
-}
-
 fn is_about_load(recording: &Recording) -> bool {
     recording.algorithm().view_spec().playground.shows_load
 }

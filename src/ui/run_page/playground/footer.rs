@@ -92,9 +92,12 @@ pub fn fault_button(shown: &Shown, pressed: PlayButton, dispatch: &Callback<Inpu
     // The style sheet makes room for the longest label, so that the buttons stay where they are.
     let names = ProcessId::all(shown.recording().plan().processes).map(|process| process.to_string());
     let verb = if pressed == PlayButton::CrashOrRestart { "Restart" } else { "Partition" };
-    let widest = format!("{verb} {}", names.max_by_key(String::len).unwrap_or_default());
+    let longest = names.max_by_key(String::len).unwrap_or_default();
+    let widest = format!("{verb}\n{longest}");
+    // A name that is more than a letter or two goes under the verb.
+    let class = if longest.len() > 2 { "wide boxed play-fault is-stacked" } else { "wide boxed play-fault" };
     html! {
-        <button type="button" class="wide boxed play-fault" onclick={press(pressed, dispatch)}>
+        <button type="button" {class} onclick={press(pressed, dispatch)}>
             { sized_icon(choice.icon, 16, "") }<span data-widest={widest}>{ with_names(shown, &choice.name) }</span>
         </button>
     }
