@@ -3,6 +3,7 @@
 mod arguments;
 mod assertions;
 mod budget;
+mod changing_conditions;
 mod characters;
 mod client_stores;
 mod crashed;
@@ -18,6 +19,7 @@ mod graded_endings;
 mod graded_gaps;
 mod graded_interface;
 mod graded_retries;
+mod improvising;
 mod incidents;
 mod linearizable;
 mod loose_ends;
