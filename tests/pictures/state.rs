@@ -40,6 +40,16 @@ fn the_finger_table_is_that_of_the_paper() {
 }
 
 #[test]
+fn hotstuff_keeps_the_latest_committed_write_in_view() {
+    let run = Watched::new("hotstuff", "leader-crashes");
+    for screen in [LAPTOP, PHONE] {
+        let drawn = picture(&run, 40, screen);
+        let plot = drawn.geometry.past();
+        assert!(words(&drawn.list).iter().any(|word| word.text == "x=5" && word.area.intersects(&plot)));
+    }
+}
+
+#[test]
 fn a_paused_client_outlives_its_lease() {
     let said = in_words(&Watched::new("lease-lock", "paused-client"), 22);
     for bar in

@@ -17,6 +17,15 @@ pub fn draw(view: &GlobalState<'_, HotStuff>) -> StatePicture {
     let tips = [&replica.committed, &replica.locked, &replica.highest, &replica.voted];
     let height = tips.iter().map(|tip| tip.chain.len()).max().unwrap_or(0);
     let lowest = (height + 1).saturating_sub(MAX_CHAIN_LENGTH);
+
+    // Empty blocks push a write out of view by the time that it's committed, so the latest one stays.
+    let mut write = replica.committed.clone();
+    write.chain.truncate(write.chain.iter().rposition(|entry| entry.command.is_some()).map_or(0, |index| index + 1));
+    let older_write = write.command().filter(|_| write.chain.len() < lowest);
+    if let Some(value) = older_write {
+        picture.node(&short_name(&write), &format!("x={value}")).style(PartStyle::Good, "committed");
+    }
+
     for tip in tips {
         for length in lowest..=tip.chain.len() {
             let mut block = tip.clone();
@@ -34,6 +43,9 @@ pub fn draw(view: &GlobalState<'_, HotStuff>) -> StatePicture {
             }
             if length > lowest {
                 picture.pointer(&short_name(&block), &short_name(&block.parent()), "");
+            } else if older_write.is_some() && block.extends(&write) {
+                let label = if length == write.chain.len() + 1 { "" } else { "…" };
+                picture.pointer(&short_name(&block), &short_name(&write), label);
             }
         }
     }
