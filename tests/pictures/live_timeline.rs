@@ -35,23 +35,24 @@ fn timeline(recording: &Recording, now: Time) -> DisplayList {
 }
 
 #[test]
-fn an_event_moves_away_from_the_now_line_at_a_steady_pace_while_others_happen() {
+fn the_now_line_moves_away_from_an_event_at_a_steady_pace_while_others_happen() {
     let (recording, timeout) = election();
     let start = recording.row(timeout).expect("it is recorded").at;
-    let position = |milliseconds: u64| {
+    let position = |target: HitTarget, milliseconds: u64| {
         let list = timeline(&recording, start.after(1_000 * milliseconds));
-        list.hits.iter().find(|hit| hit.id == HitTarget::Event(timeout)).expect("it is drawn").shape.bounds().centre().x
+        list.hits.iter().find(|hit| hit.id == target).expect("it is drawn").shape.bounds().centre().x
     };
-    let positions: Vec<f32> = (0..25).map(position).collect();
+    let positions: Vec<f32> = (0..25).map(|time| position(HitTarget::Playhead, time)).collect();
     assert!(recording.last_event_before(start.after(24_000)) > timeout + 4);
-    let pace = positions[0] - positions[1];
-    assert!(pace > 1.0 && positions.windows(2).all(|pair| (pair[0] - pair[1] - pace).abs() < 0.1), "{positions:?}");
+    let pace = positions[1] - positions[0];
+    assert!(pace > 1.0 && positions.windows(2).all(|pair| (pair[1] - pair[0] - pace).abs() < 0.1), "{positions:?}");
+    assert!((0..25).all(|time| (position(HitTarget::Event(timeout), time) - positions[0]).abs() < 0.1));
 }
 
 #[test]
 fn the_reference_screen() {
     let (recording, timeout) = election();
-    let list = timeline(&recording, recording.row(timeout).expect("it is recorded").at.after(135_000));
+    let list = timeline(&recording, recording.row(timeout).expect("it is recorded").at.after(75_000));
     golden(
         "timeline_live.svg",
         &svg(&list, Theme::Light, &SvgOptions { title: "The timeline", ..SvgOptions::default() }),

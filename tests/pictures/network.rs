@@ -275,8 +275,9 @@ fn a_live_table_keeps_its_width_and_its_columns_while_its_logs_grow() {
 
 #[test]
 fn a_chain_is_a_row_in_its_own_order() {
-    for (algorithm, length) in [("chain-replication", 3), ("craq", 3), ("retry-amplification", 4)] {
-        let list = newest(&playground(algorithm, 60)).list;
+    // Later in CRAQ, a read makes the head ask the tail, which adds that link.
+    for (algorithm, length, events) in [("chain-replication", 3, 60), ("craq", 3, 8), ("retry-amplification", 4, 60)] {
+        let list = newest(&playground(algorithm, events)).list;
         let row: Vec<Point> = (0..length).map(|process| center(&list, HitTarget::Process(process))).collect();
         assert!(row.windows(2).all(|pair| pair[0].y == pair[1].y && pair[0].x < pair[1].x), "{algorithm}: {row:?}");
         assert!(links(&list).contains(&(0, 1)) && !links(&list).contains(&(0, 2)), "{algorithm}");
@@ -310,7 +311,9 @@ fn the_processes_of_a_growing_tree_stay_put() {
 
 #[test]
 fn when_all_answer_all_each_sender_labels_one_copy() {
-    let run = playground("paxos", 40);
+    let proposal = Action::Request { process: ProcessId(0), offer: 0, argument: 7 };
+    let mut run = playground("paxos", 1).fork(0, &proposal).expect("A can propose");
+    run.record_to(40);
     let counts = run.rows(1, run.last()).map(|(_, row)| {
         let list = live(&run, row.at.after(1), RunOptions::default()).list;
         let messages = list.hits.iter().filter(|hit| matches!(hit.id, HitTarget::Message(_))).count();
@@ -347,6 +350,14 @@ fn in_a_tight_column_each_name_is_nearest_to_its_own_disc() {
             assert_eq!(nearest.map(|(.., process)| process), Some(replica), "{size:?}");
         }
     }
+}
+
+#[test]
+fn a_caption_lists_the_entries_of_a_queue() {
+    let picture = newest(&playground("crdt-or-set", 60));
+    let first = &picture.table.rows[0].cells[0].content.items()[..2];
+    let caption = format!("added: {}, {}", first[0].value, first[1].value);
+    assert!(words(&picture.list).iter().any(|word| word.text.starts_with(&caption)), "{caption}");
 }
 
 #[test]

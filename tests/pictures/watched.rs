@@ -18,7 +18,7 @@ use orrery::trace::Recording;
 use orrery_scene::internal::{ColumnChoice, Outline, RunOptions, RunPicture, Screen, key_steps, moments, narration};
 
 use crate::support::golden::golden;
-use crate::support::run_view::{SCREENS, picture, words};
+use crate::support::run_view::{SCREENS, faults, picture, words};
 
 pub const LAPTOP: (Screen, (f32, f32)) = SCREENS[0];
 pub const PHONE: (Screen, (f32, f32)) = SCREENS[1];
@@ -212,7 +212,7 @@ fn the_names_of_the_run_that_was_shown_last_do_not_leak_into_another() {
     assert_eq!(orrery::model::ProcessId(0).to_string(), "alice");
 }
 
-/// An event appears beside its process and glides away without a leap, while the now line stays where it is.
+/// Where nothing is planned ahead, an event appears beside its process and glides away without a leap.
 #[test]
 fn the_diagram_scrolls_and_the_processes_stay() {
     let run = Watched::new("raft", "cold-start");
@@ -239,6 +239,21 @@ fn the_diagram_scrolls_and_the_processes_stay() {
             place(&while_traveling, HitTarget::Event(event))
         );
     }
+}
+
+#[test]
+fn a_step_can_be_read_on_a_page_that_leaves_room_for_later_ones() {
+    let mut found = Vec::new();
+    for entry in crate::support::entries() {
+        let run = Watched::new(entry.card.id, (entry.scenarios)()[0].id);
+        let last = run.recording.last().min(40);
+        for (event, (screen, size)) in (2..last).step_by(4).zip(SCREENS.into_iter().cycle()) {
+            let options = RunOptions { screen, last_planned_event: Some(last), ..RunOptions::default() };
+            let faults = faults(&run.input(event as f32), &run.outline, &options, size);
+            found.extend(faults.iter().map(|fault| format!("{} at {event} ({screen:?}): {fault}", entry.card.id)));
+        }
+    }
+    assert!(found.is_empty(), "{found:#?}");
 }
 
 /// What is wrong, each with where it was seen.

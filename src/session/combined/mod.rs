@@ -23,4 +23,6 @@ pub(crate) mod spoken_state;
 #[cfg(test)]
 mod playground_tests;
 #[cfg(test)]
+mod steady_tests;
+#[cfg(test)]
 mod tests;

@@ -14,6 +14,7 @@ use crate::session::questions::exercise;
 use crate::session::run_page::footer::stops::{shown_story, story_milestones};
 use crate::session::run_page::heading::changed::change_up_to;
 use crate::session::run_page::heading::narration::{WatchView, build_watch_view, commentary, is_violated_at};
+use crate::session::run_page::picture::outline::last_planned_event;
 use crate::session::run_page::picture::side_chart;
 use crate::session::run_page::playground::headline::told;
 use crate::session::session::Session;
@@ -157,6 +158,7 @@ pub(crate) fn run_options(session: &Session, screen: Screen) -> RunOptions {
     if session.is_watched() && shown.lens.viewpoint().is_none() {
         if session.workspace.lectures.lecture_question(shown).is_none() {
             options.landmarks = landmarks_at(shown, shown.playback.event);
+            options.last_planned_event = Some(last_planned_event(shown));
         }
         add_watch_marks(shown, &mut options);
     }

@@ -13,7 +13,7 @@ use crate::session::run_page::playground::clock::live_clock;
 use crate::session::run_page::playground::headline::told;
 use crate::session::session::Session;
 
-fn playground(algorithm: &str) -> Session {
+pub(super) fn playground(algorithm: &str) -> Session {
     let mut session = Session::landing();
     session.handle(Input::Play(PlayMessage::Open(Some(algorithm.to_owned()))));
     session

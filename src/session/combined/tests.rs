@@ -30,7 +30,7 @@ fn narrated() -> Session {
     session
 }
 
-fn watch(algorithm: &str, scenario: &str, step: u32) -> Session {
+pub(super) fn watch(algorithm: &str, scenario: &str, step: u32) -> Session {
     let mut session = narrated();
     session.update(RunMessage::Load { algorithm: algorithm.to_owned(), scenario: Some(scenario.to_owned()) });
     session.update(PlaybackMessage::Seek(step));

@@ -3,12 +3,15 @@
 use std::cell::{Ref, RefCell};
 use std::rc::Rc;
 
-use orrery_scene::internal::{ColumnChoice, Outline};
+use orrery_scene::internal::{ColumnChoice, Outline, Rehearsal};
 
 use crate::session::run_page::playground::experiment;
 use crate::session::shown::Shown;
 use crate::sim::Plan;
 use crate::trace::Decision;
+
+/// After the end of a story, the Timeline plans this many events at a time, as far as they are recorded.
+const PLANNED_AT_ONCE: u32 = 24;
 
 /// Everything that an outline depends on. A plan and its decisions determine a run.
 struct Key {
@@ -37,8 +40,15 @@ pub(crate) fn column_choice(shown: &Shown) -> ColumnChoice {
         needed: shown.incident().map(|incident| incident.variables.clone()).unwrap_or_default(),
         follows_moves: shown.incident().is_none(),
         is_live: shown.is_live() && shown.lens.viewpoint().is_none(),
+        experiment: experiment::current(shown).map(|it| Rehearsal { plan: it.plan.clone(), ends_at: it.ends_at }),
         ..ColumnChoice::default()
     }
+}
+
+/// The last event for which the picture of a watched run leaves room.
+pub(crate) fn last_planned_event(shown: &Shown) -> u32 {
+    let end = shown.story_end();
+    end + shown.playback.event.saturating_sub(end).next_multiple_of(PLANNED_AT_ONCE)
 }
 
 /// The outline up to the end of the story. While a question is open, it ends at what may be revealed.
@@ -48,7 +58,8 @@ pub(crate) fn outline(shown: &Shown) -> Ref<'_, Outline> {
 
 /// Like [`outline`], for a picture of another event than the current one.
 pub(crate) fn outline_at(shown: &Shown, event: u32) -> Ref<'_, Outline> {
-    let until = shown.reveal_limit().unwrap_or_else(|| if shown.is_watched() { shown.story_end() } else { event });
+    let until =
+        shown.reveal_limit().unwrap_or_else(|| if shown.is_watched() { last_planned_event(shown) } else { event });
     outline_up_to(shown, event, until)
 }
 

@@ -1,7 +1,7 @@
 //! The chart beside a playground's network. Its code arrives with the drawer, so that a link needn't wait for it.
 
 use orrery_core::internal::Beside;
-use orrery_scene::internal::{RunOptions, RunPicture, TimeCharts, time_picture};
+use orrery_scene::internal::{RunOptions, RunPicture, TimeCharts, magnify, time_picture};
 
 use super::measures::{EVENTS_PER_SLICE, LiveMeasures, RunToMeasure};
 use crate::scene::draw::path::pt;
@@ -14,7 +14,9 @@ pub(crate) fn draw(shown: &Shown, options: &RunOptions, picture: &mut RunPicture
     let is_sliced = is_ticking(shown) && !options.is_exported;
     with_chart(shown, is_sliced, &mut |chart| {
         let pane = picture.geometry.table;
-        let drawn = time_picture(chart, (pane.w, pane.h), Some(shown.world().now().min(chart.end)));
+        let factor = picture.geometry.magnification;
+        let mut drawn = time_picture(chart, (pane.w / factor, pane.h / factor), Some(shown.world().now().min(chart.end)));
+        magnify(&mut drawn.list, factor);
         picture.list.place(drawn.list, pt(pane.x, pane.y));
     });
 }

@@ -57,7 +57,7 @@ pub struct PictureCanvas {
     /// Text of the picture for screen readers, as it was last written.
     description: String,
     mark_buttons: Vec<marks::MarkButton>,
-    /// Position of the playhead along time, as it was painted last, px.
+    /// Position along time of the line through the discs, as it was painted last, px.
     playhead_px: f32,
     is_vertical: bool,
     /// Whether the page has changed since its text was last fitted.
@@ -300,7 +300,7 @@ impl PictureCanvas {
     }
 
     pub fn playhead_px(&self) -> f32 {
-        self.playhead_px
+        self.geometry.as_ref().map_or(self.playhead_px, Geometry::now_line)
     }
 
     /// The processes of the Network picture, without their discs in the table.

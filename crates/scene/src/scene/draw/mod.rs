@@ -8,3 +8,4 @@ pub mod text;
 pub mod hit;
 pub mod display_list;
 pub(crate) mod flip;
+pub(crate) mod magnify;

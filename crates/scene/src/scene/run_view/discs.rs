@@ -96,15 +96,25 @@ pub(super) fn mark_if_told(
     }
 }
 
+/// Draws the line through the discs. It's the now line, unless the diagram has drawn that further back.
 fn draw_now_line(list: &mut DisplayList, options: &RunOptions, geometry: &Geometry) {
-    let (sizes, past) = (geometry.sizes, geometry.past());
-    list.line(geometry.point(geometry.now, 0.0), pt(past.right(), past.bottom()), Stroke::new(Tone::Ink0, 2.0));
-    if !geometry.is_vertical() && options.figure_steps.is_empty() {
-        let flag = Rect::centred(pt(geometry.now, 12.0 * sizes.scale), 3.4 * sizes.label().size, 22.0 * sizes.scale);
-        list.rect(flag, 4.0, Some(Fill::Solid(Tone::Ink0)), None);
-        TextBlock::line([Span::new("now", sizes.heading(), Tone::Canvas)]).draw_centered(list, flag.centre());
-        list.hit(HitShape::Rect(flag), HitTarget::Playhead, "now");
+    let past = geometry.past();
+    let is_now = geometry.axis.unused <= 0.0;
+    let stroke = if is_now { Stroke::new(Tone::Ink0, 2.0) } else { Stroke::new(Tone::Ink2, 1.0) };
+    list.line(geometry.point(geometry.now, 0.0), pt(past.right(), past.bottom()), stroke);
+    if is_now && !geometry.is_vertical() && options.figure_steps.is_empty() {
+        draw_now_flag(list, geometry, geometry.sizes.scale, 22.0 * geometry.sizes.scale);
     }
+}
+
+/// Labels the now line, and returns the label's area.
+pub(super) fn draw_now_flag(list: &mut DisplayList, geometry: &Geometry, top: f32, height: f32) -> Rect {
+    let sizes = geometry.sizes;
+    let flag = Rect::centred(pt(geometry.now_line(), top + 0.5 * height), 3.4 * sizes.label().size, height);
+    list.rect(flag, 4.0, Some(Fill::Solid(Tone::Ink0)), None);
+    TextBlock::line([Span::new("now", sizes.heading(), Tone::Canvas)]).draw_centered(list, flag.centre());
+    list.hit(HitShape::Rect(flag), HitTarget::Playhead, "now");
+    flag
 }
 
 /// The two processes that contradict each other, if the current event violates a property.

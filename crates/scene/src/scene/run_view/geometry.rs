@@ -4,11 +4,13 @@ use super::options::{RunOptions, Screen};
 use super::outline::Outline;
 use super::rich_text::{Span, TextBlock, text_width};
 use super::sizes::Sizes;
+use super::table::blocks;
 use super::table::cells::PADDING;
 use super::table::model::wanted_columns;
 use super::table::plan::{Planner, TablePlan};
 use super::time_axis::{AxisPlanner, TimeAxis};
 use crate::model::{ProcessId, Time};
+use crate::scene::draw::magnify::magnify_rect;
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontWeight};
 use crate::scene::draw::theme::Tone;
@@ -47,12 +49,14 @@ pub struct Geometry {
     pub time: Option<Time>,
     pub width: f32,
     pub height: f32,
+    /// The factor by which the picture was enlarged after it was laid out.
+    pub magnification: f32,
     /// Each process that has a lane, with its position across time.
     pub lanes: Vec<(ProcessId, f32)>,
     /// The lane that stands for all the processes without one.
     pub(super) others: Option<f32>,
     pub(super) pitch: f32,
-    /// The position of the now line along time.
+    /// The position along time of the processes' discs, where the table begins. The now line goes no further.
     pub now: f32,
     /// The width of the processes' names, if they go before the roles.
     pub(super) name_width: Option<f32>,
@@ -123,6 +127,7 @@ impl Geometry {
             time: None,
             width,
             height,
+            magnification: 1.0,
             lanes: processes
                 .iter()
                 .zip(0u16..)
@@ -139,6 +144,10 @@ impl Geometry {
             legend_inset: if options.has_zoom_control { sizes.zoom_control } else { 0.0 },
             span: VisibleSpan::default(),
         };
+        if matches!(screen, Screen::Laptop | Screen::Room) && !options.hides_table {
+            let end = blocks::space_rows(&mut geometry, &outline.samples, start, (span, count), 1.0);
+            geometry.others = geometry.others.map(|others| end.map_or(others, |end| end + 0.5 * geometry.pitch));
+        }
         let columns =
             if screen == Screen::Card || options.hides_table { Vec::new() } else { wanted_columns(input, outline) };
         let planner = Planner {
@@ -153,7 +162,7 @@ impl Geometry {
             mentioned: options.question.as_ref().map_or("", |question| &question.text),
             max_columns: if has_shape { MAX_COLUMNS_BESIDE_SHAPE } else { usize::MAX },
             is_live: outline.samples.live_width.is_some() && !options.hides_table,
-            pitch,
+            pitch: geometry.pitch,
             sizes,
         };
         let plan = match screen {
@@ -192,7 +201,10 @@ impl Geometry {
         let name_width = names.fold(0.0, f32::max);
         self.name_width = (name_width <= MAX_SHORT_NAME * sizes.scale).then_some(name_width);
         let widths = outline.samples.roles.iter().map(|(role, note)| self.role_text(role, note, Tone::Ink0).width());
-        let role_width = widths.fold(text_width("was leader", sizes.small()), f32::max);
+        // In a live run, a role that comes up later must not push the events aside.
+        let least =
+            if planner.is_live { MAX_ROLE_WIDTH * sizes.scale } else { text_width("was leader", sizes.small()) };
+        let role_width = widths.fold(least, f32::max);
         let names =
             self.name_width.map_or(name_width.min(1.3 * MAX_ROLE_WIDTH * sizes.scale).max(role_width), |width| {
                 width + 10.0 + role_width
@@ -222,7 +234,7 @@ impl Geometry {
     ) -> TimeAxis {
         let has_lane = |process: ProcessId| self.lane(process).is_some();
         let room = self.now - self.start() - 16.0 * self.sizes.scale;
-        AxisPlanner {
+        let planner = AxisPlanner {
             input,
             outline,
             options,
@@ -230,11 +242,16 @@ impl Geometry {
             has_lane: &has_lane,
             room,
             sizes: self.sizes,
+        };
+        match options.last_planned_event {
+            _ if options.is_scrolling_live() => planner.live_page(event),
+            // Where the lanes change from step to step, no two steps can share a page.
+            Some(last) if !options.is_exported && self.others.is_none() => planner.page(event, last),
+            _ => planner.plan(event),
         }
-        .plan(event)
     }
 
-    /// The geometry while the diagram scrolls to make room for the newest event.
+    /// The geometry between two steps, while the now line advances or the page turns.
     pub(super) fn scrolled(&self, input: &SceneInput<'_>, outline: &Outline, options: &RunOptions) -> Geometry {
         if let Some(shift) = self.axis.shift {
             let axis = self.axis.shifted(shift, self.disc_radius() + 8.0);
@@ -242,13 +259,13 @@ impl Geometry {
         }
         if let Some(clock) = options.clock.filter(|_| options.is_scrolling_live()) {
             return Geometry {
-                axis: self.axis.at_time(input.recording, clock.now),
+                axis: self.axis.after(input.recording, clock.now.since(input.world.now()), self.sizes),
                 time: Some(clock.now),
                 ..self.clone()
             };
         }
         if options.scroll_lag <= 0.0 || input.event == 0 {
-            return self.clone();
+            return Geometry { axis: self.axis.toward_next(input.moment.fract()), ..self.clone() };
         }
         let before = self.axis_at(input, outline, options, input.event - 1);
         Geometry { axis: self.axis.scrolled(&before, self.disc_radius() + 8.0, options.scroll_lag), ..self.clone() }
@@ -283,6 +300,11 @@ impl Geometry {
         }
     }
 
+    /// The sizes of a table that has a row for each process. On a phone, it needs the taller headings of a laptop.
+    pub(super) fn row_sizes(&self) -> &'static Sizes {
+        if self.is_vertical() { Sizes::of(Screen::Laptop) } else { self.sizes }
+    }
+
     /// Whether time runs down.
     pub fn is_vertical(&self) -> bool {
         self.screen == Screen::Phone
@@ -296,6 +318,21 @@ impl Geometry {
     /// The position of an event along time.
     pub fn position(&self, event: u32) -> f32 {
         self.now - self.axis.distance(event)
+    }
+
+    /// The position of the now line along time.
+    pub fn now_line(&self) -> f32 {
+        self.now - self.axis.unused
+    }
+
+    /// Follows a finished Network picture that is enlarged by this factor.
+    pub(super) fn magnify(&mut self, factor: f32) {
+        for length in [&mut self.magnification, &mut self.width, &mut self.height, &mut self.now, &mut self.pitch] {
+            *length *= factor;
+        }
+        self.lanes.iter_mut().for_each(|(_, across)| *across *= factor);
+        magnify_rect(&mut self.plot, factor);
+        magnify_rect(&mut self.table, factor);
     }
 
     /// The position along time at which the lanes start.
@@ -317,11 +354,11 @@ impl Geometry {
         Rect::new(corner.x, corner.y, size.x, size.y)
     }
 
-    /// The area before the now line.
+    /// The area before the table.
     pub fn past(&self) -> Rect {
         match self.is_vertical() {
             true => Rect::new(0.0, 0.0, self.width, self.now),
-            false => Rect::new(0.0, 0.0, self.now, self.height - self.sizes.legend),
+            false => Rect::new(0.0, 0.0, self.now, self.height - self.sizes.legend * self.magnification),
         }
     }
 

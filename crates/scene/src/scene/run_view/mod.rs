@@ -2,7 +2,7 @@
 //!
 //! The diagram before the now line is what has happened, and the table after it is what each process holds now. On a
 //! phone, time runs down instead of to the right. Nothing in the picture depends on later events, except that the
-//! table is sized for everything that its [`Outline`] covers.
+//! table is sized for everything that its [`Outline`] covers, and that a page of the diagram may leave room for them.
 
 // In reading order. (Empty lines keep rustfmt from sorting them.)
 
@@ -15,6 +15,8 @@ mod rich_text;
 mod rows;
 
 pub mod outline;
+
+pub mod trial;
 
 pub mod key_steps;
 
@@ -148,7 +150,7 @@ fn draw_table(
         let left = geometry.table.x + geometry.disc_radius() + 10.0 * geometry.sizes.scale;
         let frame =
             TableFrame { area: geometry.table, left, rows: &rows, pitch: geometry.pitch, sizes: geometry.sizes };
-        table::beside::draw(list, &table, plan, &frame)
+        table::blocks::draw(list, &table, plan, &frame, &outline.samples)
     };
     (table, is_cut)
 }

@@ -59,6 +59,8 @@ pub struct RunOptions {
     pub landmarks: Landmarks,
     /// Whether the headline sums up a scenario. The diagram then looks further back, to include the cause.
     pub is_ending: bool,
+    /// The Timeline may leave room for the events up to this one, so that nothing has to move when they happen.
+    pub last_planned_event: Option<u32>,
     /// Processes that keep their lane in a run with too many processes to show them all.
     pub pinned_lanes: Vec<ProcessId>,
     pub cuts: Vec<Cut>,

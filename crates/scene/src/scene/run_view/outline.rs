@@ -12,8 +12,9 @@ use super::key_steps::news_of;
 use super::news::{News, ReadStep, Reporter};
 use super::rows::Reading;
 use super::table::model::former_role;
-use super::table::plan::live_width;
 use super::table::samples::Samples;
+use super::time_axis::pages::{MAX_PAGE_EVENTS, PageEnds, hops_before};
+use super::trial::{self, Rehearsal};
 use crate::model::{IndicationKind, Map, ProcessId, ReplyVerdict, RoleStyle, Set, Value, interned};
 use crate::scene::input::timestamps::{TimestampCache, own_stamp};
 use crate::scene::words::moves::is_wait;
@@ -29,8 +30,6 @@ const LOOKBACK: u32 = 300;
 const MAX_SAMPLED_PROCESSES: u16 = 32;
 /// A change to a cell counts as a consequence of a move for this many events.
 const CONSEQUENCE_EVENTS: u32 = 200;
-/// A live run's columns are sized from a trial of this many events.
-const TRIAL_EVENTS: u32 = 120;
 
 /// Which columns to show instead of the algorithm's usual ones.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -45,8 +44,10 @@ pub struct ColumnChoice {
     pub needed: Vec<&'static str>,
     /// Whether a column is added when the user's move or its consequences change it, and lulls in the news are filled.
     pub follows_moves: bool,
-    /// Whether the run has no end to size the columns from.
+    /// Whether the run has no end to size the columns from. They then come from a trial, and no move changes them.
     pub is_live: bool,
+    /// The experiment that a live run began as.
+    pub experiment: Option<Rehearsal>,
 }
 
 /// Where a step is in its sequence of phases.
@@ -72,6 +73,8 @@ pub(super) struct StepNote {
     pub program_role: Option<&'static str>,
     pub is_routine: bool,
     pub compared: Vec<(ProcessId, &'static str, Option<u32>)>,
+    /// Its distance from the outline's first step on a playground's Timeline.
+    pub hops: f64,
     news: Option<Rc<News>>,
 }
 
@@ -92,6 +95,9 @@ pub struct Outline {
     first: u32,
     steps: Vec<StepNote>,
     pub(super) samples: Samples,
+    /// The length of a short experiment on a playground's Timeline.
+    pub(super) experiment_hops: Option<f32>,
+    pub(super) page_ends: RefCell<PageEnds>,
     finished_quorums: Vec<FinishedQuorums>,
     /// The crashes, including those before the first step from which a process hasn't recovered by then.
     crashes: Vec<(u32, ProcessId)>,
@@ -129,6 +135,7 @@ impl Outline {
         for quorums in &mut self.finished_quorums {
             quorums.cells.truncate(quorums.cells.partition_point(|(at, _)| *at <= event));
         }
+        self.page_ends = RefCell::default();
         self.crashes.retain(|(at, _)| *at <= event);
         (self.fields, self.timestamps, self.cut_links, self.elections, self.reporter) = Default::default();
     }
@@ -144,16 +151,19 @@ impl Outline {
         if self.steps.is_empty() || current < self.first || current > next + MAX_READ_AT_ONCE {
             let first = if current > MAX_READ_AT_ONCE { current - LOOKBACK } else { 0 }.max(recording.first());
             // Columns only grow, so that the now line doesn't move back and forth in a long run.
-            let samples = match self.samples.roles.is_empty() {
-                true if self.choice.is_live => trial_samples(recording, &self.choice),
-                true => {
-                    Samples::new(chosen_columns(recording, &self.choice)).with_needed(recording, &self.choice.needed)
+            let mut samples = std::mem::take(&mut self.samples);
+            let mut experiment_hops = self.experiment_hops;
+            if samples.roles.is_empty() {
+                samples =
+                    Samples::new(chosen_columns(recording, &self.choice)).with_needed(recording, &self.choice.needed);
+                if self.choice.is_live {
+                    experiment_hops = trial::run(recording, self.choice.experiment.as_ref(), &mut samples);
                 }
-                false => std::mem::take(&mut self.samples),
-            };
-            *self = Outline { choice: self.choice.clone(), first, samples, ..Outline::default() };
+            }
+            *self = Outline { choice: self.choice.clone(), first, samples, experiment_hops, ..Outline::default() };
         }
-        let last = until.min(self.first + MAX_READ_AT_ONCE).max(current).min(recording.last());
+        let reach = (self.first + MAX_READ_AT_ONCE).max(current + MAX_PAGE_EVENTS);
+        let last = until.min(reach).max(current).min(recording.last());
         with_process_names(recording.process_names(), || {
             for (event, row) in recording.rows(self.first + self.steps.len() as u32, last) {
                 self.read(recording, event, row);
@@ -256,6 +266,7 @@ impl Outline {
             program_role: is_program(&replayed.after)
                 .then(|| replayed.after.role(row.process).map_or("", |it| it.name)),
             is_routine: is_routine || is_wait(recording, event) && self.choice.follows_moves,
+            hops: self.steps.last().map_or(0.0, |earlier| earlier.hops + f64::from(hops_before(recording, event))),
             ..StepNote::default()
         };
         let [mut before, after] = readings;
@@ -277,6 +288,7 @@ impl Outline {
         step.news = self.reporter.read(&read, &self.choice).map(Rc::new);
         if let (Some(moved), Some(before), Some(after)) = (self.reporter.latest_move, before, after)
             && self.choice.follows_moves
+            && !self.choice.is_live
             && (event == moved || !is_routine && event <= moved + CONSEQUENCE_EVENTS)
         {
             self.samples.add_changed(recording.algorithm().view_spec().columns, [before, after], event == moved);
@@ -366,16 +378,6 @@ fn kept_tally(
 
 fn is_reached(quorum: &StateCell) -> bool {
     matches!(quorum, StateCell::Quorum { members, needed, .. } if members.len() >= usize::from(*needed))
-}
-
-/// The cells of the run's first events without any moves, so that a live table has its columns from the start.
-fn trial_samples(recording: &Recording, choice: &ColumnChoice) -> Samples {
-    let mut trial = Recording::new(recording.algorithm().clone(), recording.plan().clone(), Vec::new());
-    trial.record_to(TRIAL_EVENTS);
-    let choice = ColumnChoice { is_live: false, follows_moves: false, ..choice.clone() };
-    let mut samples = Outline::of(&trial, &choice, trial.last()).samples;
-    samples.live_width = Some(live_width(&samples.wanted(), &samples.pairs));
-    samples
 }
 
 fn is_crash(row: &EventRow) -> bool {

@@ -245,7 +245,7 @@ fn relevance(
     };
     let age = match fate {
         Fate::InFlight => 0.0,
-        _ => geometry.axis.distance(row.ended.max(row.sent)),
+        _ => geometry.axis.distance(row.ended.max(row.sent)) - geometry.axis.unused,
     };
     match fate {
         _ if options.screen == Screen::Card => Relevance::Recent,
@@ -299,8 +299,9 @@ fn route(
     let usual_end = (start + 0.5 * hop).min(geometry.now - geometry.disc_radius());
     let (tip, ending) = match fate {
         Fate::InFlight => {
-            let disc = geometry.point(geometry.now, to_across);
-            let end = disc - (disc - from).unit() * (geometry.disc_radius() + 3.0 * scale);
+            let distance = aim(input, options, geometry, row, step_progress);
+            let target = geometry.point(geometry.now - distance, to_across);
+            let end = target - (target - from).unit() * (geometry.disc_radius() + 3.0 * scale - distance).max(0.0);
             let hidden = ((geometry.start() - start) / (geometry.along(end) - start).max(1.0)).clamp(0.0, 1.0);
             let tip = from.lerp(end, hidden).lerp(end, drawn_progress(input, geometry, (serial, row)));
             let others = geometry.lanes.iter().filter(|(process, _)| ![row.id.from, row.id.to].contains(process));
@@ -310,6 +311,7 @@ fn route(
             let open = conditions_at(worlds, input.event).filter(is_open);
             let tip = clear_of_lines(geometry, &seams(geometry, open), 0.18, tip, end);
             let tip = clear_of_events(input, options, geometry, row, [from, tip, end]);
+            let tip = if row.sent == input.event { tip.lerp(from, geometry.axis.launch_lag) } else { tip };
             let is_arriving = geometry.time.is_none() && row.ended == input.event + 1;
             (if is_arriving { tip.lerp(end, step_progress) } else { tip }, Ending::InFlight(end))
         }
@@ -337,6 +339,19 @@ fn route(
         }
     };
     (geometry.along(tip) > geometry.start() + 4.0).then_some((from, tip, ending))
+}
+
+/// How far from the discs a message in flight is aimed. A recorded run reveals where it lands only as it arrives.
+fn aim(input: &SceneInput<'_>, options: &RunOptions, geometry: &Geometry, row: &MessageRow, step_progress: f32) -> f32 {
+    let axis = &geometry.axis;
+    if options.is_scrolling_live() {
+        let time_left = row.due.since(geometry.time.unwrap_or(input.world.now()));
+        return (axis.unused - axis.length_of(input.recording, time_left)).max(0.0);
+    }
+    match axis.next {
+        Some((landing, _)) if row.ended == input.event + 1 => axis.unused + (landing - axis.unused) * step_progress,
+        _ => axis.unused,
+    }
 }
 
 /// Moves the tip of a message in flight past a lane or a zigzag that it's crossing, where it would seem to end.

@@ -11,6 +11,7 @@ use crate::scene::draw::path::{Point, Rect, pt, zigzag};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::conditions::link_state_changes;
 use crate::scene::input::scene_input::SceneInput;
+use crate::scene::run_view::discs::draw_now_flag;
 use crate::scene::run_view::geometry::Geometry;
 use crate::scene::run_view::options::{RunOptions, Screen};
 use crate::scene::run_view::rich_text::{Span, TextBlock};
@@ -28,10 +29,13 @@ pub fn draw(
     worlds: &[(u32, Rc<World>)],
     placer: &mut Placer,
 ) {
+    if geometry.axis.unused > 0.0 {
+        draw_future(list, geometry, input.event, placer);
+    }
     draw_folds(list, input, options, geometry, placer);
     for (process, start, end) in input.call_spans() {
         let Some(across) = geometry.lane(process) else { continue };
-        let ends = (geometry.position(start), end.map_or(geometry.now, |end| geometry.position(end)));
+        let ends = (geometry.position(start), end.map_or(geometry.now_line(), |end| geometry.position(end)));
         let bar = geometry.band(ends, across, 14.0 * geometry.sizes.scale);
         list.rect(bar, 3.0, Some(Fill::Solid(Tone::Wash(Hue::Blue))), Some(Stroke::new(Tone::Ink2, 1.0)));
     }
@@ -42,7 +46,7 @@ pub fn draw(
             Some(viewpoint) if viewpoint.process != process => {
                 viewpoint.last_heard(process).map_or(0.0, |heard| geometry.position(heard.event) + 20.0)
             }
-            _ => geometry.now,
+            _ => geometry.now_line(),
         };
         let condition = |world: &Rc<World>| {
             let is_stale = options.open_question().is_none() && input.is_superseded(world, process);
@@ -51,7 +55,7 @@ pub fn draw(
         let mut from = geometry.start();
         for stretch in worlds.chunk_by(|(_, one), (_, next)| condition(one) == condition(next)) {
             let next = worlds.iter().find(|(event, _)| *event > stretch[stretch.len() - 1].0);
-            let to = next.map_or(geometry.now, |(event, _)| geometry.position(*event)).min(until);
+            let to = next.map_or(geometry.now_line(), |(event, _)| geometry.position(*event)).min(until);
             if let Some((status, style, is_dashed)) = condition(&stretch[0].1).filter(|_| from < to) {
                 draw_stretch(
                     list,
@@ -63,13 +67,13 @@ pub fn draw(
             }
             from = to.max(from);
         }
-        if until < geometry.now {
-            let fog = geometry.band((until.max(geometry.start()), geometry.now), across, 0.5 * geometry.pitch);
+        if until < geometry.now_line() {
+            let fog = geometry.band((until.max(geometry.start()), geometry.now_line()), across, 0.5 * geometry.pitch);
             list.faded(0.5, |list| list.fill_rect(fog, Fill::DOTS));
         }
     }
     if let Some(across) = geometry.others {
-        let band = geometry.band((geometry.start(), geometry.now), across, 10.0 * geometry.sizes.scale);
+        let band = geometry.band((geometry.start(), geometry.now_line()), across, 10.0 * geometry.sizes.scale);
         list.fill_rect(band, Fill::Solid(Tone::Raised));
     }
     // A link that the topology never had is not a partition.
@@ -101,6 +105,25 @@ pub fn draw(
         let [from, to] = ends.map(|across| geometry.point(along, across));
         list.line(from, to, Stroke::new(Tone::Ink2, 1.0).dash(Dash::Of(3.0, 4.0)));
         write_at_edge(list, geometry, "you answered here", (along, false), placer);
+    }
+}
+
+/// Draws a now line that is still on its way to the discs, and the empty lanes beyond it.
+fn draw_future(list: &mut DisplayList, geometry: &Geometry, event: u32, placer: &mut Placer) {
+    let now = geometry.now_line();
+    for &(_, across) in &geometry.lanes {
+        let future = Stroke::new(Tone::Hairline, 1.0).dash(Dash::Gaps);
+        list.line(geometry.point(geometry.now, across), geometry.point(now, across), future);
+    }
+    let far = if geometry.is_vertical() { geometry.plot.right() } else { geometry.plot.bottom() };
+    list.line(geometry.point(now, 0.0), geometry.point(now, far), Stroke::new(Tone::Ink0, 1.25));
+    if !geometry.is_vertical() {
+        // The strip above the lanes belongs to the phases and to the page's controls.
+        let height = geometry.sizes.label().size + 3.0;
+        let flag = draw_now_flag(list, geometry, geometry.plot.y, height);
+        // In a playground, labels avoid the place that it had at the latest event. They would jump if they followed it.
+        let moved = geometry.time.map_or(0.0, |_| now - geometry.position(event));
+        placer.block(flag.moved(pt(-moved, 0.0)));
     }
 }
 
@@ -207,7 +230,7 @@ fn draw_partition(
     let (middle, oldest) = (f32::midpoint(one_across, other_across), world_at_start(geometry, worlds));
     for (index, (event, (is_cut_forward, is_cut_back))) in changes.iter().enumerate() {
         let start = if index == 0 { geometry.start() } else { geometry.position(*event).max(geometry.start()) };
-        let end = changes.get(index + 1).map_or(geometry.now, |(next, _)| geometry.position(*next));
+        let end = changes.get(index + 1).map_or(geometry.now_line(), |(next, _)| geometry.position(*next));
         if !(*is_cut_forward || *is_cut_back) || start >= end {
             continue;
         }

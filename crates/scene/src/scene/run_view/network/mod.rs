@@ -51,6 +51,7 @@ use super::table::model::StateTable;
 use super::{RunPicture, phases};
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::{DisplayList, Fill, HitTarget, Stroke};
+use crate::scene::draw::magnify::magnify;
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::palette::Palette;
@@ -61,10 +62,29 @@ use layout::Layout;
 
 /// The height of the strip above the network, where the page puts its controls. It is scaled like the symbols.
 pub(super) const CONTROLS_HEIGHT: f32 = 44.0;
+/// The picture's size on a laptop. One that is both wider and higher is magnified.
+const USUAL_SIZE: Point = pt(1366.0, 400.0);
 
 /// Draws the network and the state table at this width and height. The outline must cover the current step.
 pub fn network_view(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, size: (f32, f32)) -> RunPicture {
-    with_process_names(input.recording.process_names(), || draw(input, outline, options, size))
+    let factor = magnification(options, size);
+    let laid_out = (size.0 / factor, size.1 / factor);
+    let mut picture = with_process_names(input.recording.process_names(), || draw(input, outline, options, laid_out));
+    magnify(&mut picture.list, factor);
+    picture.geometry.magnify(factor);
+    // The page compares this with its canvas, so it must have no rounding error.
+    (picture.list.width, picture.list.height) = size;
+    picture
+}
+
+/// The factor by which everything grows in a large window. An exported picture has the type size that was asked for.
+fn magnification(options: &RunOptions, (width, height): (f32, f32)) -> f32 {
+    if options.is_exported {
+        return 1.0;
+    }
+    let fitting = (width / USUAL_SIZE.x).min(height / (USUAL_SIZE.y * Sizes::of(options.screen).scale));
+    // It grows in steps, so that resizing a window needs only a few sizes of type.
+    ((20.0 * fitting).floor() / 20.0).max(1.0)
 }
 
 fn draw(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, (width, height): (f32, f32)) -> RunPicture {

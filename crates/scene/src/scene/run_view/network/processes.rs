@@ -3,6 +3,7 @@
 use super::Network;
 use super::labels::Beside;
 use super::layout::MAX_CAPTIONED;
+use super::queues::MAX_COUNTABLE;
 use crate::faults::Fault;
 use crate::model::{ProcessId, RoleStyle};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke};
@@ -238,24 +239,30 @@ pub(super) fn first_cell<'a>(row: &'a TableRow, table: &StateTable) -> Option<(&
     Some((heading, &cell.content))
 }
 
-/// The first cell of a row in words, such as "term: 2", if it's short.
+/// The first cell of a row in words, such as "term: 2", if it's short. A long list says how many entries it leaves out.
 fn first_value(row: &TableRow, table: &StateTable) -> Option<String> {
     let (heading, cell) = first_cell(row, table)?;
-    let value = match cell {
-        StateCell::Value(item) if !item.value.is_empty() => item.value.clone(),
-        StateCell::Slots(_) => cell.to_string(),
-        StateCell::Queue(items) if items.len() > 1 => format!("{} items", items.len()),
-        StateCell::Queue(items) if items.len() == 1 => "1 item".to_owned(),
-        StateCell::Versions(items) if !items.is_empty() => {
-            items.iter().map(|item| item.value.as_str()).collect::<Vec<_>>().join(", ")
-        }
-        StateCell::Queue(_) => "empty".to_owned(),
-        _ => return None,
-    };
     let separator = match heading.len() {
         0 => "",
         1 | 2 => " = ",
         _ => ": ",
     };
-    Some(format!("{heading}{separator}{value}")).filter(|text| text.chars().count() <= MAX_VALUE_CHARS)
+    let fitting = |value: &str| {
+        Some(format!("{heading}{separator}{value}")).filter(|text| text.chars().count() <= MAX_VALUE_CHARS)
+    };
+    let is_queue = matches!(cell, StateCell::Queue(_));
+    let present = cell.items().iter().filter(|item| !(is_queue && item.is_struck));
+    let values: Vec<&str> = present.map(|item| item.value.as_str()).collect();
+    match cell {
+        StateCell::Value(item) if !item.value.is_empty() => fitting(&item.value),
+        StateCell::Slots(_) => fitting(&cell.to_string()),
+        StateCell::Versions(_) if !values.is_empty() => fitting(&values.join(", ")),
+        StateCell::Queue(_) if values.is_empty() => fitting("empty"),
+        StateCell::Queue(_) if values.len() > MAX_COUNTABLE => fitting(&format!("{} items", values.len())),
+        StateCell::Queue(_) => (1..=values.len().min(MAX_VALUE_CHARS / 3)).rev().find_map(|count| {
+            let rest = if count < values.len() { format!(" +{}", values.len() - count) } else { String::new() };
+            fitting(&(values[..count].join(", ") + &rest))
+        }),
+        _ => None,
+    }
 }

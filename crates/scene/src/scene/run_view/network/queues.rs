@@ -14,7 +14,7 @@ use crate::sim::StateCell;
 
 const MAX_SQUARES: usize = 64;
 /// A longer queue is hard to count, so its caption also gives its length.
-const MAX_COUNTABLE: usize = 16;
+pub(super) const MAX_COUNTABLE: usize = 16;
 /// The distances between squares that are tried, in order.
 const PITCHES: [f32; 4] = [9.0, 7.0, 5.0, 3.0];
 /// Every other disc is at least this many times as far from a square as its own.

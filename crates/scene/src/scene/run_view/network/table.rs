@@ -13,11 +13,11 @@ use crate::scene::draw::theme::Tone;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::run_view::discs::{counted_name, draw_process, mark_if_told, role_counts};
 use crate::scene::run_view::geometry::Geometry;
-use crate::scene::run_view::options::{RunOptions, Screen};
+use crate::scene::run_view::options::RunOptions;
 use crate::scene::run_view::outline::Outline;
 use crate::scene::run_view::rich_text::{Span, TextBlock};
-use crate::scene::run_view::sizes::Sizes;
-use crate::scene::run_view::table::beside::{self, TableFrame};
+use crate::scene::run_view::table::beside::TableFrame;
+use crate::scene::run_view::table::blocks;
 use crate::scene::run_view::table::live::live_table;
 use crate::scene::run_view::table::model::{StateTable, wanted_columns};
 use crate::scene::run_view::table::plan::{Planner, TablePlan};
@@ -27,6 +27,8 @@ const COUNT_LINES: usize = 4;
 /// On a phone, the height of a row, and the share of the picture that the table may take.
 const PHONE_PITCH: f32 = 38.0;
 const PHONE_TABLE_SHARE: f32 = 0.46;
+/// The main columns of a live table can be narrow there, so its rows have room for two lines if possible.
+const LIVE_PHONE_PITCH: f32 = 40.0;
 /// The least width of a table that counts roles, on a laptop.
 const MIN_COUNTS_WIDTH: f32 = 230.0;
 
@@ -56,7 +58,7 @@ pub fn lay_out(
     let is_vertical = geometry.is_vertical();
     if is_vertical || geometry.others.is_some() {
         let (count, tallest) = (input.lanes().len(), if is_vertical { PHONE_TABLE_SHARE * bottom } else { bottom });
-        let header = table_sizes(&geometry).header;
+        let header = geometry.row_sizes().header;
         let fits_all = header + count as f32 * 0.74 * PHONE_PITCH * sizes.scale <= tallest;
         if !is_vertical && !fits_all {
             geometry.now = geometry.now.min(width - MIN_COUNTS_WIDTH * sizes.scale).max(0.4 * width).round();
@@ -65,20 +67,23 @@ pub fn lay_out(
         geometry.others = (!fits_all).then_some(0.0);
         let room = (tallest - header - counts_height(&geometry)).max(1.0);
         let rows = if fits_all { count } else { (room / (PHONE_PITCH * sizes.scale)) as usize }.clamp(1, count.max(1));
-        geometry.pitch = (room / rows as f32).min(if is_vertical { PHONE_PITCH } else { 60.0 * sizes.scale });
-        let table_height = header + counts_height(&geometry) + rows as f32 * geometry.pitch;
-        if is_vertical {
-            geometry.now = (bottom - table_height).round();
-            geometry.table = Rect::new(0.0, geometry.now, width, bottom - geometry.now);
-        }
-        let first = geometry.table.y + header + counts_height(&geometry) + 0.5 * geometry.pitch;
-        let middles = (0..rows).map(|row| first + row as f32 * geometry.pitch);
+        let is_live = outline.samples.live_width.is_some();
+        let phone_pitch = if is_live { LIVE_PHONE_PITCH } else { PHONE_PITCH };
+        geometry.pitch = (room / rows as f32).min(if is_vertical { phone_pitch } else { 60.0 * sizes.scale });
+        let top = header + counts_height(&geometry);
+        let middles = (0..rows).map(|row| top + (row as f32 + 0.5) * geometry.pitch);
         geometry.lanes = listed(input, options, (&geometry, path), rows).into_iter().zip(middles).collect();
+        let min_pitch = if is_vertical { 0.74 * PHONE_PITCH } else { 1.0 };
+        let end = blocks::space_rows(&mut geometry, &outline.samples, top, (room, rows as f32), min_pitch);
+        if is_vertical {
+            geometry.now = (bottom - end.unwrap_or(top + rows as f32 * geometry.pitch)).round();
+            geometry.table = Rect::new(0.0, geometry.now, width, bottom - geometry.now);
+            geometry.lanes.iter_mut().for_each(|(_, middle)| *middle += geometry.now);
+        }
         let (columns, room) = (wanted_columns(input, outline), geometry.table.right() - first_column(&geometry));
         let pairs = outline.samples.pairs.iter().take(rows).collect();
         let mentioned = options.question.as_ref().map_or("", |question| &question.text);
-        let (pitch, sizes) = (geometry.pitch, table_sizes(&geometry));
-        let is_live = outline.samples.live_width.is_some();
+        let (pitch, sizes) = (geometry.pitch, geometry.row_sizes());
         plan = Planner { columns: &columns, pairs, mentioned, max_columns: usize::MAX, is_live, pitch, sizes }
             .beside(room);
     }
@@ -133,11 +138,6 @@ fn listed(
     all
 }
 
-/// A phone's table has rows here, so it needs the taller heading of a laptop.
-fn table_sizes(geometry: &Geometry) -> &'static Sizes {
-    if geometry.is_vertical() { Sizes::of(Screen::Laptop) } else { geometry.sizes }
-}
-
 /// The center of the discs from left to right. They are on the edge of the table, as they are beside the diagram.
 fn disc_x(geometry: &Geometry) -> f32 {
     if geometry.is_vertical() { geometry.sizes.margin + geometry.disc_radius() } else { geometry.now }
@@ -156,7 +156,7 @@ pub fn draw(
     geometry: &Geometry,
     plan: &TablePlan,
 ) -> (StateTable, bool) {
-    let (past, sizes, counts) = (geometry.past(), table_sizes(geometry), counts_height(geometry));
+    let (past, sizes, counts) = (geometry.past(), geometry.row_sizes(), counts_height(geometry));
     list.line(geometry.point(geometry.now, 0.0), pt(past.right(), past.bottom()), Stroke::new(Tone::Hairline, 1.0));
     if counts > 0.0 {
         draw_counts(list, input, geometry);
@@ -165,7 +165,7 @@ pub fn draw(
     let rows: Vec<f32> = geometry.lanes.iter().map(|(_, middle)| *middle).collect();
     let area = Rect { y: geometry.table.y + counts, h: geometry.table.h - counts, ..geometry.table };
     let frame = TableFrame { area, left: first_column(geometry), rows: &rows, pitch: geometry.pitch, sizes };
-    let is_cut = beside::draw(list, &table, plan, &frame);
+    let is_cut = blocks::draw(list, &table, plan, &frame, &outline.samples);
     for &(process, middle) in &geometry.lanes {
         let (at, radius) = (pt(disc_x(geometry), middle), geometry.disc_radius());
         let tint = tint_of(input.world.style(process)).filter(|_| input.process_count() <= MAX_DISCS);

@@ -12,7 +12,8 @@ use super::options::{RunOptions, Screen};
 use super::outline::Outline;
 use super::rich_text::{Span, TextBlock};
 use super::sizes::Sizes;
-use super::table::beside::{self, TableFrame};
+use super::table::beside::TableFrame;
+use super::table::blocks;
 use super::table::model::table_of;
 use super::table::plan::TablePlan;
 use super::time_axis::TimeAxis;
@@ -220,7 +221,7 @@ fn draw_run(
     if !frame.is_compact {
         let left = frame.tables_start + geometry.disc_radius() + 10.0 * sizes.scale;
         let table_frame = TableFrame { area: geometry.table, left, rows: &rows, pitch: geometry.pitch, sizes };
-        beside::draw(&mut list, &table, plan, &table_frame);
+        blocks::draw(&mut list, &table, plan, &table_frame, &outline.samples);
     }
     let mut symbols = diagram::draw_layered(&mut list, input, outline, options, geometry, (palette, None)).0;
     // The page writes the narration above the lanes, so the line leaves that strip free.

@@ -14,6 +14,9 @@ use crate::scene::run_view::rich_text::{Span, TextBlock};
 use crate::scene::run_view::sizes::Sizes;
 use crate::sim::StateCell;
 
+/// Headings with a second line need this share of the header's height.
+pub const FULL_HEADING_SHARE: f32 = 0.95;
+
 /// Where the table is drawn.
 pub struct TableFrame<'a> {
     /// The whole table with its headings. The rows' backgrounds fill its width.
@@ -57,10 +60,11 @@ pub fn draw(list: &mut DisplayList, table: &StateTable, plan: &TablePlan, frame:
         list.line(pt(area.x, heading_top), pt(area.right(), heading_top), Stroke::new(Tone::Ink2, 1.0));
     }
     let (mut x, y) = (frame.left, heading_top - if raised > 0 { 0.06 * sizes.header } else { 0.0 });
+    let is_low = !frame.rows.is_empty() && top_of(raised) - area.y < FULL_HEADING_SHARE * sizes.header - 1.0;
     for (index, (column, planned)) in table.columns.iter().zip(&plan.columns).enumerate() {
         let slots = planned.strip.map_or(Vec::new(), |(_, _, capacity)| visible_slots(table, index, capacity));
-        let has_numbers = draw_slot_headings(list, (table, index), (planned, &slots), pt(x, y), sizes);
-        draw_heading(list, column, planned, (pt(x, y), has_numbers), sizes);
+        let omits_note = is_low || draw_slot_headings(list, (table, index), (planned, &slots), pt(x, y), sizes);
+        draw_heading(list, column, planned, (pt(x, y), omits_note), sizes);
         for (row, middle) in table.rows.iter().zip(frame.rows).filter(|(row, _)| row.pairs.is_empty()) {
             let (cell, left) = (&*table.drawn_cell(row, index), pt(x, *middle));
             let is_empty = slots.is_empty() || matches!(&cell.content, StateCell::Queue(items) if items.is_empty());
@@ -105,7 +109,7 @@ fn draw_heading(
     list: &mut DisplayList,
     column: &TableColumn,
     planned: &ColumnPlan,
-    (corner, has_numbers): (Point, bool),
+    (corner, omits_note): (Point, bool),
     sizes: &Sizes,
 ) {
     let heading = TextBlock::line([Span::new(planned.heading, sizes.heading(), Tone::Ink0)]);
@@ -119,7 +123,7 @@ fn draw_heading(
         draw_disk(list, left + pt(heading.width() + 11.0 * sizes.scale, 0.0), sizes.scale);
     }
     let note = TextBlock::line([Span::new(column.note.clone(), sizes.small(), Tone::Ink1)]);
-    if !has_numbers && note.width() <= planned.extent - PADDING.x {
+    if !omits_note && note.width() <= planned.extent - PADDING.x {
         note.draw_after(list, pt(start_of(note.width()), corner.y + 0.75 * sizes.header));
     }
 }

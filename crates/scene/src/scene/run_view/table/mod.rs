@@ -16,4 +16,6 @@ pub mod live;
 
 pub mod beside;
 
+pub mod blocks;
+
 pub mod below;

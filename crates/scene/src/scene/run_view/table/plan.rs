@@ -1,13 +1,13 @@
 //! Decides which columns the table shows and how much room each one gets.
 //!
 //! When space is short, logs lose their commands first, then headings are shortened, then logs show fewer entries, and
-//! only then are columns dropped from the end. A live table has a fixed width, and its logs fill what the other columns
-//! leave, so that nothing moves as they grow. Its logs keep short commands, because those are what the user has sent.
+//! only then are columns dropped from the end. A live table has a fixed width, and it squeezes its main columns
+//! instead of dropping them. Its logs keep short commands, which are what the user has sent.
 
 use super::cells::{PADDING, Room, cell_picture, pairs_picture};
 use super::model::TableCell;
-use super::samples::{ColumnSamples, Pairs, Relevance};
-use super::strips::{ItemForm, is_strip, item_text};
+use super::samples::{ColumnSamples, MAIN_COLUMNS, Pairs, Relevance};
+use super::strips::{ItemForm, MIN_CAPACITY, is_strip, item_text};
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::Anchor;
 use crate::scene::run_view::rich_text::text_width;
@@ -20,6 +20,8 @@ const MAX_STRIP_LENGTH: u32 = 13;
 /// In a live table, the least number of boxes in a log, and the greatest width of a column of text.
 const LIVE_STRIP_LENGTH: u32 = 4;
 const LIVE_TEXT_WIDTH: f32 = 180.0;
+/// A live table has no more main columns than fit at this width each.
+const MIN_MAIN_WIDTH: f32 = 100.0;
 /// A value with at most this many characters takes so little room that a live table holds on to it.
 const MAX_SHORT_CHARS: usize = 6;
 /// On a phone, the heights of a heading, of an entry in a log, and of a process's role.
@@ -85,13 +87,6 @@ pub fn column_gap(sizes: &Sizes) -> f32 {
     8.0 * sizes.scale
 }
 
-/// The width of a live table with these columns and rows of pairs. It has some to spare for the columns that moves add.
-pub fn live_width(columns: &[&ColumnSamples], pairs: &[(ProcessId, Pairs)]) -> f32 {
-    let count = columns.len() + columns.iter().filter(|samples| samples.can_grow()).count();
-    let most_pairs = pairs.iter().map(|(_, pairs)| pairs.len()).max().unwrap_or(0);
-    130.0 + 95.0 * count.max(most_pairs).max(2) as f32
-}
-
 impl Planner<'_> {
     /// The columns in the order in which they are dropped.
     fn expendable(&self) -> Vec<usize> {
@@ -107,10 +102,8 @@ impl Planner<'_> {
         order.sort_by_key(|index| match &self.columns[*index] {
             samples if is_needed(samples) => 4_u8,
             samples if samples.relevance == Relevance::ChangedByLatestMove => 3,
-            samples if self.is_live && *index == 0 && has_short_values(samples) => 3,
-            // Network also shows the timers as arcs, but only the table has the logs.
-            samples if is_changed && self.is_live && samples.can_grow() => 2,
-            samples if is_changed && self.is_live && matches!(samples.column.style, ColumnStyle::Timer(_)) => 1,
+            samples if samples.is_main => 3,
+            samples if self.is_live => u8::from(!samples.cells.is_empty()),
             samples if is_changed && (*index == 0 || matches!(samples.column.style, ColumnStyle::Timer(_))) => 2,
             samples => u8::from(samples.relevance == Relevance::Affected),
         });
@@ -118,10 +111,13 @@ impl Planner<'_> {
     }
 
     /// Tries ever fewer columns, each time with all the variants of `plan`, until the table is at most `room` large.
-    fn first_that_fits(&self, room: f32, plan: impl Fn(&[usize]) -> Vec<TablePlan>) -> TablePlan {
+    /// Up to `max_main` main columns stay even if they don't fit.
+    fn first_that_fits(&self, room: f32, max_main: usize, plan: impl Fn(&[usize]) -> Vec<TablePlan>) -> TablePlan {
         let expendable = self.expendable();
         let mut smallest = TablePlan::default();
-        for dropped in self.columns.len().saturating_sub(self.max_columns)..self.columns.len().max(1) {
+        let main = self.columns.iter().filter(|samples| samples.is_main || self.is_live && samples.is_pinned).count();
+        let fewest = main.min(max_main).min(self.max_columns).max(1);
+        for dropped in self.columns.len().saturating_sub(self.max_columns)..=self.columns.len().saturating_sub(fewest) {
             let kept: Vec<usize> =
                 (0..self.columns.len()).filter(|index| !expendable[..dropped].contains(index)).collect();
             for variant in plan(&kept) {
@@ -140,14 +136,15 @@ impl Planner<'_> {
         let text_room = if self.is_live { room.min(LIVE_TEXT_WIDTH * self.sizes.scale) } else { room };
         let text_widths: Vec<f32> =
             self.columns.iter().map(|samples| self.text_width(samples, (text_room, height))).collect();
-        let mut plan = self.first_that_fits(room, |kept| {
+        let max_main = (room / (MIN_MAIN_WIDTH * self.sizes.scale)) as usize;
+        let mut plan = self.first_that_fits(room, max_main, |kept| {
             // A short log is more useful with its commands than a last column is.
             let is_long = self.is_live || kept.iter().any(|index| self.columns[*index].max_length > 4);
             let squeezes = SQUEEZES.iter().filter(|squeeze| is_long || kept.len() <= 2 || !squeeze.is_compact);
             let plan = |squeeze: &Squeeze| {
                 let column = |index: &usize| {
-                    // The notes in a live table's first column matter more than a third column.
-                    let keeps_notes = self.is_live && *index == 0 && kept.len() > 2;
+                    // The notes in a live table's first column matter more than a fourth column.
+                    let keeps_notes = self.is_live && *index == 0 && kept.len() > MAIN_COLUMNS;
                     let squeeze = Squeeze { is_compact: squeeze.is_compact && !keeps_notes, ..*squeeze };
                     self.column_beside(&self.columns[*index], text_widths[*index], squeeze)
                 };
@@ -158,7 +155,7 @@ impl Planner<'_> {
             squeezes.map(plan).collect()
         });
         if self.is_live {
-            self.lengthen_strips(&mut plan, room);
+            self.fill(&mut plan, room);
             return plan;
         }
         for (_, pairs) in &self.pairs {
@@ -175,25 +172,45 @@ impl Planner<'_> {
         plan
     }
 
-    /// Shares the room that is left among the logs and queues.
-    fn lengthen_strips(&self, plan: &mut TablePlan, room: f32) {
-        let can_grow = |planned: &&mut ColumnPlan| {
-            self.columns.iter().any(|samples| samples.column.name == planned.column.name && samples.can_grow())
+    /// Makes a live table exactly as wide as its room. Logs and queues get most of what is left over, and what is
+    /// missing comes from the columns that are much wider than their headings.
+    fn fill(&self, plan: &mut TablePlan, room: f32) {
+        let spare = room - plan.extent;
+        let weight = |planned: &ColumnPlan| {
+            if spare < 0.0 {
+                return (planned.extent - self.heading_width(planned.heading, &planned.column) - PADDING.x).max(1.0);
+            }
+            let can_grow = self.columns.iter().any(|it| it.column.name == planned.column.name && it.can_grow());
+            if can_grow { 4.0 * planned.extent } else { planned.extent }
         };
-        let growing: Vec<&mut ColumnPlan> = plan.columns.iter_mut().filter(can_grow).collect();
-        let share = (room - plan.extent).max(0.0) / growing.len() as f32;
-        for planned in growing {
-            planned.extent += share;
-            if let Some((_, width, length)) = &mut planned.strip {
-                *length = (((planned.extent - 2.0 * PADDING.x) / *width) as u32).max(*length);
+        let total: f32 = plan.columns.iter().map(weight).sum();
+        for planned in &mut plan.columns {
+            planned.extent = (planned.extent + spare * weight(planned) / total).max(4.0 * PADDING.x);
+            if let Some((form, width, _)) = planned.strip {
+                // Where too few boxes fit, the entries are written as text.
+                let inner = planned.extent - 2.0 * PADDING.x;
+                let narrowed = width.min(inner / MIN_CAPACITY as f32);
+                planned.strip =
+                    (narrowed >= width - 10.0).then_some((form, narrowed, (inner / narrowed + 0.01) as u32));
             }
         }
+    }
+
+    /// Such a log can use any amount of room, so the headings are always short.
+    fn has_live_log(&self) -> bool {
+        self.is_live && self.columns.iter().any(|samples| samples.column.style == ColumnStyle::Log)
+    }
+
+    fn heading_width(&self, heading: &str, column: &StateColumn) -> f32 {
+        text_width(heading, self.sizes.heading()) + if column.is_on_disk { 20.0 * self.sizes.scale } else { 0.0 }
     }
 
     /// The width that the cells which aren't boxes need.
     fn text_width(&self, samples: &ColumnSamples, (room, height): Room) -> f32 {
         let cells = samples.cells.iter().filter(|(cell, _)| !is_strip(cell));
         let width = |(cell, was): &(StateCell, Option<StateCell>)| {
+            // In a low row, the old value goes after the new one. A live table has better uses for that width.
+            let was = if self.is_live && height < 3.0 * self.sizes.body().size { &None } else { was };
             // A change is set in heavier type, so every cell is measured as one.
             let cell = TableCell { was: Some(was.clone().unwrap_or_default()), ..TableCell::new(cell.clone(), None) };
             let widths = TEXT_WIDTHS.map(|width| (width * self.sizes.scale).min(room - column_gap(self.sizes)));
@@ -218,7 +235,8 @@ impl Planner<'_> {
 
     fn column_beside(&self, samples: &ColumnSamples, text_extent: f32, squeeze: Squeeze) -> ColumnPlan {
         let (column, sizes) = (samples.column, self.sizes);
-        let heading = if squeeze.has_short_headings { column.short_heading } else { column.heading };
+        let heading =
+            if squeeze.has_short_headings || self.has_live_log() { column.short_heading } else { column.heading };
         let has_boxes = samples.cells.iter().any(|(cell, _)| is_strip(cell));
         let strip = has_boxes.then(|| {
             let has_room = self.pitch >= 1.2 * (sizes.small().size + sizes.label().size) + 16.0;
@@ -229,6 +247,7 @@ impl Planner<'_> {
                 _ => ItemForm::OneLine,
             };
             let widest = samples.items.iter().map(|item| item_text(item, form, sizes).width()).fold(0.0, f32::max);
+            let widest = if self.is_live && samples.items.is_empty() { 36.0 * sizes.scale } else { widest };
             let width = (widest + 12.0).clamp(29.0 * sizes.scale, 150.0 * sizes.scale);
             let is_slots = samples.cells.iter().any(|(cell, _)| matches!(cell, StateCell::Slots(_)));
             let max_length = if width > 70.0 * sizes.scale && !is_slots {
@@ -237,11 +256,10 @@ impl Planner<'_> {
                 squeeze.max_length
             };
             let length = if self.is_live && samples.can_grow() { LIVE_STRIP_LENGTH } else { samples.max_length };
-            (form, width, length.clamp(1, max_length))
+            (form, width, length.clamp(if self.is_live { MIN_CAPACITY } else { 1 }, max_length))
         });
         let strip_extent = strip.map_or(0.0, |(_, width, length)| width * length as f32 + 2.0 * PADDING.x);
-        let heading_extent =
-            text_width(heading, sizes.heading()) + if column.is_on_disk { 20.0 * sizes.scale } else { 0.0 };
+        let heading_extent = self.heading_width(heading, &column);
         let has_quorum = samples.cells.iter().any(|(cell, _)| matches!(cell, StateCell::Quorum { .. }));
         let note = match column.note {
             _ if samples.is_kept_by_another => "kept by W",
@@ -254,7 +272,7 @@ impl Planner<'_> {
         let is_narrow = strip.is_none() && text_extent <= label_extent.max(70.0 * sizes.scale) && !has_quorum;
         let is_plain =
             samples.cells.iter().all(|(cell, _)| matches!(cell, StateCell::Value(item) if item.note.is_empty()));
-        let anchor = if is_narrow && is_plain { Anchor::Middle } else { Anchor::Start };
+        let anchor = if is_narrow && is_plain && !self.is_live { Anchor::Middle } else { Anchor::Start };
         ColumnPlan { column, heading, extent: text_extent.max(strip_extent).max(label_extent), strip, anchor }
     }
 
@@ -266,7 +284,7 @@ impl Planner<'_> {
         };
         let pair_lines: Vec<(ProcessId, f32)> = self.pairs.iter().map(line).collect();
         let text_heights: Vec<f32> = self.columns.iter().map(|samples| self.text_height(samples)).collect();
-        self.first_that_fits(room, |kept| {
+        self.first_that_fits(room, MAIN_COLUMNS, |kept| {
             let plan = |max_length: u32| {
                 let column = |index: &usize| self.column_below(&self.columns[*index], text_heights[*index], max_length);
                 let columns: Vec<ColumnPlan> = kept.iter().map(column).collect();
@@ -296,9 +314,11 @@ impl Planner<'_> {
 
     fn column_below(&self, samples: &ColumnSamples, text_height: f32, max_length: u32) -> ColumnPlan {
         let is_log = samples.cells.iter().any(|(cell, _)| matches!(cell, StateCell::Log { .. }));
-        let strip = is_log.then_some((ItemForm::OneLine, ENTRY_HEIGHT, samples.max_length.clamp(1, max_length)));
+        let length = if self.is_live { LIVE_STRIP_LENGTH } else { samples.max_length };
+        let heading = if self.has_live_log() { samples.column.short_heading } else { samples.column.heading };
+        let strip = is_log.then_some((ItemForm::OneLine, ENTRY_HEIGHT, length.clamp(1, max_length)));
         let extent = strip.map_or(text_height, |(_, height, length)| height * length as f32 + 4.0);
-        ColumnPlan { column: samples.column, heading: samples.column.heading, extent, strip, anchor: Anchor::Middle }
+        ColumnPlan { column: samples.column, heading, extent, strip, anchor: Anchor::Middle }
     }
 }
 

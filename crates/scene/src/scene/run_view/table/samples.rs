@@ -1,5 +1,6 @@
 //! The largest cells that each column has in a run. The table is sized so that these fit.
 
+use super::blocks::RoleSamples;
 use crate::model::{ProcessId, Set, interned};
 use crate::scene::run_view::rows::Reading;
 use crate::scene::words::narration::is_program;
@@ -7,6 +8,10 @@ use crate::sim::{CellItem, ColumnStyle, StateCell, StateColumn, World};
 use crate::trace::Recording;
 
 const MAX_COLUMNS: usize = 5;
+/// The first columns that aren't optional are the main ones, which a live table keeps on every screen.
+pub const MAIN_COLUMNS: usize = 3;
+/// An experiment has this many of them even if its scenario chooses other columns.
+const CONSTANT_COLUMNS: usize = 2;
 /// A program or a log gets this many columns, chosen from at most `MAX_CANDIDATES` variables.
 const MAX_FOUND_COLUMNS: usize = 4;
 const MAX_CANDIDATES: usize = 32;
@@ -29,6 +34,8 @@ pub enum Relevance {
 pub struct ColumnSamples {
     pub column: StateColumn,
     pub is_pinned: bool,
+    /// Whether a live table squeezes it instead of dropping it.
+    pub is_main: bool,
     /// Whether a violated property reads it.
     pub is_needed: bool,
     /// The longest cells, each with the cell that it replaced if it is a change.
@@ -53,6 +60,8 @@ pub struct Samples {
     is_searching: bool,
     /// The longest row of pairs of each process that has one.
     pub pairs: Vec<(ProcessId, Pairs)>,
+    /// In a live run, the roles that have pairs. Each gets columns of its own.
+    pub other_roles: Vec<RoleSamples>,
     /// Every role with its note.
     pub roles: Set<(String, String)>,
     /// In a live run, the width that the table keeps on a laptop, however its cells grow.
@@ -64,6 +73,7 @@ impl ColumnSamples {
         ColumnSamples {
             column,
             is_pinned,
+            is_main: false,
             is_needed: false,
             cells: Vec::new(),
             items: Vec::new(),
@@ -78,6 +88,13 @@ impl ColumnSamples {
     /// Whether it holds logs or queues, which can get longer without limit.
     pub fn can_grow(&self) -> bool {
         self.cells.iter().any(|(cell, _)| matches!(cell, StateCell::Log { .. } | StateCell::Queue(_)))
+    }
+
+    /// Whether its heading has a note, a threshold, or the numbers of its boxes under it.
+    pub fn has_second_line(&self) -> bool {
+        let is_labeled =
+            |cell: &StateCell| matches!(cell, StateCell::Log { .. } | StateCell::Slots(_) | StateCell::Quorum { .. });
+        !self.column.note.is_empty() || self.is_kept_by_another || self.cells.iter().any(|(cell, _)| is_labeled(cell))
     }
 
     pub fn add(&mut self, cell: StateCell, was: Option<StateCell>) {
@@ -118,9 +135,40 @@ impl Samples {
         self
     }
 
+    /// Marks the main ones of the declared columns, and adds those that every live table has.
+    pub fn add_main_columns(&mut self, declared: &[StateColumn]) {
+        for (index, column) in declared.iter().filter(|column| !column.is_optional).take(MAIN_COLUMNS).enumerate() {
+            if let Some(known) = self.columns.iter_mut().find(|known| known.column.name == column.name) {
+                known.is_main = true;
+            } else if index < CONSTANT_COLUMNS {
+                self.columns.insert(index, ColumnSamples { is_main: true, ..ColumnSamples::new(*column, false) });
+            }
+        }
+    }
+
+    /// Settles a live table's columns and its width. Later cells have to fit into them.
+    pub fn fix(&mut self) {
+        if self.is_searching {
+            // Of too many variables, those that the trial didn't change go first.
+            while self.columns.iter().filter(|it| !it.is_pinned).count() > MAX_COLUMNS {
+                let still = self.columns.iter().rposition(|it| !it.has_changed && !it.is_pinned);
+                self.columns.remove(still.unwrap_or(self.columns.len() - 1));
+            }
+            choose_main(&mut self.columns);
+        }
+        self.other_roles.iter_mut().for_each(|role| choose_main(&mut role.columns));
+        let shares = |columns: &[ColumnSamples]| columns.len() + columns.iter().filter(|it| it.can_grow()).count();
+        let most = self.other_roles.iter().map(|role| shares(&role.columns)).fold(shares(&self.columns), usize::max);
+        self.live_width = Some(130.0 + 95.0 * most.max(2) as f32);
+    }
+
     /// Takes note of a process's state after a step.
     pub fn add(&mut self, world: &World, process: ProcessId, before: Option<&Reading>, after: &Reading) {
-        for name in if self.is_searching { after.names() } else { Vec::new() } {
+        self.add_role(&after.row.role, after.row.role_note.clone());
+        if self.live_width.is_some() {
+            return;
+        }
+        for name in if self.is_searching && after.row.pairs.is_empty() { after.names() } else { Vec::new() } {
             if self.columns.len() < MAX_CANDIDATES && !self.columns.iter().any(|known| known.column.name == name) {
                 self.columns.push(ColumnSamples::new(StateColumn::new(name).shown_as(heading_of(world, name)), false));
             }
@@ -136,7 +184,6 @@ impl Samples {
                 samples.add(cell.clone(), None);
             }
         }
-        self.add_role(&after.row.role, after.row.role_note.clone());
         let total = |pairs: &Pairs| pairs.iter().map(|(name, cell)| name.len() + length(cell)).sum::<usize>();
         let has_room = self.pairs.len() < MAX_ROLES;
         match self.pairs.iter_mut().find(|(owner, _)| *owner == process) {
@@ -182,6 +229,9 @@ impl Samples {
 
     /// The columns that the table shows if there is room, the most important first.
     pub fn wanted(&self) -> Vec<&ColumnSamples> {
+        if self.live_width.is_some() {
+            return self.columns.iter().collect();
+        }
         let is_usual = |samples: &&ColumnSamples| !samples.cells.is_empty() && !samples.is_pinned && !samples.is_added;
         let filled = || self.columns.iter().filter(is_usual);
         let mut shown: Vec<&ColumnSamples> = match self.is_searching {
@@ -203,6 +253,12 @@ impl Samples {
         let is_kept = |samples: &ColumnSamples| samples.is_pinned || samples.is_needed && !samples.cells.is_empty();
         self.columns.iter().filter(|samples| is_kept(samples) || is_among(&shown, *samples)).collect()
     }
+}
+
+/// Of columns that the algorithm doesn't declare, the main ones are the first that have had a value.
+fn choose_main(columns: &mut [ColumnSamples]) {
+    let filled = columns.iter_mut().filter(|it| !it.is_pinned && !it.cells.is_empty());
+    filled.take(MAIN_COLUMNS).for_each(|it| it.is_main = true);
 }
 
 /// A built-in program's variable is headed by the words in its name. The user's own keeps the name that they typed.

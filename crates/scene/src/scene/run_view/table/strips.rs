@@ -16,6 +16,9 @@ use crate::sim::{CellItem, StateCell};
 /// Terms take these tints in turn. Every entry also shows its term as a number.
 const TINTS: [Hue; 6] = [Hue::Blue, Hue::Green, Hue::Amber, Hue::Magenta, Hue::Slate, Hue::Red];
 
+/// A long strip needs a box for the earlier entries, one for the entry that matters, and one for the later ones.
+pub const MIN_CAPACITY: u32 = 3;
+
 /// How much of an entry its box shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ItemForm {
@@ -91,7 +94,7 @@ pub fn draw_committed_bar(list: &mut DisplayList, cell: &TableCell, bar: Rect) {
 pub fn visible_slots(table: &StateTable, column: usize, capacity: u32) -> Vec<Slot> {
     let cells: Vec<Cow<'_, TableCell>> = table.rows.iter().map(|row| with_departed(&row.cells[column])).collect();
     let strips = || cells.iter().map(Cow::as_ref).filter(|cell| is_strip(&cell.content));
-    let (last, capacity) = (strips().map(end_of).max().unwrap_or(0), capacity.max(3));
+    let (last, capacity) = (strips().map(end_of).max().unwrap_or(0), capacity.max(MIN_CAPACITY));
     if last <= capacity {
         return (1..=last).map(Slot::Entry).collect();
     }

@@ -222,7 +222,8 @@ impl<'a> Ruler<'a> {
         let oldest = geometry.axis.events().iter().find(|(_, distance)| geometry.now - distance >= geometry.start());
         let first = oldest.map_or(input.event, |(event, _)| *event);
         let units = (self.newest.0 - self.furthest(self.recording, first)).max(1.0);
-        let unit = f64::from((self.newest.1 - geometry.position(first)).max(MIN_EVENT_GAP)) / units;
+        let unit =
+            f64::from((self.newest.1.min(geometry.now_line()) - geometry.position(first)).max(MIN_EVENT_GAP)) / units;
         VisibleSpan { first, unit: unit.min(MAX_UNIT) as f32, fitting_unit }
     }
 

@@ -3,14 +3,14 @@
 //! Distances follow causality and not the clock: a message needs room for its label, and events at the same instant
 //! share a column. Recent messages get more room than older ones. Positions depend only on the past.
 //!
-//! A playground is the exception. Its distances follow simulated time, so that the diagram scrolls smoothly.
+//! [`pages`] lets several steps share one such layout, so that the now line moves instead of the events.
 
-use orrery_core::internal::typical_delay;
+pub(super) mod pages;
 
 use super::options::RunOptions;
 use super::outline::Outline;
 use super::sizes::Sizes;
-use crate::model::{IndicationKind, Map, ProcessId, Set, Time};
+use crate::model::{IndicationKind, Map, ProcessId, Set};
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::input::palette::Palette;
 use crate::scene::input::scene_input::SceneInput;
@@ -31,11 +31,6 @@ const MIN_FOLDED: u32 = 3;
 const MIN_SEQUENCE_GAP: f32 = 9.0;
 /// In a counterexample, a delivery that changes nothing gets this share of the room that other steps get.
 const IDLE_SHARE: f32 = 0.35;
-/// In a playground, a typical message gets this share of the usual room.
-const LIVE_HOP_SHARE: f32 = 0.3;
-/// There, a longer gap between two events is drawn as if it took this many typical delays.
-const MAX_LIVE_GAP: f32 = 2.5;
-const LIVE_LOOKBACK: u32 = 400;
 
 /// Which events are left out to make room.
 #[derive(Clone, Copy, PartialEq)]
@@ -73,7 +68,7 @@ const ATTEMPTS_WITH_LANDMARKS: [(usize, bool, u32, &[f32]); 6] = [
 ];
 const FACTORS_FOR_A_FIGURE: [f32; 12] = [2.0, 1.6, 1.3, 1.1, 0.95, 0.82, 0.66, 0.52, 0.4, 0.3, 0.2, 0.1];
 
-/// The distance of each drawn event from the now line.
+/// The distance of each drawn event from the end of the lanes.
 #[derive(Clone, Debug, Default)]
 pub struct TimeAxis {
     /// In the order of the events.
@@ -88,6 +83,12 @@ pub struct TimeAxis {
     pub is_dense: bool,
     /// Whether there is room to label every message.
     pub is_magnified: bool,
+    /// The distance of the now line. The lanes beyond it are still empty.
+    pub unused: f32,
+    /// If the next step is on the same page, the distances of its event and of its now line.
+    pub next: Option<(f32, f32)>,
+    /// The share of their length by which the newest messages' arrows still have to grow.
+    pub launch_lag: f32,
 }
 
 /// What an axis is laid out from.
@@ -129,26 +130,17 @@ impl TimeAxis {
         &self.events
     }
 
-    /// The axis of a playground at the time `now`, which lies after its newest event.
-    pub fn at_time(&self, recording: &Recording, now: Time) -> TimeAxis {
-        let newest = self.events.last().and_then(|(event, _)| recording.row(*event));
-        let shift = newest.map_or(0.0, |row| self.length_of(recording, now.since(row.at)));
-        self.shifted(shift, 0.0)
-    }
-
     /// The axis with every event this much further from the now line, but no nearer than `least`.
     pub fn shifted(&self, shift: f32, least: f32) -> TimeAxis {
         let events = self.events.iter().map(|(event, distance)| (*event, (distance + shift).max(least))).collect();
         TimeAxis { events, folds: Vec::new(), ..*self }
     }
 
-    /// The distance between two events of a playground that are this many microseconds apart.
-    fn length_of(&self, recording: &Recording, micros: u64) -> f32 {
-        self.hop * (micros as f32 / typical_delay(recording.plan()) as f32).min(MAX_LIVE_GAP)
-    }
-
     /// The axis while it scrolls from `before` to its own positions. A new event appears at `entry`.
     pub fn scrolled(&self, before: &TimeAxis, entry: f32, lag: f32) -> TimeAxis {
+        if before.next.is_some() {
+            return TimeAxis { launch_lag: 0.9 * lag.min(1.0), ..self.clone() };
+        }
         let newest = before.events.last().map_or(0, |(event, _)| *event);
         let moved = |&(event, distance): &(u32, f32)| {
             let earlier = if event > newest { entry } else { before.distance(event) };
@@ -159,7 +151,8 @@ impl TimeAxis {
             Some((distance + moved(older).1 - older.1, count))
         };
         let folds = self.folds.iter().filter_map(moved_fold).collect();
-        TimeAxis { folds, ..TimeAxis::of_distances(self.events.iter().map(moved).collect(), self.hop) }
+        let unused = self.unused * (1.0 - lag.min(1.0));
+        TimeAxis { folds, unused, ..TimeAxis::of_distances(self.events.iter().map(moved).collect(), self.hop) }
     }
 }
 
@@ -182,9 +175,6 @@ pub fn is_on_a_lane(input: &SceneInput<'_>, event: u32, row: &EventRow, has_lane
 impl AxisPlanner<'_> {
     /// The axis right after the event `now`.
     pub fn plan(&self, now: u32) -> TimeAxis {
-        if self.options.is_scrolling_live() {
-            return self.in_simulated_time(now);
-        }
         let named = self.named_events(now);
         let first_named = named.first().copied().unwrap_or(now);
         let first = self.options.first_event.unwrap_or(now.saturating_sub(LOOKBACK).min(first_named));
@@ -364,22 +354,6 @@ impl AxisPlanner<'_> {
         }
         columns.extend(events.get(start..).filter(|rest| !rest.is_empty()));
         columns
-    }
-
-    fn in_simulated_time(&self, now: u32) -> TimeAxis {
-        let recording = self.input.recording;
-        let mut axis = TimeAxis { hop: LIVE_HOP_SHARE * self.sizes.hop, ..TimeAxis::default() };
-        let (mut distance, mut later) = (self.sizes.disc_radius + 14.0 * self.sizes.scale, None);
-        for event in (now.saturating_sub(LIVE_LOOKBACK)..=now).rev() {
-            let Some(row) = recording.row(event).filter(|row| self.is_drawn(event, row)) else { continue };
-            distance += later.replace(row.at).map_or(0.0, |later| axis.length_of(recording, later.since(row.at)));
-            axis.events.push((event, distance));
-            if distance > self.room + MAX_LIVE_GAP * axis.hop {
-                break;
-            }
-        }
-        axis.events.reverse();
-        axis
     }
 
     /// Spreads the steps of a counterexample evenly, because their order matters even where no message connects them.

@@ -1,0 +1,80 @@
+//! Plays a trial of a live run, so that its table and its Timeline can be laid out once, before anything happens.
+
+use std::rc::Rc;
+
+use orrery_core::internal::{Directive, default_interval_ms, main_offer, with_process_names};
+
+use super::rows::Reading;
+use super::table::blocks::RoleSamples;
+use super::table::samples::Samples;
+use super::time_axis::pages::hops_before;
+use crate::model::ProcessId;
+use crate::sim::{Plan, World};
+use crate::trace::Recording;
+
+/// A trial has this many events as planned, and as many again with automatic requests.
+const TRIAL_EVENTS: u32 = 100;
+/// It follows an experiment for at most this many events.
+const MAX_EXPERIMENT_EVENTS: u32 = 400;
+
+/// An experiment as it was written. A move drops the rest of its script from the run, but not from here.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Rehearsal {
+    pub plan: Rc<Plan>,
+    pub ends_at: u32,
+}
+
+/// Fills and fixes the samples. Returns the length of the experiment in hops, if the trial has reached its ending.
+pub(super) fn run(recording: &Recording, experiment: Option<&Rehearsal>, samples: &mut Samples) -> Option<f32> {
+    let algorithm = recording.algorithm();
+    let has_same_settings =
+        |it: &&Rehearsal| *it.plan == Plan { script: it.plan.script.clone(), ..(**recording.plan()).clone() };
+    let experiment = experiment.filter(has_same_settings);
+    let plan = experiment.map_or(recording.plan(), |it| &it.plan);
+    let mut trial = Recording::new(algorithm.clone(), plan.clone(), Vec::new());
+    samples.add_main_columns(algorithm.view_spec().columns);
+
+    with_process_names(recording.process_names(), || {
+        for process in ProcessId::all(plan.processes) {
+            sample(samples, None, trial.head(), process);
+        }
+        play(&mut trial, experiment.map_or(TRIAL_EVENTS, |it| it.ends_at.min(MAX_EXPERIMENT_EVENTS)), samples);
+
+        // Some columns stay empty until the user makes a request.
+        if let Some(offer) = main_offer(&**algorithm) {
+            let requests = Directive::AutomaticRequests { offer, interval_ms: default_interval_ms(&**algorithm, plan) };
+            if let Ok(mut busy) = trial.fork(trial.last(), &requests.action()) {
+                play(&mut busy, TRIAL_EVENTS, samples);
+            }
+        }
+    });
+    samples.fix();
+
+    let has_ended = experiment.is_some_and(|it| it.ends_at == trial.last());
+    has_ended.then(|| (1..=trial.last()).map(|event| hops_before(&trial, event)).sum())
+}
+
+fn play(trial: &mut Recording, events: u32, samples: &mut Samples) {
+    for _ in 0..events {
+        let before = trial.head().clone();
+        if !trial.record() {
+            return;
+        }
+        if let Some(process) = trial.row(trial.last()).and_then(|row| row.at_process()) {
+            sample(samples, Some(&before), trial.head(), process);
+        }
+    }
+}
+
+/// Takes note of a process's state. The first state, which has no earlier one, decides which block it belongs to.
+fn sample(samples: &mut Samples, earlier: Option<&World>, world: &World, process: ProcessId) {
+    let Some(after) = Reading::of(world, process, world.true_time()) else { return };
+    let before = earlier.and_then(|earlier| Reading::of(earlier, process, world.true_time()));
+    samples.add(world, process, before.as_ref(), &after);
+    if earlier.is_none() && !after.row.pairs.is_empty() {
+        RoleSamples::enlist(&mut samples.other_roles, process, &after.row.pairs);
+    }
+    if let Some(role) = samples.other_roles.iter_mut().find(|role| role.has(process)) {
+        role.add(world, &after.row.pairs);
+    }
+}
