@@ -58,6 +58,7 @@ mod paxos_flexible_and_fast;
 mod pbft;
 mod percolator;
 mod phi_accrual;
+mod playable;
 mod playgrounds;
 mod plumtree;
 mod primary_backup;

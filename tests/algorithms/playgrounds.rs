@@ -26,6 +26,12 @@ fn named(id: &str) -> Recording {
 /// What is wrong with the playground of this algorithm.
 fn fault_of(entry: &CatalogEntry) -> Option<String> {
     let mut run = playground(entry, |plan| plan);
+    // An algorithm that decides only once waits for the first click.
+    if run.head().is_over()
+        && let Some(request) = main_request(&run, run.last())
+    {
+        act(&mut run, &request);
+    }
     let is_long = run.record_to(EVENTS);
     let (world, algorithm) = (run.head(), run.algorithm());
     let spec = algorithm.view_spec().playground;
@@ -137,7 +143,9 @@ fn kafka_goes_on_committing_after_its_leader_is_cut_off_and_restarted() {
         let group = vec![process];
         vec![Fault::Isolate { group }, Fault::HealAll, Fault::Crash { process }, Fault::Recover { process }]
     });
-    let acknowledged = run.rows(run.len() - 100, run.last()).filter(|(_, row)| row.mark.is_some());
+    // A record is produced every 80 ms, so this span has 20 of them.
+    let recent = run.rows(0, run.last()).filter(|(_, row)| run.head().now().since(row.at) < 1_600_000);
+    let acknowledged = recent.filter(|(_, row)| row.mark.is_some());
     assert!(acknowledged.count() >= 15 && run.head().violations().is_empty());
 }
 

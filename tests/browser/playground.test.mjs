@@ -174,6 +174,7 @@ test("the class changes Dynamo's read quorum", () =>
 
 test("the class adds a Paxos proposer, and a second one right after it", () =>
   present("paxos", async (page) => {
+    await clickButton(page, /^Propose/);
     await elapse(page, 1);
     for (const letter of "BC") {
       await chooseAt(page, letter, /^Propose/);
@@ -206,7 +207,7 @@ test("the class makes PBFT's primary lie", () =>
     assert.match((await stateTable(page)).C.view, /^1/);
   }));
 
-test("a request waits for PBFT's busy client, and then goes out by itself", () =>
+test("a request waits for PBFT's busy clients, and then goes out by itself", () =>
   present("pbft", async (page) => {
     await clickButton(page, /^Crash/);
     const send = page.getByRole("button", { name: "Send a request" });

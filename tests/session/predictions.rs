@@ -8,7 +8,7 @@ use orrery::faults::Fault;
 use orrery::model::{IndicationKind, ProcessId, RoleStyle};
 use orrery::sim::{Action, Effect, EventKind, PendingEvent, Plan, Step, World};
 use orrery::trace::Recording;
-use orrery_core::internal::playground_plan;
+use orrery_core::internal::{main_request, playground_plan};
 use orrery_scene::internal::{ColumnChoice, Outline};
 
 use crate::support::{Dice, plays_all};
@@ -25,7 +25,14 @@ impl Improvised {
     pub fn new(id: &str) -> Improvised {
         let entry = catalog::find(id).expect("it ships");
         let plan = playground_plan(&*entry.algorithm(&Plan::new(entry.card)), Plan::new(entry.card));
-        Improvised(Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new()))
+        let mut run = Improvised(Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new()));
+        // An algorithm that decides only once waits for the first click.
+        if run.0.head().is_over()
+            && let Some(request) = main_request(&run.0, 0)
+        {
+            run.act(request);
+        }
+        run
     }
 
     pub fn play(&mut self, events: u32) {
@@ -216,7 +223,7 @@ fn a_proposer_that_hears_no_replies_is_not_said_to_keep_its_value_from_being_cho
     }
     run.play(40);
     let told = sentences(&run, moved);
-    assert!(told.iter().any(|line| line.ends_with("the value 7 is chosen.")), "{told:#?}");
+    assert!(told.iter().any(|line| line.ends_with("the value 1 is chosen.")), "{told:#?}");
     assert!(told.iter().any(|line| line.starts_with("A can’t finish phase 2, because")), "{told:#?}");
 }
 

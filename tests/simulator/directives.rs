@@ -58,7 +58,8 @@ fn the_saved_form_of_a_directive_never_changes() {
 fn a_changed_link_scales_its_own_delays_and_loses_its_share() {
     let mut plain = playground("heartbeat-fd", |mut plan| {
         plan.network.fifo = false;
-        plan
+        // With a fixed timeout, both runs send equally many messages.
+        plan.set("class", 0)
     });
     let mut changed = plain.fork(0, &link(A, B, false, 3, 25)).unwrap();
     assert_eq!(sentence::event(&changed, 1), "The link from A to B is now 3× slower and loses 25% of its messages.");

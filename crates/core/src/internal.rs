@@ -60,14 +60,18 @@ pub use crate::recorded::fields::FieldChoices;
 pub use crate::recorded::input::{RecordInput, read_inputs};
 pub use crate::recorded::remarks::{RemarkKind, remark_kinds};
 pub use crate::sim::act::Act;
+pub use crate::sim::additions::{AddedRequest, view_with_gauges, view_with_instances, view_with_request};
 pub use crate::sim::arguments::{arguments_of, arguments_text};
 pub use crate::sim::assumptions::{DUPLICATE_BY_HAND, has_fifo_link, percent, set_fifo, unmet_by_actions};
 pub use crate::sim::budget::{Limit, exceeds_property_work};
 pub use crate::sim::directive::{Directive, wait_text};
 pub use crate::sim::indication_pattern::{IndicationPattern, has_words};
+pub use crate::sim::instances::Repetition;
 pub use crate::sim::linearizable::{RETRY, operands, with_linearizability};
 pub use crate::sim::link_change::LinkChange;
-pub use crate::sim::play::{LoadName, default_interval_ms, main_offer, playground_plan, typical_delay};
+pub use crate::sim::play::{
+    LoadName, default_interval_ms, main_offer, playground_on_graph, playground_plan, typical_delay,
+};
 pub use crate::sim::property_subject::property_subject;
 pub use crate::sim::setting_label::{SettingLabel, setting_labels};
 pub use crate::sim::settings_assumption::Premise;

@@ -3,7 +3,9 @@
 use std::marker::PhantomData;
 use std::rc::Rc;
 
+use super::additions::{Addition, ErasedRequest};
 use super::appearance::{Appearance, Shape};
+use super::automatic::default_argument;
 use super::compose::describe_indication;
 use super::context::Context;
 use super::contract::{
@@ -14,6 +16,7 @@ use super::effects::HandlerEffects;
 use super::erased::{DynAlgorithm, ForgedMessage, downcast, downcast_mut, downcast_owned};
 use super::facts::AlgorithmFacts;
 use super::held::{Evidence, Holdings, LocalEnv};
+use super::measure::{Measure, MeasureKind, Sample};
 use super::narration::Narration;
 use super::parts::HandlerEnv;
 use super::plan::Plan;
@@ -22,11 +25,12 @@ use super::search_hints::SearchHints;
 use super::settings_assumption::{SettingsAssumption, declared_hints, unmet_among};
 use super::stack;
 use super::state_row::StateRow;
-use super::telling::{ProcessStep, StepView};
+use super::telling::{ProcessStep, ProcessStepCause, StepView};
 use super::variables::{Options, Variables as _};
 use super::view_spec::ViewSpec;
 use crate::clocks::Timestamp;
 use crate::history::{Datum, OperationKind};
+use crate::model::argument::Argument;
 use crate::model::state_picture::StatePicture;
 use crate::model::{Badge, IndicationKind, ProcessId, ProcessSummary, ReplyVerdict, Role, Time, Value, Variable};
 use crate::sim::row_holdings::holdings_from_row;
@@ -38,6 +42,9 @@ pub struct AlgorithmAdapter<A: Algorithm> {
     facts: AlgorithmFacts<'static>,
     unmet_settings: Vec<SettingsAssumption>,
     search_hints: SearchHints,
+    /// The arguments of the added request.
+    added_arguments: Vec<Argument>,
+    measures: Vec<Measure>,
     stable_variables: fn(&A::Stable) -> Vec<Variable>,
     algorithm: PhantomData<A>,
 }
@@ -63,15 +70,42 @@ impl<A: Appearance> AlgorithmAdapter<A> {
     ) -> Rc<dyn DynAlgorithm> {
         let settings = PlanSettings { plan, card: &A::CARD, top_card: None };
         let options = options(&settings);
-        let adaptor = AlgorithmAdapter::<A> {
+        let mut adaptor = AlgorithmAdapter::<A> {
             facts: Self::declared_facts(&settings, &options),
             unmet_settings: unmet_among(A::ASSUMPTIONS, &settings),
             search_hints: declared_hints(A::ASSUMPTIONS, &settings),
+            added_arguments: Vec::new(),
+            measures: Vec::new(),
             options,
             stable_variables,
             algorithm: PhantomData,
         };
+        match const { A::VIEW.addition } {
+            Addition::None => {}
+            Addition::Request(request) if !(request.is_offered)(&adaptor.options) => {}
+            Addition::Request(request) => {
+                adaptor.facts.offers.push(request.kind);
+                adaptor.facts.receivers.push(None);
+                adaptor.added_arguments = request.arguments();
+            }
+            Addition::Gauges(gauges) => {
+                adaptor.measures = gauges.iter().map(|(name, _)| Measure::new(*name, MeasureKind::Gauge)).collect();
+            }
+            Addition::Instances(repetition, with_instances) => {
+                let limit = settings.number(repetition.parameter) as usize;
+                return stack::with_link_layer(with_instances(Rc::new(adaptor), *repetition, limit), plan.stack);
+            }
+        }
         stack::with_link_layer(Rc::new(adaptor), plan.stack)
+    }
+
+    /// The added request, if this offer stands for it.
+    #[inline]
+    fn added_request(offer: u8) -> Option<&'static ErasedRequest> {
+        match const { A::VIEW.addition } {
+            Addition::Request(request) if usize::from(offer) == A::Request::OFFERS.len() => Some(request),
+            _ => None,
+        }
     }
 
     /// Facts that the algorithm declares as constants.
@@ -198,12 +232,18 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
         env: &HandlerEnv,
         effects: &mut HandlerEffects,
     ) {
-        if let Some(request) = A::Request::from_offer(offer, argument) {
+        if let Some(request) = Self::added_request(offer) {
+            let values: Vec<u32> = self.added_arguments.iter().map(|range| range.value_in(argument)).collect();
+            (request.handle)(state, &values, &self.options, env, effects);
+        } else if let Some(request) = A::Request::from_offer(offer, argument) {
             downcast_mut::<A>(state).on_request(request, &mut Context::new(env, effects, &self.options));
         }
     }
 
     fn refusal(&self, state: &dyn DynValue, offer: u8, argument: u32) -> Option<&'static str> {
+        if let Some(request) = Self::added_request(offer) {
+            return (request.refusal)(state, &self.options);
+        }
         let request = A::Request::from_offer(offer, argument)?;
         downcast::<A>(state).refusal(&request)
     }
@@ -341,7 +381,32 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
     }
 
     fn narrate(&self, step: &ProcessStep<'_>) -> Option<Narration> {
+        if let ProcessStepCause::Request { offer, .. } = step.cause
+            && let Some(request) = Self::added_request(offer)
+        {
+            return (request.narrate)(step).or_else(|| {
+                let cause = ProcessStepCause::Request { offer: 0, argument: default_argument(self, 0) };
+                A::narrate(&StepView::from_erased(&ProcessStep { cause, ..*step })?)
+            });
+        }
         A::narrate(&StepView::from_erased(step)?)
+    }
+
+    fn declared_arguments(&self, offer: u8) -> Option<&[Argument]> {
+        Self::added_request(offer)?;
+        (self.added_arguments.len() > 1).then_some(&self.added_arguments)
+    }
+
+    fn declared_measures(&self) -> &[Measure] {
+        &self.measures
+    }
+
+    fn samples(&self, state: &dyn DynValue, env: &LocalEnv, samples: &mut Vec<Sample>) {
+        if let Addition::Gauges(gauges) = const { A::VIEW.addition } {
+            for (measure, (_, read)) in (0..).zip(gauges) {
+                samples.extend(read(state.as_any()).map(|value| Sample::new(measure, env.me, value as i64)));
+            }
+        }
     }
 
     fn view_spec(&self) -> &'static ViewSpec {

@@ -230,7 +230,7 @@ pub trait DynAlgorithm {
     fn indication_values(&self, indication: &dyn DynValue) -> Vec<(&'static str, Value)> {
         self.wrapped().map_or(Vec::new(), |inner| inner.indication_values(indication))
     }
-    /// The arguments of a program's request, which share the one number that its kind has room for.
+    /// The arguments of a request, which share the one number that its kind has room for.
     #[doc(hidden)]
     fn declared_arguments(&self, offer: u8) -> Option<&[Argument]> {
         self.wrapped()?.declared_arguments(offer)

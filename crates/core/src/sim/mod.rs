@@ -16,6 +16,8 @@ pub(crate) mod act;
 pub(crate) mod act_words;
 mod action;
 mod adapter;
+pub(crate) mod additions;
+pub(crate) mod instances;
 mod appearance;
 pub(crate) mod arguments;
 pub(crate) mod assumptions;

@@ -49,6 +49,13 @@ pub struct PlaygroundSpec {
     /// it opens with its charts.
     pub shows_load: bool,
     load_names: [&'static str; 3],
+    /// The only links of the network, or none if every process is linked to every other.
+    graph: &'static [(ProcessId, ProcessId)],
+}
+
+/// A playground whose network has only these links, each in both directions.
+pub const fn playground_on_graph(graph: &'static [(ProcessId, ProcessId)]) -> PlaygroundSpec {
+    PlaygroundSpec { graph, ..PlaygroundSpec::new() }
 }
 
 /// The names that an algorithm about load can declare for its playground.
@@ -102,6 +109,7 @@ impl PlaygroundSpec {
             delay_ms: 10,
             shows_load: false,
             load_names: [""; 3],
+            graph: &[],
         }
     }
 
@@ -172,6 +180,9 @@ pub fn playground_plan(algorithm: &dyn DynAlgorithm, mut plan: Plan) -> Plan {
     plan.script.clear();
     if spec.processes > 0 {
         plan.processes = spec.processes;
+    }
+    if !spec.graph.is_empty() {
+        plan = plan.graph(spec.graph);
     }
     let is_steady = spec.has_constant_delay || algorithm.card().timing == Synchrony::Synchronous;
     if !is_steady && plan.network == PRESETS[0].network {

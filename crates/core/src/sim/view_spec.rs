@@ -1,6 +1,7 @@
 //! What an algorithm declares for the run view: the columns of its state table, the labels of its messages, and its
 //! phases.
 
+use super::additions::Addition;
 use super::play::PlaygroundSpec;
 
 /// How the run view presents an algorithm. Every part is optional, and the view falls back on the names in the code.
@@ -43,6 +44,7 @@ pub struct ViewSpec {
     pub(crate) holder_label: Option<&'static str>,
     /// The legend's words for a link of the tree that is used in both directions.
     pub(crate) branch_label: &'static str,
+    pub(crate) addition: Addition,
 }
 
 /// A view that declares only the legend's words for a thick lane.
@@ -83,6 +85,7 @@ impl ViewSpec {
             playground: PlaygroundSpec::new(),
             settings: "",
             badges_form_cut: false,
+            addition: Addition::None,
             holder_label: None,
             branch_label: "tree link",
         }

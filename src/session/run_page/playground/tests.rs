@@ -276,6 +276,7 @@ fn a_visit_to_all_tools_leaves_the_live_edge_where_it_was() {
 /// PBFT, while its only client waits for a reply.
 fn busy_pbft() -> Session {
     let mut session = playground("pbft");
+    session.update(RunMessage::Configure(SetupMessage::Parameter("clients".to_owned(), 1)));
     run_for(&mut session, 1);
     assert!(button(&session, PlayButton::MainRequest).is_none());
     session

@@ -4,6 +4,7 @@ use super::error::{Parsed, ScenarioError, ScenarioProblem, exact_position, malfo
 use super::statements::{Statement, first_word, quoted};
 use crate::model::argument::Argument;
 use crate::sim::DynAlgorithm;
+use crate::sim::additions::added_signature;
 use crate::sim::arguments::arguments_of;
 
 const MAX_LABEL_CHARS: usize = 40;
@@ -101,7 +102,8 @@ impl RequestLabels {
     /// The declarations that don't match the algorithm's requests.
     pub(super) fn errors(&self, algorithm: &dyn DynAlgorithm) -> Vec<ScenarioError> {
         let offers = (0..=u8::MAX).zip(algorithm.offers());
-        let requests: Vec<_> = offers.map(|(offer, kind)| (kind.name, arguments_of(algorithm, offer))).collect();
+        let mut requests: Vec<_> = offers.map(|(offer, kind)| (kind.name, arguments_of(algorithm, offer))).collect();
+        requests.extend(added_signature(algorithm).filter(|added| !requests.contains(added)));
         let error = |declared: &Declaration| {
             let checked = match &declared.wording {
                 Wording::Label(label) => check_label(&declared.subject, label, &requests),

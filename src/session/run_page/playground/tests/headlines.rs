@@ -80,7 +80,7 @@ fn a_process_without_a_modeled_crash_can_still_be_crashed() {
 
 #[test]
 fn an_overlay_tells_how_far_a_broadcast_got() {
-    assert_says(&told(&mut playground("hyparview"), 8), "Node 1’s broadcast has reached 5 of the 6 processes");
+    assert_says(&told(&mut playground("hyparview"), 30), "Node 1’s broadcast has reached 19 of the 20 processes");
 }
 
 #[test]
@@ -95,6 +95,9 @@ fn a_message_from_a_process_that_has_since_crashed_is_told_as_such() {
 #[test]
 fn a_move_in_a_finished_run_says_that_nothing_follows() {
     let mut session = playground("paxos");
+    assert!(is_quiet(&session));
+    run_for(&mut session, 5);
+    play(&mut session, PlayMessage::Press(PlayButton::MainRequest));
     run_for(&mut session, 20);
     assert_says(&after(&mut session, PlayButton::PartitionOrHeal, 1), "Nothing else will happen");
 }
@@ -144,4 +147,15 @@ fn a_summary_of_the_load_counts_lost_messages() {
     run_for(&mut session, 3);
     choose(&mut session, Selection::Process(ProcessId(1)), "Crash Server 1");
     assert_says(&told(&mut session, 12), "One message was lost.");
+}
+
+#[test]
+fn paxos_ends_on_its_outcome_after_a_rival_and_after_a_late_proposer() {
+    let mut session = playground("paxos");
+    after(&mut session, PlayButton::MainRequest, 1);
+    for _ in 0..2 {
+        let lines = after(&mut session, PlayButton::MainRequest, 60);
+        let ending = lines.last().expect("something is told");
+        assert!(is_quiet(&session) && ending.contains(" is chosen."), "{lines:#?}");
+    }
 }

@@ -12,7 +12,15 @@ pub const VIEW: ViewSpec = ViewSpec::new()
     .picture("TrueTime")
     .settings(include_str!("settings.tsv"))
     .tiers(&[&["client"], &["shard"]])
-    .playground(PlaygroundSpec::new().requests(&["write both", "read both", "write x", "write y"]).every(12).target(A))
+    // The shards' clocks differ by more than the time between two requests, so only commit wait keeps them in order.
+    .playground(
+        PlaygroundSpec::new()
+            .parameters(&[("epsilon", 80)])
+            .clocks(&[(75_000, 0), (-75_000, 0)])
+            .requests(&["write both", "read both", "write x", "write y"])
+            .every(12)
+            .target(A),
+    )
     .columns(&[
         StateColumn::new("TT.now()").shown_as("TrueTime").note("earliest to latest, in ms"),
         StateColumn::new("versions").note("value and timestamp"),

@@ -67,9 +67,10 @@ pub const CARD: Card = Card {
         line(label::ANSWER, "upon HELP, PRE-COMMIT, or WAIT, outcome known:  reply with the outcome"),
     ],
     simplified: &[
-        "A run has only one transaction. Its coordinator, A, doesn't vote.",
+        "Only A starts transactions, and it doesn't vote. If you raise the transaction limit above 1, every message \
+         carries its transaction's number, and each process saves the highest number that it has seen.",
         "Processes take over as coordinator in alphabetical order. The paper uses an election.",
-        "Nothing is written to stable storage. A process that recovers has forgotten the transaction and only \
+        "A transaction's state isn't saved. A process that recovers has forgotten the transaction and only \
          listens for the outcome. In the paper, a recovering process asks the others for the outcome.",
     ],
     parameters: &[
@@ -86,6 +87,7 @@ pub const CARD: Card = Card {
             60,
             1..=100_000,
         ),
+        Parameter::new("transactions", "the maximum number of transactions in a run", 1, 1..=100),
     ],
     variants: &[
         Variant {

@@ -184,7 +184,7 @@ impl Algorithm for ThreePhaseCommit {
             Request::Commit if self.id != COORDINATOR => Some(reason::ONLY_COORDINATOR_BEGINS),
             Request::Refuse if self.id == COORDINATOR => Some(reason::COORDINATOR_DOES_NOT_VOTE),
             Request::Refuse if self.will_vote_no => Some(reason::ALREADY_VOTING_NO),
-            _ if self.state != Phase::Initial => Some(reason::ONLY_ONE_TRANSACTION),
+            _ if self.state != Phase::Initial => Some(reason::LIMIT_REACHED),
             _ => None,
         }
     }

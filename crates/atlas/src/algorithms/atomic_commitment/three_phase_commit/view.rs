@@ -1,5 +1,7 @@
 //! The state table, message labels, and phases of three-phase commit.
 
+use orrery_core::internal::{Repetition, view_with_instances};
+
 use super::*;
 
 pub const VOTING: &str = "Phase 1: Vote";
@@ -7,10 +9,13 @@ pub const PRE_COMMITTING: &str = "Phase 2: Pre-commit";
 pub const DECIDING: &str = "Phase 3: Commit or abort";
 pub const TERMINATING: &str = "Termination protocol";
 
-pub const VIEW: ViewSpec = ViewSpec::new()
+const REPETITION: Repetition =
+    Repetition { parameter: "transactions", noun: "transaction", title: "Transaction", refusal: reason::LIMIT_REACHED };
+
+pub const VIEW: ViewSpec = view_with_instances(&REPETITION)
     .settings(include_str!("settings.tsv"))
     .tiers(&[&["coordinator"], &["participant"]])
-    .playground(PlaygroundSpec::new().manual().opening(&[(1, A, "commit")]))
+    .playground(PlaygroundSpec::new().parameters(&[("transactions", 100)]).manual().opening(&[(1, A, "commit")]))
     .columns(&[
         StateColumn::new("state"),
         StateColumn::new("coordinator").short("coord.").note("as far as it knows"),

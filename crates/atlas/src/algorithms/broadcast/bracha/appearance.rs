@@ -1,16 +1,21 @@
 //! How the pictures and the inspector show a process.
 
+use orrery_core::internal::{Repetition, view_with_instances};
+
 use super::*;
 use crate::algorithms::broadcast::words::DELIVERING;
 use words::{ECHOING, READYING, SENDING};
+
+const REPETITION: Repetition =
+    Repetition { parameter: "broadcasts", noun: "broadcast", title: "Broadcast", refusal: reason::LIMIT_REACHED };
 
 impl Appearance for Bracha {
     const TAKEAWAY: &'static str =
         "With 3f + 1 processes, ECHO and READY quorums prevent a Byzantine sender from causing a split.";
     const NEXT: &'static str = "pbft";
-    const VIEW: ViewSpec = ViewSpec::new()
+    const VIEW: ViewSpec = view_with_instances(&REPETITION)
         .settings(include_str!("settings.tsv"))
-        .playground(PlaygroundSpec::new().manual().opening(&[(1, A, "broadcast")]))
+        .playground(PlaygroundSpec::new().parameters(&[("broadcasts", 100)]).manual().opening(&[(1, A, "broadcast")]))
         .columns(&[
             StateColumn::new("echoes").shown_as("ECHO from").short("echoes").note("value from each").slots(),
             StateColumn::new("readies").shown_as("READY from").short("readies").note("value from each").slots(),

@@ -41,14 +41,14 @@ pub const CARD: Card = Card {
         line(label::DELIVER, "when |readies[m]| ≥ 2f + 1 and I haven't delivered yet:  deliver m"),
     ],
     simplified: &[
-        "A run has one broadcast from one sender. To support more broadcasts, each message would carry its sender \
-         and a sequence number.",
+        "Only A broadcasts. If you raise the broadcast limit above 1, every message carries a sequence number, and \
+         each number has its own quorums. Byzantine processes don't alter that number.",
         "In the paper, ECHO and READY messages from other processes can also trigger an ECHO. Orrery follows the \
          textbook, where only the sender's SEND triggers an ECHO.",
         "A Byzantine process can alter or withhold the messages that the algorithm would send, but it doesn't send \
          any additional ones.",
     ],
-    parameters: &[],
+    parameters: &[Parameter::new("broadcasts", "the maximum number of broadcasts in a run", 1, 1..=100)],
     variants: &[
         Variant {
             id: "no-ready",

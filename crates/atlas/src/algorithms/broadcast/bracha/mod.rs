@@ -119,7 +119,7 @@ impl Algorithm for Bracha {
     fn refusal(&self, _: &Request) -> Option<&'static str> {
         match (self.is_sender, self.sent) {
             (false, _) => Some(reason::NOT_SENDER),
-            (true, Some(_)) => Some(reason::SENT_ALREADY),
+            (true, Some(_)) => Some(reason::LIMIT_REACHED),
             (true, None) => None,
         }
     }

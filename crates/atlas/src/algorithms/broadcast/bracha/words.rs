@@ -145,7 +145,7 @@ fn ignored(step: &Step<'_>, reason: &str) -> Option<String> {
     let me = step.me;
     Some(match (reason, step.sender()) {
         (reason::NOT_SENDER, _) => format!("{me} ignores the request because only {SENDER} broadcasts."),
-        (reason::SENT_ALREADY, _) => format!("{me} ignores the request because it has already broadcast its value."),
+        (reason::LIMIT_REACHED, _) => format!("{me} ignores the request because it has already broadcast its value."),
         (reason::DUPLICATE_ECHO, Some(from)) => format!("{me} ignores a second ECHO from {from}."),
         (reason::DUPLICATE_READY, Some(from)) => format!("{me} ignores a second READY from {from}."),
         (_, Some(from)) => format!(

@@ -9,7 +9,7 @@ impl Appearance for Causal {
     const NEXT: &'static str = "total-order-sequencer";
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
-        .playground(PlaygroundSpec::new().every(3))
+        .playground(PlaygroundSpec::new().parameters(&[("relays", 0)]).every(3))
         .columns(&[
             StateColumn::new("V").shown_as("vector clock").short("vector").slots(),
             StateColumn::new("buffer").shown_as("hold-back queue").short("held back").queue(),

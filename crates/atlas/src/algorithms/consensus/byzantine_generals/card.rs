@@ -54,12 +54,20 @@ pub const CARD: Card = Card {
          versions send the same messages.",
         "All generals begin round 1 together, after an initial wait that is one round long. Their clocks are perfect \
          unless you change them.",
+        "A lieutenant can only notice a missing order if he knows when it's due. The generals therefore start over on \
+         a fixed schedule, if at all, and an order that you give waits for the next round 1.",
         "A general who crashes and restarts has missed the rounds, so he no longer participates.",
     ],
     parameters: &[
         Parameter::new("m", "the number of traitors to tolerate", 1, 0..=3),
         Parameter::new("order", "the commander’s order: 1 to attack, 0 to retreat", 1, 0..=1),
         Parameter::new("round", "the length of a round, in ms", 20, 1..=10_000),
+        Parameter::new(
+            "repeat",
+            "how long the generals wait after deciding before they start over, in ms; 0 means never",
+            0,
+            0..=100_000,
+        ),
     ],
     variants: &[
         Variant {

@@ -14,6 +14,7 @@ mod label;
 mod picture;
 mod properties;
 mod reason;
+mod repetition;
 mod view;
 mod words;
 
@@ -49,6 +50,15 @@ pub struct General {
     #[variable(name = "val", with = appearance::orders_value)]
     orders: Map<Path, Order>,
     decision: Option<Order>,
+    /// Its decision in each earlier repetition of the algorithm.
+    #[variable(skip)]
+    earlier_decisions: Added<Vec<Order>>,
+    /// At the commander: the order for every later round 1, if it has replaced the one in the settings.
+    #[variable(each = repetition::standing_order_variable)]
+    standing_order: Added<Option<Order>>,
+    /// At the commander: the standing order when the latest round 1 began.
+    #[variable(skip)]
+    given_order: Added<Option<Order>>,
 }
 
 /// `ORDER(π, v)`: along the path π the order is v.
@@ -56,6 +66,7 @@ pub struct General {
 pub struct Message {
     path: Path,
     order: Order,
+    repetition: Added<u32>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Timer)]
@@ -78,6 +89,9 @@ pub struct Options {
     order: Order,
     /// Variant: a missing order is left out of the vote instead of counting as "retreat".
     no_default: bool,
+    /// The time between deciding and starting over, or 0 to run only once.
+    #[option(ms)]
+    repeat: u64,
 }
 
 impl Algorithm for General {
@@ -96,18 +110,25 @@ impl Algorithm for General {
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         ctx.set_timer(Timer::RoundOver, ctx.options().round);
-        General { me: ctx.me(), general_count: ctx.count(), round: 0, orders: Map::new(), decision: None }
+        General::new(0, ctx)
     }
 
     /// Outside the assumptions: he has slept through the rounds, and does not take part any more.
     fn on_recover((): (), ctx: &mut Context<'_, Self>) -> Self {
-        let round = ctx.options().rounds + 1;
-        General { me: ctx.me(), general_count: ctx.count(), round, orders: Map::new(), decision: None }
+        General::new(ctx.options().rounds + 1, ctx)
     }
 
-    fn on_message(&mut self, from: ProcessId, Message { path, order }: Message, ctx: &mut Context<'_, Self>) {
+    fn on_message(
+        &mut self,
+        from: ProcessId,
+        Message { path, order, repetition }: Message,
+        ctx: &mut Context<'_, Self>,
+    ) {
         if path.last() != Some(&from) || !self.is_valid_path(&path, ctx.options()) {
             return ctx.ignore(reason::INVALID_PATH);
+        }
+        if repetition != self.repetition() {
+            return ctx.ignore(reason::OTHER_REPETITION);
         }
         if path.len() < usize::from(self.round) {
             return ctx.ignore(reason::ROUND_OVER);
@@ -120,7 +141,10 @@ impl Algorithm for General {
     }
 
     fn on_timer(&mut self, Timer::RoundOver: Timer, ctx: &mut Context<'_, Self>) {
-        self.upon_round_over(ctx);
+        match self.decision {
+            Some(decision) => self.start_over(decision, ctx),
+            None => self.upon_round_over(ctx),
+        }
     }
 
     fn unmet_assumption(settings: &PlanSettings<'_>) -> Option<&'static str> {
@@ -160,7 +184,7 @@ impl Algorithm for General {
             (1, _) | (2, Order::Attack) => Order::Retreat,
             _ => return None,
         };
-        Some(Message { path: message.path.clone(), order })
+        Some(Message { order, ..message.clone() })
     }
 
     fn properties() -> &'static [Property<Self>] {
@@ -169,6 +193,19 @@ impl Algorithm for General {
 }
 
 impl General {
+    fn new(round: u8, ctx: &Context<'_, Self>) -> General {
+        General {
+            me: ctx.me(),
+            general_count: ctx.count(),
+            round,
+            orders: Map::new(),
+            decision: None,
+            earlier_decisions: Added::default(),
+            standing_order: Added(None),
+            given_order: Added(None),
+        }
+    }
+
     fn upon_round_over(&mut self, ctx: &mut Context<'_, Self>) {
         self.round += 1;
         if self.round > ctx.options().rounds {
@@ -178,8 +215,9 @@ impl General {
         match (self.round, self.me) {
             (1, COMMANDER) => {
                 ctx.step(label::ORDER);
-                let order = ctx.options().order;
-                ctx.send_all(ctx.others(), &Message { path: vec![COMMANDER], order });
+                self.given_order = self.standing_order;
+                let order = self.own_order(ctx.options());
+                ctx.send_all(ctx.others(), &Message { path: vec![COMMANDER], order, repetition: self.repetition() });
             }
             (1, _) | (_, COMMANDER) => {}
             _ => self.relay(ctx),
@@ -193,19 +231,22 @@ impl General {
             let order = self.orders.get(&path).copied().unwrap_or(Order::Retreat);
             let others = ctx.others().filter(|other| !path.contains(other));
             let path = extended_path(&path, self.me);
-            ctx.send_all(others, &Message { path, order });
+            ctx.send_all(others, &Message { path, order, repetition: self.repetition() });
         }
     }
 
     fn decide(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step(label::DECIDE);
-        let Options { rounds, order, no_default, .. } = *ctx.options();
+        let Options { rounds, repeat, no_default, .. } = *ctx.options();
         let decision = match self.me {
-            COMMANDER => order,
+            COMMANDER => self.own_order(ctx.options()),
             _ => self.resolve(&vec![COMMANDER], usize::from(rounds), no_default).unwrap_or(Order::Retreat),
         };
         self.decision = Some(decision);
         ctx.indicate(Decide(decision));
+        if repeat > 0 {
+            ctx.set_timer(Timer::RoundOver, repeat);
+        }
     }
 
     /// Resolved order of a path: at a leaf the order received, else the majority of that order and of what the others

@@ -29,10 +29,25 @@ pub(super) fn all() -> &'static [Property<General>] {
 
 type Global<'a> = GlobalState<'a, General>;
 
+/// The repetition that the properties are about: the one in which a general has just decided, or else the latest.
+fn repetition(view: &Global<'_>) -> u32 {
+    match view.touched() {
+        Some((_, general)) if general.decision.is_some() => *general.repetition(),
+        _ => view.live().map(|(_, general)| *general.repetition()).fold(0, u32::max),
+    }
+}
+
+/// The commander's order in that repetition.
+fn commanded(view: &Global<'_>) -> Order {
+    let Some(commander) = view.process(COMMANDER) else { return view.options().order };
+    commander.decision_in(repetition(view)).unwrap_or(commander.own_order(view.options()))
+}
+
 /// Every loyal lieutenant who has decided, and how.
 fn decisions<'a>(view: &'a Global<'_>) -> impl Iterator<Item = (ProcessId, Order)> + 'a {
     let loyal = view.live().filter(|(id, _)| *id != COMMANDER && view.is_correct(*id));
-    loyal.filter_map(|(id, general)| Some((id, general.decision?)))
+    let repetition = repetition(view);
+    loyal.filter_map(move |(id, general)| Some((id, general.decision_in(repetition)?)))
 }
 
 fn agreement(view: &Global<'_>) -> Option<Violation> {
@@ -46,7 +61,7 @@ fn validity(view: &Global<'_>) -> Option<Violation> {
     if view.is_faulty(COMMANDER) {
         return None;
     }
-    let order = view.options().order;
+    let order = commanded(view);
     let (lieutenant, decision) = decisions(view).find(|(_, decision)| *decision != order)?;
     let sentence = format!(
         "{lieutenant} decided to {}, but the loyal commander gave the order to {}",
@@ -56,8 +71,9 @@ fn validity(view: &Global<'_>) -> Option<Violation> {
     Some(Violation { process: Some(lieutenant), variable: "decision", sentence })
 }
 
+/// Later repetitions run on the same timers as the first, and one of them is nearly always under way.
 fn every_loyal_general_decides(view: &Global<'_>) -> LivenessProgress {
-    let undecided = view.live().find(|(id, general)| view.is_correct(*id) && general.decision.is_none());
+    let undecided = view.live().find(|(id, general)| view.is_correct(*id) && general.decision_in(0).is_none());
     match undecided {
         None => LivenessProgress::Reached,
         Some((id, general)) if general.round > view.options().rounds => {
@@ -74,6 +90,6 @@ fn agreement_evidence(view: &Global<'_>) -> Evidence {
 }
 
 fn validity_evidence(view: &Global<'_>) -> Evidence {
-    let lieutenant = decisions(view).find(|(_, decision)| *decision != view.options().order);
+    let lieutenant = decisions(view).find(|(_, decision)| *decision != commanded(view));
     Evidence::between(lieutenant.map(|(lieutenant, _)| (COMMANDER, lieutenant)))
 }

@@ -1,14 +1,17 @@
 //! The state table, message labels, and phases of the Byzantine generals.
 
+use orrery_core::internal::view_with_request;
+
 use super::*;
 
 pub const ORDERING: &str = "Commander’s order";
 pub const RELAYING: &str = "Relay";
 pub const DECIDING: &str = "Decide";
 
-pub const VIEW: ViewSpec = ViewSpec::new()
+pub const VIEW: ViewSpec = view_with_request::<General>()
     .picture("Votes")
     .settings(include_str!("settings.tsv"))
+    .playground(PlaygroundSpec::new().manual().target(COMMANDER).parameters(&[("repeat", 60)]))
     .tiers(&[&["commander"]])
     .columns(&[
         StateColumn::new("val").shown_as("orders from").short("orders").note("according to each general"),
@@ -29,7 +32,8 @@ pub fn settings_note(settings: &PlanSettings<'_>) -> String {
 
 pub fn state_row(general: &General) -> StateRow {
     if general.me == COMMANDER {
-        return StateRow::new("commander").cell("val", None);
+        let note = general.standing_order.map(|order| format!("next: {}", order.label()));
+        return StateRow::new("commander").note(note.unwrap_or_default()).cell("val", None);
     }
     let votes = general.votes();
     let slot = |source: ProcessId| {

@@ -17,6 +17,12 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             ));
         }
         StepCause::Message { from, message } => received(step, from, message)?,
+        StepCause::Timer { .. } if after.round == 0 => {
+            return Some(Narration::new(
+                format!("{me} starts over and waits for round 1."),
+                "The generals repeat the algorithm on a fixed schedule, and earlier orders no longer count.",
+            ));
+        }
         StepCause::Timer { .. } if step.ran_line(label::DECIDE) => return decision(step),
         StepCause::Timer { .. } if step.ran_line(label::ORDER) => Narration::new(
             format!("{me}, the commander, sends out its ORDER."),
@@ -56,7 +62,16 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
     Some(narration.scope(format!("Round {}", after.round)))
 }
 
-fn received(step: &Step<'_>, from: ProcessId, Message { path, order }: &Message) -> Option<Narration> {
+pub fn new_order(commander: &General) -> Option<Narration> {
+    let order = commander.standing_order.0?.label();
+    let narration = Narration::new(
+        format!("{COMMANDER} plans to give the order to {order} the next time round 1 begins."),
+        "The generals keep to a fixed schedule, so that a lieutenant can tell when an order is missing.",
+    );
+    Some(narration.caption(format!("plans to {order}")))
+}
+
+fn received(step: &Step<'_>, from: ProcessId, Message { path, order, .. }: &Message) -> Option<Narration> {
     let (me, order) = (step.me, order.label());
     Some(match (step.ignore_reason(), &path[..]) {
         (Some(reason::ROUND_OVER), _) => Narration::new(
@@ -67,6 +82,9 @@ fn received(step: &Step<'_>, from: ProcessId, Message { path, order }: &Message)
             ),
         )
         .caption("too late"),
+        (Some(reason::OTHER_REPETITION), _) => {
+            Narration::routine(format!("{me} ignores {from}’s ORDER because {}.", reason::OTHER_REPETITION))
+        }
         (Some(reason::DUPLICATE_PATH), _) => Narration::routine(format!("{me} ignores a duplicate ORDER from {from}.")),
         (Some(_), _) => Narration::routine(format!("{me} ignores {from}’s ORDER because its path is invalid.")),
         (None, [_]) => Narration::new(

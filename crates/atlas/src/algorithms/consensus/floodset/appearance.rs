@@ -44,3 +44,7 @@ impl Appearance for FloodSet {
         ProcessSummary { cells: self.values.iter().map(cell).collect(), notes, ..ProcessSummary::default() }
     }
 }
+
+pub(super) fn next_input_variable(input: &Added<Option<u32>>) -> Vec<(&'static str, Value)> {
+    input.iter().map(|input| ("next input", input.to_value())).collect()
+}

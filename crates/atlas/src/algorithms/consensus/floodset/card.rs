@@ -34,6 +34,8 @@ pub const CARD: Card = Card {
          uses the smallest value, which works just as well.",
         "In Lynch’s model, the processes move in lockstep. In Orrery, each process has its own timer, and the \
          clocks are synchronized.",
+        "All processes have to begin round 1 together, so they start over on a fixed schedule, if at all. An input \
+         that you enter waits for the next round 1.",
         "An optimized version saves messages by sending W only when the set has changed.",
     ],
     parameters: &[
@@ -44,6 +46,12 @@ pub const CARD: Card = Card {
             "the processes’ inputs (0: all different; 1: A has input 1, and the others have input 2)",
             0,
             0..=1,
+        ),
+        Parameter::new(
+            "repeat",
+            "how long the processes wait after the last round before they start over, in ms; 0 means never",
+            0,
+            0..=100_000,
         ),
     ],
     variants: &[

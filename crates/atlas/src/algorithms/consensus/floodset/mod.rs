@@ -15,8 +15,9 @@ mod words;
 pub use crate::former::entries::floodset::scenarios;
 pub use properties::Ghost;
 
-use orrery_core::internal::Premise;
+use orrery_core::internal::{AddedRequest, Premise};
 
+use crate::sim::ProcessStep;
 use crate::sim::prelude::*;
 
 /// State of a process, with the variables of the pseudocode.
@@ -31,6 +32,12 @@ pub struct FloodSet {
     #[variable(skip)]
     previous_count: u32,
     decided: Option<u32>,
+    /// The number of times that it has started over.
+    #[variable(skip)]
+    repetition: Added<u32>,
+    /// Its input for every later round 1, if that has replaced the one in the settings.
+    #[variable(each = appearance::next_input_variable)]
+    next_input: Added<Option<u32>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
@@ -38,6 +45,8 @@ pub struct FloodSet {
 pub struct Message {
     round: u32,
     values: Set<u32>,
+    #[field(skip)]
+    repetition: Added<u32>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Timer)]
@@ -61,6 +70,9 @@ pub struct Options {
     two_values: bool,
     one_round_less: bool,
     stop_when_unchanged: bool,
+    /// The time between the last round and starting over, or 0 to run only once.
+    #[option(ms)]
+    repeat: u64,
 }
 
 type Ctx<'a> = Context<'a, FloodSet>;
@@ -91,6 +103,9 @@ impl Algorithm for FloodSet {
     }
 
     fn on_message(&mut self, _: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
+        if message.repetition != self.repetition {
+            return ctx.ignore(reason::OTHER_REPETITION);
+        }
         if message.round != self.round {
             return ctx.ignore(reason::ROUND_OVER);
         }
@@ -101,16 +116,26 @@ impl Algorithm for FloodSet {
     }
 
     fn on_timer(&mut self, Timer::RoundDue: Timer, ctx: &mut Ctx<'_>) {
-        let Options { failures, one_round_less, stop_when_unchanged, .. } = *ctx.options();
+        if self.decided.is_some() {
+            return self.start_over(ctx);
+        }
+        let Options { failures, round, repeat, one_round_less, stop_when_unchanged, .. } = *ctx.options();
         let last_round = if one_round_less { failures } else { failures + 1 };
         let stops_early = stop_when_unchanged && self.round > 0 && self.values.len() as u32 == self.previous_count;
         if self.round >= last_round || stops_early {
+            if repeat > 0 {
+                // A process that stops early still starts over together with the others.
+                ctx.set_timer(Timer::RoundDue, u64::from(last_round - self.round) * round + repeat);
+            }
             return self.decide(ctx);
         }
         ctx.step(label::TELL);
         self.round += 1;
         self.previous_count = self.values.len() as u32;
-        ctx.send_all(ctx.others(), &Message { round: self.round, values: self.values.clone() });
+        ctx.send_all(
+            ctx.others(),
+            &Message { round: self.round, values: self.values.clone(), repetition: self.repetition },
+        );
         ctx.set_timer(Timer::RoundDue, ctx.options().round);
     }
 
@@ -132,12 +157,56 @@ impl Algorithm for FloodSet {
         properties::all()
     }
 
-    fn observe(ghost: &mut Ghost, process: ProcessId, _: &Self, Decision(value): &Decision) {
-        ghost.observe(process, *value);
+    fn observe(ghost: &mut Ghost, process: ProcessId, state: &Self, Decision(value): &Decision) {
+        ghost.observe(*state.repetition, process, *value);
+    }
+
+    fn watch(view: &GlobalState<'_, Self>) -> Option<Ghost> {
+        properties::with_new_input(view)
+    }
+}
+
+impl AddedRequest for FloodSet {
+    const KIND: RequestKind =
+        RequestKind { name: "input", argument: Some(RequestArgument { name: "value", min: 0, max: 99, default: 7 }) };
+
+    fn is_offered(options: &Options) -> bool {
+        options.repeat > 0
+    }
+
+    fn on_added_request(&mut self, values: &[u32], ctx: &mut Ctx<'_>) {
+        if let Some(reason) = self.added_refusal(ctx.options()) {
+            return ctx.ignore(reason);
+        }
+        *self.next_input = values.first().copied();
+        self.take_input();
+    }
+
+    fn added_refusal(&self, _: &Options) -> Option<&'static str> {
+        self.values.is_empty().then_some(reason::NO_LONGER_TAKES_PART)
+    }
+
+    fn narrate_added(&self, step: &ProcessStep<'_>) -> Option<Narration> {
+        words::new_input(step.process, self)
     }
 }
 
 impl FloodSet {
+    fn start_over(&mut self, ctx: &mut Ctx<'_>) {
+        *self =
+            FloodSet { repetition: Added(*self.repetition + 1), next_input: self.next_input, ..Self::on_start(ctx) };
+        self.take_input();
+    }
+
+    /// Switches to the entered input, unless round 1 has begun.
+    fn take_input(&mut self) {
+        if let Some(input) = *self.next_input
+            && self.round == 0
+        {
+            self.values = Set::from([input]);
+        }
+    }
+
     fn decide(&mut self, ctx: &mut Ctx<'_>) {
         let Some(&min_value) = self.values.first() else { return ctx.ignore(reason::NO_VALUE) };
         ctx.step(label::DECIDE);

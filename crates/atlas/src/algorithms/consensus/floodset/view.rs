@@ -1,12 +1,15 @@
 //! The state table, message labels, and phases of FloodSet.
 
+use orrery_core::internal::view_with_request;
+
 use super::*;
 
 pub const FLOODING: &str = "Exchange values";
 pub const DECIDING: &str = "Decide";
 
-pub const VIEW: ViewSpec = ViewSpec::new()
+pub const VIEW: ViewSpec = view_with_request::<FloodSet>()
     .settings(include_str!("settings.tsv"))
+    .playground(PlaygroundSpec::new().manual().parameters(&[("repeat", 60)]))
     .columns(&[
         StateColumn::new("W").shown_as("known values").short("values"),
         StateColumn::new("decided"),
@@ -33,5 +36,6 @@ pub fn set_text(values: &Set<u32>) -> String {
 }
 
 pub fn state_row(process: &FloodSet) -> StateRow {
-    StateRow::new("process").cell("W", StateCell::value(set_text(&process.values)))
+    let note = process.next_input.map(|input| format!("next input: {input}"));
+    StateRow::new("process").note(note.unwrap_or_default()).cell("W", StateCell::value(set_text(&process.values)))
 }

@@ -23,6 +23,18 @@ pub fn narrate(step: &StepView<'_, FloodSet>) -> Option<Narration> {
                 "FloodSet assumes that crashes are permanent.",
             ));
         }
+        StepCause::Timer { .. } if step.ran_line(label::START) => {
+            return Some(Narration::new(
+                format!("{me} starts over with the input {}.", after.values.first()?),
+                "The processes repeat the algorithm on a fixed schedule, and earlier values no longer count.",
+            ));
+        }
+        StepCause::Message { from, .. } if step.ignore_reason() == Some(reason::OTHER_REPETITION) => {
+            return Some(Narration::routine(format!(
+                "{me} ignores {from}’s VALUES because {}.",
+                reason::OTHER_REPETITION
+            )));
+        }
         StepCause::Message { from, message } if step.ignore_reason().is_some() => {
             return Some(Narration::routine(format!(
                 "{me} ignores {from}’s VALUES message for round {} because {me} isn’t in that round.",
@@ -94,4 +106,13 @@ pub fn narrate(step: &StepView<'_, FloodSet>) -> Option<Narration> {
         _ => return None,
     };
     Some(narration.scope(format!("Round {round}")))
+}
+
+pub fn new_input(me: ProcessId, process: &FloodSet) -> Option<Narration> {
+    let input = process.next_input.0?;
+    let narration = Narration::new(
+        format!("{me} will use {input} as its input the next time round 1 begins."),
+        "An input can’t change during the rounds, because the new value might not reach every process in time.",
+    );
+    Some(narration.caption(format!("input {input}")))
 }

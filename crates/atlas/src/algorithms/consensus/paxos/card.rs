@@ -139,6 +139,12 @@ pub const CARD: Card = Card {
             0,
             0..=1,
         ),
+        Parameter::new(
+            "late-proposals",
+            "1: a process may propose after it has learned the chosen value, as if it hadn’t; 0: it may not",
+            0,
+            0..=1,
+        ),
     ],
     variants: &[
         Variant {

@@ -69,6 +69,9 @@ pub struct Paxos {
     quorums: Unhashed<Quorums>,
     #[variable(skip)]
     learned: Unhashed<Option<Learned>>,
+    /// Whether it may propose after it has learned the chosen value.
+    #[variable(skip)]
+    proposes_late: Added<bool>,
 }
 
 /// What the state table still shows after a process has learned the value. No handler reads it.
@@ -117,6 +120,8 @@ pub struct Options {
     majority_of_votes: bool,
     fast_majority: bool,
     pick_any: bool,
+    #[option(equals = 1)]
+    late_proposals: bool,
 }
 
 impl Algorithm for Paxos {
@@ -171,13 +176,16 @@ impl Algorithm for Paxos {
     }
 
     fn on_request(&mut self, Propose(value): Propose, ctx: &mut Context<'_, Self>) {
-        if self.own.is_some() || self.chosen.is_some() {
+        if self.refusal(&Propose(value)).is_some() {
             return ctx.ignore(reason::PROPOSING_OR_CHOSEN);
         }
         ctx.step(label::PROPOSE);
+        // A late proposer forgets the outcome, so it has to find the chosen value in phase 1.
+        let is_late = self.chosen.take().is_some();
+        self.learned = Unhashed(None);
         self.own = Some(value);
         ctx.indicate(Indication::Proposed(value));
-        if ctx.options().is_fast() && self.knows_no_classic_ballot() {
+        if ctx.options().is_fast() && self.knows_no_classic_ballot() && !is_late {
             return self.propose_fast(value, ctx);
         }
         self.prepare(ctx);
@@ -185,9 +193,9 @@ impl Algorithm for Paxos {
 
     fn refusal(&self, _: &Propose) -> Option<&'static str> {
         match (self.own, self.chosen) {
-            (_, Some(_)) => Some(reason::KNOWS_CHOSEN),
-            (Some(_), None) => Some(reason::ALREADY_PROPOSING),
-            (None, None) => None,
+            (_, Some(_)) if !*self.proposes_late => Some(reason::KNOWS_CHOSEN),
+            (Some(_), _) => Some(reason::ALREADY_PROPOSING),
+            (None, _) => None,
         }
     }
 
@@ -221,7 +229,8 @@ impl Algorithm for Paxos {
 
 impl Paxos {
     fn new(stable: Stable, ctx: &Context<'_, Self>) -> Paxos {
-        Paxos { stable, quorums: Unhashed(Quorums::for_processes(ctx)), ..Paxos::default() }
+        let proposes_late = Added(ctx.options().late_proposals);
+        Paxos { stable, proposes_late, quorums: Unhashed(Quorums::for_processes(ctx)), ..Paxos::default() }
     }
 }
 

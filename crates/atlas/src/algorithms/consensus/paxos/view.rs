@@ -32,7 +32,7 @@ const FAST: &[&str] = &["fast-paxos", "collision", "forced-pick", "no-fast-quoru
 
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
-    .playground(PlaygroundSpec::new().processes(5).manual().opening(&[(1, A, "propose")]))
+    .playground(PlaygroundSpec::new().processes(5).manual().parameters(&[("late-proposals", 1)]))
     .columns(&[
         StateColumn::new("own").shown_as("own value").short("own"),
         StateColumn::new("promised").note("highest ballot"),

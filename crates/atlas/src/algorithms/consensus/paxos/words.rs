@@ -53,6 +53,14 @@ fn classic(step: &StepView<'_, Paxos>) -> Option<Narration> {
         },
         _ if step.ran_line(label::CHOSEN) => chosen(step)?,
         _ if step.ran_line(label::PICK) => pick(step, after.attempt.as_ref()?)?,
+        StepCause::Request(Propose(own)) if step.before?.chosen.is_some() => Narration::new(
+            format!("{me} is late to propose {own}, and it sends PREPARE with ballot {}.", after.stable.promised?),
+            format!(
+                "The value {} is already chosen, but {me} acts like a proposer that never learned that. It can only find \
+                 out from the acceptors.",
+                step.before?.chosen?
+            ),
+        ),
         StepCause::Request(Propose(own)) => Narration::new(
             format!("{me} wants to propose {own}, so it sends PREPARE with ballot {}.", after.stable.promised?),
             format!(

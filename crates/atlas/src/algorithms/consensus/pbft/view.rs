@@ -15,7 +15,7 @@ pub(super) const CATCHING_UP: &str = "Catching up";
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
     .tiers(&[&["client"]])
-    .playground(PlaygroundSpec::new().requests(&["write", "read"]).every(12))
+    .playground(PlaygroundSpec::new().processes(6).parameters(&[("clients", 2)]).requests(&["write", "read"]).every(12))
     .columns(&[
         StateColumn::new("view"),
         StateColumn::new("numbers").shown_as("log").log(),

@@ -6,10 +6,12 @@ use crate::algorithms::consensus::narration::{entries_value, fields_with};
 pub(super) const DISCOVERY: &str = "Discovery";
 pub(super) const SYNCHRONIZATION: &str = "Synchronization";
 pub(super) const BROADCAST: &str = "Broadcast";
+const PROSPECTIVE_LEADER: &str = "prospective leader";
 
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
-    .playground(PlaygroundSpec::new().requests(&["write", "read"]).processes(5).every(15))
+    // A follower ignores INVITE until it has timed out itself, so an election is quickest if they all time out together.
+    .playground(PlaygroundSpec::new().requests(&["write", "read"]).parameters(&[("spread", 0)]).every(15))
     .columns(&[
         StateColumn::new("current epoch").shown_as("currentEpoch").short("epoch").note("of its history"),
         StateColumn::new("history").log(),
@@ -72,7 +74,7 @@ pub(super) fn state_row(process: &Zab, env: &LocalEnv, _: &Options) -> StateRow 
                 None => StateCell::quorum(epochs.keys(), majority, "CEPOCH"),
                 Some(_) => StateCell::quorum(histories.keys(), majority, "ACK-E"),
             };
-            (StateRow::new("leader").note("prospective"), Some(quorum))
+            (StateRow::new(PROSPECTIVE_LEADER), Some(quorum))
         }
         Phase::Leading { acked, established, .. } => {
             let length = Some(process.history_len());
@@ -82,7 +84,7 @@ pub(super) fn state_row(process: &Zab, env: &LocalEnv, _: &Options) -> StateRow 
                 Some(last) if *established => format!("zxid {}", last.zxid()),
                 _ => "synced".to_owned(),
             };
-            let row = StateRow::new("leader").note(if *established { "" } else { "prospective" });
+            let row = StateRow::new(if *established { "leader" } else { PROSPECTIVE_LEADER });
             (row, Some(StateCell::quorum(holders, majority, subject)))
         }
     };

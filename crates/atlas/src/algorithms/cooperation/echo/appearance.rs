@@ -1,5 +1,7 @@
 //! How the pictures and the inspector show a process.
 
+use orrery_core::internal::playground_on_graph;
+
 use super::*;
 
 impl Appearance for Echo {
@@ -10,7 +12,13 @@ impl Appearance for Echo {
 
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
-        .playground(PlaygroundSpec::new().manual().opening(&[(1, A, "start a wave")]))
+        .playground(
+            playground_on_graph(&[(A, B), (A, D), (B, C), (B, E), (C, F), (D, E), (E, F)]).manual().opening(&[(
+                1,
+                A,
+                "start a wave",
+            )]),
+        )
         .plain_role("node")
         .columns(&[
             StateColumn::new("parent"),

@@ -15,7 +15,12 @@ impl Appearance for Merkle {
     const VIEW: ViewSpec = ViewSpec::new()
         .picture("Hash tree")
         .settings(include_str!("settings.tsv"))
-        .playground(PlaygroundSpec::new().requests(&["write", "compare"]).values(RequestValues::Scattered))
+        .playground(
+            PlaygroundSpec::new()
+                .parameters(&[("keys", KEYS as i64)])
+                .requests(&["write", "compare"])
+                .values(RequestValues::Scattered),
+        )
         .columns(&[
             StateColumn::new("root").shown_as("root hash").short("root"),
             StateColumn::new("store").note("key:version"),

@@ -42,6 +42,7 @@ pub const CARD: Card = Card {
     parameters: &[
         Parameter::new("depth", "number of tree levels below the root", 3, 1..=5),
         Parameter::new("period", "time between a replica's comparisons, in ms (0: only on request)", 0, 0..=100_000),
+        Parameter::new("keys", "number of keys that all replicas share at the start", 0, 0..=32),
     ],
     variants: &[
         Variant {

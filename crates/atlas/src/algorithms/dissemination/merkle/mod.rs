@@ -87,6 +87,8 @@ pub struct Options {
     period: u64,
     stale_tree: bool,
     no_versions: bool,
+    /// Number of keys that all replicas share at first.
+    keys: u32,
 }
 
 /// Number of keys.
@@ -107,7 +109,12 @@ impl Algorithm for Merkle {
     const HINTS: Hints = Hints { random_reaches_state: false, ..Hints::DEFAULT };
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
-        Self::on_recover(Store::new(), ctx)
+        let count = ctx.options().keys;
+        let store: Store = (0..count).map(|index| (index * KEYS / count, (1, A))).collect();
+        if !store.is_empty() {
+            ctx.store(store.clone());
+        }
+        Self::on_recover(store, ctx)
     }
 
     fn on_recover(store: Store, ctx: &mut Ctx<'_>) -> Self {

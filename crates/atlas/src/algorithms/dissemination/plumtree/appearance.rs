@@ -1,8 +1,11 @@
 //! How the pictures and the inspector show a process.
 
-use orrery_core::internal::view_with_branch_label;
+use orrery_core::internal::{playground_on_graph, view_with_branch_label};
 
 use super::*;
+
+/// The network of the playground. On a complete graph, the tree would only be a star.
+const GRID: [(ProcessId, ProcessId); 9] = [(A, B), (A, D), (A, E), (B, C), (B, E), (B, F), (C, F), (D, E), (E, F)];
 
 impl Appearance for Plumtree {
     const TAKEAWAY: &'static str =
@@ -11,6 +14,7 @@ impl Appearance for Plumtree {
     // Eager links aren't called a tree, because they have cycles until they are pruned.
     const VIEW: ViewSpec = view_with_branch_label("eager link")
         .settings(include_str!("settings.tsv"))
+        .playground(playground_on_graph(&GRID))
         .plain_role("node")
         .columns(&[
             StateColumn::new("eager").shown_as("eager peers").short("eager").note("get GOSSIP"),

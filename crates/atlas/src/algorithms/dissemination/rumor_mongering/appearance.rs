@@ -1,11 +1,15 @@
 //! How the pictures and the inspector show a process.
 
+use std::any::Any;
+
+use orrery_core::internal::view_with_gauges;
+
 use super::*;
 
 impl Appearance for RumorMongering {
     const TAKEAWAY: &'static str = "Gossip reaches most processes in O(log N) rounds, but it can miss a few of them.";
     const NEXT: &'static str = "plumtree";
-    const VIEW: ViewSpec = ViewSpec::new()
+    const VIEW: ViewSpec = view_with_gauges(&[("rumors_heard", heard_count), ("rumors_spreading", spreading_count)])
         .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().processes(20).parameters(&[("k", 3)]).every(60))
         .columns(&[
@@ -81,6 +85,15 @@ impl Appearance for RumorMongering {
         };
         ProcessSummary { cells: self.known.iter().map(cell).collect(), ..ProcessSummary::default() }
     }
+}
+
+/// With a single rumor, the total of this gauge is the number of processes that have it.
+fn heard_count(state: &dyn Any) -> Option<usize> {
+    Some(state.downcast_ref::<RumorMongering>()?.known.len())
+}
+
+fn spreading_count(state: &dyn Any) -> Option<usize> {
+    Some(state.downcast_ref::<RumorMongering>()?.infective_items().count())
 }
 
 impl Variables for RumorMongering {

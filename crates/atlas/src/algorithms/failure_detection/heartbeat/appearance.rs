@@ -8,6 +8,7 @@ impl Appearance for Heartbeat {
 
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
+        .playground(PlaygroundSpec::new().parameters(&[("class", 1)]))
         .columns(&[
             StateColumn::new("suspected"),
             StateColumn::new("alive").shown_as("ACKs from").short("ACKs").note("this round"),

@@ -9,7 +9,13 @@ impl Appearance for Chord {
     const VIEW: ViewSpec = ViewSpec::new()
         .picture("Finger table")
         .settings(include_str!("settings.tsv"))
-        .playground(PlaygroundSpec::new().values(RequestValues::Scattered))
+        .playground(
+            PlaygroundSpec::new()
+                .processes(11)
+                .every(15)
+                .parameters(&[("members", 10), ("period", 250)])
+                .values(RequestValues::Scattered),
+        )
         .columns(&[
             StateColumn::new("successors").short("succ.").note("nearest first"),
             StateColumn::new("predecessor").short("pred."),

@@ -8,7 +8,7 @@ impl Appearance for ConsistentHashing {
     const NEXT: &'static str = "chord";
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
-        .playground(PlaygroundSpec::new().values(RequestValues::Scattered).every(4))
+        .playground(PlaygroundSpec::new().parameters(&[("keys", 12)]).values(RequestValues::Scattered).every(4))
         .plain_role("node")
         .columns(&[
             StateColumn::new("keys"),
@@ -94,7 +94,8 @@ impl Appearance for ConsistentHashing {
         let keys = view.live().flat_map(|(owner, state)| state.keys.iter().map(move |key| (*key, owner)));
         let key = |(position, owner)| RingKey { position, owner: Some(owner), is_sought: false };
         // A key that no node stores, such as one in flight, still has a position.
-        let unstored = view.ghost().keys.iter().filter(|key| view.live().all(|(_, state)| !state.keys.contains(key)));
+        let keys_ever = properties::all_keys(view);
+        let unstored = keys_ever.iter().filter(|key| view.live().all(|(_, state)| !state.keys.contains(key)));
         let unstored = unstored.map(|&position| RingKey { position, owner: None, is_sought: true });
         Some(Shape::Ring(RingShape {
             position_count: RING_SIZE,

@@ -72,6 +72,7 @@ pub const CARD: Card = Card {
         token("token-g", "position of G's first token"),
         token("token-h", "position of H's first token"),
         token("token-i", "position of I's first token"),
+        Parameter::new("keys", "number of evenly spaced keys that are stored at the start", 0, 0..=36),
     ],
     variants: &[
         Variant {

@@ -93,6 +93,8 @@ pub struct Options {
     keep_all: bool,
     /// Variant: a node that joins tells only the next node on the ring.
     untold: bool,
+    /// Number of keys at first.
+    keys: u32,
 }
 
 fn seed(settings: &PlanSettings<'_>) -> u64 {
@@ -122,6 +124,13 @@ impl Algorithm for ConsistentHashing {
     const CARD: Card = card::CARD;
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
+        let mut node = Self::on_recover((), ctx);
+        node.keys = ctx.options().initial_keys().filter(|key| node.owner(*key, ctx.options()) == node.me).collect();
+        node
+    }
+
+    /// Outside the assumptions: the node has lost its keys.
+    fn on_recover((): (), ctx: &mut Ctx<'_>) -> Self {
         let mut ring = Ring::default();
         for node in ctx.all().take(usize::from(ctx.options().on_ring)) {
             ring.join(node, ctx.options().token_positions(node));
@@ -275,6 +284,10 @@ impl ConsistentHashing {
 }
 
 impl Options {
+    fn initial_keys(&self) -> impl Iterator<Item = u32> {
+        (0..self.keys).map(|index| (2 * index + 1) * RING_SIZE / (2 * self.keys))
+    }
+
     /// Positions of a node's tokens: hashes of its name and the token's number, unless the plan sets the first.
     fn token_positions(&self, node: ProcessId) -> impl Iterator<Item = u32> + use<> {
         let (seed, first_position) = (self.seed, self.first.get(node.index()).copied().flatten());

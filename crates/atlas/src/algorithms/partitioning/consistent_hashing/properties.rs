@@ -49,6 +49,13 @@ pub fn all() -> &'static [Property<ConsistentHashing>] {
 
 type Global<'a> = GlobalState<'a, ConsistentHashing>;
 
+/// The initial keys, and those that were put since.
+pub(super) fn all_keys(view: &Global<'_>) -> Set<u32> {
+    let mut keys = view.ghost().keys.clone();
+    keys.extend(view.options().initial_keys());
+    keys
+}
+
 fn only_to_the_newcomer(view: &Global<'_>) -> Option<Violation> {
     let (from, to) = view.ghost().needless_move?;
     let sentence = format!("{from} had to transfer keys to {to}, which isn’t the new node");
@@ -75,7 +82,7 @@ fn each_key_at_its_owner(view: &Global<'_>) -> LivenessProgress {
         return blocked;
     }
     let ring = true_ring(view);
-    for key in &view.ghost().keys {
+    for key in &all_keys(view) {
         let Some(owner) = view.options().owner(&ring, *key) else {
             return LivenessProgress::Blocked("every node has left the ring".to_owned());
         };

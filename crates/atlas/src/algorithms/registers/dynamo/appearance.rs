@@ -88,6 +88,21 @@ impl Appearance for Dynamo {
         Role { name, style }
     }
 
+    /// With sloppy quorums, every node may store the key. Its preference list is the nodes in clockwise order from it.
+    fn shape(view: &GlobalState<'_, Self>) -> Option<Shape> {
+        if !view.options().sloppy {
+            return None;
+        }
+        let node =
+            |process: ProcessId| RingNode { process, position: 2 * u32::from(process.0) + 1, label: String::new() };
+        Some(Shape::Ring(RingShape {
+            position_count: 2 * u32::from(view.count()),
+            nodes: ProcessId::all(view.count()).map(node).collect(),
+            keys: vec![RingKey { position: 0, owner: Some(A), is_sought: true }],
+            ..RingShape::default()
+        }))
+    }
+
     fn state_row(&self, env: &LocalEnv, options: &Options) -> StateRow {
         let context = clock_value(&self.context).to_string();
         let last_read = self.last_read.as_ref().map(Siblings::values);

@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use orrery_core::internal::view_with_request;
+
 use super::*;
 use crate::sim::StatePicture;
 
@@ -9,7 +11,7 @@ impl Appearance for CrdtRga {
     const TAKEAWAY: &'static str =
         "When edits refer to unique IDs instead of positions, all replicas converge on the same text.";
     const NEXT: &'static str = "operational-transformation";
-    const VIEW: ViewSpec = ViewSpec::new()
+    const VIEW: ViewSpec = view_with_request::<Self>()
         .picture("Insertion tree")
         .settings(include_str!("settings.tsv"))
         .playground(

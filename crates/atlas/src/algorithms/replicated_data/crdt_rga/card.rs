@@ -50,7 +50,7 @@ pub const CARD: Card = Card {
          would need reliable broadcast.",
         "Tombstones are kept forever. This version omits the paper's tombstone purging, its Update operation, and \
          its hash table for finding characters.",
-        "A request specifies only a position. Replica A types “cat” over and over, one character per request; B types \
+        "Unless you choose the letters, replica A types “cat” over and over, one character per request; B types \
          “dog,” C types “hen,” D types “fly,” and E types “bus.”",
         "Any position past the end of the text is treated as the end.",
         "Replicas have no stable storage. A replica that recovers starts with an empty document and might reuse a \

@@ -15,6 +15,8 @@ mod words;
 pub use crate::former::entries::crdt_rga::scenarios;
 pub use properties::Ghost;
 
+use orrery_core::internal::AddedRequest;
+
 use crate::sim::prelude::*;
 
 /// State of a replica.
@@ -28,7 +30,7 @@ pub struct CrdtRga {
     waiting: Vec<Edit>,
     /// Edits that have gone into the list.
     applied: Set<Edit>,
-    /// Number of letters that were typed here.
+    /// Number of letters of its word that it has typed.
     typed_count: u32,
 }
 
@@ -87,6 +89,11 @@ pub struct Options {
 /// Word that each replica types, letter by letter. No two share a letter, so a text shows who wrote what.
 const WORDS: [&[u8]; 5] = [b"cat", b"dog", b"hen", b"fly", b"bus"];
 
+/// The characters that the request `type` numbers from 0.
+const ALPHABET: &[u8] = b"abcdefghijklmnopqrstuvwxyz ";
+/// The highest position of that request.
+const MAX_POSITION: u32 = 99;
+
 type Ctx<'a> = Context<'a, CrdtRga>;
 
 impl Algorithm for CrdtRga {
@@ -116,10 +123,16 @@ impl Algorithm for CrdtRga {
         if let Some(reason) = self.refusal(&request) {
             return ctx.ignore(reason);
         }
-        let length = self.visible_elements().count() as u32;
         match request {
-            Request::Insert(position) => self.upon_insert(position.clamp(1, length + 1), ctx),
-            Request::Delete(position) => self.upon_delete(position.clamp(1, length), ctx),
+            Request::Insert(position) => {
+                let word = WORDS[ctx.me().index() % WORDS.len()];
+                let letter = Letter(word[self.typed_count as usize % word.len()]);
+                self.typed_count += 1;
+                self.upon_insert(position, letter, ctx);
+            }
+            Request::Delete(position) => {
+                self.upon_delete(position.clamp(1, self.visible_elements().count() as u32), ctx)
+            }
         }
     }
 
@@ -136,12 +149,31 @@ impl Algorithm for CrdtRga {
     }
 }
 
+/// An insertion of a letter that the user chooses.
+impl AddedRequest for CrdtRga {
+    const KIND: RequestKind = RequestKind {
+        name: "type",
+        argument: Some(RequestArgument {
+            name: "position, letter",
+            min: 0,
+            max: MAX_POSITION * ALPHABET.len() as u32 - 1,
+            default: 0,
+        }),
+    };
+    const ARGUMENTS: &'static [RequestArgument] = &[
+        RequestArgument { name: "position", min: 1, max: MAX_POSITION, default: 1 },
+        RequestArgument { name: "letter", min: 0, max: ALPHABET.len() as u32 - 1, default: 0 },
+    ];
+
+    fn on_added_request(&mut self, values: &[u32], ctx: &mut Ctx<'_>) {
+        self.upon_insert(values[0], Letter(ALPHABET[values[1] as usize]), ctx);
+    }
+}
+
 impl CrdtRga {
-    fn upon_insert(&mut self, position: u32, ctx: &mut Ctx<'_>) {
+    fn upon_insert(&mut self, position: u32, letter: Letter, ctx: &mut Ctx<'_>) {
         ctx.step(label::INSERT);
-        let word = WORDS[ctx.me().index() % WORDS.len()];
-        let letter = Letter(word[self.typed_count as usize % word.len()]);
-        self.typed_count += 1;
+        let position = position.clamp(1, self.visible_elements().count() as u32 + 1);
         self.clock += 1;
         let id = LamportTimestamp { clock: self.clock, process: ctx.me() };
         let edit = Edit::Insert { letter, id, anchor: self.visible_at(position - 1).map(|element| element.id) };

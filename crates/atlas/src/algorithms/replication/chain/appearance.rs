@@ -13,7 +13,9 @@ impl Appearance for Chain {
         .tiers(&[&["client", "master"]])
         .chain()
         .overlay("successor")
-        .playground(PlaygroundSpec::new().requests(&["write", "read"]).target(A))
+        .playground(
+            PlaygroundSpec::new().processes(6).parameters(&[("clients", 2)]).requests(&["write", "read"]).target(A),
+        )
         .columns(&[
             StateColumn::new("Hist").shown_as("history").note("applied updates").log(),
             StateColumn::new("Sent").shown_as("sent").note("unacknowledged").queue(),

@@ -11,7 +11,14 @@ impl Appearance for Craq {
         .settings(include_str!("settings.tsv"))
         .tiers(&[&["client"]])
         .chain()
-        .playground(PlaygroundSpec::new().requests(&["write", "read"]).every(4).target(A))
+        .playground(
+            PlaygroundSpec::new()
+                .processes(6)
+                .parameters(&[("clients", 3)])
+                .requests(&["write", "read"])
+                .every(4)
+                .target(A),
+        )
         .columns(&[
             StateColumn::new("versions").note("newest first").versions(),
             StateColumn::new("clean").shown_as("latest clean").short("clean").optional(),

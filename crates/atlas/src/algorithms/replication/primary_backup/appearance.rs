@@ -10,7 +10,9 @@ impl Appearance for PrimaryBackup {
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
         .tiers(&[&["client", "view service"]])
-        .playground(PlaygroundSpec::new().requests(&["write", "read"]).every(12))
+        .playground(
+            PlaygroundSpec::new().processes(6).parameters(&[("clients", 2)]).requests(&["write", "read"]).every(12),
+        )
         .columns(&[
             StateColumn::new("log").log(),
             StateColumn::new("view").note("and its primary"),

@@ -9,7 +9,7 @@ impl Appearance for ChandyLamport {
 
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
-        .playground(PlaygroundSpec::new().manual().opening(&[(25, A, "snapshot")]).parameters(&[("payments", 8)]))
+        .playground(PlaygroundSpec::new().manual().opening(&[(25, A, "snapshot")]).parameters(&[("endless", 1)]))
         .cut_at_badges()
         .columns(&[
             StateColumn::new("balance"),
@@ -30,7 +30,7 @@ impl Appearance for ChandyLamport {
             ("channel", "the payments recorded on each incoming channel"),
             ("open", "the channels whose marker hasn’t arrived"),
             ("paid", "how many payments it has made"),
-            ("planned", "how many more payments it will make"),
+            ("planned", "how many more payments it has planned"),
         ]);
 
     fn state_row(&self, _: &LocalEnv, options: &Options) -> StateRow {

@@ -79,6 +79,12 @@ pub const CARD: Card = Card {
             0,
             0..=1,
         ),
+        Parameter::new(
+            "endless",
+            "1: the automatic payments never stop; 0: each process makes only the given number",
+            0,
+            0..=1,
+        ),
     ],
     variants: &[
         Variant {

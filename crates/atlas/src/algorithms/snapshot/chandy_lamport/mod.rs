@@ -73,6 +73,9 @@ pub struct Options {
     no_channel_recording: bool,
     /// Variant: a process records its state only when the last marker has arrived.
     late_recording: bool,
+    /// Whether a process always has one more payment planned.
+    #[option(equals = 1)]
+    endless: bool,
 }
 
 impl Algorithm for ChandyLamport {
@@ -87,14 +90,14 @@ impl Algorithm for ChandyLamport {
     const CARD: Card = card::CARD;
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
-        let Options { money, holders, payments, ring, .. } = *ctx.options();
+        let Options { money, holders, payments, ring, endless, .. } = *ctx.options();
         let (me, process_count) = (ctx.me().0, ctx.count());
         let process_ahead = |steps: u16| ProcessId((me + steps) % process_count);
         let channel_count = if ring { 1 } else { process_count - 1 };
         let mut process = ChandyLamport {
             balance: if me < holders { money } else { 0 },
             paid: 0,
-            planned: payments,
+            planned: if endless { 1 } else { payments },
             incoming: (1..=channel_count).map(|steps| process_ahead(process_count - steps)).collect(),
             outgoing: (1..=channel_count).map(process_ahead).collect(),
             snapshots: Map::new(),
@@ -218,7 +221,9 @@ impl ChandyLamport {
     }
 
     fn upon_payment_due(&mut self, ctx: &mut Context<'_, Self>) {
-        self.planned -= 1;
+        if !ctx.options().endless {
+            self.planned -= 1;
+        }
         if self.balance == 0 {
             ctx.ignore(reason::NO_MONEY);
         } else {

@@ -11,11 +11,14 @@ impl Appearance for HybridClock {
 
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
-        .playground(PlaygroundSpec::new().requests(&["send to A", "send to A", "local event"]).every(2).clocks(&[
-            (0, 0),
-            (8_000, 0),
-            (-5_000, 0),
-        ]))
+        // The skew exceeds a message delay, so the counter rises, and ε leaves room for a jump of 100 ms.
+        .playground(
+            PlaygroundSpec::new()
+                .parameters(&[("max-offset", 150)])
+                .requests(&["send to A", "send to A", "local event"])
+                .every(2)
+                .clocks(&[(0, 0), (30_000, 0), (-15_000, 0)]),
+        )
         .columns(&[
             StateColumn::new("pt").shown_as("physical clock").short("clock").note("at last event"),
             StateColumn::new("l").shown_as("time part").short("time").note("highest time seen"),
