@@ -113,7 +113,7 @@ pub enum Warning {
          shared"
     )]
     ScenarioChanged { title: &'static str },
-    #[error("this run uses an older version of the algorithm, which doesn't include these corrections: {corrections}")]
+    #[error("this run uses an older version of the algorithm, which doesn't include these changes: {corrections}")]
     EarlierRules { corrections: String },
     /// The remarks of one kind about a recorded run: how many there are, and the first of them.
     #[error("{first}{}", similar_remarks_suffix(*count))]

@@ -81,6 +81,7 @@ test("the status names the assumption that a move breaks, until the presenter sl
 
 test("the policy is shown and can be changed beside the headline while the charts are open", async () => {
   const { page, context, faults } = await openPlayground(site, "load-balancing");
+  await openTool(page, "Charts");
   const policy = page.getByRole("combobox", { name: "Policy" });
   assert.match(await policy.locator("option:checked").textContent(), /Two.choices/);
   await page.locator(".play-settings select").selectOption({ label: "Random" });

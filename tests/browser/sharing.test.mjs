@@ -44,7 +44,7 @@ test("a copied link and a saved file open the same event of the same run with th
   const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Save as a file" }).click()]);
   assert.match(download.suggestedFilename(), /^raft-two-crowns\.orrery\.json$/);
   const text = await readFile(await download.path(), "utf8");
-  assert.equal(JSON.parse(text).orrery, 5);
+  assert.equal(JSON.parse(text).orrery, 6);
 
   const other = await open(site, { path: `/${address.slice(site.base.length)}` });
   const isSameRun = async (way) => {
@@ -119,7 +119,7 @@ test("a script or another fragment in the address opens a run, and is told what 
   assert.equal((await orrery(page, "scenario")).algorithm, "raft");
   assert.equal(await refusal(page, "load", { algorithm: "raft", scenario: "gaps" }), "Raft doesn't have that scenario.");
   assert.equal(await refusal(page, "load", { algorithm: "rafts" }), "Unknown algorithm “rafts”.");
-  assert.match(await refusal(page, "load", { plan: {}, algorithm: "raft" }), /format version field, such as "orrery": 5/);
+  assert.match(await refusal(page, "load", { plan: {}, algorithm: "raft" }), /format version field, such as "orrery": 6/);
 
   await orrery(page, "load", { algorithm: "raft", scenario: "figure-8" });
   await orrery(page, "seek", 17);

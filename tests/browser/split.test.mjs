@@ -65,7 +65,7 @@ test("a line through Network parts it, and so does the button of a playground", 
   await painted(page);
   assert.match(await newest(page), /^Split the network: (A \| B, C, D, E|B, C, D, E \| A)/);
   await page.getByRole("button", { name: "Heal", exact: true }).click();
-  await page.getByRole("button", { name: "Partition", exact: true }).click();
+  await page.getByRole("button", { name: /^Partition \w/ }).click();
   assert.match(await newest(page), /^Split the network: \w, \w \| \w, \w, \w/);
   assert.deepEqual(await faults(), []);
   await context.close();

@@ -256,7 +256,7 @@ fn what_is_not_ours_is_refused_in_one_sentence() {
     refused("", neither);
     refused("hello", neither);
     refused("https://example.org/#t=abc", neither);
-    refused("{}", "the file isn't an Orrery run; expected a format version field, such as \"orrery\": 5");
+    refused("{}", "the file isn't an Orrery run; expected a format version field, such as \"orrery\": 6");
     refused("{", "the file is invalid: line 1, column 1: the JSON ends too early; close every bracket and string");
     refused(
         "{\"orrery\": 7, \"new\": [1, 2]}",

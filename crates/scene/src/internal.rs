@@ -2,12 +2,12 @@
 
 pub use crate::paint::variables::css_variable_colors;
 pub use crate::scene::draw::flip::upward;
-pub use crate::scene::draw::magnify::magnify;
 pub use crate::scene::input::incident::{Failure, Incident};
 pub use crate::scene::input::palette::Palette;
 pub use crate::scene::measures::{
     ChartChoices, LoadChoice, Plotted, Queue, RunSamples, SettingStyle, Split, SweepChart, SweepCurve, SweepPicture,
-    TimeCharts, TimePicture, least_height, measure_label, names_a_rate, queue_picture, sentence_case, time_picture,
+    TimeCharts, TimePicture, chart_pane, least_height, measure_label, names_a_rate, queue_picture, sentence_case,
+    time_picture,
 };
 pub use crate::scene::overview::landmarks::landmarks_of;
 pub use crate::scene::run_view::diagram::message_text::{message_fields, message_summary};

@@ -84,3 +84,16 @@ fn a_live_chart_is_beside_the_network_and_follows_a_move_and_its_undo() {
     session.handle(Input::Pin(PinMessage::Picture(Picture::Network)));
     assert!(!shows(&session, "goodput") && session.has_side_switch());
 }
+
+#[test]
+fn a_pane_that_is_too_small_for_every_chart_says_so() {
+    let mut session = playground("retry-storm");
+    (0..20).for_each(|_| _ = session.run_clock(SECOND / 10));
+    for (screen, size, is_whole) in [(Screen::Laptop, (1366.0, 420.0), true), (Screen::Phone, (390.0, 450.0), false)] {
+        let options = RunOptions { clock: Some(live_clock(&session)), ..run_options(&session, screen) };
+        let input = session.scene_input(session.playback.event as f32, None, 1.0);
+        let items = format!("{:?}", session.draw_picture(&input, &outline(&session), &options, size).list.items);
+        let shown = ["goodput", "Queue length", "The other charts are under Tools"].map(|text| items.contains(text));
+        assert_eq!(shown, [true, is_whole, !is_whole], "{screen:?}");
+    }
+}

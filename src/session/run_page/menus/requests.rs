@@ -5,6 +5,7 @@ use orrery_core::internal::arguments_of;
 use super::choices::{MenuChoice, RequestValue, action_choice};
 use crate::model::ProcessId;
 use crate::scene::draw::glyph::GlyphKind;
+use crate::scene::input::scene_input::Selection;
 use crate::scene::words::sentence;
 use crate::session::shown::Shown;
 use crate::sim::Action;
@@ -15,21 +16,32 @@ const MAX_VALUES_TRIED: usize = 100;
 /// What a client can ask of this process. If it accepts nothing, the first request is listed with the reason.
 pub(crate) fn request_choices(shown: &Shown, process: ProcessId) -> Vec<MenuChoice> {
     let world = shown.world();
+    let choice = |offer: u8, accepted: Option<u32>| {
+        let argument = typed_value(shown, process, offer).or(accepted);
+        request_choice(shown, process, offer, argument.unwrap_or_else(|| usual_argument(shown, process, offer)))
+    };
     let mut choices = Vec::new();
     for (offer, _) in world.offers_at(process) {
-        let Some(accepted) = accepted_argument(shown, process, offer) else { continue };
-        // A request stays in the menu while its user types a value that is refused.
-        let typed = shown.selection.request_value.filter(|(typed_for, _)| *typed_for == offer);
-        choices.push(request_choice(shown, process, offer, typed.map_or(accepted, |(_, typed)| typed)));
+        let accepted = accepted_argument(shown, process, offer);
+        // If a field vanished under the user's fingers, their next keys would be taken for shortcuts.
+        if accepted.is_some() || is_being_edited(shown, process, offer) {
+            choices.push(choice(offer, accepted));
+        }
     }
-    if choices.is_empty()
-        && let Some((offer, _)) = world.offers_at(process).next()
-    {
-        let typed = shown.selection.request_value.filter(|(typed_for, _)| *typed_for == offer);
-        let argument = typed.map_or_else(|| usual_argument(shown, process, offer), |(_, typed)| typed);
-        choices.push(request_choice(shown, process, offer, argument));
+    if choices.is_empty() {
+        choices.extend(world.offers_at(process).next().map(|(offer, _)| choice(offer, None)));
     }
     choices
+}
+
+fn typed_value(shown: &Shown, process: ProcessId, offer: u8) -> Option<u32> {
+    let (typed_for, value) = shown.selection.request_value?;
+    (typed_for == offer && shown.selection.selection == Selection::Process(process)).then_some(value)
+}
+
+fn is_being_edited(shown: &Shown, process: ProcessId, offer: u8) -> bool {
+    let has_text = shown.typed_text.as_ref().is_some_and(|(typed_for, _)| *typed_for == offer);
+    has_text && shown.selection.selection == Selection::Process(process) || typed_value(shown, process, offer).is_some()
 }
 
 fn request_choice(shown: &Shown, process: ProcessId, offer: u8, argument: u32) -> MenuChoice {

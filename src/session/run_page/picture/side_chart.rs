@@ -1,12 +1,15 @@
 //! The chart beside a playground's network. Its code arrives with the drawer, so that a link needn't wait for it.
 
 use orrery_core::internal::Beside;
-use orrery_scene::internal::{RunOptions, RunPicture, TimeCharts, magnify, time_picture};
+use orrery_scene::internal::{RunOptions, RunPicture, Screen, TimeCharts, chart_pane};
 
 use super::measures::{EVENTS_PER_SLICE, LiveMeasures, RunToMeasure};
 use crate::scene::draw::path::pt;
 use crate::session::run_page::playground::clock::is_ticking;
 use crate::session::shown::Shown;
+
+/// On a projector, the chart's type is this much larger.
+const ROOM_ZOOM: f32 = 1.7;
 
 /// Draws the chart into the pane that the Network picture has left empty.
 pub(crate) fn draw(shown: &Shown, options: &RunOptions, picture: &mut RunPicture) {
@@ -14,10 +17,8 @@ pub(crate) fn draw(shown: &Shown, options: &RunOptions, picture: &mut RunPicture
     let is_sliced = is_ticking(shown) && !options.is_exported;
     with_chart(shown, is_sliced, &mut |chart| {
         let pane = picture.geometry.table;
-        let factor = picture.geometry.magnification;
-        let mut drawn = time_picture(chart, (pane.w / factor, pane.h / factor), Some(shown.world().now().min(chart.end)));
-        magnify(&mut drawn.list, factor);
-        picture.list.place(drawn.list, pt(pane.x, pane.y));
+        let zoom = picture.geometry.magnification * if options.screen == Screen::Room { ROOM_ZOOM } else { 1.0 };
+        picture.list.place(chart_pane(chart, pt(pane.w, pane.h), zoom, shown.world().now()), pt(pane.x, pane.y));
     });
 }
 

@@ -206,8 +206,8 @@ fn press(stage: &mut Stage<'_>, pressed: PlayButton) {
         _ => stage.refuse("That action isn't possible in this run right now.".to_owned()),
     }
 
-    // The pointer is still on the buttons, but its next click should aim at the process that matters now.
-    if stage.live.as_mut().and_then(|live| live.held_target.take()).is_some() {
+    // After a fault, the next click should aim at the process that matters now, even if the pointer hasn't left.
+    if pressed != PlayButton::MainRequest && stage.live.as_mut().and_then(|live| live.held_target.take()).is_some() {
         update_playground(stage, PlayMessage::HoldTarget(true));
     }
 }

@@ -134,8 +134,8 @@ fn older_rules(shown: &Shown, dispatch: &Callback<Input>) -> Html {
         if !corrections.is_empty() {
             <div class="shortfalls">
                 <b>{ "Older rules" }</b>
-                <p>{ "This run uses the rules that were in effect when it was created. Those rules have since been \
-                     corrected:" }</p>
+                <p>{ "This run uses the rules that were in effect when it was created. Those rules have since \
+                     changed:" }</p>
                 <ul class="plain">for correction in corrections { <li>{ correction }</li> }</ul>
                 { text_button(dispatch, RunMessage::CurrentRules.into(), "boxed", html! { "Rerun with the current rules" }) }
             </div>

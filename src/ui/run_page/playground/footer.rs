@@ -115,6 +115,8 @@ pub fn request_button(shown: &Shown, look: &'static str, dispatch: &Callback<Inp
         None if is_waiting => ("Waiting to send…".to_owned(), Some("Click to cancel the request."), send),
         None => ("Send a request".to_owned(), Some("The request is sent as soon as a process can accept it."), send),
     };
+    // The button has room for only two lines.
+    let title = title.unwrap_or(&label).to_owned();
     html! { <button type="button" class={classes!("wide", "play-request", look)} {title} {onclick}><span>{ with_names(shown, &label) }</span></button> }
 }
 

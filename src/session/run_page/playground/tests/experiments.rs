@@ -262,7 +262,7 @@ fn a_mistake_in_the_section_is_reported_on_its_line() {
         (&too_many, "at most 5 experiments"),
         ("open charts", "expected “timeline” or “network”"),
         ("beside table; beside picture", "“beside” appears twice"),
-        ("layout ring", "expected “question”, “open”, “beside”, or “try”"),
+        ("layout ring", "expected “question”, “open”, “beside”, “try”, “request”, “values”, or “text”"),
     ];
     for (line, expected) in mistakes {
         let errors =

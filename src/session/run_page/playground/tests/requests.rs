@@ -105,9 +105,15 @@ fn the_set_offers_to_remove_an_element_that_it_has() {
 fn a_label_names_the_value_and_a_refused_value_keeps_its_field() {
     let mut session = editor();
     assert_eq!(names_at(&session, A), ["Type “ ” at position 0", "Paint it green"]);
+    session.update(SelectionMessage::Select(Selection::Process(A)));
     session.update(SelectionMessage::RequestValue(1, 1));
     assert_eq!(names_at(&session, A)[1], "Paint it red");
     assert_eq!(offered(&session, A), [0]);
+
+    // So does a text that has become impossible to type.
+    session.handle(Input::EditText(0, "a".to_owned()));
+    session.handle(Input::TypeText(Action::Request { process: A, offer: 0, argument: 0 }, "abab".to_owned()));
+    assert_eq!((names_at(&session, A).len(), offered(&session, A)), (2, vec![]));
 }
 
 #[test]
