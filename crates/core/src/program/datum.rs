@@ -10,6 +10,7 @@ use std::rc::{Rc, Weak};
 
 use super::limits::{MAX_VALUE_DEPTH, MAX_VALUE_SIZE_2};
 use super::mistake::ErrorKind;
+use super::sortedness::{SortedPrefix, UNKNOWN};
 use crate::model::{END_RECORD, Map, ProcessId, Set};
 
 /// Value of a program. Equal values have equal forms: an empty map is the empty set.
@@ -37,6 +38,8 @@ pub struct Measured<T> {
     depth: u8,
     /// The names that make a list a record.
     shape: Option<Rc<RecordShape>>,
+    /// How much of a list is known to be sorted. Every change but `append` has to reset it.
+    sorted: SortedPrefix,
 }
 
 /// Anything but a record hashes as if the field `shape` didn't exist, so that the digests of saved runs stay valid.
@@ -108,13 +111,13 @@ fn remeasure<'a>(
 impl Datum {
     pub fn list(items: Vec<Datum>) -> Result<Datum, ErrorKind> {
         let (size, depth) = measure(items.iter())?;
-        Ok(Datum::List(Rc::new(Measured { items, size, depth, shape: None })))
+        Ok(Datum::List(Rc::new(Measured { items, size, depth, shape: None, sorted: UNKNOWN })))
     }
 
     /// A record is a list whose elements also have names, like a named tuple in Python.
     pub(crate) fn record(shape: &Rc<RecordShape>, items: Vec<Datum>) -> Result<Datum, ErrorKind> {
         let (size, depth) = measure(items.iter())?;
-        Ok(Datum::List(Rc::new(Measured { items, size, depth, shape: Some(shape.clone()) })))
+        Ok(Datum::List(Rc::new(Measured { items, size, depth, shape: Some(shape.clone()), sorted: UNKNOWN })))
     }
 
     /// The shape and the fields of a record.
@@ -133,7 +136,7 @@ impl Datum {
 
     pub fn set(items: Set<Datum>) -> Result<Datum, ErrorKind> {
         let (size, depth) = measure(items.iter())?;
-        Ok(Datum::Set(Rc::new(Measured { items, size, depth, shape: None })))
+        Ok(Datum::Set(Rc::new(Measured { items, size, depth, shape: None, sorted: UNKNOWN })))
     }
 
     pub fn map(items: Map<Datum, Datum>) -> Result<Datum, ErrorKind> {
@@ -141,12 +144,12 @@ impl Datum {
             return Datum::set(Set::new());
         }
         let (size, depth) = measure(items.iter().flat_map(|(key, value)| [key, value]))?;
-        Ok(Datum::Map(Rc::new(Measured { items, size, depth, shape: None })))
+        Ok(Datum::Map(Rc::new(Measured { items, size, depth, shape: None, sorted: UNKNOWN })))
     }
 
     /// The empty set, which is the empty map too.
     pub fn empty() -> Datum {
-        Datum::Set(Rc::new(Measured { items: Set::new(), size: 1, depth: 1, shape: None }))
+        Datum::Set(Rc::new(Measured { items: Set::new(), size: 1, depth: 1, shape: None, sorted: UNKNOWN }))
     }
 
     /// Set of processes. A run has too few of them to exceed the limit of size.
@@ -161,6 +164,7 @@ impl Datum {
     ) -> Option<Result<T, ErrorKind>> {
         let Datum::List(list) = self else { return None };
         let list = Rc::make_mut(list);
+        list.sorted = UNKNOWN;
         let result = change(&mut list.items);
         Some(result.and_then(|result| {
             (list.size, list.depth) = measure(list.items.iter())?;
@@ -177,6 +181,7 @@ impl Datum {
     ) -> Option<Result<Datum, ErrorKind>> {
         let Datum::List(list) = self else { return None };
         let list = Rc::make_mut(list);
+        list.sorted = UNKNOWN;
         let length = list.items.len();
         Some(change(&mut list.items).and_then(|result| {
             let part = element.unwrap_or(&result).size_and_depth();
@@ -184,6 +189,24 @@ impl Datum {
             (list.size, list.depth) = remeasure((list.size, list.depth), removed, added, list.items.iter())?;
             Ok(result)
         }))
+    }
+
+    /// Adds elements to the end of a list.
+    pub(super) fn append(&mut self, elements: &[Datum]) -> Result<(), ErrorKind> {
+        let Datum::List(list) = self else { return Ok(()) };
+        let list = Rc::make_mut(list);
+        list.items.extend_from_slice(elements);
+        list.sorted.extend(&list.items, elements.len());
+        let (size, depth) = measure(elements.iter())?;
+        (list.size, list.depth) = within_limits(list.size + size - 1, list.depth.max(depth))?;
+        Ok(())
+    }
+
+    /// The elements of a list that is known to be sorted numbers, and how many different ones it has.
+    pub(super) fn as_sorted(&self) -> Option<(&[Datum], u32)> {
+        let Datum::List(list) = self else { return None };
+        let is_sorted = list.sorted.length as usize == list.items.len() && list.shape.is_none();
+        is_sorted.then_some((&list.items, list.sorted.distinct))
     }
 
     /// Adds an element to a set without measuring the whole set again. `None` if the value is no set.
@@ -216,6 +239,7 @@ impl Datum {
     pub(super) fn replace_element(&mut self, offset: usize, value: Datum) -> Result<(), ErrorKind> {
         let Datum::List(list) = self else { return Ok(()) };
         let (list, added) = (Rc::make_mut(list), value.size_and_depth());
+        list.sorted = UNKNOWN;
         let Some(item) = list.items.get_mut(offset) else { return Ok(()) };
         let removed = std::mem::replace(item, value).size_and_depth();
         (list.size, list.depth) = remeasure((list.size, list.depth), removed, added, list.items.iter())?;
@@ -253,7 +277,7 @@ impl Datum {
             (Datum::List(list), Datum::List(grown)) => {
                 let list = Rc::make_mut(list);
                 list.items.extend_from_slice(&grown.items[list.items.len()..]);
-                (list.size, list.depth) = (grown.size, grown.depth);
+                (list.size, list.depth, list.sorted) = (grown.size, grown.depth, grown.sorted);
             }
             (Datum::Set(set), Datum::Set(grown)) => {
                 let (set, all) = (Rc::make_mut(set), grown.items.iter().as_slice());
@@ -294,7 +318,8 @@ impl Datum {
         change: impl FnOnce(&mut Map<Datum, Datum>) -> Result<T, ErrorKind>,
     ) -> Option<Result<T, ErrorKind>> {
         if matches!(self, Datum::Set(set) if set.items.is_empty()) {
-            *self = Datum::Map(Rc::new(Measured { items: Map::new(), size: 1, depth: 1, shape: None }));
+            *self =
+                Datum::Map(Rc::new(Measured { items: Map::new(), size: 1, depth: 1, shape: None, sorted: UNKNOWN }));
         }
         let Datum::Map(map) = self else { return None };
         let map = Rc::make_mut(map);
@@ -357,7 +382,10 @@ impl Datum {
     /// Whether the collection has this element or key; `None` for other values.
     pub fn contains(&self, element: &Datum) -> Option<bool> {
         match self {
-            Datum::List(list) => Some(list.items.contains(element)),
+            Datum::List(list) => {
+                let (sorted, rest) = list.items.split_at(list.sorted.length as usize);
+                Some(sorted.binary_search(element).is_ok() || rest.contains(element))
+            }
             Datum::Set(set) => Some(set.items.contains(element)),
             Datum::Map(map) => Some(map.items.contains_key(element)),
             _ => None,

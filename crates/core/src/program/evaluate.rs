@@ -8,6 +8,7 @@ use super::limits::MAX_EVAL_DEPTH;
 use super::mistake::{ErrorKind, SourceLocation, fail};
 use super::problem::Wanted;
 use super::syntax::{CollectionForm, Comprehension, ComprehensionLoop, Expr, ExprKind, Storage};
+use super::unbuilt::has_unbuilt_operand;
 use crate::model::Map;
 
 impl<'p> Interpreter<'p, '_> {
@@ -205,8 +206,18 @@ impl<'p> Interpreter<'p, '_> {
 
     /// Elements of a collection, in order.
     pub fn eval_elements(&mut self, expr: &'p Expr) -> EvalResult<Vec<Datum>> {
+        let value = self.eval_iterable(expr)?;
+        self.elements_of(expr, value)
+    }
+
+    /// Evaluates a collection, and charges for going through it.
+    pub(super) fn eval_iterable(&mut self, expr: &'p Expr) -> EvalResult<Datum> {
         let value = self.eval(expr)?;
         self.spend_fuel(expr.location, value.size() / 8)?;
+        Ok(value)
+    }
+
+    pub(super) fn elements_of(&self, expr: &Expr, value: Datum) -> EvalResult<Vec<Datum>> {
         value.into_elements().or_else(|other| self.fail_wrong_type(expr.location, Wanted::Iterable, &other))
     }
 
@@ -246,6 +257,12 @@ impl<'p> Interpreter<'p, '_> {
     }
 
     fn eval_comparisons(&mut self, first: &'p Expr, rest: &'p [(Comparison, Expr)]) -> EvalResult<Datum> {
+        if let [(comparison, right)] = rest
+            && has_unbuilt_operand(first, right)
+            && self.operands.is_none()
+        {
+            return self.compare_unbuilt(first, *comparison, right).map(Datum::Bool);
+        }
         let mut left = self.eval(first)?;
         for (comparison, expr) in rest {
             let right = self.eval(expr)?;
@@ -258,7 +275,7 @@ impl<'p> Interpreter<'p, '_> {
         Ok(Datum::Bool(true))
     }
 
-    fn apply_comparison(
+    pub(super) fn apply_comparison(
         &self,
         comparison: Comparison,
         left: &Datum,

@@ -101,7 +101,11 @@ impl<'p> Interpreter<'p, '_> {
                 if self.operands.is_some() && !matches!(operator, Operator::Plus | Operator::Minus) {
                     self.note_use(location, Use::Exact, &[old.clone(), operand.clone()]);
                 }
-                let new = self.apply_operator(*operator, &old, &operand, location)?;
+                let new = if path.is_empty() {
+                    self.apply_to_variable(target.storage, *operator, old.clone(), &operand, location)?
+                } else {
+                    self.apply_operator(*operator, &old, &operand, location)?
+                };
                 self.assign(target, &path, new)?;
                 self.trace_targets(location, std::slice::from_ref(target));
             }

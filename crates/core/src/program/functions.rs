@@ -40,6 +40,9 @@ impl<'p> Interpreter<'p, '_> {
                 Ok(Datum::Number(i64::from(self.agenda.waiting_message_count())))
             }
             BuiltinFunction::Len => {
+                if let Some(count) = self.count_distinct(first_argument)? {
+                    return Ok(Datum::Number(i64::from(count)));
+                }
                 let value = self.eval(first_argument)?;
                 match value.element_count() {
                     Some(count) => Ok(Datum::Number(i64::from(count))),

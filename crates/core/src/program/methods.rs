@@ -126,6 +126,7 @@ fn apply_method(
             }
             return Ok(Datum::Nothing);
         }
+        (MutatingMethod::Append, Datum::List(_)) => Some(object.append(&[first_argument()]).map(|()| Datum::Nothing)),
         (MutatingMethod::Discard, _) => None,
         _ => {
             let element = arguments.last().filter(|_| method != MutatingMethod::Pop);
@@ -152,7 +153,6 @@ fn apply_list_method(
             let offset = if index < 0 { index.saturating_add(length).max(0) } else { index.min(length) };
             list.insert(usize::try_from(offset).unwrap_or_default(), value.clone());
         }
-        (MutatingMethod::Append, [value, ..]) => list.push(value.clone()),
         (MutatingMethod::Remove, [value, ..]) => {
             let offset = list.iter().position(|item| item == value);
             list.remove(offset.ok_or_else(|| ErrorKind::ElementNotFound { key: value.to_source(symbol_names) })?);

@@ -20,7 +20,14 @@ impl<'p> Interpreter<'p, '_> {
     ) -> EvalResult<Datum> {
         let location = arguments.first().map(|expr| expr.location).unwrap_or_default();
         let items = match arguments {
-            [only] => self.eval_elements(only)?,
+            [only] => {
+                let value = self.eval_iterable(only)?;
+                let is_plain = keywords.is_none_or(|call| call.key.is_none()) && self.operands.is_none();
+                if let Some(number) = extreme_of_set(function, &value).filter(|_| is_plain) {
+                    return Ok(Datum::Number(number));
+                }
+                self.elements_of(only, value)?
+            }
             several => self.eval_all(several)?,
         };
         let mut keyed = Vec::with_capacity(items.len());
@@ -72,6 +79,16 @@ impl<'p> Interpreter<'p, '_> {
     fn ordering_error<T>(&self, left: &Datum, right: &Datum, location: SourceLocation) -> EvalResult<T> {
         let (left, right) = (self.describe(left), self.describe(right));
         fail(location, ErrorKind::InvalidOperands { sign: "<", left, right })
+    }
+}
+
+/// The `min` or `max` of a set of numbers. A set is sorted by type first, so only numbers can lie between two numbers.
+fn extreme_of_set(function: BuiltinFunction, value: &Datum) -> Option<i64> {
+    let Datum::Set(set) = value else { return None };
+    match (function, set.items.first()?, set.items.last()?) {
+        (BuiltinFunction::Min, Datum::Number(number), Datum::Number(_))
+        | (BuiltinFunction::Max, Datum::Number(_), Datum::Number(number)) => Some(*number),
+        _ => None,
     }
 }
 

@@ -4,6 +4,7 @@ mod bounds;
 mod digests;
 mod sentences;
 mod support;
+mod unbuilt;
 mod values;
 
 use super::{Datum, ErrorKind, LANGUAGE_VERSION, ProgramEffect, ProgramText, parse_program};
