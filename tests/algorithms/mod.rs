@@ -48,6 +48,7 @@ mod isis_total_order;
 mod lamport_mutex;
 mod lease_lock;
 mod logical_clocks;
+mod long_histories;
 mod maekawa;
 mod marzullo;
 mod merkle_anti_entropy;

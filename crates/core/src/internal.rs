@@ -29,6 +29,9 @@ pub use crate::measures::{
 pub use crate::model::added::Undigested;
 pub use crate::model::argument::Argument;
 pub use crate::model::id::with_process_names;
+pub use crate::model::range_set::ranges_of;
+pub use crate::model::shared_list::SharedList;
+pub use crate::model::shared_map::SharedMap;
 pub use crate::model::state_picture::{Arrowhead, Part, PictureData, Place};
 pub use crate::model::words::listed;
 pub use crate::program::assignment::error::{AssignmentError, AssignmentProblem, SourceFile};
@@ -75,6 +78,7 @@ pub use crate::sim::play::{
 pub use crate::sim::property_subject::property_subject;
 pub use crate::sim::setting_label::{SettingLabel, setting_labels};
 pub use crate::sim::settings_assumption::Premise;
+pub use crate::sim::spare_ghost::copy_of_ghost;
 pub use crate::sim::start::indications_at_start;
 pub use crate::sim::state_row::QuorumGoal;
 pub use crate::sim::stored::{StoredItem, versions_value};

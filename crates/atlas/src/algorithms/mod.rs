@@ -24,6 +24,7 @@ pub mod snapshot;
 pub mod stable_properties;
 pub mod time;
 mod words;
+mod ascending;
 
 /// Whether a run keeps the rules from before the corrections in `Algorithm::CORRECTIONS_SINCE_3`.
 fn has_version_3_rules(settings: &crate::sim::PlanSettings<'_>) -> bool {

@@ -67,6 +67,8 @@ pub struct StateHasher<'a> {
     compact_start: Option<usize>,
     /// Whether `END_RECORD` counts.
     marks_records: bool,
+    /// Whether `SIZE_PROBE` counts.
+    is_for_size: bool,
 }
 
 /// Upper 64 bits of every marker. No number in a state has them.
@@ -83,6 +85,8 @@ pub(super) const PER_PROCESS_MARKER: u128 = MARKER_PREFIX | 3;
 pub(super) const TOGGLE_COMPACT: u128 = MARKER_PREFIX | 4;
 /// Follows the fields of a record in a program.
 pub(crate) const END_RECORD: u128 = MARKER_PREFIX | 5;
+/// Only has an effect on a hasher that measures memory.
+const SIZE_PROBE: u128 = MARKER_PREFIX | 6;
 /// Announces a process: the lowest 16 bits are its number.
 pub(super) const PROCESS_MARKER: u128 = MARKER_PREFIX | 1 << 16;
 
@@ -97,6 +101,7 @@ impl<'a> StateHasher<'a> {
             compact_words: 0,
             compact_start: None,
             marks_records: false,
+            is_for_size: false,
         }
     }
 
@@ -104,6 +109,11 @@ impl<'a> StateHasher<'a> {
     /// next value, so `[Q(1), None]` may hash like `[[1], False]`.
     pub(crate) fn for_fingerprint(renaming: Option<&'a [u64]>) -> Self {
         StateHasher { marks_records: true, ..StateHasher::new(renaming) }
+    }
+
+    /// A hasher that only counts words, so a value may leave out the parts that take no memory.
+    pub(crate) fn for_size() -> Self {
+        StateHasher { is_for_size: true, ..StateHasher::new(None) }
     }
 
     pub fn mix(&mut self, word: u64) {
@@ -121,8 +131,9 @@ impl<'a> StateHasher<'a> {
         if marker & PROCESS_MARKER == PROCESS_MARKER {
             return self.mix(self.name(marker as u16));
         }
-        if marker == END_RECORD {
-            if self.marks_records {
+        if marker == END_RECORD || marker == SIZE_PROBE {
+            let counts = if marker == END_RECORD { self.marks_records } else { self.is_for_size };
+            if counts {
                 self.digest.mix((MARKER_PREFIX >> 64) as u64);
             }
             return;
@@ -224,8 +235,17 @@ impl Hasher for StateHasher<'_> {
 
 /// Whether a hasher computes a fingerprint and not a digest. `Hash` can only tell by whether `END_RECORD` has an effect.
 pub(crate) fn is_for_fingerprint(hasher: &mut impl Hasher) -> bool {
+    has_effect(hasher, END_RECORD)
+}
+
+/// Whether a hasher comes from [`StateHasher::for_size`].
+pub(super) fn is_for_size(hasher: &mut impl Hasher) -> bool {
+    has_effect(hasher, SIZE_PROBE)
+}
+
+fn has_effect(hasher: &mut impl Hasher, marker: u128) -> bool {
     let before = hasher.finish();
-    hasher.write_u128(END_RECORD);
+    hasher.write_u128(marker);
     hasher.finish() != before
 }
 

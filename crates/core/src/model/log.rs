@@ -1,18 +1,11 @@
 //! Replicated log that is cheap to copy.
 //!
 //! A recording keeps thousands of worlds, and every world holds the log of every process, so a copy must not cost the
-//! length of the log: chunks are shared until one of the owners appends. Every entry also carries the digest of the log
-//! up to and including itself, so that "are these two logs the same up to here?" is one comparison; the log-matching
-//! property asks it after every step.
+//! length of the log. The log-matching property also compares the logs after every step. `shared_list.rs` does both.
 
 use std::hash::{Hash, Hasher};
-use std::rc::Rc;
 
-use super::digest_of;
-
-/// Number of entries in a chunk. Appending to a shared log copies its newest chunk and, when that chunk fills up, the
-/// list of full chunks.
-const CHUNK_LEN: usize = 64;
+use super::shared_list::SharedList;
 
 /// Entry of a log. The first has index 1, as in the papers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -21,15 +14,10 @@ pub struct LogEntry {
     pub command: u32,
 }
 
-/// Part of a log: entries, each with the digest of the log up to and including it.
-type Chunk = Vec<(LogEntry, u64)>;
-
 /// Replicated log: a sequence of entries, indexed from 1.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Eq)]
 pub struct Log {
-    full_chunks: Rc<Vec<Rc<Chunk>>>,
-    /// Newest entries, fewer than [`CHUNK_LEN`].
-    tail: Rc<Chunk>,
+    entries: SharedList<LogEntry>,
 }
 
 impl Log {
@@ -39,7 +27,7 @@ impl Log {
 
     /// Index of the last entry; 0 when there is none.
     pub fn last_index(&self) -> u32 {
-        (self.full_chunks.len() * CHUNK_LEN + self.tail.len()) as u32
+        self.entries.len() as u32
     }
 
     /// Term of the last entry; 0 when there is none.
@@ -48,7 +36,7 @@ impl Log {
     }
 
     pub fn get(&self, index: u32) -> Option<LogEntry> {
-        self.entry_with_digest(index).map(|(entry, _)| *entry)
+        self.entries.get((index as usize).checked_sub(1)?).copied()
     }
 
     /// Term of the entry at `index`; 0 for index 0 and beyond the end.
@@ -58,31 +46,16 @@ impl Log {
 
     /// Digest of the first `index` entries.
     pub fn prefix_digest(&self, index: u32) -> u64 {
-        self.entry_with_digest(index).map_or(0, |(_, prefix)| *prefix)
+        self.entries.prefix_digest(index as usize)
     }
 
     pub fn push(&mut self, entry: LogEntry) {
-        let prefix_digest = digest_of(&(self.prefix_digest(self.last_index()), entry));
-        make_unique(&mut self.tail).push((entry, prefix_digest));
-        if self.tail.len() == CHUNK_LEN {
-            let chunk = std::mem::take(&mut self.tail);
-            Rc::make_mut(&mut self.full_chunks).push(chunk);
-        }
+        self.entries.push(entry);
     }
 
     /// Removes all entries but the first `length`.
     pub fn truncate(&mut self, length: u32) {
-        let length = length as usize;
-        if length >= self.last_index() as usize {
-            return;
-        }
-        let full_chunk_count = length / CHUNK_LEN;
-        if full_chunk_count < self.full_chunks.len() {
-            let full_chunks = Rc::make_mut(&mut self.full_chunks);
-            self.tail = full_chunks[full_chunk_count].clone();
-            full_chunks.truncate(full_chunk_count);
-        }
-        make_unique(&mut self.tail).truncate(length % CHUNK_LEN);
+        self.entries.truncate(length as usize);
     }
 
     /// Entries from `index` (from 1) to the end.
@@ -104,34 +77,13 @@ impl Log {
         let same_term_index = (1..=common_length).rev().find(|&index| self.term_at(index) == other.term_at(index))?;
         (self.prefix_digest(same_term_index) != other.prefix_digest(same_term_index)).then_some(same_term_index)
     }
-
-    fn entry_with_digest(&self, index: u32) -> Option<&(LogEntry, u64)> {
-        let offset = (index as usize).checked_sub(1)?;
-        match self.full_chunks.get(offset / CHUNK_LEN) {
-            Some(chunk) => chunk.get(offset % CHUNK_LEN),
-            None => self.tail.get(offset - self.full_chunks.len() * CHUNK_LEN),
-        }
-    }
-}
-
-/// Unshares a chunk, with room to append. `Rc::make_mut` would copy the chunk twice: once to own it and once to
-/// append.
-fn make_unique(chunk: &mut Rc<Chunk>) -> &mut Chunk {
-    if Rc::get_mut(chunk).is_none() {
-        let mut copy = Vec::with_capacity((2 * chunk.len() + 1).min(CHUNK_LEN));
-        copy.extend_from_slice(chunk);
-        *chunk = Rc::new(copy);
-    }
-    Rc::get_mut(chunk).expect("a fresh copy has one owner")
 }
 
 impl PartialEq for Log {
     fn eq(&self, other: &Self) -> bool {
-        self.last_index() == other.last_index() && self.iter().eq(other.iter())
+        self.entries == other.entries
     }
 }
-
-impl Eq for Log {}
 
 impl Hash for Log {
     /// Hashes the length and the digest of the whole log, which stand for all entries.

@@ -6,7 +6,7 @@
 use std::hash::{Hash, Hasher};
 
 use super::ProcessId;
-use super::digest::{BEGIN_UNORDERED, END_ELEMENT, END_UNORDERED, TOGGLE_COMPACT};
+use super::digest::{BEGIN_UNORDERED, END_ELEMENT, END_UNORDERED, TOGGLE_COMPACT, is_for_size};
 
 /// Set of (process, number) pairs, in ascending order. Suited to thousands of pairs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -72,12 +72,18 @@ impl RangeSet {
     }
 }
 
+/// The process, the first number, and the last number of each range, in ascending order.
+pub fn ranges_of(set: &RangeSet) -> &[(ProcessId, u32, u32)] {
+    &set.ranges
+}
+
 /// Hashes as a [`Set`](super::Set) of the same pairs does.
 impl Hash for RangeSet {
     fn hash<H: Hasher>(&self, state: &mut H) {
         state.write_usize(self.ranges.iter().map(|(_, first, last)| (last - first) as usize + 1).sum());
         state.write_u128(BEGIN_UNORDERED);
         for &(process, first, last) in &self.ranges {
+            let last = if last - first > 8 && is_for_size(state) { first } else { last };
             for number in first..=last {
                 (process, number).hash(state);
                 state.write_u128(END_ELEMENT);
@@ -96,6 +102,16 @@ impl Hash for RangeSet {
 mod tests {
     use super::*;
     use crate::model::{Set, StateHasher, digest_of};
+
+    #[test]
+    fn measuring_a_long_range_does_not_go_through_its_numbers() {
+        let set = RangeSet { ranges: vec![(ProcessId(1), 1, 1_000)] };
+        let counts = [StateHasher::new(None), StateHasher::for_size()].map(|mut hasher| {
+            set.hash(&mut hasher);
+            hasher.word_counts()
+        });
+        assert_eq!(counts, [(2_001, 3), (3, 3)]);
+    }
 
     /// A range set and an ordinary set after the same inserts, from a generator with a fixed seed.
     fn random_sets(seed: u64) -> (RangeSet, Set<(ProcessId, u32)>) {

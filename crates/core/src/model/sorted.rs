@@ -36,19 +36,19 @@ impl<T: Hash + 'static> Hash for Set<T> {
             // Numbers contain no process to rename, so the vector is hashed in one piece.
             self.items.hash(state);
         } else {
-            hash_unordered(&self.items, state);
+            hash_unordered(self.items.len(), self.items.iter(), state);
         }
     }
 }
 
 impl<K: Hash, V: Hash> Hash for Map<K, V> {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        hash_unordered(&self.items, state);
+        hash_unordered(self.items.len(), self.items.iter(), state);
     }
 }
 
-fn hash_unordered<T: Hash, H: Hasher>(items: &[T], state: &mut H) {
-    state.write_usize(items.len());
+pub(super) fn hash_unordered<H: Hasher>(length: usize, items: impl Iterator<Item: Hash>, state: &mut H) {
+    state.write_usize(length);
     state.write_u128(BEGIN_UNORDERED);
     for item in items {
         item.hash(state);
@@ -242,6 +242,15 @@ impl<K: Ord, V> Map<K, V> {
         K: Borrow<Q>,
     {
         self.items.binary_search_by(|(other, _)| other.borrow().cmp(key))
+    }
+}
+
+impl<K: Clone + Eq, V: Clone + Eq> Map<K, V> {
+    /// Becomes equal to the other map, but keeps the first entries as far as they already are.
+    pub(crate) fn catch_up_with(&mut self, other: &Self) {
+        let common = self.items.iter().zip(&other.items).take_while(|(ours, theirs)| ours == theirs).count();
+        self.items.truncate(common);
+        self.items.extend_from_slice(&other.items[common..]);
     }
 }
 

@@ -78,19 +78,25 @@ impl<'a, A: Algorithm> Context<'a, A> {
     /// Sends a message to another process. A process does not send to itself: it calls a function instead.
     #[track_caller]
     pub fn send(&mut self, to: ProcessId, message: A::Message) {
+        self.send_shared(to, Rc::new(message));
+    }
+
+    #[track_caller]
+    fn send_shared(&mut self, to: ProcessId, message: Rc<A::Message>) {
         assert!(to != self.env.me && to.0 < self.env.count, "{} sends to {to}", self.env.me);
         let kind = if self.env.has_legacy_rules { message.former_kind() } else { message.kind() };
         let sign = message.sign();
         let line = Location::caller().line();
-        self.effects.push(Effect::Send { to, message: Rc::new(message), kind, sign, line });
+        self.effects.push(Effect::Send { to, message, kind, sign, line });
     }
 
     /// Sends the same message to each of these processes, except this one.
     #[track_caller]
     pub fn send_all(&mut self, to: impl IntoIterator<Item = ProcessId>, message: &A::Message) {
+        let message = Rc::new(message.clone());
         for process in to {
             if process != self.env.me {
-                self.send(process, message.clone());
+                self.send_shared(process, message.clone());
             }
         }
     }

@@ -66,6 +66,7 @@ pub(crate) mod setting_label;
 pub(crate) mod settings_assumption;
 mod running;
 mod stack;
+pub(crate) mod spare_ghost;
 pub(crate) mod start;
 mod stack_cards;
 pub(crate) mod state_row;

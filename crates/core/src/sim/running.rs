@@ -112,6 +112,8 @@ impl World {
         let list = std::mem::take(list);
         let mut armed_crash = self.hosts[process.index()].armed_crash();
         let mut has_crashed = armed_crash.is_some_and(|armed_crash| armed_crash.left == 0);
+        // The copies of a broadcast share their payload, so it's only hashed once.
+        let mut last_sent = None;
         for LayeredEffect { effect, atomic_with_write: is_atomic_with_write, .. } in &list {
             if has_crashed && !is_atomic_with_write {
                 break;
@@ -119,6 +121,12 @@ impl World {
             step.done += 1;
             match effect {
                 Effect::Send { to, message, kind, sign, .. } => {
+                    let digest = match last_sent {
+                        Some((last, digest)) if Rc::ptr_eq(last, message) => digest,
+                        _ => message.digest(),
+                    };
+                    last_sent = Some((message, digest));
+                    self.digest.mix(digest);
                     self.send(process, *to, message, (*kind, *sign), step);
                 }
                 Effect::SetTimer { timer, micros } => {

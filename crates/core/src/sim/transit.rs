@@ -91,7 +91,6 @@ impl World {
         let link = host.link_end_mut(to);
         let id = MessageId { from, to, nth: link.sent_count, copy: 0 };
         link.sent_count += 1;
-        self.digest.mix(payload.digest());
         let message = InFlight {
             id,
             serial: 0,

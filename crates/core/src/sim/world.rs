@@ -17,6 +17,7 @@ use super::property::{DynGlobalState, FirstViolation, LivenessProgress, Property
 use super::referee::observe_request;
 use super::running::HandlerCall;
 use super::script::{PatternWatch, SkippedEntries};
+use super::spare_ghost::retire_ghost;
 use super::step::{Cause, DeliveryStatus, EventKind, EventRow, NO_PROCESS, Step, flags};
 use super::verdict::SkippedEvents;
 use crate::clocks;
@@ -413,7 +414,7 @@ impl World {
     /// Rough size in bytes of a copy of all states and messages in flight, and the number of 8-byte words that were
     /// hashed to measure it.
     pub(crate) fn state_size(&self) -> (usize, usize) {
-        let mut hasher = StateHasher::new(None);
+        let mut hasher = StateHasher::for_size();
         let states = self.hosts.iter().flat_map(|host| [&host.state, &host.stable]);
         states.flatten().chain([&self.ghost]).for_each(|object| (**object).print(&mut hasher));
         // Consecutive messages that share a payload count it once.
@@ -547,7 +548,7 @@ impl World {
             _ => self.algorithm.watch_and_check(&global, self.event_count, &mut self.violations),
         };
         if let Some(ghost) = new_ghost {
-            self.ghost = ghost;
+            retire_ghost(std::mem::replace(&mut self.ghost, ghost));
         }
         if self.violations.len() > old_violation_count {
             step.row.flags |= flags::VIOLATION;

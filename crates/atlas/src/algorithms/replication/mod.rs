@@ -4,6 +4,7 @@ pub mod chain;
 pub mod client;
 mod client_view;
 pub mod craq;
+pub(super) mod indexed_log;
 mod ping_timer;
 pub mod primary_backup;
 pub mod session_guarantees;

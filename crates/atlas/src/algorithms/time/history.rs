@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use super::clock_client::{ClockEvent, Stamped};
 use crate::clocks::VectorClock;
-use crate::model::{Map, ProcessId};
+use crate::model::{Map, ProcessId, Unhashed};
 
 /// Event: its stamp, and how many events of each process are in its past, itself included.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -31,11 +31,32 @@ pub struct ClockHistory<S> {
     /// By sender and number of a message: the index of its send event among the sender's events.
     send_indices: Map<(ProcessId, u32), u32>,
     latest_process: Option<ProcessId>,
+    /// Whether `note_order` has seen a stamp that didn't exceed the one before it at its process.
+    has_stalled: Unhashed<bool>,
 }
 
 impl<S> Default for ClockHistory<S> {
     fn default() -> Self {
-        ClockHistory { events_by_process: Vec::new(), send_indices: Map::new(), latest_process: None }
+        ClockHistory {
+            events_by_process: Vec::new(),
+            send_indices: Map::new(),
+            latest_process: None,
+            has_stalled: Unhashed(false),
+        }
+    }
+}
+
+impl ClockHistory<u64> {
+    /// Compares the latest stamp with the one before it. `repeated_stamp` relies on a call after every `record`.
+    pub(super) fn note_order(&mut self) {
+        let pair = self.earlier_own_events().next_back().zip(self.latest());
+        *self.has_stalled |= pair.is_some_and(|(before, latest)| before.stamp >= latest.stamp);
+    }
+
+    /// The first earlier event with the same process and stamp as the latest one.
+    pub(super) fn repeated_stamp(&self) -> Option<StampedEvent<'_, u64>> {
+        let latest = self.latest().filter(|_| *self.has_stalled)?;
+        self.earlier_own_events().find(|earlier| earlier.stamp == latest.stamp)
     }
 }
 

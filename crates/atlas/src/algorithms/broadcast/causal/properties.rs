@@ -1,5 +1,7 @@
 //! What FIFO and causal-order broadcast promise.
 
+use orrery_core::internal::SharedMap;
+
 use super::Causal;
 use crate::algorithms::broadcast::reliable::{BroadcastId, Deliveries, broadcast_name};
 use crate::sim::prelude::*;
@@ -9,7 +11,7 @@ use crate::sim::prelude::*;
 pub struct Ghost {
     deliveries: Deliveries,
     /// Causal past of each message: all that its sender had delivered, and what comes before that.
-    past: Map<BroadcastId, RangeSet>,
+    past: SharedMap<BroadcastId, RangeSet>,
     delivered: Map<ProcessId, RangeSet>,
     /// Violation of a sender's order: a process, the message that it delivered, and the one that was due before.
     fifo_violation: Option<(ProcessId, BroadcastId, BroadcastId)>,
@@ -23,8 +25,11 @@ impl Ghost {
         let delivered = self.delivered.get_or_insert_with(process, RangeSet::new);
         if key.0 == process {
             let mut past = delivered.clone();
-            for predecessor in delivered.iter().filter_map(|predecessor| self.past.get(&predecessor)) {
-                past.extend(predecessor);
+            // Until something goes wrong, a process has also delivered the past of every message that it has delivered.
+            if self.causal_violation.is_some() || !self.deliveries.is_faultless() {
+                for predecessor in delivered.iter().filter_map(|predecessor| self.past.get(&predecessor)) {
+                    past.extend(predecessor);
+                }
             }
             self.past.insert(key, past);
         } else if let Some(past) = self.past.get(&key) {

@@ -1,5 +1,7 @@
 //! What reliable broadcast promises.
 
+use orrery_core::internal::SharedMap;
+
 use super::{BroadcastId, RelayMode, Reliable, broadcast_name};
 use crate::sim::prelude::*;
 
@@ -9,7 +11,7 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Deliveries {
     /// Of each message: the digest of what was broadcast, and who has delivered it.
-    messages: Map<BroadcastId, (u64, Set<ProcessId>)>,
+    messages: SharedMap<BroadcastId, (u64, Set<ProcessId>)>,
     first_duplicate: Option<(ProcessId, BroadcastId)>,
     first_invented: Option<(ProcessId, BroadcastId)>,
 }
@@ -21,14 +23,22 @@ impl Deliveries {
     }
 
     pub fn deliver(&mut self, process: ProcessId, key: BroadcastId, digest: u64) {
-        let is_new = !self.messages.contains_key(&key);
-        let (sent_digest, delivered_by) = self.messages.get_or_insert_with(key, || (digest, Set::new()));
+        let is_new = self.messages.get(&key).is_none();
+        if is_new {
+            self.broadcast(key, digest);
+        }
+        let Some((sent_digest, delivered_by)) = self.messages.get_mut(&key) else { return };
         if (is_new && process != key.0) || *sent_digest != digest {
             self.first_invented = self.first_invented.or(Some((process, key)));
         }
         if !delivered_by.insert(process) {
             self.first_duplicate = self.first_duplicate.or(Some((process, key)));
         }
+    }
+
+    /// Whether no message was delivered twice or made up.
+    pub(crate) fn is_faultless(&self) -> bool {
+        self.first_duplicate.is_none() && self.first_invented.is_none()
     }
 
     /// Violation of “no duplication”, if any.

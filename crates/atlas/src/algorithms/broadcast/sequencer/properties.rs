@@ -11,6 +11,8 @@ pub struct Ghost {
     sequence: Vec<BroadcastId>,
     /// A process, the message that it delivered, and the one that another process has at that index.
     divergence: Option<(ProcessId, BroadcastId, BroadcastId)>,
+    /// The number of deliveries at each process. Unless one is repeated, that is the index of its next one.
+    counts: Unhashed<Map<ProcessId, usize>>,
 }
 
 impl Ghost {
@@ -20,7 +22,13 @@ impl Ghost {
             Indication::Broadcast(data) => self.deliveries.broadcast(data.key, u64::from(data.payload)),
             Indication::Deliver(data) => {
                 self.deliveries.deliver(process, data.key, u64::from(data.payload));
-                let index = delivered.iter().position(|key| *key == data.key).unwrap_or(0);
+                let count = self.counts.get_or_insert_with(process, || 0);
+                let index = if self.deliveries.is_faultless() && delivered.get(*count) == Some(&data.key) {
+                    *count
+                } else {
+                    delivered.iter().position(|key| *key == data.key).unwrap_or(0)
+                };
+                *count += 1;
                 match self.sequence.get(index) {
                     Some(other) if *other != data.key => {
                         self.divergence = self.divergence.or(Some((process, data.key, *other)));

@@ -81,7 +81,7 @@ fn instance_names(instances: &Set<Instance>) -> Vec<String> {
     instances.iter().map(Instance::to_string).collect()
 }
 
-pub(super) fn records_value(records: &Map<Instance, Record>) -> Value {
+pub(super) fn records_value(records: &SharedMap<Instance, Record>) -> Value {
     let describe = |(instance, record): (&Instance, &Record)| match record.promised.round {
         0 => format!("{instance}: {}", record.vote.to_value()),
         _ => format!("{instance}: {}, promised {}", record.vote.to_value(), record.promised.to_value()),

@@ -13,6 +13,7 @@ impl EPaxos {
                 component.remove(&instance);
                 self.executed.push(instance);
                 self.record_mut(instance).executed = true;
+                self.backlog.remove(&instance);
                 indications.push(Indication::Executed { instance, command });
             }
         }
@@ -33,8 +34,10 @@ impl EPaxos {
     pub(super) fn dependency_closure(&self, start: Instance) -> Result<Set<Instance>, Instance> {
         let (mut reached, mut unvisited) = (Set::from([start]), vec![start]);
         while let Some(instance) = unvisited.pop() {
-            for &dependency in self.committed_proposal(instance).ok_or(instance)?.deps.iter() {
-                if !self.has_executed(dependency) && reached.insert(dependency) {
+            // Every dependency of a committed command has a record, and usually only a few of those aren't executed.
+            let dependencies = &self.committed_proposal(instance).ok_or(instance)?.deps;
+            for dependency in self.unexecuted() {
+                if dependencies.contains(&dependency) && reached.insert(dependency) {
                     unvisited.push(dependency);
                 }
             }

@@ -28,8 +28,9 @@ pub use state::{Ballot, Command, Instance, Proposal, Stable, Vote};
 
 use std::rc::Rc;
 
-use orrery_core::internal::Premise;
+use orrery_core::internal::{Premise, SharedMap};
 
+use crate::algorithms::ascending::{among, missing};
 use crate::sim::prelude::*;
 use state::{Attempt, Phase, Record, Status};
 
@@ -38,7 +39,7 @@ use state::{Attempt, Phase, Record, Status};
 pub struct EPaxos {
     /// Instances that it has heard of, if only as a dependency.
     #[variable(name = "cmds", durable, with = appearance::records_value)]
-    records: Map<Instance, Record>,
+    records: SharedMap<Instance, Record>,
     /// Executed instances, in order.
     #[variable(durable)]
     executed: Vec<Instance>,
@@ -46,6 +47,9 @@ pub struct EPaxos {
     leading: Vec<Attempt>,
     /// Instance for which the recovery timer runs.
     awaited: Option<Instance>,
+    /// The instances in `records` that aren't executed.
+    #[variable(skip)]
+    backlog: Unhashed<Set<Instance>>,
 }
 
 /// Parameter and variants of the card.
@@ -79,7 +83,8 @@ impl Algorithm for EPaxos {
     }
 
     fn on_recover(Stable { records, executed }: Stable, ctx: &mut Ctx<'_>) -> Self {
-        let mut replica = EPaxos { records, executed, ..EPaxos::default() };
+        let backlog = records.iter().filter(|(_, record)| !record.executed).map(|(&instance, _)| instance).collect();
+        let mut replica = EPaxos { backlog: Unhashed(backlog), records, executed, ..EPaxos::default() };
         replica.await_first_uncommitted(ctx);
         replica
     }
@@ -147,9 +152,13 @@ impl EPaxos {
 
     /// The proposal, placed after every conflicting command that this replica knows.
     fn with_conflicts(&self, instance: Instance, mut proposal: Proposal) -> Proposal {
+        let proposed = proposal.deps.clone();
+        let mut is_proposed = among(proposed.iter());
         for (&other, record) in self.records.iter().filter(|(other, _)| **other != instance) {
             if let Some(vote) = record.vote.as_ref().filter(|vote| vote.may_conflict_with(proposal.command)) {
-                Rc::make_mut(&mut proposal.deps).insert(other);
+                if !is_proposed(&other) {
+                    Rc::make_mut(&mut proposal.deps).insert(other);
+                }
                 proposal.seq = proposal.seq.max(vote.proposal.seq + 1);
             }
         }
@@ -219,7 +228,7 @@ impl EPaxos {
         ctx.step(label::COMMIT);
         self.stop_leading(instance, ctx);
         // Whatever a committed command depends on has to be committed too, by recovery if need be.
-        for &dependency in proposal.deps.iter() {
+        for dependency in missing(proposal.deps.iter(), self.records.keys()) {
             self.record_mut(dependency);
         }
         let record = self.record_mut(instance);

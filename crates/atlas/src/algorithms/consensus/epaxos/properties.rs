@@ -85,8 +85,9 @@ impl Ghost {
             let shown = Unhashed(Some(format!("{command} was committed in {instance} but was never proposed there")));
             self.validity_violation = Some(ObservedViolation { process, other: process, sentence, shown });
         }
+        let mut is_dependency = among(first_proposal.deps.iter());
         let unordered = self.committed_conflicts(first_proposal.command).find(|(rival, rival_proposal)| {
-            *rival != instance && !first_proposal.deps.contains(rival) && !rival_proposal.deps.contains(&instance)
+            *rival != instance && !is_dependency(rival) && !rival_proposal.deps.contains(&instance)
         });
         if let Some((rival, _)) = unordered {
             let sentence = format!("neither of {rival} and {instance} depends on the other");
@@ -97,10 +98,14 @@ impl Ghost {
 
     /// Checks a write against the order of writes to its key: no other write may have been executed at the same index.
     fn observe_execution(&mut self, process: ProcessId, state: &EPaxos, instance: Instance, command: Command) {
-        let executed_before: Set<Instance> =
-            state.executed.iter().copied().take_while(|other| *other != instance).collect();
+        // The state is that after the whole event, which may have executed further instances.
+        let position = state.executed.iter().rposition(|other| *other == instance).unwrap_or(state.executed.len());
+        let later = &state.executed[position..];
+        let executed_before =
+            || state.records.iter().filter(|(other, record)| record.executed && !later.contains(other));
+        let mut was_executed = among(executed_before().map(|(other, _)| other));
         if let Some(earlier) =
-            self.history_mut(instance).earlier_conflicts.iter().find(|earlier| !executed_before.contains(earlier))
+            self.history_mut(instance).earlier_conflicts.iter().find(|earlier| !was_executed(earlier))
         {
             let sentence =
                 format!("{process} executes {instance} before {earlier}, which was committed before {instance} began");
@@ -110,11 +115,9 @@ impl Ghost {
             )));
             self.real_time_violation = Some(ObservedViolation { process, other: process, sentence, shown });
         }
-        let conflicts = |other: &&Instance| {
-            state.committed_proposal(**other).is_some_and(|proposal| proposal.command.conflicts_with(command))
-        };
-        let index = executed_before.iter().filter(conflicts).count() as u32;
-        for (&rival, history) in &self.instances {
+        let votes = executed_before().filter_map(|(_, record)| record.vote.as_ref());
+        let index = votes.filter(|vote| vote.proposal.command.conflicts_with(command)).count() as u32;
+        for (&rival, history) in self.instances.iter() {
             if let Some((other, rival_index)) = history.first_execution
                 && rival_index == index
                 && rival != instance

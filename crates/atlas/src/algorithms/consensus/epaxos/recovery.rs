@@ -8,8 +8,7 @@ use super::*;
 impl EPaxos {
     /// Keeps the recovery timer running for the first instance that is not committed.
     pub(super) fn await_first_uncommitted(&mut self, ctx: &mut Ctx<'_>) {
-        let first_uncommitted =
-            self.records.keys().copied().find(|&instance| self.committed_proposal(instance).is_none());
+        let first_uncommitted = self.unexecuted().find(|&instance| self.committed_proposal(instance).is_none());
         if first_uncommitted != self.awaited {
             self.awaited = first_uncommitted;
             match first_uncommitted {

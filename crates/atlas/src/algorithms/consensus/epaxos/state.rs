@@ -84,7 +84,7 @@ pub(super) struct Record {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Variables)]
 pub struct Stable {
     #[variable(name = "cmds", with = appearance::records_value)]
-    pub(super) records: Map<Instance, Record>,
+    pub(super) records: SharedMap<Instance, Record>,
     pub(super) executed: Vec<Instance>,
 }
 
@@ -116,7 +116,12 @@ impl Attempt {
         for Vote { proposal, .. } in self.votes() {
             union.command = proposal.command;
             union.seq = union.seq.max(proposal.seq);
-            Rc::make_mut(&mut union.deps).extend(proposal.deps.iter().copied());
+            if union.deps.is_empty() {
+                union.deps = proposal.deps.clone();
+            } else if union.deps != proposal.deps {
+                let added = missing(proposal.deps.iter(), union.deps.iter());
+                Rc::make_mut(&mut union.deps).extend(added);
+            }
         }
         union
     }
@@ -125,7 +130,11 @@ impl Attempt {
 impl EPaxos {
     /// Record of an instance; an empty one is created if there is none.
     pub(super) fn record_mut(&mut self, instance: Instance) -> &mut Record {
-        self.records.get_or_insert_with(instance, Record::default)
+        if self.records.get(&instance).is_none() {
+            self.records.insert(instance, Record::default());
+            self.backlog.insert(instance);
+        }
+        self.records.get_mut(&instance).expect("a missing record was just added")
     }
 
     pub(super) fn vote(&self, instance: Instance) -> Option<&Vote> {
@@ -141,7 +150,7 @@ impl EPaxos {
     }
 
     pub(super) fn unexecuted(&self) -> impl Iterator<Item = Instance> {
-        self.records.iter().filter(|(_, record)| !record.executed).map(|(&instance, _)| instance)
+        self.backlog.iter().copied()
     }
 
     pub(super) fn stable(&self) -> Stable {

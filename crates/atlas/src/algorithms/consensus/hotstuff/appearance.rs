@@ -46,8 +46,7 @@ impl Appearance for HotStuff {
 
     fn summary(&self, process_count: u16) -> ProcessSummary {
         let mut summary = ProcessSummary { first: 1, ..ProcessSummary::default() };
-        for entry in &self.tip().chain {
-            let settled = self.committed.chain.contains(entry);
+        for (entry, settled) in self.with_commits(self.tip()) {
             summary.cells.push(LogCell { text: command_text(entry), tint: entry.view, settled });
         }
         if let Some((label, members)) = self.quorum_so_far() {
@@ -68,14 +67,21 @@ impl HotStuff {
 
     /// Chain of a block as cells for display, each labelled with its view.
     pub(super) fn cells(&self, block: &Block) -> Vec<HeldCell> {
-        let cell = |entry: &Entry| match entry {
-            _ if self.committed.chain.contains(entry) => HeldCell::new(entry.view, command_text(entry)),
+        let cell = |(entry, is_committed): (&Entry, bool)| match entry {
+            _ if is_committed => HeldCell::new(entry.view, command_text(entry)),
             _ if self.locked.chain.last() == Some(entry) => {
                 HeldCell::pending(format!("lock {}", entry.view), command_text(entry))
             }
             _ => HeldCell::pending(entry.view, command_text(entry)),
         };
-        block.chain.iter().map(cell).collect()
+        self.with_commits(block).map(cell).collect()
+    }
+
+    /// Each entry of a block's chain, and whether this replica has committed it.
+    fn with_commits<'a>(&'a self, block: &'a Block) -> impl Iterator<Item = (&'a Entry, bool)> {
+        let common = block.chain.common_len(&self.committed.chain);
+        let entries = block.chain.iter().enumerate();
+        entries.map(move |(index, entry)| (entry, index < common || self.committed.entry_of(entry.view) == Some(entry)))
     }
 
     /// Label and senders of the votes or NEW-VIEW messages that a leader is collecting to begin its view.

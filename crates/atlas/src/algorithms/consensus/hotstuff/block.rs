@@ -1,5 +1,7 @@
 //! Blocks, and the chains that they form.
 
+use orrery_core::internal::SharedList;
+
 /// Command of a client: the value that it writes to x. Equal values are the same command.
 pub type Command = u32;
 
@@ -15,7 +17,7 @@ pub(super) struct Entry {
 /// Each block carries the quorum certificate of its parent, so all ancestors are certified.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Block {
-    pub(super) chain: Vec<Entry>,
+    pub(super) chain: SharedList<Entry>,
 }
 
 /// Quorum certificate, the paper's QC: proof that N − f replicas have voted for a block. It is modelled as that block,
@@ -33,7 +35,19 @@ impl Block {
 
     /// Parent, the paper's `justify.node`. The genesis block is its own parent.
     pub(super) fn parent(&self) -> Certificate {
-        Block { chain: self.chain[..self.chain.len().saturating_sub(1)].to_vec() }
+        self.ancestor(self.chain.len().saturating_sub(1))
+    }
+
+    /// The block at this height of its chain.
+    pub(super) fn ancestor(&self, height: usize) -> Block {
+        let mut ancestor = self.clone();
+        ancestor.chain.truncate(height);
+        ancestor
+    }
+
+    /// The entry of this view in its chain, along which views only increase.
+    pub(super) fn entry_of(&self, view: u32) -> Option<&Entry> {
+        self.chain.iter().rfind(|entry| entry.view <= view).filter(|entry| entry.view == view)
     }
 
     pub(super) fn child(&self, view: u32, command: Option<Command>) -> Block {
@@ -49,7 +63,7 @@ impl Block {
 
     /// Whether this block or an ancestor holds the command.
     pub(super) fn includes(&self, command: Command) -> bool {
-        self.chain.iter().any(|entry| entry.command == Some(command))
+        self.chain.iter().rev().any(|entry| entry.command == Some(command))
     }
 
     /// Name, by its view: “block 3”.

@@ -155,9 +155,9 @@ impl HotStuff {
     /// Commits a block, after those of its ancestors that are not committed yet.
     fn commit(&mut self, block: Block, ctx: &mut Ctx<'_>) {
         ctx.step(label::COMMIT);
-        let common_length = block.chain.iter().zip(&self.committed.chain).take_while(|(new, old)| new == old).count();
+        let common_length = block.chain.common_len(&self.committed.chain);
         for last_index in common_length..block.chain.len() {
-            ctx.indicate(Indication::Commits(Block { chain: block.chain[..=last_index].to_vec() }));
+            ctx.indicate(Indication::Commits(block.ancestor(last_index + 1)));
         }
         self.pending.retain(|&command| !block.includes(command));
         self.committed = block;

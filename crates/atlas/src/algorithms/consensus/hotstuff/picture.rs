@@ -19,8 +19,8 @@ pub fn draw(view: &GlobalState<'_, HotStuff>) -> StatePicture {
     let lowest = (height + 1).saturating_sub(MAX_CHAIN_LENGTH);
 
     // Empty blocks push a write out of view by the time that it's committed, so the latest one stays.
-    let mut write = replica.committed.clone();
-    write.chain.truncate(write.chain.iter().rposition(|entry| entry.command.is_some()).map_or(0, |index| index + 1));
+    let empty_count = replica.committed.chain.iter().rev().take_while(|entry| entry.command.is_none()).count();
+    let write = replica.committed.ancestor(replica.committed.chain.len() - empty_count);
     let older_write = write.command().filter(|_| write.chain.len() < lowest);
     if let Some(value) = older_write {
         picture.node(&short_name(&write), &format!("x={value}")).style(PartStyle::Good, "committed");

@@ -79,8 +79,7 @@ fn agreement_evidence(global: &Global<'_>) -> Evidence {
 
 fn one_certificate(global: &Global<'_>) -> Option<Violation> {
     let (id, HotStuff { highest, .. }) = global.touched()?;
-    let is_rival =
-        |block: &Block| block.chain.iter().any(|entry| entry.view == highest.view()) && !block.extends(highest);
+    let is_rival = |block: &Block| !block.extends(highest) && block.entry_of(highest.view()).is_some();
     let (other, _) = global.live().find(|(_, other)| is_rival(&other.highest))?;
     let sentence = format!("{id} and {other} have certificates for different blocks in view {}", highest.view());
     Some(Violation { process: Some(id), variable: "highest", sentence })

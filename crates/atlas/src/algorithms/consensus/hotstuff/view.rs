@@ -69,7 +69,7 @@ pub(super) fn state_row(replica: &HotStuff, env: &LocalEnv, options: &Options) -
         }
     };
     let chain = &replica.tip().chain;
-    let committed = chain.iter().zip(&replica.committed.chain).take_while(|(one, other)| one == other).count();
+    let committed = chain.common_len(&replica.committed.chain);
     let block = |entry: &Entry| {
         let command = entry.command.map_or("empty".to_owned(), |value| format!("x={value}"));
         CellItem::new(format!("block {}", entry.view)).note(command)

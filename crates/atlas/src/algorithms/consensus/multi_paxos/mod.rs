@@ -25,7 +25,8 @@ pub use properties::Ghost;
 use orrery_core::internal::Premise;
 
 use crate::algorithms::consensus::paxos::Ballot;
-use crate::algorithms::replication::client::{Answer, BUSY, Client, Command, CommandLog, Request};
+use crate::algorithms::replication::client::{Answer, BUSY, Client, Command, Request};
+use crate::algorithms::replication::indexed_log::IndexedLog;
 use crate::sim::prelude::*;
 
 /// What was accepted for a place (an index) of the log: in which ballot, and which command. `None` is a no-op.
@@ -47,7 +48,7 @@ pub struct MultiPaxos {
     /// Place (log index) up to which it knows everything to be chosen.
     committed: u32,
     /// The commands that it has executed, in order, each once.
-    executed: CommandLog,
+    executed: IndexedLog,
     client: Client,
 }
 
@@ -209,7 +210,7 @@ impl MultiPaxos {
             return; // A leader that did not know of it has given it a second place.
         }
         ctx.step(label::EXECUTE);
-        self.executed.0.push(command);
+        self.executed.push(command);
         let Some((client, answer)) = self.executed.answer(self.executed.len()) else { return };
         if client != ctx.me() {
             return;

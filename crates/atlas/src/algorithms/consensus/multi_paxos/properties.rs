@@ -77,15 +77,7 @@ fn agreement(view: &Global<'_>) -> Option<Violation> {
 
 fn executed_once(view: &Global<'_>) -> Option<Violation> {
     let (id, process) = view.touched()?;
-    let executed = &process.executed.0;
-    // A client numbers its commands upward, so only one with an old number can be a repetition.
-    let mut next_numbers = vec![0; usize::from(view.count())];
-    let (_, repeated) = executed.iter().enumerate().find(|(index, command)| {
-        let next = &mut next_numbers[usize::from(command.client.0)];
-        let is_old = command.number < *next;
-        *next = (command.number + 1).max(*next);
-        is_old && executed[..*index].contains(command)
-    })?;
+    let repeated = process.executed.first_repeated()?;
     let sentence = format!("{id} has executed {} twice", command_text(repeated));
     Some(Violation { process: Some(id), variable: "executed", sentence })
 }

@@ -9,6 +9,8 @@ pub struct Ghost {
     atomicity: AtomicityMonitor,
     /// The command that was first executed at each op-number, and in which view.
     committed: Vec<(Command, u32)>,
+    /// For each view in `committed`, its last op-number.
+    last_ops: Unhashed<Map<u32, usize>>,
     /// First replica that executed a different command at an op-number, and that op-number.
     conflict: Option<(ProcessId, u32)>,
     /// The first command that got a second op-number, and who executed it.
@@ -29,6 +31,7 @@ impl Ghost {
                         self.repeated.get_or_insert((command, process));
                     }
                     self.committed.push((command, view));
+                    self.last_ops.insert(view, self.committed.len());
                 }
             },
             Indication::Primary(_) | Indication::Recovered(_) => {}
@@ -74,7 +77,9 @@ fn live_replicas<'a>(global: &'a Global<'_>) -> impl Iterator<Item = &'a Replica
 
 fn commits_survive(global: &Global<'_>) -> Option<Violation> {
     for Replica { me, view, log, .. } in live_replicas(global).filter(|replica| replica.is_primary()) {
-        for (index, (command, committed_in)) in global.ghost().committed.iter().enumerate() {
+        let earlier_views = global.ghost().last_ops.iter().filter(|(earlier, _)| *earlier < view);
+        let last_op = earlier_views.map(|(_, op)| *op).max().unwrap_or(0);
+        for (index, (command, committed_in)) in global.ghost().committed[..last_op].iter().enumerate() {
             if committed_in < view && log.0.get(index) != Some(command) {
                 let sentence = format!(
                     "{me} is the primary of view {view} but doesn’t have {} as op {}",

@@ -11,6 +11,8 @@ pub struct Ghost {
     clients: AtomicityMonitor,
     /// First transaction that was delivered at each index.
     delivered: Vec<Transaction>,
+    /// The first two neighbors in `delivered` that are out of sequence.
+    first_gap: Unhashed<Option<[Transaction; 2]>>,
     /// First process that delivered another transaction, with the index.
     conflict: Option<(ProcessId, u32)>,
 }
@@ -22,7 +24,12 @@ impl Ghost {
             Indication::Returns(answer) => self.clients.end(process, answer, false),
             Indication::Written(answer) => self.clients.end(process, answer, true),
             Indication::Delivered { place: index, transaction, .. } => match self.delivered.get(index as usize - 1) {
-                None => self.delivered.push(transaction),
+                None => {
+                    if let Some(&before) = self.delivered.last().filter(|before| !follows(before, &transaction)) {
+                        self.first_gap.get_or_insert([before, transaction]);
+                    }
+                    self.delivered.push(transaction);
+                }
                 Some(first) if *first != transaction => _ = self.conflict.get_or_insert((process, index)),
                 Some(_) => {}
             },
@@ -83,13 +90,16 @@ fn total_order(view: &Global<'_>) -> Option<Violation> {
     Some(Violation { process: Some(id), variable: "history", sentence })
 }
 
+fn follows(before: &Transaction, next: &Transaction) -> bool {
+    if next.epoch == before.epoch {
+        next.counter == before.counter + 1
+    } else {
+        next.epoch > before.epoch && next.counter == 1
+    }
+}
+
 fn primary_order(view: &Global<'_>) -> Option<Violation> {
-    let follows = |before: &Transaction, next: &Transaction| match next.epoch == before.epoch {
-        true => next.counter == before.counter + 1,
-        false => next.epoch > before.epoch && next.counter == 1,
-    };
-    let bad_pair = view.ghost().delivered.windows(2).find(|pair| !follows(&pair[0], &pair[1]))?;
-    let (before, next) = (bad_pair[0].zxid(), bad_pair[1].zxid());
+    let [before, next] = (*view.ghost().first_gap)?.map(|transaction| transaction.zxid());
     let sentence = format!("transaction {next} was delivered out of sequence, right after transaction {before}");
     Some(Violation { process: None, variable: "history", sentence })
 }

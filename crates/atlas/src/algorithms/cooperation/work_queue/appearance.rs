@@ -177,11 +177,11 @@ impl Worker {
     }
 }
 
-fn tasks_variable(tasks: &Map<TaskId, Task>) -> Variable {
+fn tasks_variable(tasks: &SharedMap<TaskId, Task>) -> Variable {
     Variable::durable("tasks", Value::List(tasks.iter().map(|(&id, task)| task.display_value(id)).collect()))
 }
 
-fn outputs_variable(outputs: &Map<TaskId, Output>) -> Variable {
+fn outputs_variable(outputs: &SharedMap<TaskId, Output>) -> Variable {
     let describe =
         |(id, output): (&TaskId, &Output)| Value::text(format!("{id}: from {} with token {}", output.by, output.token));
     Variable::durable("outputs", Value::List(outputs.iter().map(describe).collect()))

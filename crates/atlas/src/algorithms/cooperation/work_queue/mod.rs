@@ -26,7 +26,7 @@ pub use storage::{Output, Storage};
 pub use supervisor::{Supervisor, Task, TaskState};
 pub use worker::{Worker, WorkerState};
 
-use orrery_core::internal::Premise;
+use orrery_core::internal::{Premise, SharedMap};
 
 use crate::algorithms::words::stored_or_refused;
 use crate::sim;
@@ -59,8 +59,8 @@ pub struct Lease {
 /// Stable storage: the queue of the supervisor, the outputs of the storage.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Stable {
-    tasks: Map<TaskId, Task>,
-    outputs: Map<TaskId, Output>,
+    tasks: SharedMap<TaskId, Task>,
+    outputs: SharedMap<TaskId, Output>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]

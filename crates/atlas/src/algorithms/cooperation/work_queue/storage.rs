@@ -1,5 +1,7 @@
 //! The storage's part: it takes each output once, and none that is older than what it has.
 
+use orrery_core::internal::SharedMap;
+
 use super::{Indication, Lease, Message, Stable, TaskId, WorkQueue, label};
 use crate::sim::prelude::*;
 
@@ -7,7 +9,7 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Storage {
     /// Output of each task; a copy is on stable storage.
-    pub(super) outputs: Map<TaskId, Output>,
+    pub(super) outputs: SharedMap<TaskId, Output>,
 }
 
 /// Result of a task.

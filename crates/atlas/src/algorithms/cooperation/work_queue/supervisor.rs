@@ -1,5 +1,7 @@
 //! The supervisor's part: the queue and its leases.
 
+use orrery_core::internal::SharedMap;
+
 use super::{Indication, Lease, Message, Stable, TaskId, Timer, WorkQueue, label, reason};
 use crate::sim::prelude::*;
 
@@ -7,7 +9,10 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Supervisor {
     /// All submitted tasks; a copy is on stable storage.
-    pub(super) tasks: Map<TaskId, Task>,
+    pub(super) tasks: SharedMap<TaskId, Task>,
+    /// The tasks in each of these two states.
+    ready: Unhashed<Set<TaskId>>,
+    leased: Unhashed<Set<TaskId>>,
     /// The workers that wait for a task, in the order in which they asked.
     pub(super) idle: Vec<ProcessId>,
 }
@@ -34,6 +39,7 @@ impl Supervisor {
         ctx.step(label::SUBMIT);
         let task = self.tasks.len() as TaskId + 1;
         self.tasks.insert(task, Task { token: 0, state: TaskState::Ready });
+        self.ready.insert(task);
         self.store(Some(Indication::Submitted(task)), ctx);
         self.assign_tasks(ctx);
     }
@@ -55,14 +61,15 @@ impl Supervisor {
     /// Leases ready tasks to idle workers, until either runs out.
     fn assign_tasks(&mut self, ctx: &mut Ctx<'_>) {
         while !self.idle.is_empty() {
-            let mut tasks = self.tasks.iter_mut();
-            let Some((&id, task)) = tasks.find(|(_, task)| task.state == TaskState::Ready) else { return };
+            let Some(&id) = self.ready.first() else { return };
+            let Some(task) = self.tasks.get_mut(&id) else { return };
             ctx.step(label::LEND);
             let worker = self.idle.remove(0);
             task.token += 1;
             task.state = TaskState::Leased(worker);
+            self.ready.remove(&id);
+            self.leased.insert(id);
             let lease = Lease { task: id, token: task.token };
-            drop(tasks);
             self.store(None, ctx);
             self.send_task(lease, worker, ctx);
         }
@@ -94,6 +101,8 @@ impl Supervisor {
         }
         ctx.step(label::EXPIRE);
         task.state = TaskState::Ready;
+        self.leased.remove(&id);
+        self.ready.insert(id);
         self.store(Some(Indication::Expired(id)), ctx);
         self.assign_tasks(ctx);
     }
@@ -104,6 +113,8 @@ impl Supervisor {
         if !matches!(task.state, TaskState::Done(..)) || ctx.options().overwrite_done {
             ctx.step(label::DONE);
             task.state = TaskState::Done(from, lease.token);
+            self.ready.remove(&lease.task);
+            self.leased.remove(&lease.task);
             self.store(Some(Indication::Done { lease, by: from }), ctx);
             if ctx.options().local_output {
                 restart_lease_timer(lease.task, ctx);
@@ -115,30 +126,33 @@ impl Supervisor {
         ctx.send(from, Message::Ack(lease));
     }
 
-    pub(super) fn upon_recovery(tasks: Map<TaskId, Task>, ctx: &mut Ctx<'_>) -> Self {
+    pub(super) fn upon_recovery(tasks: SharedMap<TaskId, Task>, ctx: &mut Ctx<'_>) -> Self {
         ctx.step(label::RECOVER);
+        let mut supervisor = Supervisor::default();
         for (&id, task) in tasks.iter() {
-            let is_leased = match task.state {
-                TaskState::Ready => false,
-                TaskState::Leased(_) => true,
-                TaskState::Done(..) => ctx.options().local_output,
-            };
-            if is_leased {
-                restart_lease_timer(id, ctx);
+            match task.state {
+                TaskState::Ready => _ = supervisor.ready.insert(id),
+                TaskState::Leased(_) => {
+                    supervisor.leased.insert(id);
+                    restart_lease_timer(id, ctx);
+                }
+                TaskState::Done(..) if ctx.options().local_output => restart_lease_timer(id, ctx),
+                TaskState::Done(..) => {}
             }
         }
-        Supervisor { tasks, idle: Vec::new() }
+        Supervisor { tasks, ..supervisor }
     }
 
     /// Current lease of this worker, as far as the supervisor knows.
     fn lease_of(&self, worker: ProcessId) -> Option<Lease> {
-        let (&id, task) = self.tasks.iter().find(|(_, task)| task.state == TaskState::Leased(worker))?;
+        let mut leased = self.leased.iter().filter_map(|id| Some((*id, self.tasks.get(id)?)));
+        let (id, task) = leased.find(|(_, task)| task.state == TaskState::Leased(worker))?;
         Some(Lease { task: id, token: task.token })
     }
 
     /// The first task that is not done.
     pub(super) fn first_unfinished_task(&self) -> Option<TaskId> {
-        self.tasks.iter().find(|(_, task)| !matches!(task.state, TaskState::Done(..))).map(|(&id, _)| id)
+        self.ready.first().into_iter().chain(self.leased.first()).min().copied()
     }
 
     fn store(&self, indication: Option<Indication>, ctx: &mut Ctx<'_>) {

@@ -267,10 +267,11 @@ impl RumorMongering {
 
     /// Evaluates the pull requests of the round as one contact per rumour, which was useful if any requester needed it.
     fn end_round(&mut self, ctx: &mut Ctx<'_>) {
+        let feedback = ctx.options().feedback;
         let mut in_vain = Vec::new();
         for (&rumor, state) in self.known.iter_mut() {
             let RoundFlags { needed, unneeded, .. } = std::mem::take(&mut state.this_round.0);
-            match ctx.options().feedback {
+            match feedback {
                 true if needed => state.count = 0,
                 _ if state.is_infective && (needed || unneeded) => in_vain.push(rumor),
                 _ => {}
@@ -306,8 +307,11 @@ impl RumorMongering {
     fn upon_fresh(&mut self, items: &[Item], ctx: &mut Ctx<'_>) {
         ctx.step(label::GO_ON);
         if !ctx.options().version_1 {
-            let pushed = self.known.iter_mut().filter(|(rumor, state)| items.contains(&state.item(**rumor)));
-            pushed.for_each(|(_, state)| state.count = 0);
+            for item in items {
+                if let Some(state) = self.known.get_mut(&item.rumor).filter(|state| state.is_deleted == item.dead) {
+                    state.count = 0;
+                }
+            }
         }
     }
 
@@ -400,7 +404,7 @@ impl RumorMongering {
     fn is_active(&self, options: &Options) -> bool {
         let was_requested =
             |state: &RumorState| state.is_infective && (state.this_round.0.needed || state.this_round.0.unneeded);
-        options.pushes && self.infective_items().next().is_some()
+        options.pushes && self.known.values().rev().any(|state| state.is_infective)
             || options.pulls && (self.quiet_rounds < options.max_quiet_rounds || self.known.values().any(was_requested))
     }
 

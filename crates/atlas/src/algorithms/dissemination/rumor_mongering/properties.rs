@@ -105,7 +105,9 @@ fn no_resurrection(view: &Global<'_>) -> Option<Violation> {
 fn knowledge_only_grows(view: &Global<'_>) -> Option<Violation> {
     let (process, state) = view.touched()?;
     let mut heard = view.ghost().heard.range((process, 0)..=(process, u32::MAX));
-    let forgotten = heard.find(|(_, rumor)| !state.known.contains_key(rumor));
+    // Both are sorted, so each search goes on where the last one stopped.
+    let mut known = state.known.keys();
+    let forgotten = heard.find(|(_, rumor)| !known.any(|other| other == rumor));
     violation(forgotten.copied(), |process, rumor| format!("{process} has forgotten rumor {rumor}"))
 }
 

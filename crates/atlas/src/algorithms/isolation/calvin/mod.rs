@@ -10,6 +10,7 @@ mod card;
 mod label;
 mod properties;
 mod reason;
+mod serial;
 mod transaction;
 mod view;
 mod words;
@@ -18,6 +19,8 @@ pub use crate::former::entries::calvin::scenarios;
 pub use transaction::{Request, Transaction};
 
 use std::rc::Rc;
+
+use orrery_core::internal::SharedList;
 
 use crate::sim::prelude::*;
 
@@ -55,18 +58,29 @@ pub struct Calvin {
     remote_reads: Vec<(Transaction, u32)>,
     /// Finished transactions, each with the balance after it.
     #[variable(skip)]
-    finished: Vec<(Transaction, u32)>,
+    finished: SharedList<(Transaction, u32)>,
     /// All messages sent so far, with their receivers: a node that recovers needs them again.
     #[variable(skip)]
-    sent: Vec<(ProcessId, Message)>,
+    sent: SharedList<Rc<(ProcessId, Message)>>,
+    /// The highest epoch in `log`.
+    #[variable(skip)]
+    logged_epoch: Unhashed<Epoch>,
+    /// For each sequencer, the highest number of its transactions in `remote_reads`.
+    #[variable(skip)]
+    highest_reads: Unhashed<Map<Partition, u32>>,
+    #[variable(skip)]
+    verified: Unhashed<serial::Verified>,
 }
 
 /// The batches of one sequencer: all that a node stores.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Variables)]
 pub struct InputLog {
-    /// Shared, because a property reads a copy of every master's log after each event.
-    #[variable(name = "input log", with = Vec::to_value)]
-    batches: Rc<Vec<Batch>>,
+    #[variable(name = "input log", with = batches_value)]
+    batches: SharedList<Rc<Batch>>,
+}
+
+fn batches_value(batches: &SharedList<Rc<Batch>>) -> Value {
+    Value::List(batches.iter().map(|batch| batch.to_value()).collect())
 }
 
 /// Transactions that the sequencer of one partition has collected in one epoch.
@@ -165,8 +179,11 @@ impl Algorithm for Calvin {
             lock_queue: Vec::new(),
             has_read: false,
             remote_reads: Vec::new(),
-            finished: Vec::new(),
-            sent: Vec::new(),
+            finished: SharedList::default(),
+            sent: SharedList::default(),
+            logged_epoch: Unhashed(0),
+            highest_reads: Unhashed::default(),
+            verified: Unhashed::default(),
         }
     }
 
@@ -183,6 +200,7 @@ impl Algorithm for Calvin {
             );
         }
         log.batches.iter().for_each(|batch| node.distribute(batch, ctx));
+        *node.logged_epoch = log.batches.iter().map(|batch| batch.epoch).max().unwrap_or(0);
         Calvin { log, ..node }
     }
 
@@ -228,8 +246,8 @@ impl Calvin {
         if self.collected.is_empty() {
             ctx.set_timer(Timer::EpochEnds, ctx.options().epoch);
         }
-        let logged_count: usize = self.log.batches.iter().map(|batch| batch.transactions.len()).sum();
-        let number = (logged_count + self.collected.len() + 1) as u32;
+        let last_logged = || self.log.batches.iter().rev().find_map(|batch| batch.transactions.last());
+        let number = self.collected.last().or_else(last_logged).map_or(1, |last| last.number + 1);
         let Placement { partition: home, partition_count: partitions, .. } = self.placement;
         self.collected.push(Transaction { home, number, next_partition: (home + 1) % partitions, request });
     }
@@ -247,7 +265,8 @@ impl Calvin {
     }
 
     fn upon_replicate(&mut self, batch: &Batch, ctx: &mut Context<'_, Self>) {
-        if self.log.batches.iter().any(|logged| logged.epoch == batch.epoch) {
+        if batch.epoch <= *self.logged_epoch && self.log.batches.iter().rev().any(|logged| logged.epoch == batch.epoch)
+        {
             return ctx.ignore(reason::DUPLICATE);
         }
         ctx.step(label::REPLICATE);
@@ -256,7 +275,8 @@ impl Calvin {
 
     /// Logs a batch before anybody hears of it, so that no crash can change it.
     fn publish(&mut self, batch: &Batch, ctx: &mut Context<'_, Self>) {
-        Rc::make_mut(&mut self.log.batches).push(batch.clone());
+        self.log.batches.push(Rc::new(batch.clone()));
+        *self.logged_epoch = batch.epoch.max(*self.logged_epoch);
         ctx.store(self.log.clone());
         self.distribute(batch, ctx);
     }
@@ -277,13 +297,13 @@ impl Calvin {
     }
 
     fn send(&mut self, to: ProcessId, message: Message, ctx: &mut Context<'_, Self>) {
-        self.sent.push((to, message.clone()));
+        self.sent.push(Rc::new((to, message.clone())));
         ctx.send(to, message);
     }
 
     fn upon_recover_of(&self, node: ProcessId, ctx: &mut Context<'_, Self>) {
         ctx.step(label::RESEND);
-        for (_, message) in self.sent.iter().filter(|(to, _)| *to == node) {
+        for (_, message) in self.sent.iter().map(|sent| &**sent).filter(|(to, _)| *to == node) {
             ctx.send(node, message.clone());
         }
     }
@@ -346,11 +366,16 @@ impl Calvin {
         }
         ctx.step(label::READS);
         self.remote_reads.push((transaction, balance));
+        let highest = self.highest_reads.get_or_insert_with(transaction.home, || 0);
+        *highest = transaction.number.max(*highest);
         self.run_lock_queue(ctx);
     }
 
     fn remote_read(&self, transaction: Transaction) -> Option<u32> {
-        self.remote_reads.iter().find(|(reader, _)| *reader == transaction).map(|&(_, balance)| balance)
+        if transaction.number > *self.highest_reads.get(&transaction.home)? {
+            return None;
+        }
+        self.remote_reads.iter().rfind(|(reader, _)| *reader == transaction).map(|&(_, balance)| balance)
     }
 
     /// Runs the transactions of the lock queue in order, until one waits for a remote read.

@@ -1,5 +1,6 @@
 //! What Calvin promises.
 
+use super::serial::serial_run;
 use super::transaction::account_name;
 use super::*;
 
@@ -33,7 +34,8 @@ type Global<'a> = GlobalState<'a, Calvin>;
 
 fn results_differ(one: &Calvin, other: &Calvin) -> bool {
     one.placement.partition == other.placement.partition
-        && one.finished.iter().zip(&other.finished).any(|(a, b)| a != b)
+        && !one.finished.starts_with(&other.finished)
+        && !other.finished.starts_with(&one.finished)
 }
 
 fn replicas_agree(view: &Global<'_>) -> Option<Violation> {
@@ -43,37 +45,11 @@ fn replicas_agree(view: &Global<'_>) -> Option<Violation> {
     Some(Violation { process: Some(id), variable: "balance", sentence })
 }
 
-/// The serial run of the masters' logs, as far as it concerns one partition: each transaction with the balance after
-/// it.
-fn serial_run(view: &Global<'_>, placement: Placement) -> Vec<(Transaction, u32)> {
-    let logs: Vec<InputLog> = ProcessId::all(placement.partition_count).map(|master| view.stable(master)).collect();
-    let mut balances = vec![OPENING_BALANCE; logs.len()];
-    let mut run = Vec::new();
-    for epoch in 0..logs.iter().map(|log| log.batches.len()).max().unwrap_or(0) {
-        for &transaction in logs.iter().filter_map(|log| log.batches.get(epoch)).flat_map(|batch| &batch.transactions) {
-            let (home, next) = (usize::from(transaction.home), usize::from(transaction.next_partition));
-            match transaction.request {
-                Request::Transfer(amount) if balances[home] < amount => {}
-                Request::Transfer(amount) => {
-                    balances[home] -= amount;
-                    balances[next] = balances[next].saturating_add(amount);
-                }
-                Request::Deposit(amount) => balances[home] = balances[home].saturating_add(amount),
-                Request::CopyNext => balances[home] = balances[next],
-            }
-            if transaction.reads(placement.partition) {
-                run.push((transaction, balances[usize::from(placement.partition)]));
-            }
-        }
-    }
-    run
-}
-
 fn serializable(view: &Global<'_>) -> Option<Violation> {
     let (id, node) = view.touched().filter(|(_, node)| !node.finished.is_empty())?;
-    let serial = serial_run(view, node.placement);
-    let (index, (ran, balance)) =
-        node.finished.iter().enumerate().find(|&(index, entry)| serial.get(index) != Some(entry))?;
+    let (skipped, serial) = serial_run(view, node);
+    let unverified = (skipped..).map_while(|index| node.finished.get(index));
+    let (index, (ran, balance)) = unverified.enumerate().find(|&(index, entry)| serial.get(index) != Some(entry))?;
     let sentence = match serial.get(index) {
         None => format!("{id} ran {ran} even though the log had no transactions left for it"),
         Some((due, expected)) if due == ran => format!(
@@ -89,8 +65,8 @@ fn serializable(view: &Global<'_>) -> Option<Violation> {
 fn every_transaction_ends(view: &Global<'_>) -> LivenessProgress {
     let mut progress = LivenessProgress::Reached;
     for (id, node) in view.live().filter(|(_, node)| !node.placement.is_spare()) {
-        let next_logged =
-            serial_run(view, node.placement).get(node.finished.len()).map(|&(transaction, _)| transaction);
+        let (skipped, serial) = serial_run(view, node);
+        let next_logged = serial.get(node.finished.len() - skipped).map(|&(transaction, _)| transaction);
         let Some(unfinished) = next_logged.or(node.collected.first().copied()) else { continue };
         let is_needed =
             |other: ProcessId| other.0 < node.placement.partition_count || node.placement.shares_replica_with(other);

@@ -214,7 +214,7 @@ fn partition_count(ctx: &Context<'_, RampFast>) -> u16 {
 
 impl Partition {
     fn version(&self, timestamp: Timestamp) -> Option<&Version> {
-        self.versions.iter().find(|version| version.timestamp == timestamp)
+        self.versions.get(self.versions.binary_search_by_key(&timestamp, |version| version.timestamp).ok()?)
     }
 
     fn upon_prepare(&mut self, from: ProcessId, version: Version, ctx: &mut Context<'_, RampFast>) {

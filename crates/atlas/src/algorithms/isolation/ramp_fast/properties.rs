@@ -1,5 +1,7 @@
 //! What RAMP-Fast promises.
 
+use orrery_core::internal::copy_of_ghost;
+
 use super::*;
 
 pub fn all() -> &'static [Property<RampFast>] {
@@ -30,7 +32,7 @@ type Global<'a> = GlobalState<'a, RampFast>;
 pub fn with_new_write_set(view: &Global<'_>) -> Option<Map<Timestamp, Set<Item>>> {
     let (_, RampFast::Client(client)) = view.touched()? else { return None };
     (client.phase == Phase::Preparing && !view.ghost().contains_key(&client.timestamp)).then(|| {
-        let mut write_sets = view.ghost().clone();
+        let mut write_sets = copy_of_ghost(view.ghost());
         write_sets.insert(client.timestamp, client.write_set.clone());
         write_sets
     })

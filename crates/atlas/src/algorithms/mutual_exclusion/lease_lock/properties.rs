@@ -93,7 +93,8 @@ fn no_update_is_lost(view: &Global<'_>) -> Option<Violation> {
     } else if let Some(repeated) = *view.ghost().repeated_value {
         format!("an update was lost: two confirmed increments both wrote {repeated}")
     } else {
-        let overwritten = view.ghost().confirmed_values.iter().find(|confirmed| **confirmed > value)?;
+        let overwritten =
+            view.ghost().confirmed_values.range(value..=u32::MAX).find(|confirmed| **confirmed > value)?;
         format!("an update was lost: a write of {overwritten} was confirmed, but the file reverted to {value}")
     };
     Some(Violation { process: Some(STORAGE), variable: "file", sentence })

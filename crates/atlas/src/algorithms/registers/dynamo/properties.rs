@@ -2,11 +2,10 @@
 
 use std::rc::Rc;
 
-use super::versions::TOMBSTONE;
 use super::words::value_text;
 use super::{Dot, Dynamo, Indication, Request, Siblings, Version};
 use crate::sim::prelude::*;
-use orrery_core::internal::Undigested;
+use orrery_core::internal::{SharedMap, Undigested, ranges_of};
 
 /// What the observer remembers: which versions each client and each writer really knew, whatever their clocks say.
 ///
@@ -15,12 +14,16 @@ use orrery_core::internal::Undigested;
 pub struct Ghost {
     /// Writes that have ended, with their values.
     written: Map<Dot, u32>,
+    /// The keys of `written`.
+    written_ids: Unhashed<RangeSet>,
+    /// The keys of `written` whose value is a tombstone.
+    deletes: Unhashed<Set<Dot>>,
     /// Versions that each client has read, and those that they replaced.
-    seen: Map<ProcessId, Set<Dot>>,
+    seen: Map<ProcessId, RangeSet>,
     /// Versions that the writer of each version had seen.
-    replaced: Map<Dot, Rc<Set<Dot>>>,
+    replaced: SharedMap<Dot, Rc<RangeSet>>,
     /// Writes that had ended when each client's read began.
-    ended_before_read: Map<ProcessId, Set<Dot>>,
+    ended_before_read: Map<ProcessId, RangeSet>,
     /// The first read that missed such a write.
     stale_read: Option<(ProcessId, Dot)>,
     /// Stand-in that took a version, by replica and version.
@@ -33,6 +36,11 @@ pub struct Ghost {
     first_versions: Undigested<Map<Dot, Version>>,
     /// Later versions that got the same dot, because their coordinator lost its disk and counted from 1 again.
     reissued: Added<Vec<Version>>,
+}
+
+/// A write as an element of a `RangeSet`.
+fn pair_of(id: Dot) -> (ProcessId, u32) {
+    (id.replica, id.number)
 }
 
 impl Ghost {
@@ -67,10 +75,10 @@ impl Ghost {
     pub(super) fn observe(&mut self, process: ProcessId, indication: &Indication) {
         match indication {
             Indication::Begins { request: Request::Read, .. } => {
-                self.ended_before_read.insert(process, self.written.keys().copied().collect());
+                self.ended_before_read.insert(process, self.written_ids.0.clone());
             }
             Indication::Creates { client, version } => self.record_version(*client, version),
-            Indication::Written { version, .. } => _ = self.written.insert(self.id(version), version.value),
+            Indication::Written { version, .. } => self.record_write(version),
             Indication::Returns { versions, .. } => self.record_read(process, versions),
             Indication::Keeps { replica, versions } => {
                 self.hints.extend(versions.iter().map(|version| ((*replica, version.dot), process)));
@@ -80,28 +88,58 @@ impl Ghost {
         }
     }
 
+    fn record_write(&mut self, version: &Version) {
+        let id = self.id(version);
+        self.written.insert(id, version.value);
+        self.written_ids.insert(pair_of(id));
+        if version.is_tombstone() {
+            self.deletes.insert(id);
+        } else {
+            self.deletes.remove(&id);
+        }
+    }
+
     fn record_version(&mut self, client: ProcessId, version: &Version) {
         let mut seen = self.seen.get(&client).cloned().unwrap_or_default();
         // A client that has crashed since does not know any more what it had read.
-        seen.retain(|id| self.dot(*id).number <= version.context.of(id.replica));
+        let remembers = |replica, number| self.dot(Dot { replica, number }).number <= version.context.of(replica);
+        if !self.reissued.is_empty() || !ranges_of(&seen).iter().all(|&(replica, _, last)| remembers(replica, last)) {
+            for pair in std::mem::take(&mut seen).iter().filter(|&(replica, number)| remembers(replica, number)) {
+                seen.insert(pair);
+            }
+        }
         self.replaced.insert(self.id(version), Rc::new(seen));
     }
 
     fn record_read(&mut self, client: ProcessId, versions: &Siblings) {
         let ended_writes = self.ended_before_read.remove(&client).unwrap_or_default();
-        let deletes = || ended_writes.iter().filter(|dot| self.written.get(dot) == Some(&TOMBSTONE));
+        let deletes = || self.deletes.iter().filter(|id| ended_writes.contains(&pair_of(**id)));
         let is_deleted = |version: &&Version| deletes().any(|delete| self.covers(*delete, self.id(version)));
         let resurrected = versions.without_tombstones().iter().find(is_deleted).map(|version| (client, version.value));
         *self.resurrected = self.resurrected.or(resurrected);
-        let is_read = |dot: Dot| versions.iter().any(|version| self.covers(self.id(version), dot));
-        let missed = ended_writes.into_iter().find(|dot| !is_read(*dot) && !self.is_collected(*dot));
-        self.stale_read = self.stale_read.or(missed.map(|dot| (client, dot)));
-        let ids: Vec<Dot> = versions.iter().map(|version| self.id(version)).collect();
-        let seen = self.seen.get_or_insert_with(client, Set::new);
+        let read = self.covered_by(versions.iter().map(|version| self.id(version)));
+        self.stale_read = self.stale_read.or_else(|| Some((client, self.first_lost(&ended_writes, &read)?)));
+        self.seen.get_or_insert_with(client, RangeSet::new).extend(&read);
+    }
+
+    /// These versions, and those that their writers had read.
+    fn covered_by(&self, ids: impl Iterator<Item = Dot>) -> RangeSet {
+        let mut covered = RangeSet::new();
         for id in ids {
-            seen.insert(id);
-            seen.extend(self.replaced.get(&id).into_iter().flat_map(|replaced| replaced.iter().copied()));
+            if let Some(replaced) = self.replaced.get(&id) {
+                covered.extend(replaced);
+            }
+            covered.insert(pair_of(id));
         }
+        covered
+    }
+
+    /// The first of these writes that is neither covered nor collected.
+    fn first_lost(&self, writes: &RangeSet, covered: &RangeSet) -> Option<Dot> {
+        writes.first_missing_in(covered)?;
+        let mut excused = self.covered_by(self.collected.iter().copied());
+        excused.extend(covered);
+        writes.first_missing_in(&excused).map(|(replica, number)| Dot { replica, number })
     }
 
     /// Whether a version may be gone without a trace: it is a tombstone that was dropped, or was deleted by one.
@@ -111,7 +149,7 @@ impl Ghost {
 
     /// Whether `version` is `other`, or was written by a client that had read `other`.
     fn covers(&self, version: Dot, other: Dot) -> bool {
-        version == other || self.replaced.get(&version).is_some_and(|replaced| replaced.contains(&other))
+        version == other || self.replaced.get(&version).is_some_and(|replaced| replaced.contains(&pair_of(other)))
     }
 }
 
@@ -171,17 +209,9 @@ fn no_write_is_lost(view: &Global<'_>) -> Option<Violation> {
             None => kept.extend(view.stable(process).versions().map(|version| ghost.id(version))),
         }
     }
-    kept.extend(ghost.collected.iter().copied());
     let kept: Set<Dot> = kept.into_iter().collect();
-    // Most writes are in the largest set of replaced versions. Both are sorted, so one pass over that set finds them.
-    let largest = kept.iter().filter_map(|id| ghost.replaced.get(id)).max_by_key(|replaced| replaced.len());
-    let mut replaced = largest.map_or([].iter(), |largest| largest.iter()).peekable();
-    let mut is_covered = |dot: &Dot| {
-        while replaced.next_if(|other| *other < dot).is_some() {}
-        replaced.peek() == Some(&dot) || kept.contains(dot) || kept.iter().rev().any(|id| ghost.covers(*id, *dot))
-    };
-    let (dot, value) = ghost.written.iter().find(|(dot, _)| !is_covered(dot))?;
-    let value = value_text(*value);
+    let dot = ghost.first_lost(&ghost.written_ids, &ghost.covered_by(kept.into_iter()))?;
+    let value = value_text(*ghost.written.get(&dot)?);
     let sentence = format!(
         "the write of {value} was lost, even though no client had knowingly overwritten or \
         deleted it"

@@ -18,6 +18,8 @@ struct Update {
     operation: Indication,
     /// Number of each replica's updates that this one knew, itself included.
     causal_past: PerProcess,
+    /// The sum of its replica's updates up to this one. They arrive in order, unless a number is reused.
+    total: Unhashed<i64>,
 }
 
 impl Ghost {
@@ -25,10 +27,21 @@ impl Ghost {
         if !matches!(indication, Indication::Merge { .. }) {
             let past = replica.updates().clone();
             let name = (process, past[process.index()]);
-            if self.updates.insert(name, Update { operation: *indication, causal_past: past }).is_some() {
+            let delta = match indication {
+                Indication::Increment { .. } => 1,
+                Indication::Decrement { .. } => -1,
+                Indication::Assign { .. } | Indication::Merge { .. } => 0,
+            };
+            let total = Unhashed(self.total(process, name.1.saturating_sub(1)) + delta);
+            if self.updates.insert(name, Update { operation: *indication, causal_past: past, total }).is_some() {
                 self.reused.0.get_or_insert(name);
             }
         }
+    }
+
+    /// The sum of the first `count` updates of a replica.
+    fn total(&self, process: ProcessId, count: u32) -> i64 {
+        self.updates.range((process, 0)..=(process, count)).next_back().map_or(0, |(_, update)| *update.total)
     }
 
     /// The first updates of each replica, as many as `counts` says.
@@ -76,12 +89,9 @@ fn every_update_counts_once(view: &Global<'_>) -> Option<Violation> {
         );
         return Some(Violation { process: Some(process), variable: "value", sentence });
     }
-    let delta = |(_, _, update): (ProcessId, u32, &Update)| match update.operation {
-        Indication::Increment { .. } => 1,
-        Indication::Decrement { .. } => -1,
-        Indication::Assign { .. } | Indication::Merge { .. } => 0,
-    };
-    let (value, expected) = (crdt.value()?, view.ghost().updates_up_to(replica.updates()).map(delta).sum::<i64>());
+    let value = crdt.value()?;
+    let counts = ProcessId::all(view.count()).zip(replica.updates().iter());
+    let expected: i64 = counts.map(|(process, count)| view.ghost().total(process, *count)).sum();
     let sentence = || format!("{id} reads {value}, but the updates that have reached it add up to {expected}");
     (value != expected).then(|| Violation { process: Some(id), variable: "value", sentence: sentence() })
 }

@@ -18,9 +18,12 @@ mod words;
 pub use crate::former::entries::crdt_or_set::scenarios;
 pub use properties::Ghost;
 
+use std::rc::Rc;
+
 use orrery_core::internal::Premise;
 
 use super::state_based::{Replica, RoundRobin, Timer, merge_entries};
+use crate::algorithms::ascending::missing;
 use crate::sim::prelude::*;
 
 #[doc(hidden)]
@@ -51,8 +54,8 @@ pub struct State {
 pub struct OrSet {
     /// S: the elements, each with the tag of an add.
     present: Set<Tagged>,
-    /// T: those that were removed.
-    removed: Set<Tagged>,
+    /// T: those that were removed. The set only grows, and most messages and writes to disk leave it as it is.
+    removed: Rc<Set<Tagged>>,
 }
 
 /// Element with the tag of the add that brought it.
@@ -200,7 +203,7 @@ impl CrdtOrSet {
         }
         ctx.step(label::REMOVE);
         present.retain(|pair| pair.element != element);
-        removed.extend(observed);
+        Rc::make_mut(removed).extend(observed);
         self.commit_update(Indication::Remove { element }, ctx);
     }
 
@@ -232,7 +235,15 @@ impl OrSet {
     }
 
     fn merge(&mut self, theirs: &OrSet, options: &Options) {
-        self.removed.extend(theirs.removed.iter().copied());
+        if self.removed != theirs.removed {
+            for pair in missing(theirs.removed.iter(), self.removed.iter()) {
+                Rc::make_mut(&mut self.removed).insert(pair);
+            }
+        }
+        // The union is no larger than their set only if the two are equal. Sharing it makes later comparisons quick.
+        if self.removed.len() == theirs.removed.len() {
+            self.removed = theirs.removed.clone();
+        }
         self.present.extend(theirs.present.iter().copied());
         let removed = &self.removed;
         if options.remove_by_name {

@@ -1,7 +1,7 @@
 //! A server's part: it stands at the head, in the middle or at the tail.
 
 use super::{Answer, Chain, Command, Message, Request, Timer, label, reason};
-use crate::algorithms::replication::client::CommandLog;
+use crate::algorithms::replication::indexed_log::IndexedLog;
 use crate::sim::prelude::*;
 
 /// A server's variables.
@@ -12,7 +12,7 @@ pub struct Server {
     /// Next server of the chain; the tail has none.
     pub(super) successor: Option<ProcessId>,
     /// Hist: all updates that it has, in their order.
-    pub(super) history: CommandLog,
+    pub(super) history: IndexedLog,
     /// Number of these commands that the tail has too. The others are Sent: passed on and not acknowledged.
     pub(super) acked: u32,
 }
@@ -64,7 +64,7 @@ impl Server {
     }
 
     fn process(&mut self, command: Command, ctx: &mut Ctx<'_>) {
-        self.history.0.push(command);
+        self.history.push(command);
         match self.successor {
             Some(successor) => {
                 ctx.step(label::PASS_ON);

@@ -1,6 +1,7 @@
 //! A server's part: primary in one view, backup in another.
 
 use super::{Command, CommandLog, Indication, Message, PrimaryBackup, Request, Stable, Timer, View, label, reason};
+use crate::algorithms::replication::indexed_log::IndexedLog;
 use crate::sim::prelude::*;
 
 /// A server's variables. Only `latest_view` survives a crash.
@@ -13,7 +14,7 @@ pub struct Server {
     pub(super) is_primary: bool,
     /// The latest view in which it has the whole state; as primary: in which all backups have it too. 0 after a crash.
     pub(super) synced_view: u32,
-    pub(super) log: CommandLog,
+    pub(super) log: IndexedLog,
     /// At the primary: how much of the log each backup has acknowledged in this view.
     pub(super) acked: Map<ProcessId, u32>,
     /// At the primary: sequence numbers of the commands whose clients wait for an answer.
@@ -79,7 +80,7 @@ impl Server {
 
     fn update_backups(&self, ctx: &mut Ctx<'_>) {
         if let Some(view) = &self.view {
-            let update = Message::Update { view: view.clone(), log: self.log.clone() };
+            let update = Message::Update { view: view.clone(), log: CommandLog::clone(&self.log) };
             ctx.send_all(view.backups.iter().copied(), &update);
         }
     }
@@ -97,7 +98,7 @@ impl Server {
         ctx.step(label::REQUEST);
         let logged_seq = self.log.find(&command);
         if logged_seq.is_none() {
-            self.log.0.push(command);
+            self.log.push(command);
         }
         self.unanswered.insert(logged_seq.unwrap_or(self.log.len()));
         if ctx.options().asynchronous {
@@ -119,7 +120,7 @@ impl Server {
         if number > self.view_number() {
             self.adopt_view(view, false, ctx);
         }
-        self.log = log;
+        self.log.replace(&log);
         self.synced_view = self.synced_view.max(number);
         ctx.send(from, Message::Ack { view: number, length });
     }

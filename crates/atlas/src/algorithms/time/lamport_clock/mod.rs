@@ -117,6 +117,7 @@ impl Algorithm for LamportClock {
 
     fn observe(ghost: &mut ClockHistory<u64>, process: ProcessId, state: &Self, event: &Stamped<u64>) {
         ghost.record(state.others.len() as u16 + 1, process, event);
+        ghost.note_order();
     }
 }
 

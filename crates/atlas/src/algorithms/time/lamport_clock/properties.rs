@@ -55,7 +55,7 @@ fn only_advances(view: &Global<'_>) -> Option<Violation> {
 
 fn unique_stamps(view: &Global<'_>) -> Option<Violation> {
     let latest = view.ghost().latest()?;
-    let duplicate = view.ghost().earlier_own_events().find(|earlier| earlier.stamp == latest.stamp)?;
+    let duplicate = view.ghost().repeated_stamp()?;
     let stamp = stamp_value(*latest.stamp, latest.process);
     violation(
         view,
