@@ -118,7 +118,7 @@ impl Variables for CrdtRga {
 impl CrdtRga {
     /// The visible text, for a sentence.
     pub(super) fn quoted_text(&self) -> String {
-        let text: String = self.visible_elements().map(|element| char::from(element.letter.0)).collect();
+        let text = self.list.text();
         if text.is_empty() { "no text".to_owned() } else { format!("“{text}”") }
     }
 }

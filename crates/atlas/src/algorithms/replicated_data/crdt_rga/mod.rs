@@ -7,6 +7,7 @@
 mod appearance;
 mod card;
 mod label;
+mod list;
 mod picture;
 mod properties;
 mod reason;
@@ -15,7 +16,7 @@ mod words;
 pub use crate::former::entries::crdt_rga::scenarios;
 pub use properties::Ghost;
 
-use orrery_core::internal::AddedRequest;
+use orrery_core::internal::{AddedRequest, SharedMap};
 
 use crate::sim::prelude::*;
 
@@ -23,13 +24,13 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct CrdtRga {
     /// Letters and tombstones, in the order of the text.
-    list: Vec<Element>,
+    list: list::List,
     /// Lamport clock: the greatest clock of a timestamp in the list.
     clock: u64,
     /// Edits that name a letter which has not arrived.
     waiting: Vec<Edit>,
     /// Edits that have gone into the list.
-    applied: Set<Edit>,
+    applied: SharedMap<Edit, ()>,
     /// Number of letters of its word that it has typed.
     typed_count: u32,
 }
@@ -130,9 +131,7 @@ impl Algorithm for CrdtRga {
                 self.typed_count += 1;
                 self.upon_insert(position, letter, ctx);
             }
-            Request::Delete(position) => {
-                self.upon_delete(position.clamp(1, self.visible_elements().count() as u32), ctx)
-            }
+            Request::Delete(position) => self.upon_delete(position.clamp(1, self.list.text().len() as u32), ctx),
         }
     }
 
@@ -173,7 +172,7 @@ impl AddedRequest for CrdtRga {
 impl CrdtRga {
     fn upon_insert(&mut self, position: u32, letter: Letter, ctx: &mut Ctx<'_>) {
         ctx.step(label::INSERT);
-        let position = position.clamp(1, self.visible_elements().count() as u32 + 1);
+        let position = position.clamp(1, self.list.text().len() as u32 + 1);
         self.clock += 1;
         let id = LamportTimestamp { clock: self.clock, process: ctx.me() };
         let edit = Edit::Insert { letter, id, anchor: self.visible_at(position - 1).map(|element| element.id) };
@@ -191,7 +190,7 @@ impl CrdtRga {
     }
 
     fn upon_edit(&mut self, edit: Edit, ctx: &mut Ctx<'_>) {
-        if self.applied.contains(&edit) || self.waiting.contains(&edit) {
+        if self.applied.get(&edit).is_some() || self.waiting.contains(&edit) {
             return ctx.ignore(reason::DUPLICATE_EDIT);
         }
         self.waiting.push(edit);
@@ -209,16 +208,16 @@ impl CrdtRga {
 
     /// Effect of an edit that is ready, the same at its source and at every other replica.
     fn apply(&mut self, edit: Edit, ctx: &mut Ctx<'_>) {
-        self.applied.insert(edit);
+        self.applied.insert(edit, ());
         match edit {
             Edit::Insert { letter, id, anchor } => {
                 self.insert_element(Element { id, letter, deleted: false }, anchor, ctx)
             }
-            Edit::Delete { id } if ctx.options().no_tombstone => self.list.retain(|element| element.id != id),
+            Edit::Delete { id } if ctx.options().no_tombstone => self.list.remove(id),
             Edit::Delete { id } => {
                 ctx.step(label::TOMBSTONE);
                 if let Some(index) = self.index_of(id) {
-                    self.list[index].deleted = true;
+                    self.list.mark_deleted(index);
                 }
             }
         }
@@ -232,7 +231,7 @@ impl CrdtRga {
             self.clock = self.clock.max(new.id.clock);
         }
         let mut index = anchor.and_then(|id| self.index_of(id)).map_or(0, |index| index + 1);
-        let greater_count = self.list[index..].iter().take_while(|element| element.id > new.id).count();
+        let greater_count = self.list.range(index..).take_while(|element| element.id > new.id).count();
         if greater_count > 0 && !ctx.options().no_skip {
             ctx.step(label::SKIP);
             index += greater_count;

@@ -16,14 +16,14 @@ pub fn draw(view: &GlobalState<'_, CrdtRga>) -> StatePicture {
     let mut picture = StatePicture::new(PictureKind::Flow, &caption);
     picture.node(ROOT, "");
     let name = |element: &Element| format!("{} {}", element.letter, stamp_text(element.id));
-    for element in &replica.list {
+    for element in replica.list.iter() {
         let node = picture.node(&name(element), "");
         if element.deleted {
             node.style(PartStyle::Faint, "tombstone");
         }
     }
     let name_of = |id| replica.index_of(id).map(|index| name(&replica.list[index]));
-    for edit in replica.applied.iter() {
+    for edit in replica.applied.keys() {
         if let Edit::Insert { id, anchor, .. } = *edit
             && let Some(child) = name_of(id)
             && let Some(parent) = anchor.map_or(Some(ROOT.to_owned()), name_of)

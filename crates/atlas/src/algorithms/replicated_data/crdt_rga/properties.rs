@@ -49,7 +49,7 @@ pub fn all() -> &'static [Property<CrdtRga>] {
 }
 
 fn divergence_evidence(view: &Global<'_>) -> Evidence {
-    Evidence::find_conflict(view, |a, b| a.applied == b.applied && a.list != b.list)
+    Evidence::find_conflict(view, |a, b| a.list.digest() != b.list.digest() && a.applied == b.applied)
 }
 
 fn strong_convergence(view: &Global<'_>) -> Option<Violation> {

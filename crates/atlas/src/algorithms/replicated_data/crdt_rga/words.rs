@@ -55,7 +55,7 @@ fn integrate(step: &Step<'_>, before: &CrdtRga, from: ProcessId, edit: Edit) -> 
             Edit::Insert { id, anchor, .. } => ("INSERT", anchor.unwrap_or(id)),
             Edit::Delete { id } => ("DELETE", id),
         };
-        let reason = match before.applied.contains(&Edit::Delete { id: missing }) {
+        let reason = match before.applied.get(&Edit::Delete { id: missing }).is_some() {
             true => format!("{me} deleted that character without leaving a tombstone, so the edit will wait forever."),
             false => "An edit can only be applied after the character that it refers to has been inserted. Holding \
                  the edit back preserves causal order."
