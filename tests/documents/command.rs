@@ -105,7 +105,7 @@ fn a_run_is_one_object_an_event_and_a_summary() {
     let summary = &last["summary"];
     let mut names = keys(summary);
     names.sort();
-    assert_eq!(names, ["at_us", "digest", "events", "indications", "messages", "violations"]);
+    assert_eq!(names, ["at_us", "digest", "events", "indications", "measures", "messages", "violations"]);
     assert_eq!(summary["events"], events.len());
     assert_eq!(summary["at_us"], events.last().expect("events")["at_us"]);
     assert_eq!(summary["messages"]["sent"], 50);
