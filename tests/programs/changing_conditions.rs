@@ -167,3 +167,9 @@ fn playgrounds_open_with_data() {
     assert_eq!([0, 100].map(|ms| variable(&after("gfs", ms), 4, "chunk")), ["[a, b]", "[a, b, c]"]);
     assert_eq!(variable(&after("stream-checkpoints", 5), 0, "latest"), "1");
 }
+
+#[test]
+fn a_node_can_broadcast_while_its_last_broadcast_is_still_spreading() {
+    let twice = run("hyparview --processes 5", "1ms broadcast at Node 1; 2ms broadcast at Node 1");
+    assert_eq!(twice.total("reached"), 2 * 5);
+}

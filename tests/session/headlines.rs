@@ -101,7 +101,7 @@ fn a_restart_is_told_as_a_restart() {
 
 #[test]
 fn a_program_without_a_disk_or_a_named_role_is_said_to_have_neither() {
-    let mut run = Improvised::new("retry-storm");
+    let mut run = Improvised::new("load-balancing");
     let crash = run.fault(Fault::Crash { process: B });
     assert_eq!(narration(&run.0, crash).reason, "It stores nothing on disk, so all of its state is lost.");
     let outline = Outline::of(&run.0, &ColumnChoice::default(), crash);
