@@ -82,6 +82,15 @@ fn a_backlog_of_thousands_is_discarded_within_the_limit_on_work() {
 }
 
 #[test]
+fn one_late_arrival_does_not_discard_the_timely_requests_in_a_long_queue() {
+    let arguments = "retry-storm --variant bounded-queue --variant circuit-breaker --until 6100ms";
+    let settings = "--set load=100 --set timeout=5000 --set service=1000";
+    let trimmed = run(&format!("{arguments} {settings}"), "5900ms clock Client 1 behind 5s");
+    assert!(trimmed.statistic("queue", "max") > 550.0);
+    assert!((350.0..500.0).contains(&trimmed.statistic("queue", "last")));
+}
+
+#[test]
 fn a_click_costs_27_calls_until_the_database_is_repaired() {
     let script = "1s click at Layer 1; 2s set_failure_rate percent=0 at Database; 3s click at Layer 1";
     let clicks = run("retry-amplification --scenario three-layers --until 4s", script);
