@@ -2,6 +2,8 @@
 
 use std::cell::RefCell;
 
+use orrery_core::internal::compact_sort;
+
 use super::concepts::{Concept, Glossary};
 
 /// A part of a text, and the concept that it names, if it names one.
@@ -47,7 +49,7 @@ impl Glossary {
             possible.map(|(concept, _)| *concept).collect()
         });
         // Longest first, so that “perfect failure detector” wins over “failure detector”.
-        concepts.sort_by_key(|concept| std::cmp::Reverse(concept.name.len()));
+        compact_sort(&mut concepts, |concept| std::cmp::Reverse(concept.name.len()));
         for concept in concepts {
             // “Safety and liveness” matches either word, and “Concurrent events” also “They are concurrent”.
             let names = concept.name.to_ascii_lowercase();
@@ -63,7 +65,7 @@ impl Glossary {
                 matches.push((from, to, concept));
             }
         }
-        matches.sort_by_key(|(from, ..)| *from);
+        compact_sort(&mut matches, |(from, ..)| *from);
         let (mut pieces, mut end) = (Vec::new(), 0);
         for (from, to, concept) in matches {
             pieces.extend((from > end).then(|| (&text[end..from], None)));

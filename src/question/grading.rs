@@ -1,5 +1,7 @@
 //! Grading an answer: the run goes on until it shows what is right.
 
+use orrery_core::internal::compact_sort;
+
 use super::answer::{GivenAnswer, GradedAnswer, OfferedValue};
 use super::event::{Event, Pattern, indications_at};
 use super::form::{Note, Question};
@@ -153,7 +155,7 @@ impl Question {
         let deciding_event = deciding_event.unwrap_or_else(|| judge.next_relevant_event(self));
         let mut highlighted = evidence.lit;
         highlighted.push(deciding_event);
-        highlighted.sort_unstable();
+        compact_sort(&mut highlighted, |item| *item);
         highlighted.dedup();
         let consequence = if is_as_written {
             self.consequence.clone()

@@ -67,6 +67,9 @@ if (parentPort) {
   binaryen.setGenerateStackIR(true);
   binaryen.setOptimizeStackIR(true);
   binaryen.setDebugInfo(false);
+  // A visitor downloads the compressed module. These steps make it shorter, but they destroy repetition that compresses well.
+  binaryen.setOneCallerInlineMaxSize(40);
+  for (const pass of ["merge-similar-functions", "code-folding", "local-cse"]) binaryen.addPassToSkip(pass);
   parentPort.on("message", ({ bytes }) => {
     const module = binaryen.readBinary(bytes, features);
     module.optimize();

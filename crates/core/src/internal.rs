@@ -28,6 +28,7 @@ pub use crate::measures::{
 };
 pub use crate::model::added::Undigested;
 pub use crate::model::argument::Argument;
+pub use crate::model::compact_sort::compact_sort;
 pub use crate::model::id::with_process_names;
 pub use crate::model::range_set::ranges_of;
 pub use crate::model::shared_list::SharedList;

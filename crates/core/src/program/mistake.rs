@@ -5,6 +5,7 @@ use thiserror::Error;
 use super::characters::{code_point, is_invisible};
 use super::keywords::MISPLACED_WORDS;
 use super::problem::Problem;
+use crate::model::compact_sort::compact_sort;
 
 /// Span in the source of a program. Lines and columns are counted from 1, columns and lengths in characters.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -30,7 +31,7 @@ pub fn fail<T>(location: SourceLocation, problem: impl Into<ErrorKind>) -> Resul
 
 /// Sorts errors by location, and keeps one for each location.
 pub fn sort_and_dedup(errors: &mut Vec<ProgramError>) {
-    errors.sort_by_key(|error| error.location);
+    compact_sort(errors, |error| error.location);
     errors.dedup_by_key(|error| error.location);
 }
 

@@ -2,6 +2,7 @@
 
 use super::interning::intern_bounded;
 use super::process::ProcessState;
+use crate::model::compact_sort::compact_sort;
 use crate::program::Datum;
 use crate::program::definition::Definition;
 use crate::program::output::Report;
@@ -17,7 +18,7 @@ pub fn narration_of(program: &Definition, state: &ProcessState) -> Option<Narrat
     });
     let mut said: Vec<Narration> = said.collect();
     // A routine remark shouldn't push the step's real news off the headline.
-    said.sort_by_key(|narration| narration.is_routine);
+    compact_sort(&mut said, |narration| narration.is_routine);
     let mut said = said.into_iter();
     let mut narration = said.next()?;
     let has_own_reason = !narration.reason.is_empty();

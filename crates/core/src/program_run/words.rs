@@ -4,6 +4,7 @@ use super::client_store::describe_report;
 use super::events::PROCESSING_TIMER;
 use super::interning::intern_bounded;
 use super::process::{ProcessState, StoredRecord};
+use crate::model::compact_sort::compact_sort;
 use crate::model::{IndicationKind, ProcessSummary, Role, RoleStyle, Value, Variable};
 use crate::program::definition::{Definition, Event, Owner};
 use crate::program::output::timer_index;
@@ -241,7 +242,7 @@ impl InternedNames {
             })
             .collect();
         // A change of role matters most, so it comes first.
-        changes.sort_by_key(|(is_detail, _)| *is_detail);
+        compact_sort(&mut changes, |(is_detail, _)| *is_detail);
         let first_sent = step.step.effects.list.iter().find_map(|entry| match entry.effect {
             Effect::Send { kind, .. } => program.messages.get(usize::from(kind)),
             _ => None,

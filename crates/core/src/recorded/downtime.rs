@@ -5,6 +5,7 @@
 
 use super::run::{RecordedRun, Remark, Span};
 use crate::history::counted;
+use crate::model::compact_sort::compact_sort;
 use crate::model::{ProcessId, Time};
 
 /// A crash or a recovery.
@@ -19,7 +20,7 @@ impl RecordedRun {
     pub(super) fn downtimes(&self) -> Vec<Span> {
         let end = |span: &Span| span.to.unwrap_or(u32::MAX);
         let mut spans: Vec<&Span> = self.spans.iter().filter(|span| span.is_down()).collect();
-        spans.sort_by_key(|span| (span.process, span.from, end(span)));
+        compact_sort(&mut spans, |span| (span.process, span.from, end(span)));
         let mut joined: Vec<Span> = Vec::new();
         for span in spans {
             match joined.last_mut().filter(|last| last.process == span.process && span.from < end(last)) {
@@ -66,7 +67,7 @@ impl RecordedRun {
                 changes.push(StatusChange { at: in_time(wanted.max(crash.after(1))), process, is_crash: false });
             }
         }
-        changes.sort_by_key(|change| change.at);
+        compact_sort(&mut changes, |change| change.at);
         changes
     }
 

@@ -45,8 +45,7 @@ pub struct PlaygroundSpec {
     pub has_constant_delay: bool,
     /// The delay around which they vary, in milliseconds. It takes a second on screen, so it sets the pace of the timers.
     pub delay_ms: u64,
-    /// Whether the lesson is in the load, which takes hundreds of messages to build up. The run is then faster, and
-    /// it opens with its charts.
+    /// Whether the lesson is in the load, which takes hundreds of messages to build up. The run is then faster.
     pub shows_load: bool,
     load_names: [&'static str; 3],
     /// The only links of the network, or none if every process is linked to every other.

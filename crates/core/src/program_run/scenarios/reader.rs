@@ -12,6 +12,7 @@ use super::statements::{
 use super::{ProgramNames, ScenarioSource};
 use crate::faults::When;
 use crate::links::{DelayDistribution, LinkOverride, Network, PRESETS};
+use crate::model::compact_sort::compact_sort;
 use crate::model::id::with_process_names;
 use crate::model::{MILLISECOND, ProcessId};
 use crate::program::definition::ScenarioDeclaration;
@@ -112,7 +113,7 @@ pub fn read(
     };
     let (mut settings, others): (Vec<_>, Vec<_>) = statements(&declaration.body).into_iter().partition(is_setting);
     // Another scenario and then a preset are the base for the other settings, wherever they are written.
-    settings.sort_by_key(|statement| (statement.keyword().0 != "like", statement.keyword().0 != "network"));
+    compact_sort(&mut settings, |statement| (statement.keyword().0 != "like", statement.keyword().0 != "network"));
     for (index, statement) in settings.into_iter().enumerate() {
         let read = match statement.keyword() {
             // There can be many of these two, and they leave the plan alone, so it needn't be validated again.
@@ -146,7 +147,7 @@ pub fn read(
         }
     });
     scenario.questions = questions.finish(&scenario, &mut report);
-    errors.sort_by_key(|(line, _)| *line);
+    compact_sort(&mut errors, |(line, _)| *line);
     (scenario, errors.into_iter().map(|(line, problem)| ScenarioError { line, problem }).collect())
 }
 

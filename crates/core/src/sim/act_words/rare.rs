@@ -3,6 +3,7 @@
 use super::{ActionReader, ParseActionError, read_time};
 use crate::faults::{ByzantineStrategy, EffectFilter, Fault};
 use crate::model::ProcessId;
+use crate::model::compact_sort::compact_sort;
 use crate::sim::action::Action;
 use crate::sim::erased::UNKNOWN_TIMER;
 
@@ -53,7 +54,7 @@ impl ActionReader<'_> {
         let mut known: Vec<&str> = (0..NAMED_TIMERS).map(|key| self.algorithm.timer_name(key)).collect();
         let keys: Vec<u32> = (0..).zip(&known).filter(|(_, known)| **known == name).map(|(key, _)| key).collect();
         known.retain(|known| *known != UNKNOWN_TIMER);
-        known.sort_unstable();
+        compact_sort(&mut known, |item| *item);
         known.dedup();
         self.position_of(name, &known)?;
         let timer = match number {

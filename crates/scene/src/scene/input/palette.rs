@@ -1,5 +1,7 @@
 //! The colors of messages. Kinds get them in order of appearance, and a reply has the color of its request.
 
+use orrery_core::internal::compact_sort;
+
 use crate::model::{MessageFamily, MessageKind, ReplyVerdict};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::scene_input::SceneInput;
@@ -61,7 +63,7 @@ impl<'a> Palette<'a> {
         let shared: Vec<Option<Hue>> = runs[1].algorithm().kinds().iter().map(hue_in_first).collect();
         // The second run's other kinds take the colors that are left, beginning with those that the first doesn't use.
         let mut free: Vec<Hue> = HUES.into_iter().filter(|hue| !shared.contains(&Some(*hue))).collect();
-        free.sort_by_key(|hue| (*hue == Hue::Slate, first.kinds.iter().any(|style| style.hue == Some(*hue))));
+        compact_sort(&mut free, |hue| (*hue == Hue::Slate, first.kinds.iter().any(|style| style.hue == Some(*hue))));
         let mut free = free.into_iter();
         for (style, shared) in second.kinds.iter_mut().zip(shared) {
             let is_colored = style.hue.is_some_and(|hue| hue != Hue::Slate);

@@ -1,5 +1,7 @@
 //! Draws the now line, the process at the end of each lane, and each lane's name and role.
 
+use orrery_core::internal::compact_sort;
+
 use super::diagram::lanes::shown_status;
 use super::geometry::Geometry;
 use super::options::RunOptions;
@@ -225,7 +227,7 @@ pub fn role_counts(input: &SceneInput<'_>, processes: &[ProcessId]) -> Vec<(Role
             None => counts.push((role, 1)),
         }
     }
-    counts.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
+    compact_sort(&mut counts, |(_, count)| std::cmp::Reverse(*count));
     counts
 }
 

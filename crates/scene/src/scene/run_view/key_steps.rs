@@ -1,6 +1,6 @@
 //! Finds the key steps of a run, at which playback stops: once at each phase, and never twice for the same news.
 
-use orrery_core::internal::with_process_names;
+use orrery_core::internal::{compact_sort, with_process_names};
 
 use super::outline::{Outline, StepNote};
 use crate::model::{IndicationKind, Set};
@@ -83,9 +83,11 @@ pub fn key_steps(recording: &Recording, outline: &Outline, (start, end): (u32, u
     });
     // Of equally important steps, the first ones show the mechanism and the last one shows the outcome.
     let last = found.last().map(|(_, step)| step.event);
-    found.sort_by_key(|(importance, step)| (Some(step.event) != last, std::cmp::Reverse(*importance), step.event));
+    compact_sort(&mut found, |(importance, step)| {
+        (Some(step.event) != last, std::cmp::Reverse(*importance), step.event)
+    });
     let mut steps: Vec<KeyStep> = found.into_iter().take(MAX_KEY_STEPS).map(|(_, step)| step).collect();
-    steps.sort_by_key(|step| step.event);
+    compact_sort(&mut steps, |step| step.event);
     steps
 }
 

@@ -1,6 +1,6 @@
 //! Narrates the events that any run can have, such as faults, and steps that an algorithm says nothing about.
 
-use orrery_core::internal::{Act, Directive, listed};
+use orrery_core::internal::{Act, Directive, compact_sort, listed};
 
 use super::narration::{MAX_REASON_CHARS, request_caption};
 use super::sentence;
@@ -243,7 +243,7 @@ fn crash_in_handler(recording: &Recording, event: u32, row: &EventRow, replayed:
         return Narration::new(format!("{process} crashes before it can send anything."), reason);
     };
     let mut receivers: Vec<ProcessId> = sent.iter().map(|message| message.id.to).collect();
-    receivers.sort();
+    compact_sort(&mut receivers, |item| *item);
     receivers.dedup();
     let is_one_kind = sent.iter().all(|message| message.kind == first.kind);
     let noun = noun_of_kind(recording, first.kind);

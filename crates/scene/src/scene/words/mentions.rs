@@ -1,5 +1,7 @@
 //! How a sentence mentions a message: its name, its contents, its verdict, and its receivers.
 
+use orrery_core::internal::compact_sort;
+
 use super::generic::{message_name, message_noun};
 use super::sentence::names;
 use crate::model::{ProcessId, ReplyVerdict};
@@ -111,7 +113,7 @@ fn describe_batch(recording: &Recording, batch: &[&MessageRow], contents: Option
 /// "VOTE: yes to D", "2 PROMISE messages to E".
 pub(super) fn with_receivers(name: &str, to: &[ProcessId]) -> String {
     let mut distinct = to.to_vec();
-    distinct.sort();
+    compact_sort(&mut distinct, |item| *item);
     distinct.dedup();
     let receivers = if distinct.len() > 6 { format!("{} processes", distinct.len()) } else { names(&distinct) };
     if distinct.len() == to.len() {

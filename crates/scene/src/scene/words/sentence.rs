@@ -1,6 +1,6 @@
 //! Every event, message and action in words: for screen readers, the event list, tooltips and the inspector.
 
-use orrery_core::internal::{Act, arguments_text, chosen_element, listed, percent, sent_serials};
+use orrery_core::internal::{Act, arguments_text, chosen_element, compact_sort, listed, percent, sent_serials};
 
 use super::generic::{message_name, message_noun};
 use super::mentions::{self, EventDetails, describe_sends, name_with_verdict, with_receivers};
@@ -398,7 +398,7 @@ pub fn stack(input: &SceneInput<'_>, from: ProcessId, to: ProcessId) -> String {
         _ => None,
     };
     let mut flying: Vec<u16> = input.world.pending().iter().filter_map(kind_on_link).collect();
-    flying.sort_unstable();
+    compact_sort(&mut flying, |item| *item);
     let names: Vec<&str> = flying.iter().map(|kind| message_name(algorithm, *kind)).collect();
     let per_kind: Vec<String> =
         names.chunk_by(|a, b| a == b).map(|same| format!("{} {}", same.len(), same[0])).collect();

@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use orrery_core::internal::compact_sort;
+
 use super::events::clearance;
 use super::lanes::seams;
 use crate::model::{ProcessId, Time};
@@ -187,7 +189,7 @@ pub fn lay_out(
 
 /// The arrows that are drawn, in the order in which they are drawn.
 pub fn most_relevant(mut arrows: Vec<Arrow>) -> Vec<Arrow> {
-    arrows.sort_by_key(|arrow| (arrow.relevance, arrow.serial));
+    compact_sort(&mut arrows, |arrow| (arrow.relevance, arrow.serial));
     arrows.split_off(arrows.len().saturating_sub(MAX_ARROWS))
 }
 

@@ -32,6 +32,8 @@ mod choices;
 
 pub mod preview;
 
+use orrery_core::internal::compact_sort;
+
 use super::geometry::Geometry;
 use super::legend::Symbol;
 use super::options::{RunOptions, Screen};
@@ -226,7 +228,7 @@ fn describe(input: &SceneInput<'_>, arrow: &Arrow) -> String {
 fn symbols(input: &SceneInput<'_>, arrows: &[Arrow], of_events: impl Iterator<Item = Symbol>) -> Vec<Symbol> {
     let mut colors: Vec<(_, Vec<String>)> = Vec::new();
     let mut requests_first: Vec<&Arrow> = arrows.iter().filter(|arrow| !arrow.is_rejection).collect();
-    requests_first.sort_by_key(|arrow| (arrow.is_reply, arrow.serial));
+    compact_sort(&mut requests_first, |arrow| (arrow.is_reply, arrow.serial));
     for arrow in requests_first {
         let Some(row) = input.recording.message(arrow.serial) else { continue };
         let name = match arrow.hue {

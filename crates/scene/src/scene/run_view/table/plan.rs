@@ -4,6 +4,8 @@
 //! only then are columns dropped from the end. A live table has a fixed width, and it squeezes its main columns
 //! instead of dropping them. Its logs keep short commands, which are what the user has sent.
 
+use orrery_core::internal::compact_sort;
+
 use super::cells::{PADDING, Room, cell_picture, pairs_picture};
 use super::model::TableCell;
 use super::samples::{ColumnSamples, MAIN_COLUMNS, Pairs, Relevance};
@@ -99,7 +101,7 @@ impl Planner<'_> {
         // The columns that the user has added or changed shouldn't push out the timers or the most important column.
         let is_changed =
             self.columns.iter().any(|samples| samples.is_pinned || samples.relevance != Relevance::Unaffected);
-        order.sort_by_key(|index| match &self.columns[*index] {
+        compact_sort(&mut order, |index| match &self.columns[*index] {
             samples if is_needed(samples) => 4_u8,
             samples if samples.relevance == Relevance::ChangedByLatestMove => 3,
             samples if samples.is_main => 3,
