@@ -19,7 +19,7 @@ use orrery::sim::{Action, PendingEvent, Plan, StateCell};
 use orrery::trace::Recording;
 use orrery_core::internal::{Directive, LinkChange, playground_plan};
 use orrery_scene::internal::{
-    ColumnChoice, LiveClock, Outline, RunOptions, RunPicture, Screen, network_view, run_view,
+    ColumnChoice, LiveClock, Outline, RunOptions, RunPicture, Screen, Trial, network_view, run_view,
 };
 
 use super::watched::Found;
@@ -74,7 +74,7 @@ fn live(recording: &Recording, now: Time, options: RunOptions) -> RunPicture {
     let event = recording.last_event_before(now.after(1));
     let past = recording.truncated_with(event, []);
     let options = RunOptions { clock: Some(LiveClock { now, micros_per_second: SPEED }), ..options };
-    let outline = Outline::of(&past, &ColumnChoice { is_live: true, ..ColumnChoice::default() }, event);
+    let outline = Outline::of(&past, &ColumnChoice { trial: Some(Trial::new(None)), ..ColumnChoice::default() }, event);
     network_view(&SceneInput::at(&past, event, &FontTable), &outline, &options, LAPTOP.1)
 }
 
@@ -338,7 +338,8 @@ fn a_disc_has_the_initial_of_a_word_unless_another_word_shares_it() {
 #[test]
 fn in_a_tight_column_each_name_is_nearest_to_its_own_disc() {
     let recording = playground("cascading-failure", 1);
-    let outline = Outline::of(&recording, &ColumnChoice { is_live: true, ..ColumnChoice::default() }, 0);
+    let outline =
+        Outline::of(&recording, &ColumnChoice { trial: Some(Trial::new(None)), ..ColumnChoice::default() }, 0);
     let options = RunOptions { screen: Screen::Room, ..RunOptions::default() };
     for size in [(860.0, 484.0), (1280.0, 484.0), (1280.0, 420.0)] {
         let picture = network_view(&SceneInput::at(&recording, 0, &FontTable), &outline, &options, size);

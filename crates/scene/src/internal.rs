@@ -35,7 +35,7 @@ pub use crate::scene::run_view::tools::causal_marks::CausalMarks;
 pub use crate::scene::run_view::tools::forks::{OtherFork, stacked_forks};
 pub use crate::scene::run_view::tools::ruler::Magnification;
 pub use crate::scene::run_view::tools::{TimelineTools, timeline_view};
-pub use crate::scene::run_view::trial::Rehearsal;
+pub use crate::scene::run_view::trial::{Rehearsal, Trial};
 pub use crate::scene::run_view::{RunPicture, run_view, thumbnail};
 pub use crate::scene::words::generic::message_name;
 pub use crate::scene::words::incident::{incident_heading, last_crash, violation_heading};

@@ -158,7 +158,7 @@ pub(crate) fn run_options(session: &Session, screen: Screen) -> RunOptions {
     if session.is_watched() && shown.lens.viewpoint().is_none() {
         if session.workspace.lectures.lecture_question(shown).is_none() {
             options.landmarks = landmarks_at(shown, shown.playback.event);
-            options.last_planned_event = Some(last_planned_event(shown));
+            options.last_planned_event = (!shown.hides_future()).then(|| last_planned_event(shown));
         }
         add_watch_marks(shown, &mut options);
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use orrery_scene::internal::{RunOptions, RunPicture, Screen, network_view, run_view};
+use orrery_scene::internal::{Outline, RunOptions, RunPicture, Screen, network_view, run_view};
 
 use super::picture::run_options;
 use super::playground_tests::playground;
@@ -12,8 +12,10 @@ use crate::model::SECOND;
 use crate::scene::draw::display_list::{DrawItem, HitShape, HitTarget, ItemGroup, Text};
 use crate::scene::draw::path::Point;
 use crate::scene::draw::text::FontWeight;
-use crate::session::message::{Input, PlayButton, PlayMessage, PlaybackMessage, RunMessage, SetupMessage};
-use crate::session::run_page::picture::outline::outline;
+use crate::session::message::{
+    Input, PlayButton, PlayMessage, PlaybackMessage, QuestionMessage, RunMessage, SetupMessage, WriteMessage,
+};
+use crate::session::run_page::picture::outline::{column_choice, outline};
 use crate::session::run_page::playground::clock::live_clock;
 use crate::session::run_page::playground::experiment;
 use crate::session::session::Session;
@@ -235,4 +237,41 @@ fn a_short_experiment_fills_one_page() {
         let places: Vec<f32> = event_places(&picture).values().copied().collect();
         assert!(places[places.len() - 1] - places[0] > 0.6 * picture.geometry.plot.w, "{id}: {places:?}");
     }
+}
+
+#[test]
+fn the_timeline_leaves_no_room_for_a_hidden_future() {
+    let mut session = watch("raft", "cold-start", 2);
+    let room = |session: &Session| {
+        let picture = timeline(session, LAPTOP);
+        picture.geometry.now - now_line(&picture)
+    };
+    assert!(room(&session) > 100.0);
+    session.update(QuestionMessage::HideFuture);
+    assert!(room(&session).abs() < 0.1);
+}
+
+#[test]
+fn a_row_without_values_says_why_under_the_headings_of_its_role() {
+    let mut session = playground("percolator");
+    session.handle(Input::Play(PlayMessage::Try(Some(0))));
+    let items = network(&session, LAPTOP).list.items;
+    assert!(items.iter().any(|item| matches!(item, DrawItem::Text(text) if text.text.contains("no transaction"))));
+}
+
+#[test]
+fn the_trial_of_a_slow_program_ends_early() {
+    let program = "language 2\nstate:\n    total = 0\non start:\n    timer t in 10ms\non timer t:\n    timer t in 10ms\n    \
+                   for i in range(120):\n        for j in range(120):\n            total = i + j\n";
+    let mut session = Session::landing();
+    session.update(WriteMessage::Show);
+    session.update(WriteMessage::SetText(program.to_owned()));
+    session.handle(Input::Play(PlayMessage::Open(None)));
+
+    let recording = session.recording();
+    let before = recording.algorithm().fuel_used();
+    Outline::of(recording, &column_choice(&session), 0);
+    let used = recording.algorithm().fuel_used() - before;
+    assert!((1_000_000..2_500_000).contains(&used), "{used}");
+    assert_eq!(column_names(&network(&session, LAPTOP)), ["total"]);
 }

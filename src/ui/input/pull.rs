@@ -47,7 +47,7 @@ impl App {
         let picture = self.picture.borrow();
         let Some(picture) = picture.as_ref().filter(|_| event.button() == 0) else { return };
         let start_px = picture.axis_position(event.offset_x() as f32, event.offset_y() as f32);
-        let drags_playhead = (start_px - picture.playhead_px()).abs() < PLAYHEAD_GRAB_PX;
+        let drags_playhead = picture.distance_from_playhead(start_px) < PLAYHEAD_GRAB_PX;
         let handle = match self.mark_at(event) {
             Some((HitTarget::Handle(process), _)) => Some(ProcessId(process as u16)),
             _ => None,

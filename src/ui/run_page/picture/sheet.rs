@@ -240,8 +240,9 @@ impl PictureCanvas {
         let rightmost = (self.playhead_px - POPOVER_GAP).min(width) - popover_width;
         // There it is better to cover some of the table than the mark itself.
         let rightmost = if is_network || self.is_vertical { width - popover_width - POPOVER_MARGIN } else { rightmost };
-        let before_mark = mark.x - POPOVER_GAP - popover_width;
-        let after_gap = if is_network { POPOVER_GAP } else { 3.0 * POPOVER_GAP };
+        let gap = POPOVER_GAP * self.geometry.as_ref().map_or(1.0, |geometry| geometry.magnification);
+        let before_mark = mark.x - gap - popover_width;
+        let after_gap = if is_network { gap } else { 3.0 * gap };
         let left = if is_network && shown.is_live() {
             // A playground goes on while the menu is open, so the menu lies over the table instead of the network.
             self.playhead_px + POPOVER_MARGIN
@@ -299,8 +300,13 @@ impl PictureCanvas {
         if self.is_vertical { y } else { x }
     }
 
-    pub fn playhead_px(&self) -> f32 {
-        self.geometry.as_ref().map_or(self.playhead_px, Geometry::now_line)
+    /// How far a position along time is from the now line or from the line through the discs. Both drag the playhead.
+    pub fn distance_from_playhead(&self, position: f32) -> f32 {
+        // In a playground, the flag has moved on since the event that the geometry describes.
+        let flag = self.surface.list.hits.iter().find(|hit| hit.id == HitTarget::Playhead);
+        let at_event = self.geometry.as_ref().map_or(self.playhead_px, Geometry::now_line);
+        let now_line = flag.map_or(at_event, |flag| flag.shape.bounds().centre().x);
+        (position - now_line).abs().min((position - self.playhead_px).abs())
     }
 
     /// The processes of the Network picture, without their discs in the table.

@@ -14,7 +14,7 @@ use super::rows::Reading;
 use super::table::model::former_role;
 use super::table::samples::Samples;
 use super::time_axis::pages::{MAX_PAGE_EVENTS, PageEnds, hops_before};
-use super::trial::{self, Rehearsal};
+use super::trial::Trial;
 use crate::model::{IndicationKind, Map, ProcessId, ReplyVerdict, RoleStyle, Set, Value, interned};
 use crate::scene::input::timestamps::{TimestampCache, own_stamp};
 use crate::scene::words::moves::is_wait;
@@ -44,10 +44,14 @@ pub struct ColumnChoice {
     pub needed: Vec<&'static str>,
     /// Whether a column is added when the user's move or its consequences change it, and lulls in the news are filled.
     pub follows_moves: bool,
-    /// Whether the run has no end to size the columns from. They then come from a trial, and no move changes them.
-    pub is_live: bool,
-    /// The experiment that a live run began as.
-    pub experiment: Option<Rehearsal>,
+    /// A live run has no end to size the columns from. They come from this trial, and no move changes them.
+    pub trial: Option<Trial>,
+}
+
+impl ColumnChoice {
+    pub(super) fn is_live(&self) -> bool {
+        self.trial.is_some()
+    }
 }
 
 /// Where a step is in its sequence of phases.
@@ -156,8 +160,8 @@ impl Outline {
             if samples.roles.is_empty() {
                 samples =
                     Samples::new(chosen_columns(recording, &self.choice)).with_needed(recording, &self.choice.needed);
-                if self.choice.is_live {
-                    experiment_hops = trial::run(recording, self.choice.experiment.as_ref(), &mut samples);
+                if let Some(trial) = &self.choice.trial {
+                    experiment_hops = trial.run(recording, &mut samples);
                 }
             }
             *self = Outline { choice: self.choice.clone(), first, samples, experiment_hops, ..Outline::default() };
@@ -230,10 +234,11 @@ impl Outline {
         let earlier = earlier.unwrap_or(PhaseStrip { sequence: first_sequence, ..PhaseStrip::default() });
         let phases = if is_routine { earlier } else { self.phases_after(recording, row, &narration, earlier) };
         // In a live run, the strip would flicker.
-        let is_aside = is_routine && row.has(flags::IGNORED) && !self.choice.is_live;
+        let is_aside = is_routine && row.has(flags::IGNORED) && !self.choice.is_live();
         let own = is_aside.then(|| self.phases_after(recording, row, &narration, phases.clone()));
         // A message that is lost or delayed still belongs to the operation that sent it.
-        let stopped = recording.message(row.message).filter(|_| row.kind != EventKind::Deliver && !self.choice.is_live);
+        let stopped =
+            recording.message(row.message).filter(|_| row.kind != EventKind::Deliver && !self.choice.is_live());
         let sent = stopped.filter(|_| narration.scope.is_empty()).and_then(|message| self.step(message.sent));
         let own = own.or_else(|| Some(sent.filter(|sent| !sent.is_routine)?.phases.clone()));
         let ignored_phases = own.filter(|own| own.scope != phases.scope).map(|own| PhaseStrip { current: "", ..own });
@@ -288,7 +293,7 @@ impl Outline {
         step.news = self.reporter.read(&read, &self.choice).map(Rc::new);
         if let (Some(moved), Some(before), Some(after)) = (self.reporter.latest_move, before, after)
             && self.choice.follows_moves
-            && !self.choice.is_live
+            && !self.choice.is_live()
             && (event == moved || !is_routine && event <= moved + CONSEQUENCE_EVENTS)
         {
             self.samples.add_changed(recording.algorithm().view_spec().columns, [before, after], event == moved);

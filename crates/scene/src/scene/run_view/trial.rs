@@ -16,6 +16,9 @@ use crate::trace::Recording;
 const TRIAL_EVENTS: u32 = 100;
 /// It follows an experiment for at most this many events.
 const MAX_EXPERIMENT_EVENTS: u32 = 400;
+/// The page waits for a trial, so it ends early once it has used this much fuel or sent this many messages.
+const MAX_FUEL: u64 = 2_000_000;
+const MAX_MESSAGES: u32 = 20_000;
 
 /// An experiment as it was written. A move drops the rest of its script from the run, but not from here.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,8 +27,35 @@ pub struct Rehearsal {
     pub ends_at: u32,
 }
 
+/// The trial that a live run asks for.
+#[derive(Clone, Debug)]
+pub struct Trial {
+    experiment: Option<Rehearsal>,
+    /// The outline is in the page's first download, and this pointer keeps the trial's code out of it.
+    run: fn(&Recording, Option<&Rehearsal>, &mut Samples) -> Option<f32>,
+}
+
+impl Trial {
+    /// The trial of a run that began as this experiment, or as none.
+    pub fn new(experiment: Option<Rehearsal>) -> Trial {
+        Trial { experiment, run }
+    }
+
+    pub(super) fn run(&self, recording: &Recording, samples: &mut Samples) -> Option<f32> {
+        (self.run)(recording, self.experiment.as_ref(), samples)
+    }
+}
+
+impl PartialEq for Trial {
+    fn eq(&self, other: &Trial) -> bool {
+        self.experiment == other.experiment
+    }
+}
+
+impl Eq for Trial {}
+
 /// Fills and fixes the samples. Returns the length of the experiment in hops, if the trial has reached its ending.
-pub(super) fn run(recording: &Recording, experiment: Option<&Rehearsal>, samples: &mut Samples) -> Option<f32> {
+fn run(recording: &Recording, experiment: Option<&Rehearsal>, samples: &mut Samples) -> Option<f32> {
     let algorithm = recording.algorithm();
     let has_same_settings =
         |it: &&Rehearsal| *it.plan == Plan { script: it.plan.script.clone(), ..(**recording.plan()).clone() };
@@ -38,13 +68,15 @@ pub(super) fn run(recording: &Recording, experiment: Option<&Rehearsal>, samples
         for process in ProcessId::all(plan.processes) {
             sample(samples, None, trial.head(), process);
         }
-        play(&mut trial, experiment.map_or(TRIAL_EVENTS, |it| it.ends_at.min(MAX_EXPERIMENT_EVENTS)), samples);
+        let first_fuel = algorithm.fuel_used();
+        let events = experiment.map_or(TRIAL_EVENTS, |it| it.ends_at.min(MAX_EXPERIMENT_EVENTS));
+        play(&mut trial, events, first_fuel, samples);
 
         // Some columns stay empty until the user makes a request.
         if let Some(offer) = main_offer(&**algorithm) {
             let requests = Directive::AutomaticRequests { offer, interval_ms: default_interval_ms(&**algorithm, plan) };
             if let Ok(mut busy) = trial.fork(trial.last(), &requests.action()) {
-                play(&mut busy, TRIAL_EVENTS, samples);
+                play(&mut busy, TRIAL_EVENTS, first_fuel, samples);
             }
         }
     });
@@ -54,10 +86,11 @@ pub(super) fn run(recording: &Recording, experiment: Option<&Rehearsal>, samples
     has_ended.then(|| (1..=trial.last()).map(|event| hops_before(&trial, event)).sum())
 }
 
-fn play(trial: &mut Recording, events: u32, samples: &mut Samples) {
+fn play(trial: &mut Recording, events: u32, first_fuel: u64, samples: &mut Samples) {
     for _ in 0..events {
         let before = trial.head().clone();
-        if !trial.record() {
+        let fuel = trial.algorithm().fuel_used().wrapping_sub(first_fuel);
+        if fuel > MAX_FUEL || trial.messages() > MAX_MESSAGES || !trial.record() {
             return;
         }
         if let Some(process) = trial.row(trial.last()).and_then(|row| row.at_process()) {

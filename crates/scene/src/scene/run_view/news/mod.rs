@@ -139,10 +139,10 @@ impl Reporter {
             return None;
         }
         let (mut news, algorithm) = (self.step_news(step), &**step.recording.algorithm());
-        if choice.is_live && LoadName::Successes.of(algorithm).is_some() {
+        if choice.is_live() && LoadName::Successes.of(algorithm).is_some() {
             return self.load.fill(step, news);
         }
-        if choice.is_live && !algorithm.view_spec().overlay.is_empty() {
+        if choice.is_live() && !algorithm.view_spec().overlay.is_empty() {
             news = totals::reach(&mut self.floods, step, news.is_none()).or(news);
         }
         if choice.follows_moves { self.lulls.fill(step, news, self.latest_move) } else { news }

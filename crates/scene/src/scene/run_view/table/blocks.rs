@@ -55,12 +55,11 @@ impl RoleSamples {
         }
     }
 
-    /// Moves a row's pairs into the planned columns. A row with a name that the trial didn't see keeps its pairs.
+    /// Moves a row's pairs into the planned columns. It keeps them if one has no column, such as the note “down”.
     fn tabulate(&self, row: &mut TableRow, plan: &TablePlan) {
         let cell = |name: &str| row.pairs.iter().find(|(own, _)| *own == name).map(|(_, cell)| cell.clone());
         row.cells = plan.columns.iter().map(|planned| cell(planned.column.name).unwrap_or_default()).collect();
-        let is_known =
-            |(name, _): &(&str, TableCell)| name.is_empty() || self.columns.iter().any(|it| it.column.name == *name);
+        let is_known = |(name, _): &(&str, TableCell)| self.columns.iter().any(|it| it.column.name == *name);
         if row.pairs.iter().all(is_known) {
             row.pairs.clear();
         }
