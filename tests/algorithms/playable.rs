@@ -3,8 +3,8 @@
 use orrery::catalog;
 use orrery::model::{IndicationKind, MILLISECOND, ProcessId, RoleStyle};
 use orrery::sim::prelude::{A, B, LinkAbstraction, LinkStack, LocalEnv, Shape};
-use orrery::sim::{Plan, PropertyStatus, ScriptEntryStatus, Step, World, flags, read_script_entry};
-use orrery_core::internal::{arguments_of, playground_plan};
+use orrery::sim::{Effect, Plan, PropertyStatus, ScriptEntryStatus, Step, World, flags, read_script_entry};
+use orrery_core::internal::{PlaygroundSection, arguments_of, playground_plan};
 
 use crate::support::steps::variable;
 use crate::support::{Run, look_at_everything};
@@ -224,6 +224,38 @@ fn floodset_agrees_on_the_entered_inputs_and_is_checked_each_time() {
     assert!(changed("floodset", "", |plan| plan.set("repeat", 0)).world.algorithm().offers().is_empty());
     let hasty = changed("floodset", "110ms crash A after 1 send", |plan| plan.variant("one-round-less"));
     assert_eq!(problems_within(hasty, 300), ["B decided 1, but C decided 2"]);
+}
+
+#[test]
+fn an_input_after_a_decision_without_rounds_does_not_violate_validity() {
+    let run = changed("floodset", "30ms input 9 at A", |plan| plan.set("failures", 0).variant("one-round-less"));
+    assert_eq!(problems_within(run, 300), ["A decided 1, but B decided 2"]);
+}
+
+#[test]
+fn planning_to_vote_no_does_not_hide_the_transaction_that_is_under_way() {
+    let run = opened("three-phase-commit", "1ms commit at A; 15ms refuse at B; 100ms commit at A");
+    assert_eq!(results(run, "state", 300), ["committed", "aborted"]);
+}
+
+#[test]
+fn the_set_names_its_elements_in_the_same_way_everywhere() {
+    let labels = PlaygroundSection::read("playground:\n    request add \"Add {element}\"\n").requests;
+    for (items, name) in [(0, "1"), (1, "milk")] {
+        let script = "1ms crash A; 2ms recover A; 3ms add 1 at A";
+        let mut run = changed("crdt-or-set", script, |plan| plan.set("items", items));
+        assert_eq!(labels.fill(&**run.world.algorithm(), 0, 1, None), Some(format!("Add {name}")));
+        let mut said = Vec::new();
+        watch(&mut run, 200, |world, step| {
+            for entry in &step.effects.list {
+                if let Effect::Indicate { indication, .. } = &entry.effect {
+                    said.push(world.algorithm().indication(&**indication).2);
+                }
+            }
+        });
+        assert_eq!(said[..2], [format!("adds {name}"), format!("now has {{{name}}}")]);
+        assert_eq!(variable(&run.world, 1, "S"), format!("[{name}·A1]"));
+    }
 }
 
 #[test]

@@ -64,7 +64,9 @@ pub use crate::recorded::fields::FieldChoices;
 pub use crate::recorded::input::{RecordInput, read_inputs};
 pub use crate::recorded::remarks::{RemarkKind, remark_kinds};
 pub use crate::sim::act::Act;
-pub use crate::sim::additions::{AddedRequest, view_with_gauges, view_with_instances, view_with_request};
+pub use crate::sim::additions::{
+    AddedRequest, ValueNames, view_with_gauges, view_with_instances, view_with_request, view_with_value_names,
+};
 pub use crate::sim::arguments::{arguments_of, arguments_text};
 pub use crate::sim::assumptions::{DUPLICATE_BY_HAND, has_fifo_link, percent, set_fifo, unmet_by_actions};
 pub use crate::sim::budget::{Limit, exceeds_property_work};

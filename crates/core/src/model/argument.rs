@@ -12,6 +12,8 @@ pub struct Argument {
     pub default: u32,
     /// If the argument is a process: the one that the value 1 stands for. The others follow it.
     pub first_process: Option<ProcessId>,
+    /// The names of its values, from the lowest up, if the run's settings give them any. Scripts still use numbers.
+    pub value_names: &'static [&'static str],
     /// The value that the digit 0 stands for.
     base: u32,
     /// The worth of one step of the digit.
@@ -23,7 +25,17 @@ pub struct Argument {
 impl Argument {
     /// The only argument of a request, whose value is stored as it is.
     pub fn new(name: &str, min: u32, max: u32, default: u32) -> Argument {
-        Argument { name: name.to_owned(), min, max, default, first_process: None, base: 0, stride: 1, radix: 1 << 32 }
+        Argument {
+            name: name.to_owned(),
+            min,
+            max,
+            default,
+            first_process: None,
+            value_names: &[],
+            base: 0,
+            stride: 1,
+            radix: 1 << 32,
+        }
     }
 
     /// Lets these arguments share one number, in which 0 stands for their minimums. Returns the greatest such number, or
@@ -56,6 +68,12 @@ impl Argument {
     /// The process that a value stands for, unless the argument is a number.
     pub fn process(&self, value: u32) -> Option<ProcessId> {
         Some(ProcessId(self.first_process?.0.checked_add(u16::try_from(value.checked_sub(1)?).ok()?)?))
+    }
+
+    /// A value as menus and captions show it.
+    pub fn shown_text(&self, value: u32) -> String {
+        let name = self.value_names.get(value.wrapping_sub(self.min) as usize);
+        name.map_or_else(|| self.text(value), |name| (*name).to_owned())
     }
 
     /// A value as a script writes it.

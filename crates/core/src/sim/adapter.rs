@@ -3,7 +3,7 @@
 use std::marker::PhantomData;
 use std::rc::Rc;
 
-use super::additions::{Addition, ErasedRequest};
+use super::additions::{Addition, ErasedRequest, ValueNames};
 use super::appearance::{Appearance, Shape};
 use super::automatic::default_argument;
 use super::compose::describe_indication;
@@ -42,7 +42,7 @@ pub struct AlgorithmAdapter<A: Algorithm> {
     facts: AlgorithmFacts<'static>,
     unmet_settings: Vec<SettingsAssumption>,
     search_hints: SearchHints,
-    /// The arguments of the added request.
+    /// The arguments of the added request, or the argument whose values have names.
     added_arguments: Vec<Argument>,
     measures: Vec<Measure>,
     stable_variables: fn(&A::Stable) -> Vec<Variable>,
@@ -91,6 +91,10 @@ impl<A: Appearance> AlgorithmAdapter<A> {
             Addition::Gauges(gauges) => {
                 adaptor.measures = gauges.iter().map(|(name, _)| Measure::new(*name, MeasureKind::Gauge)).collect();
             }
+            Addition::ValueNames(names) => {
+                let range = adaptor.facts.offers[0].argument.filter(|_| settings.number(names.parameter) == 1);
+                adaptor.added_arguments.extend(range.map(|range| names.argument(range)));
+            }
             Addition::Instances(repetition, with_instances) => {
                 let limit = settings.number(repetition.parameter) as usize;
                 return stack::with_link_layer(with_instances(Rc::new(adaptor), *repetition, limit), plan.stack);
@@ -104,6 +108,15 @@ impl<A: Appearance> AlgorithmAdapter<A> {
     fn added_request(offer: u8) -> Option<&'static ErasedRequest> {
         match const { A::VIEW.addition } {
             Addition::Request(request) if usize::from(offer) == A::Request::OFFERS.len() => Some(request),
+            _ => None,
+        }
+    }
+
+    /// The names of the requests' values, if the settings turn them on.
+    #[inline]
+    fn value_names(&self) -> Option<&'static ValueNames> {
+        match const { A::VIEW.addition } {
+            Addition::ValueNames(names) if !self.added_arguments.is_empty() => Some(names),
             _ => None,
         }
     }
@@ -393,8 +406,8 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
     }
 
     fn declared_arguments(&self, offer: u8) -> Option<&[Argument]> {
-        Self::added_request(offer)?;
-        (self.added_arguments.len() > 1).then_some(&self.added_arguments)
+        let has_several = Self::added_request(offer).is_some() && self.added_arguments.len() > 1;
+        (has_several || self.value_names().is_some()).then_some(&self.added_arguments)
     }
 
     fn declared_measures(&self) -> &[Measure] {
@@ -434,6 +447,8 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
     }
 
     fn indication(&self, indication: &dyn DynValue) -> (&'static str, IndicationKind, String) {
-        describe_indication::<A::Indication>(indication)
+        let described = describe_indication::<A::Indication>(indication);
+        let Some(names) = self.value_names() else { return described };
+        (described.0, described.1, (names.sentence)(indication.as_any()).unwrap_or(described.2))
     }
 }

@@ -1,5 +1,5 @@
-//! Features of built-in algorithms that their released types have no room for: one more kind of request, gauges, and
-//! repeated instances. An algorithm declares one by starting its `VIEW` with a function of this file.
+//! Features of built-in algorithms that their released types have no room for: one more kind of request, gauges,
+//! named values, and repeated instances. An algorithm declares one by starting its `VIEW` with a function here.
 
 use std::any::Any;
 use std::rc::Rc;
@@ -44,6 +44,25 @@ pub trait AddedRequest: Algorithm {
     }
 }
 
+/// Names that a setting gives to the values of the one argument that all of an algorithm's requests take.
+#[derive(Debug)]
+pub struct ValueNames {
+    /// The parameter that turns the names on.
+    pub parameter: &'static str,
+    /// One for each value, from the lowest up.
+    pub names: &'static [&'static str],
+    /// The sentence of an indication with these names, if it differs from the usual one.
+    pub sentence: fn(&dyn Any) -> Option<String>,
+}
+
+impl ValueNames {
+    pub(super) fn argument(&self, range: RequestArgument) -> Argument {
+        let mut argument = Argument::new(range.name, range.min, range.max, range.default);
+        argument.value_names = self.names;
+        argument
+    }
+}
+
 /// The name of a gauge, and the function that reads it from a process's state.
 type Gauge = (&'static str, fn(&dyn Any) -> Option<usize>);
 type Handler = fn(&mut dyn DynValue, &[u32], &dyn Any, &HandlerEnv, &mut HandlerEffects);
@@ -55,6 +74,7 @@ pub(crate) enum Addition {
     None,
     Request(&'static ErasedRequest),
     Gauges(&'static [Gauge]),
+    ValueNames(&'static ValueNames),
     Instances(&'static Repetition, Layer),
 }
 
@@ -90,6 +110,7 @@ impl PartialEq for Addition {
             (Addition::Gauges(ours), Addition::Gauges(theirs)) => {
                 ours.iter().map(|gauge| gauge.0).eq(theirs.iter().map(|gauge| gauge.0))
             }
+            (Addition::ValueNames(ours), Addition::ValueNames(theirs)) => ours.names == theirs.names,
             (Addition::Instances(ours, _), Addition::Instances(theirs, _)) => ours == theirs,
             _ => false,
         }
@@ -129,6 +150,11 @@ fn typed_options<A: Algorithm>(options: &dyn Any) -> &A::Options {
 /// A view that declares only these gauges.
 pub const fn view_with_gauges(gauges: &'static [Gauge]) -> ViewSpec {
     ViewSpec { addition: Addition::Gauges(gauges), ..ViewSpec::new() }
+}
+
+/// A view that declares only these names.
+pub const fn view_with_value_names(names: &'static ValueNames) -> ViewSpec {
+    ViewSpec { addition: Addition::ValueNames(names), ..ViewSpec::new() }
 }
 
 /// A view that declares only that a run can have several instances of the algorithm.

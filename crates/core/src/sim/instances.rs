@@ -81,9 +81,9 @@ impl Instances {
         make_mut(&mut self.begun[index])
     }
 
-    /// The number of instances that have a state of their own. Pictures show the last one.
+    /// The number of instances that have begun. Pictures show the last one, which may still be under way.
     fn count(&self) -> usize {
-        self.begun.len() + usize::from(self.upcoming.is_some())
+        self.begun.len()
     }
 }
 
@@ -267,7 +267,7 @@ impl DynAlgorithm for InstanceLayer {
     }
 
     fn refusal(&self, state: &dyn DynValue, offer: u8, argument: u32) -> Option<&'static str> {
-        let index = downcast::<Instances>(state).begun.len();
+        let index = downcast::<Instances>(state).count();
         let own = (index >= self.limit).then_some(self.names.refusal);
         self.inner.refusal(state_in(state, index), offer, argument).or(own)
     }
@@ -352,7 +352,7 @@ impl DynAlgorithm for InstanceLayer {
 
     fn variables(&self, state: &dyn DynValue) -> Vec<Variable> {
         let mut variables = self.inner.variables(shown_state(state));
-        variables.push(Variable::durable(self.names.noun, downcast::<Instances>(state).begun.len() as u32));
+        variables.push(Variable::durable(self.names.noun, downcast::<Instances>(state).count() as u32));
         variables
     }
 
@@ -370,7 +370,9 @@ impl DynAlgorithm for InstanceLayer {
 
     fn state_row(&self, state: &dyn DynValue, env: &LocalEnv) -> StateRow {
         let row = self.inner.state_row(shown_state(state), env);
-        row.note(format!("{} {}", self.names.noun, downcast::<Instances>(state).count().max(1)))
+        let instances = downcast::<Instances>(state);
+        let pending = if instances.upcoming.is_some() { ", request pending" } else { "" };
+        row.note(format!("{} {}{pending}", self.names.noun, instances.count().max(1)))
     }
 
     fn counts_for(&self, state: &dyn DynValue, from: ProcessId, message: &dyn DynValue) -> Option<u8> {
@@ -422,7 +424,9 @@ impl DynAlgorithm for InstanceLayer {
         let (index, cause) = match step.cause {
             ProcessStepCause::Start => (0, ProcessStepCause::Start),
             ProcessStepCause::Recovery => (latest?, ProcessStepCause::Recovery),
-            ProcessStepCause::Request { offer, argument } => (latest?, ProcessStepCause::Request { offer, argument }),
+            ProcessStepCause::Request { offer, argument } => {
+                (downcast::<Instances>(step.before?).count(), ProcessStepCause::Request { offer, argument })
+            }
             ProcessStepCause::Message { from, message } => {
                 (downcast::<Numbered>(message).index, ProcessStepCause::Message { from, message: content(message) })
             }
@@ -444,12 +448,14 @@ impl DynAlgorithm for InstanceLayer {
         let after = state_in(step.after, index);
         let mut narration = self.inner.narrate(&ProcessStep { before, after, cause, step: &unnumbered, ..*step })?;
 
-        // The table shows the latest instance, so a step of an earlier one can't point at its cells.
+        // The table shows the latest instance, so a step of any other says where it belongs.
         if latest.is_some_and(|latest| index < latest) {
             narration.compared.clear();
             narration.counted.clear();
             narration.reason =
                 format!("This step belongs to {} {}, so it doesn’t affect any later one.", self.names.noun, index + 1);
+        } else if latest.is_some_and(|latest| index > latest) {
+            narration.reason = format!("This applies to the next {} that reaches {}.", self.names.noun, step.process);
         }
         Some(narration.scope(format!("{} {}", self.names.title, index + 1)))
     }

@@ -213,7 +213,7 @@ pub(super) fn request_caption(recording: &Recording, event: u32) -> String {
     let Some(kind) = recording.algorithm().offers().get(usize::from(*offer)) else { return String::new() };
     let arguments = arguments_of(&**recording.algorithm(), *offer);
     arguments.iter().enumerate().fold(kind.name.to_owned(), |caption, (index, named)| {
-        let (value, comma) = (named.text(named.value_in(*argument)), if index > 0 { "," } else { "" });
+        let (value, comma) = (named.shown_text(named.value_in(*argument)), if index > 0 { "," } else { "" });
         match named.name.chars().count() {
             1 => format!("{caption}{comma} {}={value}", named.name),
             _ => format!("{caption}{comma} {value}"),

@@ -56,6 +56,7 @@ pub const CARD: Card = Card {
          unless you change them.",
         "A lieutenant can only notice a missing order if he knows when it's due. The generals therefore start over on \
          a fixed schedule, if at all, and an order that you give waits for the next round 1.",
+        "Orrery checks agreement and validity in every repetition, but termination only in the first one.",
         "A general who crashes and restarts has missed the rounds, so he no longer participates.",
     ],
     parameters: &[

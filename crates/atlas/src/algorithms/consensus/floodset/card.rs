@@ -36,6 +36,7 @@ pub const CARD: Card = Card {
          clocks are synchronized.",
         "All processes have to begin round 1 together, so they start over on a fixed schedule, if at all. An input \
          that you enter waits for the next round 1.",
+        "Orrery checks agreement and validity in every repetition, but termination only in the first one.",
         "An optimized version saves messages by sending W only when the set has changed.",
     ],
     parameters: &[

@@ -198,10 +198,15 @@ impl FloodSet {
         self.take_input();
     }
 
+    /// With no rounds at all, a process decides while it is still in round 0.
+    fn is_before_rounds(&self) -> bool {
+        self.round == 0 && self.decided.is_none()
+    }
+
     /// Switches to the entered input, unless round 1 has begun.
     fn take_input(&mut self) {
         if let Some(input) = *self.next_input
-            && self.round == 0
+            && self.is_before_rounds()
         {
             self.values = Set::from([input]);
         }

@@ -41,7 +41,7 @@ impl Ghost {
 /// The observer's new state, if a process has just started over or taken a new input.
 pub(super) fn with_new_input(view: &Global<'_>) -> Option<Ghost> {
     let (id, process) = view.touched()?;
-    if view.options().repeat == 0 || process.round > 0 || process.values.is_empty() {
+    if view.options().repeat == 0 || !process.is_before_rounds() || process.values.is_empty() {
         return None;
     }
     let mut ghost = view.ghost().clone();

@@ -1,14 +1,21 @@
 //! How the pictures and the inspector show a replica.
 
+use orrery_core::internal::view_with_value_names;
+
 use super::*;
 
 impl Appearance for CrdtOrSet {
     const TAKEAWAY: &'static str =
         "In an OR-Set, a remove affects only the adds it has observed, so a concurrent add wins.";
     const NEXT: &'static str = "crdt-rga";
-    const VIEW: ViewSpec = ViewSpec::new()
+    const VIEW: ViewSpec = view_with_value_names(&naming::VALUE_NAMES)
         .settings(include_str!("settings.tsv"))
-        .playground(PlaygroundSpec::new().requests(&["add", "add", "remove"]).values(RequestValues::Scattered))
+        .playground(
+            PlaygroundSpec::new()
+                .parameters(&[("items", 1)])
+                .requests(&["add", "add", "remove"])
+                .values(RequestValues::Scattered),
+        )
         .columns(&[
             StateColumn::new("S").shown_as("added").note("tag and element"),
             StateColumn::new("T").shown_as("tombstones").short("removed").note("removed tags"),
@@ -31,17 +38,21 @@ impl Appearance for CrdtOrSet {
     }
 
     fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
-        let OrSet { present, removed } = &self.state.crdt;
-        StateRow::new("replica").cell("S", tagged_cell(present)).cell("T", tagged_cell(removed))
+        let OrSet { present, removed, .. } = &self.state.crdt;
+        let naming = *self.state.crdt.naming;
+        StateRow::new("replica").cell("S", tagged_cell(present, naming)).cell("T", tagged_cell(removed, naming))
     }
 
     fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
+        let naming = *message.state.crdt.naming;
         let text = |pairs: &Set<Tagged>| {
-            let pairs: Vec<String> =
-                pairs.iter().map(|pair| format!("{} ({})", pair.element, words::tag_name(pair.tag))).collect();
+            let pairs: Vec<String> = pairs
+                .iter()
+                .map(|pair| format!("{} ({})", naming.name(pair.element), words::tag_name(pair.tag)))
+                .collect();
             Value::text(StateCell::list(pairs).to_string())
         };
-        let OrSet { present, removed } = &message.state.crdt;
+        let OrSet { present, removed, .. } = &message.state.crdt;
         // A short label has only the first field, and "added none" would hide the tombstones.
         let added = (!present.is_empty() || removed.is_empty()).then(|| ("S", text(present)));
         added.into_iter().chain([("T", text(removed))]).collect()
@@ -52,41 +63,44 @@ impl Appearance for CrdtOrSet {
     }
 
     fn summary(&self, _: u16) -> ProcessSummary {
-        let cell = |pair: &Tagged| LogCell { text: pair.label(), tint: u32::from(pair.tag.0.0) + 1, settled: true };
-        let OrSet { present, removed } = &self.state.crdt;
+        let naming = *self.state.crdt.naming;
+        let cell =
+            |pair: &Tagged| LogCell { text: pair.label(naming), tint: u32::from(pair.tag.0.0) + 1, settled: true };
+        let OrSet { present, removed, .. } = &self.state.crdt;
         let mut summary = ProcessSummary { cells: present.iter().map(cell).collect(), ..ProcessSummary::default() };
         if !removed.is_empty() {
-            summary.notes.push(("removed", pairs_value(removed)));
+            summary.notes.push(("removed", pairs_value(removed, naming)));
         }
         summary
     }
 
     fn chart_values(&self) -> Vec<u32> {
-        let OrSet { present, removed } = &self.state.crdt;
+        let OrSet { present, removed, .. } = &self.state.crdt;
         vec![present.len() as u32, removed.len() as u32]
     }
 }
 
 impl Tagged {
     /// “1·A2” is element 1 with the second tag of A.
-    fn label(&self) -> String {
+    fn label(&self, naming: Naming) -> String {
         let (replica, number) = self.tag;
-        format!("{}·{replica}{number}", self.element)
+        format!("{}·{replica}{number}", naming.name(self.element))
     }
 }
 
 impl State {
     pub(super) fn fields(&self) -> Vec<(&'static str, Value)> {
-        vec![("S", pairs_value(&self.crdt.present)), ("T", pairs_value(&self.crdt.removed))]
+        let naming = *self.crdt.naming;
+        vec![("S", pairs_value(&self.crdt.present, naming)), ("T", pairs_value(&self.crdt.removed, naming))]
     }
 }
 
-fn tagged_cell(pairs: &Set<Tagged>) -> StateCell {
-    StateCell::queue(pairs.iter().map(|pair| CellItem::new(pair.element).note(words::tag_name(pair.tag))))
+fn tagged_cell(pairs: &Set<Tagged>, naming: Naming) -> StateCell {
+    StateCell::queue(pairs.iter().map(|pair| CellItem::new(naming.name(pair.element)).note(words::tag_name(pair.tag))))
 }
 
-fn pairs_value(pairs: &Set<Tagged>) -> Value {
-    Value::List(pairs.iter().map(|pair| Value::text(pair.label())).collect())
+fn pairs_value(pairs: &Set<Tagged>, naming: Naming) -> Value {
+    Value::List(pairs.iter().map(|pair| Value::text(pair.label(naming))).collect())
 }
 
 impl Variables for State {
@@ -98,7 +112,7 @@ impl Variables for State {
 
 impl ToValue for Elements {
     fn to_value(&self) -> Value {
-        let elements: Vec<String> = (0..16).filter(|bit| self.0 >> bit & 1 == 1).map(|bit| bit.to_string()).collect();
+        let elements: Vec<String> = (0..16).filter(|bit| self.0 >> bit & 1 == 1).map(|bit| self.1.name(bit)).collect();
         Value::text(format!("{{{}}}", elements.join(", ")))
     }
 }

@@ -39,12 +39,15 @@ pub const CARD: Card = Card {
          states, which can arrive in any order. The set behaves the same way in both versions.",
         "Removed tags are kept forever. Bieniusa et al. avoid these tombstones by using a vector that records which \
          tags a replica has seen.",
-        "The elements are the numbers 1 to 9. There is no lookup request, because each replica's set is always \
-         displayed.",
+        "The elements are the numbers 1 to 9, which can be shown as shopping items. There is no lookup request, \
+         because each replica's set is always displayed.",
         "Every state also carries update counts, which Orrery uses to check the properties. The algorithm never reads \
          these counts.",
     ],
-    parameters: &[Parameter::new("period", "interval between a replica's STATE messages, in ms", 40, 1..=10_000)],
+    parameters: &[
+        Parameter::new("period", "interval between a replica's STATE messages, in ms", 40, 1..=10_000),
+        Parameter::new("items", "1: the elements are shown as shopping items; 0: as numbers", 0, 0..=1),
+    ],
     variants: &[
         Variant {
             id: "remove-by-name",

@@ -11,6 +11,7 @@
 mod appearance;
 mod card;
 mod label;
+mod naming;
 mod properties;
 mod reason;
 mod words;
@@ -25,6 +26,7 @@ use orrery_core::internal::Premise;
 use super::state_based::{Replica, RoundRobin, Timer, merge_entries};
 use crate::algorithms::ascending::missing;
 use crate::sim::prelude::*;
+use naming::Naming;
 
 #[doc(hidden)]
 pub use crate::former::items::crdt_or_set::*;
@@ -56,6 +58,7 @@ pub struct OrSet {
     present: Set<Tagged>,
     /// T: those that were removed. The set only grows, and most messages and writes to disk leave it as it is.
     removed: Rc<Set<Tagged>>,
+    naming: Unhashed<Naming>,
 }
 
 /// Element with the tag of the add that brought it.
@@ -102,7 +105,7 @@ pub enum Indication {
 
 /// Elements from 1 to 9, as bits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Elements(u16);
+pub struct Elements(u16, Unhashed<Naming>);
 
 #[derive(Clone, Copy, Debug, Options)]
 pub struct Options {
@@ -114,6 +117,9 @@ pub struct Options {
     union_only: bool,
     /// Variant: after a crash the numbers of tags begin again at 1.
     tag_reuse: bool,
+    /// Whether the elements are shown as shopping items.
+    #[option(equals = 1)]
+    items: bool,
 }
 
 type Ctx<'a> = Context<'a, CrdtOrSet>;
@@ -135,7 +141,8 @@ impl Algorithm for CrdtOrSet {
     };
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
-        let state = State { crdt: OrSet::default(), update_counts: PerProcess::zero(ctx.count()) };
+        let naming = Unhashed(if ctx.options().items { Naming::Items } else { Naming::Numbers });
+        let state = State { crdt: OrSet { naming, ..OrSet::default() }, update_counts: PerProcess::zero(ctx.count()) };
         Self::start_with(Stable { state, n: 0 }, ctx)
     }
 
@@ -196,7 +203,7 @@ impl CrdtOrSet {
     }
 
     fn upon_remove(&mut self, element: u32, ctx: &mut Ctx<'_>) {
-        let OrSet { present, removed } = &mut self.state.crdt;
+        let OrSet { present, removed, .. } = &mut self.state.crdt;
         let observed: Vec<Tagged> = present.iter().filter(|pair| pair.element == element).copied().collect();
         if observed.is_empty() {
             return ctx.ignore(reason::NOT_IN_SET);
@@ -254,7 +261,7 @@ impl OrSet {
     }
 
     fn elements(&self) -> Elements {
-        Elements(self.present.iter().fold(0, |bits, pair| bits | 1 << pair.element))
+        Elements(self.present.iter().fold(0, |bits, pair| bits | 1 << pair.element), self.naming)
     }
 }
 

@@ -90,14 +90,14 @@ fn add_wins(view: &GlobalState<'_, CrdtOrSet>) -> Option<Violation> {
             let last_add = own.last_adds[element as usize];
             known.iter().all(|(_, other)| other.observed.get(&(element, *adder)).copied().unwrap_or(0) < last_add)
         };
+        let name = || replica.object().naming.name(element);
         let sentence = match (known.iter().find(survives), replica.object().lookup(element)) {
             (Some((adder, _)), false) => {
-                format!("{id} is missing {element}, even though no remove has observed {adder}’s add")
+                format!("{id} is missing {}, even though no remove has observed {adder}’s add", name())
             }
-            (None, true) => format!(
-                "{id} has {element}, even though every add of that element has been canceled \
-                                     by a remove"
-            ),
+            (None, true) => {
+                format!("{id} has {}, even though every add of that element has been canceled by a remove", name())
+            }
             _ => continue,
         };
         return Some(Violation { process: Some(id), variable: "S", sentence });

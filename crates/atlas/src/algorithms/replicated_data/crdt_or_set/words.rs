@@ -11,6 +11,8 @@ pub const MERGING: &str = "Merge";
 
 /// The longest set that a caption spells out, in characters.
 const MAX_CAPTIONED: usize = 10;
+/// The longest set for which a headline also has room to say whether it has changed.
+const MAX_IN_SENTENCE: usize = 45;
 
 type Step<'a> = StepView<'a, CrdtOrSet>;
 
@@ -41,7 +43,11 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                     .to_owned(),
             };
             Narration::new(
-                format!("{me} adds the element {element} to its set with the tag {}.", tag_name(tag)),
+                format!(
+                    "{me} adds {} to its set with the tag {}.",
+                    before.naming.phrase("the element ", element),
+                    tag_name(tag)
+                ),
                 reason,
             )
             .phase(UPDATING)
@@ -50,15 +56,17 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
             let tags: Vec<String> =
                 before.present.iter().filter(|pair| pair.element == element).map(|pair| tag_name(pair.tag)).collect();
             let tags = if tags.len() > 3 { format!("all {} tags", tags.len()) } else { listed(&tags) };
+            let object = before.naming.phrase("the element ", element);
+            let element = before.naming.phrase("element ", element);
             Narration::new(
-                format!("{me} removes the element {element} by moving {tags} to its tombstone set."),
-                format!("{me} records a tombstone for each tag of element {element} that it has observed. It doesn’t know about concurrent adds at other replicas."),
+                format!("{me} removes {object} by moving {tags} to its tombstone set."),
+                format!("{me} records a tombstone for each tag of {element} that it has observed. It doesn’t know about concurrent adds at other replicas."),
             )
             .phase(UPDATING)
         }
         StepCause::Timer { .. } => {
             let to = step.sent().next()?.0;
-            match *before == OrSet::default() {
+            match before.present.is_empty() && before.removed.is_empty() {
                 true => with_reason(
                     Narration::routine(format!("{me} sends an empty STATE message to {to}.")),
                     "Each replica sends its state periodically, even if it has no tags or tombstones.",
@@ -79,10 +87,12 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
                 Some(reason) => {
                     let (set, has_changed) =
                         (step.after.reads(), before.elements() != step.after.state.crdt.elements());
-                    let headline = format!(
-                        "{me} merges {from}’s state, {} {set}.",
-                        if has_changed { "so its set is now" } else { "but its set is still" }
-                    );
+                    let outcome = if has_changed { "so its set is now" } else { "but its set is still" };
+                    let headline = if set.len() <= MAX_IN_SENTENCE {
+                        format!("{me} merges {from}’s state, {outcome} {set}.")
+                    } else {
+                        format!("{me} merges {from}’s state and has {set}.")
+                    };
                     let caption = if set.len() <= MAX_CAPTIONED { format!("has {set}") } else { "merges".to_owned() };
                     let narration = Narration::new(headline, reason).phase(MERGING).caption(caption);
                     if has_changed { narration.key(format!("{me}’s set changes")) } else { narration }
@@ -99,42 +109,42 @@ pub(super) fn tag_name((replica, number): (ProcessId, u32)) -> String {
 
 /// Explains the most notable effect of a merge, if it has any.
 fn merge_reason(me: ProcessId, before: &OrSet, theirs: &OrSet, after: &OrSet) -> Option<String> {
-    let name = |pair: &Tagged| (pair.element, tag_name(pair.tag));
+    let name = |pair: &Tagged| (after.naming.phrase("element ", pair.element), tag_name(pair.tag));
     let mut dropped = before.present.iter().chain(theirs.present.iter()).filter(|pair| !after.present.contains(*pair));
     let mut gained = after.present.iter().filter(|pair| !before.present.contains(*pair));
     if let Some((element, tag)) = dropped.clone().find(|pair| !after.removed.contains(*pair)).map(name) {
         return Some(format!(
-            "In this run, a tombstone for element {element} cancels every add of that element, as in a 2P-Set. As a \
+            "In this run, a tombstone for {element} cancels every add of that element, as in a 2P-Set. As a \
              result, {me} drops {tag}, even though that tag was never removed."
         ));
     }
     if let Some((element, tag)) = gained.clone().find(|pair| after.removed.contains(*pair)).map(name) {
         return Some(format!(
-            "In this run, merging takes the union and ignores tombstones, so element {element} comes back with the removed tag {tag}."
+            "In this run, merging takes the union and ignores tombstones, so {element} comes back with the removed tag {tag}."
         ));
     }
     if let Some(pair) = dropped.next() {
         let (element, tag) = name(pair);
-        return Some(match after.present.iter().find(|other| other.element == element) {
+        return Some(match after.present.iter().find(|other| other.element == pair.element) {
             Some(other) => format!(
-                "There is a tombstone for the tag {tag}, but element {element} also has the tag {}, which hasn’t \
+                "There is a tombstone for the tag {tag}, but {element} also has the tag {}, which hasn’t \
                  been removed, so the add wins.",
                 tag_name(other.tag)
             ),
             None if before.present.contains(pair) => {
                 format!(
-                    "There is a tombstone for the tag {tag}, and element {element} has no other tag, so {me} drops \
+                    "There is a tombstone for the tag {tag}, and {element} has no other tag, so {me} drops \
                      the element."
                 )
             }
             None => format!(
-                "The incoming state still contains element {element} with the tag {tag}, but {me} has a tombstone for that tag, so element {element} doesn’t come back."
+                "The incoming state still contains {element} with the tag {tag}, but {me} has a tombstone for that tag, so {element} doesn’t come back."
             ),
         });
     }
     match gained.next().map(name) {
         Some((element, tag)) => Some(format!(
-            "The incoming state has element {element} with the tag {tag}, which is new to {me}. Neither state has a \
+            "The incoming state has {element} with the tag {tag}, which is new to {me}. Neither state has a \
              tombstone for that tag, so {me} adds it."
         )),
         None if before != after && after.present.iter().any(|pair| after.removed.contains(pair)) => {
