@@ -211,6 +211,8 @@ test("the class makes PBFT's primary lie", () =>
 test("a request waits for PBFT's busy clients, and then goes out by itself", () =>
   present("pbft", async (page) => {
     await clickButton(page, /^Crash/);
+    // This write keeps one client waiting, and an automatic request occupies the other.
+    await clickButton(page, /^Write/);
     const send = page.getByRole("button", { name: "Send a request" });
     await runUntil(page, () => send.isVisible());
     await send.click();

@@ -355,7 +355,11 @@ fn in_a_tight_column_each_name_is_nearest_to_its_own_disc() {
 
 #[test]
 fn a_caption_lists_the_entries_of_a_queue() {
-    let picture = newest(&playground("crdt-or-set", 60));
+    // Numbers are short enough for a caption to list several.
+    let plan = Plan::clone(playground("crdt-or-set", 0).plan()).set("items", 0);
+    let mut run = Recording::new(catalog::find("crdt-or-set").unwrap().algorithm(&plan), Rc::new(plan), Vec::new());
+    run.record_to(60);
+    let picture = newest(&run);
     let first = &picture.table.rows[0].cells[0].content.items()[..2];
     let caption = format!("added: {}, {}", first[0].value, first[1].value);
     assert!(words(&picture.list).iter().any(|word| word.text.starts_with(&caption)), "{caption}");

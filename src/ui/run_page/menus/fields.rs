@@ -13,7 +13,9 @@ pub fn fields(session: &Session, value: &RequestValue, dispatch: &Callback<Input
     let section = session.playground_section();
     let field = |argument: Argument| match section.requests.values_of(&argument.name) {
         Some(values) if values.is_text => text_field(session, value.offer, dispatch),
-        None if argument.first_process.is_none() => number_field(value, argument, dispatch),
+        None if argument.first_process.is_none() && argument.value_names.is_empty() => {
+            number_field(value, argument, dispatch)
+        }
         _ => list_field(value, argument, &section.requests, dispatch),
     };
     arguments_of(&**session.recording().algorithm(), value.offer).into_iter().map(field).collect()

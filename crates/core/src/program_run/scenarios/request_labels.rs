@@ -60,7 +60,7 @@ impl RequestLabels {
     pub fn value_text(&self, argument: &Argument, value: u32) -> String {
         let index = value.wrapping_sub(argument.min) as usize;
         let name = self.values_of(&argument.name).and_then(|values| values.names.get(index));
-        name.cloned().unwrap_or_else(|| argument.text(value))
+        name.cloned().unwrap_or_else(|| argument.shown_text(value))
     }
 
     /// The label of a request with its arguments filled in, unless it has none. `typed` replaces a text's character.
