@@ -36,8 +36,8 @@ fn played(id: &str, script: &str) -> World {
 }
 
 /// Script entries that type a text. `request` gets the index of a character and its number.
-fn typing(text: &str, request: fn(usize, usize) -> String) -> String {
-    let number = |character| "abcdefghijklmnopqrstuvwxyz ".find(character).expect("it can be typed");
+fn typing(text: &str, alphabet: &str, request: fn(usize, usize) -> String) -> String {
+    let number = |character| alphabet.find(character).expect("it can be typed");
     text.chars().enumerate().map(|(index, character)| request(index, number(character)) + ";").collect()
 }
 
@@ -67,6 +67,8 @@ fn a_group_removes_a_crashed_member_and_takes_it_back() {
     for (change, view) in [
         ("1ms crash A; 400ms recover A", "3"),
         ("1ms crash A; 20ms recover A", "2"),
+        ("1ms crash A; 20ms split A; 30ms recover A; 60ms heal", "2"),
+        ("1ms remove(1) at E; 15ms crash E; 50ms recover E; 400ms add(1) at E", "3"),
         ("1ms remove(1) at E; 400ms add(1) at E", "3"),
     ] {
         let world = played("view-synchrony", &format!("{change}; 600ms multicast at B; 610ms multicast at B"));
@@ -118,11 +120,11 @@ fn later_transactions_are_younger_and_still_need_their_locks() {
 
 #[test]
 fn your_own_schedule_has_the_anomalies_of_its_level() {
-    let script = "1ms write_row(0, 7) at A; 30ms read_row(0) at A; 35ms read_row(0) at B; 60ms roll_back at A";
+    let script = "1ms write_row(0, 70) at A; 30ms read_row(0) at A; 35ms read_row(0) at B; 60ms roll_back at A";
     assert_eq!(variable(&played("isolation-levels", script), 1, "seen"), "{x: 50}");
     assert_eq!(violated(&played_without("isolation-levels", &["lock-reads"], script)), ["no dirty read"]);
 
-    let script = "1ms read_row(1) at A; 30ms write_row(1, 2) at B; 60ms finish at B; 90ms read_row(1) at A";
+    let script = "1ms read_row(1) at A; 30ms write_row(1, 20) at B; 60ms finish at B; 90ms read_row(1) at A";
     assert_eq!(violated(&played_without("isolation-levels", &["keep-row-locks"], script)), ["no fuzzy read"]);
     assert_eq!(variable(&played_without("isolation-levels", &["use-locks"], script), 0, "seen"), "{y: 50}");
 }
@@ -134,9 +136,14 @@ fn a_replica_borrows_for_the_amount_that_you_withdraw() {
 }
 
 #[test]
-fn mapreduce_counts_your_letters_even_if_a_reducer_gets_none() {
-    for (text, output) in [("a zoo bar", "{R1: {a: 2, b: 1}, R2: {o: 2, r: 1, z: 1}}"), ("z", "{R1: {}, R2: {z: 1}}")] {
-        let typed = typing(text, |_, letter| format!("5ms type({letter}) at A"));
+fn mapreduce_counts_your_words_even_if_a_reducer_gets_none() {
+    let alphabet = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ .,?!";
+    for (text, output) in [
+        ("The cat saw the dog.", "{R1: {cat: 1, dog: 1}, R2: {saw: 1, the: 2}}"),
+        (" zoo,  z", "{R1: {}, R2: {z: 1, zoo: 1}}"),
+        ("a", "{R1: {a: 1}, R2: {}}"),
+    ] {
+        let typed = typing(text, alphabet, |_, letter| format!("5ms type({letter}) at A"));
         let world = played("mapreduce", &format!("1ms submit at A; {typed} 200ms submit at A"));
         assert_eq!(variable(&world, 4, "output"), output);
     }
@@ -144,8 +151,9 @@ fn mapreduce_counts_your_letters_even_if_a_reducer_gets_none() {
 
 #[test]
 fn two_typed_texts_merge() {
-    let first = typing("hi ", |index, letter| format!("1ms type({index}, {letter}) at B"));
-    let second = typing(" there", |index, letter| format!("2ms type({}, {letter}) at C", index + 3));
+    let alphabet = "abcdefghijklmnopqrstuvwxyz ";
+    let first = typing("hi ", alphabet, |index, letter| format!("1ms type({index}, {letter}) at B"));
+    let second = typing(" there", alphabet, |index, letter| format!("2ms type({}, {letter}) at C", index + 3));
     let world = played("operational-transformation", &format!("{first}{second} 100ms erase(7) at B"));
     assert_eq!([0, 1, 2].map(|copy| variable(&world, copy, "text").replace(", ", "")), ["[hi_abc_here]"; 3]);
 }

@@ -242,7 +242,8 @@ fn with_code_of(program: &Program, definition: Definition) -> Definition {
     });
     let messages = (0..).zip(&program.messages).map(|(index, message)| {
         let fields = message.fields.iter().map(|name| RecordField { name: name.clone(), is_time: false }).collect();
-        let shape = RecordShape { id: u16::MAX - index, name: message.name.name.clone(), fields }.into();
+        let shape =
+            RecordShape { id: u16::MAX - index, name: message.name.name.clone(), fields, is_text: false }.into();
         MessageSignature { name: message.name.clone(), shape, is_reply: message.is_reply }
     });
     let functions = program.functions.iter().map(|NamedHandler { name, handler }| FunctionDeclaration {

@@ -60,6 +60,8 @@ pub struct RecordShape {
     pub id: u16,
     pub name: String,
     pub fields: Vec<RecordField>,
+    /// Whether it's declared `as text`, so that its contents are shown without punctuation.
+    pub is_text: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

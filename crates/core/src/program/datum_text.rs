@@ -56,6 +56,11 @@ impl Datum {
         let text = |value: &Datum| value.write(symbol_names, max_bytes, has_stamps);
         let joined = |parts: &mut dyn Iterator<Item = String>| join_up_to(parts, self.element_count(), max_bytes);
         if let Some((shape, values)) = self.as_record() {
+            if shape.is_text {
+                let mut spelled = String::new();
+                spell(values, symbol_names, max_bytes, &mut spelled);
+                return spelled;
+            }
             let mut fields = shape.fields.iter().zip(values).map(|(field, value)| {
                 let time = value.as_time().filter(|_| field.is_time);
                 format!("{}={}", field.name, time.map_or_else(|| text(value), |time| time.to_string()))
@@ -135,6 +140,22 @@ impl Datum {
     pub(crate) fn to_annotated_value(&self, is_time: bool, symbol_names: &[String]) -> Value {
         self.as_time().filter(|_| is_time).map_or_else(|| self.to_value(symbol_names), Value::Time)
     }
+}
+
+/// Appends these values and the items of their lists to `text`, with nothing between them. Once the text is longer than
+/// `max_bytes`, it ends in “…”, and the result is false.
+fn spell(values: &[Datum], symbol_names: &[String], max_bytes: usize, text: &mut String) -> bool {
+    values.iter().all(|value| match value {
+        Datum::List(list) => spell(&list.items, symbol_names, max_bytes, text),
+        _ if text.len() > max_bytes => {
+            text.push('…');
+            false
+        }
+        _ => {
+            text.push_str(&value.to_text(symbol_names, max_bytes));
+            true
+        }
+    })
 }
 
 /// Joins `count` parts with commas until the text is longer than `max_bytes`, and then says how many are left.

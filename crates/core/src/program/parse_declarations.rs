@@ -1,5 +1,7 @@
 //! Parser of the sections that declare names: parameters, variables, constants, records, rules, and so on.
 
+use std::rc::Rc;
+
 use super::cursor::{Cursor, ParseResult};
 use super::datum::Datum;
 use super::definition::{
@@ -139,6 +141,10 @@ impl SectionParser<'_, '_> {
         let name = cursor.expect_name("the name of the record")?;
         cursor.expect("(")?;
         let fields = cursor.parse_formals(true)?;
+        let is_text = cursor.eat("as");
+        if is_text {
+            cursor.expect("text")?;
+        }
         cursor.expect_end()?;
         for (index, field) in fields.iter().enumerate() {
             if fields[..index].iter().any(|earlier| earlier.name.name == field.name.name) {
@@ -146,7 +152,9 @@ impl SectionParser<'_, '_> {
                 return fail(location, ErrorKind::DuplicateName { name, line: location.line });
             }
         }
-        let (shape, location) = (shape_of(self.program.records.len(), &name, &fields), name.location);
+        let mut shape = shape_of(self.program.records.len(), &name, &fields);
+        Rc::make_mut(&mut shape).is_text = is_text;
+        let location = name.location;
         let defaults = fields.into_iter().map(|field| field.default).collect();
         push_bounded(&mut self.program.records, RecordDeclaration { name, shape, defaults }, location)
     }

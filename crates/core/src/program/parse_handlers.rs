@@ -25,7 +25,7 @@ pub struct Formal {
 /// The shape with these fields.
 pub fn shape_of(id: usize, name: &Name, fields: &[Formal]) -> Rc<RecordShape> {
     let fields = fields.iter().map(|field| RecordField { name: field.name.name.clone(), is_time: field.is_time });
-    Rc::new(RecordShape { id: index_as_u16(id), name: name.name.clone(), fields: fields.collect() })
+    Rc::new(RecordShape { id: index_as_u16(id), name: name.name.clone(), fields: fields.collect(), is_text: false })
 }
 
 /// An index into one of a program's lists, which are all far shorter than 65,536.

@@ -101,9 +101,10 @@ impl ProgramAlgorithm {
         let source = |value: &Datum| {
             if self.is_own { value.to_shown_source(symbols, false) } else { value.to_short_source(symbols) }
         };
-        // A box has room for one value, so a record shows its first field.
+        // A box has room for one value, so a record shows its first field, unless it's a text.
         let item = |item: &Datum| {
-            let first_field = item.as_record().and_then(|(_, fields)| fields.first());
+            let first_field =
+                item.as_record().filter(|(shape, _)| !shape.is_text).and_then(|(_, fields)| fields.first());
             CellItem::new(prefix.to_owned() + &source(first_field.unwrap_or(item)))
         };
         let items = || match datum {

@@ -20,11 +20,20 @@ pub(crate) fn request_choices(shown: &Shown, process: ProcessId) -> Vec<MenuChoi
         let argument = typed_value(shown, process, offer).or(accepted);
         request_choice(shown, process, offer, argument.unwrap_or_else(|| usual_argument(shown, process, offer)))
     };
-    let mut choices = Vec::new();
+    let mut listed = Vec::new();
+    let mut replaced = Vec::new();
     for (offer, _) in world.offers_at(process) {
         let accepted = accepted_argument(shown, process, offer);
         // If a field vanished under the user's fingers, their next keys would be taken for shortcuts.
         if accepted.is_some() || is_being_edited(shown, process, offer) {
+            listed.push((offer, accepted));
+            replaced.extend(shown.playground_section().requests.replaced_by(&**world.algorithm(), offer));
+        }
+    }
+
+    let mut choices = Vec::new();
+    for (offer, accepted) in listed {
+        if !replaced.contains(&offer) {
             choices.push(choice(offer, accepted));
         }
     }

@@ -25,8 +25,12 @@ struct Declaration {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Wording {
-    /// A request's label, in which `{name}` stands for an argument.
-    Label(String),
+    Request {
+        /// `{name}` stands for an argument.
+        label: String,
+        /// The request that a menu leaves out if it has this one.
+        replaced: Option<String>,
+    },
     Values(NamedValues),
 }
 
@@ -44,7 +48,21 @@ pub struct NamedValues {
 impl RequestLabels {
     pub fn label_of(&self, request: &str) -> Option<&str> {
         self.0.iter().find_map(|declared| match &declared.wording {
-            Wording::Label(label) if declared.subject == request => Some(label.as_str()),
+            Wording::Request { label, .. } if declared.subject == request => Some(label.as_str()),
+            _ => None,
+        })
+    }
+
+    /// The kind of request that a menu leaves out if it has this kind.
+    pub fn replaced_by(&self, algorithm: &dyn DynAlgorithm, offer: u8) -> Option<u8> {
+        let offers = algorithm.offers();
+        let replaced = self.replaced_name(offers.get(usize::from(offer))?.name)?;
+        u8::try_from(offers.iter().position(|kind| kind.name == replaced)?).ok()
+    }
+
+    fn replaced_name(&self, request: &str) -> Option<&str> {
+        self.0.iter().find_map(|declared| match &declared.wording {
+            Wording::Request { replaced, .. } if declared.subject == request => replaced.as_deref(),
             _ => None,
         })
     }
@@ -87,10 +105,15 @@ impl RequestLabels {
         let text = statement.keyword().1;
         let (subject, rest) = if text.starts_with('"') { quoted(text, usize::MAX)? } else { first_word(text) };
         let wording = match keyword {
-            "request" if self.label_of(subject).is_none() => match quoted(rest, MAX_LABEL_CHARS)? {
-                (label, "") => Wording::Label(label.to_owned()),
-                (_, more) => return Err(malformed(more, "the end of the line")),
-            },
+            "request" if self.label_of(subject).is_none() => {
+                let (label, more) = quoted(rest, MAX_LABEL_CHARS)?;
+                let replaced = match first_word(more) {
+                    ("", _) => None,
+                    ("replaces", other) => Some(other.trim_matches('"').to_owned()),
+                    _ => return Err(malformed(more, "“replaces” and a request, or the end of the line")),
+                };
+                Wording::Request { label: label.to_owned(), replaced }
+            }
             "values" if self.values_of(subject).is_none() => Wording::Values(NamedValues::read_names(rest)?),
             "text" if self.values_of(subject).is_none() => Wording::Values(NamedValues::read_alphabet(rest)?),
             _ => return Err(malformed(subject, "a name that no earlier line describes")),
@@ -106,12 +129,23 @@ impl RequestLabels {
         requests.extend(added_signature(algorithm).filter(|added| !requests.contains(added)));
         let error = |declared: &Declaration| {
             let checked = match &declared.wording {
-                Wording::Label(label) => check_label(&declared.subject, label, &requests),
+                Wording::Request { label, replaced } => check_label(&declared.subject, label, &requests)
+                    .and_then(|()| self.check_replaced(replaced.as_deref(), &requests)),
                 Wording::Values(values) => values.check(&declared.subject, &requests),
             };
             Some(ScenarioError { line: declared.line, problem: checked.err()? })
         };
         self.0.iter().filter_map(error).collect()
+    }
+
+    /// Requests that replaced each other would all be missing from the menu.
+    fn check_replaced(&self, replaced: Option<&str>, requests: &[(&str, Vec<Argument>)]) -> Parsed<()> {
+        let Some(replaced) = replaced else { return Ok(()) };
+        exact_position("request", replaced, requests.iter().map(|(name, _)| *name).collect())?;
+        if self.replaced_name(replaced).is_some() {
+            return Err(malformed(replaced, "a request that doesn't replace one itself"));
+        }
+        Ok(())
     }
 }
 

@@ -5,7 +5,7 @@ use crate::model::ProcessId;
 use crate::model::id::with_process_names;
 use crate::program_run::process::ProcessState;
 use crate::program_run::sayings::narration_of;
-use crate::sim::{Narration, StateCell};
+use crate::sim::{CellItem, Narration, StateCell};
 
 const TEXT: &str = r#"language 2
 phases "Ask", "Serve"
@@ -79,4 +79,22 @@ fn show_chooses_the_cells_and_other_roles_name_their_own_values() {
     );
     assert!(matches!(row(0).cells[0].1, StateCell::Queue(_)));
     assert_eq!(texts(&row(1).pairs), ["sent: 0"]);
+}
+
+#[test]
+fn a_record_declared_as_text_is_spelled_out() {
+    let text = r#"language 2
+record Word(letters) as text
+const HI = Word(["h", "i"])
+state: counts = {HI: 2}
+show "queue": [HI, Word([HI, " ", 5])] as queue, "long" as "{Word([[7] * 70, 8])}"
+on start: pass
+"#;
+    let run = Run::new(text, "");
+    let state = run.world.host(ProcessId(0)).unwrap().state.as_deref().unwrap();
+    let cells = run.world.algorithm().state_row(state, &run.env(0)).cells;
+    assert_eq!(run.value(0, "counts"), "{hi: 2}");
+    assert_eq!(cells[0].1, StateCell::queue(vec![CellItem::new("hi"), CellItem::new("hi 5")]));
+    assert_eq!(cells[1].1.to_string(), "7".repeat(61) + "…");
+    assert!(crate::program::resolve::parse_definition(&text.replace("as text", "as prose")).is_err());
 }

@@ -63,6 +63,9 @@ fn every_declared_request_appears_in_a_menu() {
             while !missing.is_empty() && shown.playback.event <= shown.recording().last() {
                 for offer in ProcessId::all(processes).flat_map(|process| offered(&shown, process)) {
                     missing.remove(&offer);
+                    if let Some(replaced) = shown.playground_section().requests.replaced_by(&*algorithm, offer) {
+                        missing.remove(&replaced);
+                    }
                 }
                 shown.playback.event += 1;
             }
@@ -88,6 +91,15 @@ fn every_request_that_would_read_like_code_has_a_label() {
         }
     }
     assert!(unlabeled.is_empty(), "{unlabeled:#?}");
+}
+
+#[test]
+fn a_menu_leaves_out_a_request_that_another_one_replaces() {
+    assert_eq!(offered(&playground("operational-transformation"), ProcessId(1)), [2, 3]);
+    for (replaced, errors) in [("put", 0), ("paint", 1), ("pot", 1), ("", 1)] {
+        let text = EDITOR.replace("{shade}\"", &format!("{{shade}}\" replaces {replaced}"));
+        assert_eq!(scenario_errors(&text).len(), errors, "{replaced}");
+    }
 }
 
 #[test]
