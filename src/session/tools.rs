@@ -5,8 +5,6 @@
 
 use std::cell::Cell;
 
-use orrery_scene::internal::Trial;
-
 use crate::session::analysis::compare::update_comparison;
 use crate::session::analysis::explanation::{explain_next_violation, toggle_explanation};
 use crate::session::events::causality::update_causality;
@@ -27,7 +25,6 @@ use crate::session::run_page::heading::changed::notify_change_outcome;
 use crate::session::run_page::picture::arena::update_arena;
 use crate::session::run_page::picture::lens::update_lens;
 use crate::session::run_page::picture::options::update_view;
-use crate::session::run_page::picture::outline::trial;
 use crate::session::run_page::playground;
 use crate::session::run_page::playground::update::update_playground;
 use crate::session::session::{Features, Session};
@@ -57,15 +54,10 @@ pub(super) struct Playground {
     pub intercept: fn(&mut Session, &Input) -> bool,
     /// Catches up with what a message has done.
     pub follow: fn(&mut Stage<'_>, bool),
-    pub trial: fn(&Shown) -> Option<Trial>,
 }
 
-const WHOLE_PLAYGROUND: Playground = Playground {
-    update: update_playground,
-    intercept: intercept_in_playground,
-    follow: playground::update::follow,
-    trial,
-};
+const WHOLE_PLAYGROUND: Playground =
+    Playground { update: update_playground, intercept: intercept_in_playground, follow: playground::update::follow };
 
 thread_local! {
     static PLAYGROUND: Cell<Option<Playground>> = const { Cell::new(if cfg!(feature = "parts") { None } else { Some(WHOLE_PLAYGROUND) }) };

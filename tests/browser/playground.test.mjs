@@ -82,7 +82,7 @@ test("the status names the assumption that a move breaks, until the presenter sl
 test("the policy is shown and can be changed beside the headline while the charts are open", async () => {
   const { page, context, faults } = await openPlayground(site, "load-balancing");
   await openTool(page, "Charts");
-  const policy = page.getByRole("combobox", { name: "Policy" });
+  const policy = page.getByRole("combobox", { name: "Initial policy" });
   assert.match(await policy.locator("option:checked").textContent(), /Two.choices/);
   await page.locator(".play-settings select").selectOption({ label: "Random" });
   await openTool(page, "Settings");
@@ -201,7 +201,7 @@ test("the class sends a message with a vector clock, and nothing else happens", 
 test("the class makes PBFT's primary lie", () =>
   present("pbft", async (page) => {
     await chooseAt(page, "A", /^Make it lie/);
-    assert.match(await headline(page), /A may lie to B and D/);
+    assert.match(await headline(page), /A may lie to B, D, and F/);
     assert.ok((await chips(page)).includes("A Byzantine"));
     await untilHeadline(page, /view|forge/i);
     await runUntil(page, async () => /^primary/.test((await stateTable(page)).B.Role));

@@ -247,7 +247,8 @@ fn successors(world: &World, budget: Budget, requests: &[(ProcessId, u8, u32)]) 
             _ => {}
         }
     }
-    for (_, message, _) in messages(world) {
+    // A message that a process sends to itself crosses no link, so nothing can happen to it.
+    for (_, message, _) in messages(world).into_iter().filter(|(_, message, _)| message.from != message.to) {
         if budget.allows(BudgetItem::Drops) {
             faults.push((Fault::Drop { message }, BudgetItem::Drops));
         }

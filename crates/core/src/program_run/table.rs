@@ -4,6 +4,7 @@ use super::algorithm::ProgramAlgorithm;
 use super::interning::intern_bounded;
 use super::process::{ProcessState, env_at, read_only};
 use super::sayings::filled;
+use crate::model::compact_sort::compact_sort;
 use crate::model::{Time, Value};
 use crate::program::Datum;
 use crate::program::definition::{Column, Definition, Owner, is_visible};
@@ -83,8 +84,9 @@ impl ProgramAlgorithm {
         let (program, role) = (self.program(), self.setup.role_of(state.me));
         let mut variables: Vec<_> = program.variables_of(role).collect();
         variables.retain(|variable| Some(variable.slot) != self.names.role_variable(role));
-        variables
-            .sort_by_key(|it| !program.properties.iter().any(|property| property.variables_read.contains(&it.slot)));
+        compact_sort(&mut variables, |it| {
+            !program.properties.iter().any(|property| property.variables_read.contains(&it.slot))
+        });
         let cells = variables.into_iter().filter_map(|variable| {
             let cell = self.cell_of(
                 state.variables.get(usize::from(variable.slot))?,

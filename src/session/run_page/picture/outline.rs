@@ -7,7 +7,6 @@ use orrery_scene::internal::{ColumnChoice, Outline, Rehearsal, Trial};
 
 use crate::session::run_page::playground::experiment;
 use crate::session::shown::Shown;
-use crate::session::tools;
 use crate::sim::Plan;
 use crate::trace::Decision;
 
@@ -40,13 +39,13 @@ pub(crate) fn column_choice(shown: &Shown) -> ColumnChoice {
         pinned: shown.pins.columns.clone(),
         needed: shown.incident().map(|incident| incident.variables.clone()).unwrap_or_default(),
         follows_moves: shown.incident().is_none(),
-        trial: tools::playground().and_then(|playground| (playground.trial)(shown)),
+        trial: trial(shown),
         ..ColumnChoice::default()
     }
 }
 
 /// The trial that lays out the shown run, if it's live.
-pub(in crate::session) fn trial(shown: &Shown) -> Option<Trial> {
+fn trial(shown: &Shown) -> Option<Trial> {
     let experiment = experiment::current(shown).map(|it| Rehearsal { plan: it.plan.clone(), ends_at: it.ends_at });
     (shown.is_live() && shown.lens.viewpoint().is_none()).then(|| Trial::new(experiment))
 }

@@ -1,4 +1,6 @@
 //! The fields for a request's arguments. The button beside them says what will be asked, and Enter asks it.
+//!
+//! A field also reports its value when it gets the focus, which keeps its request in the menu while the run moves on.
 
 use orrery_core::internal::{Argument, RequestLabels, arguments_of};
 use wasm_bindgen::JsCast;
@@ -22,17 +24,19 @@ pub fn fields(session: &Session, value: &RequestValue, dispatch: &Callback<Input
 }
 
 fn number_field(value: &RequestValue, argument: Argument, dispatch: &Callback<Input>) -> Html {
+    let edit = set_value(value, argument.clone(), dispatch);
     html! {
         <input class="field" type="number" aria-label={argument.name.clone()} title={format!("{} ({} to {})", argument.name, argument.min, argument.max)}
             onkeydown={|event| _ = press_button_on_enter(&event)} min={argument.min.to_string()} max={argument.max.to_string()}
-            placeholder={argument.value_in(value.current).to_string()} oninput={set_value(value, argument.clone(), dispatch)} />
+            placeholder={argument.value_in(value.current).to_string()} oninput={edit.reform(Event::from)} onfocus={edit.reform(Event::from)} />
     }
 }
 
 fn list_field(value: &RequestValue, argument: Argument, labels: &RequestLabels, dispatch: &Callback<Input>) -> Html {
     let current = argument.value_in(value.current);
+    let edit = set_value(value, argument.clone(), dispatch);
     html! {
-        <select class="field" aria-label={argument.name.clone()} data-now={current.to_string()} oninput={set_value(value, argument.clone(), dispatch)}>
+        <select class="field" aria-label={argument.name.clone()} data-now={current.to_string()} oninput={edit.reform(Event::from)} onfocus={edit.reform(Event::from)}>
             for each in argument.min..=argument.max {
                 <option value={each.to_string()} selected={each == current}>{ labels.value_text(&argument, each) }</option>
             }
@@ -42,20 +46,19 @@ fn list_field(value: &RequestValue, argument: Argument, labels: &RequestLabels, 
 
 fn text_field(session: &Session, offer: u8, dispatch: &Callback<Input>) -> Html {
     let typed = session.typed_text.clone().filter(|(typed_for, _)| *typed_for == offer);
-    let oninput = dispatch.reform(move |event: InputEvent| Input::EditText(offer, browser::field_text(&event)));
+    let edit = dispatch.reform(move |event: Event| Input::EditText(offer, browser::field_text(&event)));
     html! {
         <input class="field" type="text" aria-label="Your text" placeholder="Your text" autocapitalize="none" spellcheck="false"
-            value={typed.map(|(_, text)| text).unwrap_or_default()} onkeydown={|event| _ = press_button_on_enter(&event)} {oninput} />
+            value={typed.map(|(_, text)| text).unwrap_or_default()} onkeydown={|event| _ = press_button_on_enter(&event)}
+            oninput={edit.reform(Event::from)} onfocus={edit.reform(Event::from)} />
     }
 }
 
-fn set_value(value: &RequestValue, argument: Argument, dispatch: &Callback<Input>) -> Callback<InputEvent> {
+fn set_value(value: &RequestValue, argument: Argument, dispatch: &Callback<Input>) -> Callback<Event> {
     let RequestValue { offer, current, .. } = *value;
-    let dispatch = dispatch.clone();
-    Callback::from(move |event: InputEvent| {
-        if let Some(typed) = browser::field_number(&event) {
-            dispatch.emit(SelectionMessage::RequestValue(offer, argument.set_in(current, typed)).into());
-        }
+    dispatch.reform(move |event: Event| {
+        let number = browser::field_number(&event).map_or(current, |typed| argument.set_in(current, typed));
+        SelectionMessage::RequestValue(offer, number).into()
     })
 }
 
