@@ -154,6 +154,24 @@ fn a_write_depends_on_a_no_op_that_is_not_committed() {
     assert!(indicates(run, "commits B.1: x=2, seq 3, deps {A.1, A.2}"));
 }
 
+/// B is the only replica in the quorums of both A.2 and C.1, and it forgets A.2.
+#[test]
+fn a_lost_disk_hides_a_conflict_however_dependencies_are_listed() {
+    for latest_only in [0, 1] {
+        let run = &mut Run::new(entry(), &plan(3).set("latest-only", latest_only));
+        write_x(run, A, &[A, B, A, C]);
+        write_x(run, A, &[A, B, A]);
+        for fault in [Fault::Crash { process: B }, Fault::NewDisk { process: B }, Fault::Recover { process: B }] {
+            _ = run.apply(&Action::Fault(fault));
+        }
+        write_x(run, C, &[C, B, C]);
+        assert!(indicates(run, "deps {A.1}"));
+        for property in ["visibility", "execution consistency", "execution linearizability"] {
+            assert!(is_broken(run, property), "{property} {latest_only}");
+        }
+    }
+}
+
 fn indicates(run: &Run, text: &str) -> bool {
     run.step.effects.list.iter().any(|entry| match &entry.effect {
         Effect::Indicate { indication, .. } => run.world.algorithm().indication(&**indication).2.contains(text),
@@ -172,11 +190,13 @@ fn note_steps(run: &Run, coverage: &mut Coverage) {
 }
 
 /// Writes, losses, duplicates, early timers and crashes in any order; then a majority is up, and the clock runs to the end.
-fn random_run(seed: u64, variant: Option<&str>, coverage: &mut Coverage) -> Run {
+fn random_run(seed: u64, latest_only: i64, variant: Option<&str>, coverage: &mut Coverage) -> Run {
     let mut dice = Dice::new(seed);
     let replicas = [3, 3, 3, 3, 3, 3, 4, 5, 5, 7][dice.below(10)];
-    let mut run = Run::new(entry(), &variant.into_iter().fold(plan(replicas), Plan::variant));
+    let plan = plan(replicas).set("latest-only", latest_only);
+    let mut run = Run::new(entry(), &variant.into_iter().fold(plan, Plan::variant));
     let (mut writes, losses, timers) = (2 + dice.below(3) as u32, dice.below(30), dice.below(16));
+    writes += 2 * latest_only as u32; // Only several writes of one replica make an implied dependency.
     for _ in 0..20 * replicas {
         let process = ProcessId(dice.below(replicas.into()) as u16);
         let action = match (dice.below(50), dice.pick(&messages_in_flight(&run.world)).copied()) {
@@ -211,9 +231,18 @@ fn random_run(seed: u64, variant: Option<&str>, coverage: &mut Coverage) -> Run 
 
 #[test]
 fn random_runs_take_every_step_stay_safe_and_execute_everything() {
+    check_random_runs(0);
+}
+
+#[test]
+fn listing_only_the_latest_dependencies_is_just_as_safe() {
+    check_random_runs(1);
+}
+
+fn check_random_runs(latest_only: i64) {
     let mut coverage = Coverage::new();
     for seed in 0..SEEDS {
-        let run = random_run(seed, None, &mut coverage);
+        let run = random_run(seed, latest_only, None, &mut coverage);
         assert!(run.world.violations().is_empty(), "seed {seed}: {:?}", run.world.property_statuses());
         assert_eq!(status(&run, "commands are executed"), PropertyStatus::Reached, "seed {seed}");
     }
@@ -225,7 +254,11 @@ fn random_runs_take_every_step_stay_safe_and_execute_everything() {
 #[test]
 fn random_runs_find_every_variant_out() {
     for variant in entry().card.variants {
-        let falls = |seed| is_broken(&random_run(seed, Some(variant.id), &mut Coverage::new()), variant.breaks);
-        assert!((0..SEEDS).any(falls), "{}", variant.id);
+        for latest_only in [0, 1] {
+            let falls = |seed| {
+                is_broken(&random_run(seed, latest_only, Some(variant.id), &mut Coverage::new()), variant.breaks)
+            };
+            assert!((0..SEEDS).any(falls), "{} {latest_only}", variant.id);
+        }
     }
 }

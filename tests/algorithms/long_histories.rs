@@ -35,9 +35,9 @@ const PLAIN_OUTCOMES: &[(&str, usize, u64, u64)] = &[
 ];
 
 /// A run with random requests. From one seed to the next, it gets more kinds of faults.
-fn disturbed_run(entry: &CatalogEntry, variant: Option<&str>, offers: u64, seed: u64) -> World {
+fn disturbed_run(entry: &CatalogEntry, plan: Plan, variant: Option<&str>, offers: u64, seed: u64) -> World {
     let level = seed % 6;
-    let mut plan = variant.into_iter().fold(Plan::new(entry.card).seed(seed), Plan::variant);
+    let mut plan = variant.into_iter().fold(plan.seed(seed), Plan::variant);
     plan.set_rules_version(5);
     plan.network.delay = DelayDistribution::Uniform { min: 1_000, max: 30_000 };
     if level % 2 == 1 {
@@ -77,7 +77,7 @@ fn outcomes(entry: &CatalogEntry, variants: usize, offers: u64) -> u64 {
     let mut digest = Digest::new();
     for variant in entry.card.variants[..variants].iter().map(|variant| Some(variant.id)).chain([None]) {
         for seed in 0..6 {
-            let world = disturbed_run(entry, variant, offers, seed);
+            let world = disturbed_run(entry, Plan::new(entry.card), variant, offers, seed);
             let violations: Vec<_> = world.violations().iter().map(|found| (found.property, found.event)).collect();
             digest.mix(digest_of(&(world.digest(), violations)));
         }
@@ -89,5 +89,28 @@ fn outcomes(entry: &CatalogEntry, variants: usize, offers: u64) -> u64 {
 fn an_index_changes_no_run_and_finds_each_violation_at_the_same_event() {
     for &(id, variants, offers, expected) in PLAIN_OUTCOMES {
         assert_eq!(outcomes(catalog::find(id).unwrap(), variants, offers), expected, "{id}");
+    }
+}
+
+#[test]
+fn a_shorter_encoding_changes_no_result_and_no_verdict() {
+    // A reused tag is left out, because a range also cancels it if it belongs to another element.
+    let cases = [("hotstuff", "parent-hashes", "committed", 1, 6), ("crdt-or-set", "tag-ranges", "S", 2, 4)];
+    for (id, parameter, result, offers, seeds) in cases {
+        let entry = catalog::find(id).unwrap();
+        let variants = entry.card.variants.iter().map(|variant| variant.id).filter(|id| *id != "tag-reuse");
+        for variant in variants.map(Some).chain([None]) {
+            for seed in 0..seeds {
+                let [long, short] = [0, 1].map(|value| {
+                    let world =
+                        disturbed_run(entry, Plan::new(entry.card).set(parameter, value), variant, offers, seed);
+                    let variables = ProcessId::all(world.plan().processes).flat_map(|process| world.variables(process));
+                    let results: Vec<_> = variables.filter(|it| it.name == result).map(|it| it.value).collect();
+                    assert!(!results.is_empty());
+                    (results, world.events(), world.property_statuses())
+                });
+                assert_eq!(long, short, "{id} {variant:?} {seed}");
+            }
+        }
     }
 }

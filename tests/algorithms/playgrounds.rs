@@ -5,8 +5,8 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use orrery::catalog::{self, CatalogEntry};
 use orrery::faults::Fault;
-use orrery::model::{ProcessId, RoleStyle, Time};
-use orrery::sim::{Action, EventKind, Plan, PropertyStatus, ScriptEntryStatus, flags};
+use orrery::model::{ProcessId, RoleStyle, StateHasher, Time};
+use orrery::sim::{Action, EventKind, PendingEvent, Plan, PropertyStatus, ScriptEntryStatus, flags};
 use orrery::trace::Recording;
 use orrery_core::internal::{Act, RunVerdict, main_offer, main_request, play_target, playground_plan};
 
@@ -186,6 +186,38 @@ fn adding_an_element_does_not_change_which_one_is_offered_for_removal() {
     let mut run = playground(catalog::find("crdt-or-set").unwrap(), |plan| Plan { script: Vec::new(), ..plan });
     act(&mut run, &Action::Request { process: ProcessId(0), offer: 0, argument: 1 });
     assert_eq!([0, 1].map(|offer| run.head().counted_argument(offer, 1)), [2, 1]);
+}
+
+/// Whether the longest message at least doubles in length while the run gets four times as long.
+fn has_growing_messages(mut run: Recording) -> bool {
+    let [early, late] = [1_500, 6_000].map(|end| {
+        let mut most_words = 0;
+        while run.len() < end {
+            assert!(run.record() && run.head().violations().is_empty());
+            for pending in run.head().pending().iter() {
+                let PendingEvent::Message(message) = &pending.what else { continue };
+                let mut hasher = StateHasher::new(None);
+                message.payload.print(&mut hasher);
+                most_words = most_words.max(hasher.word_counts().0);
+            }
+        }
+        most_words
+    });
+    late >= 2 * early
+}
+
+/// A run's digest reads every message, so a message that grows with the history makes each event slower.
+#[test]
+fn messages_do_not_carry_the_whole_history() {
+    for (id, parameter) in [
+        ("crdt-or-set", "tag-ranges"),
+        ("epaxos", "latest-only"),
+        ("hotstuff", "parent-hashes"),
+        ("primary-backup", "incremental"),
+    ] {
+        assert!(!has_growing_messages(named(id)), "{id}");
+        assert!(has_growing_messages(playground(catalog::find(id).unwrap(), |plan| plan.set(parameter, 0))), "{id}");
+    }
 }
 
 fn act(run: &mut Recording, action: &Action) {

@@ -63,9 +63,21 @@ fn at_random(plan: &Plan, seed: u64) -> (Run, Watch) {
 
 #[test]
 fn random_schedules_can_be_put_in_order_and_end() {
+    check_random_schedules(&plan());
+}
+
+#[test]
+fn incremental_updates_survive_the_same_schedules() {
+    let plan = plan().set("incremental", 1);
+    check_random_schedules(&plan);
+    let unfenced = plan.processes(6).variant("no-fencing");
+    assert!((0..1_000).any(|seed| !at_random(&unfenced, seed).0.world.violations().is_empty()));
+}
+
+fn check_random_schedules(plan: &Plan) {
     let (mut ended, mut reached) = (0, 0);
     for seed in 0..800 {
-        let (mut run, mut watch) = at_random(&plan().processes(5 + (seed % 3) as u16), seed);
+        let (mut run, mut watch) = at_random(&plan.clone().processes(5 + (seed % 3) as u16), seed);
         for process in ProcessId::all(run.world.plan().processes) {
             watch.apply(&mut run, &Action::Fault(Fault::Resume { process }));
             watch.apply(&mut run, &Action::Fault(Fault::Recover { process }));

@@ -27,11 +27,13 @@ impl IndexedLog {
         self.names.insert((command.client, command.number));
     }
 
-    pub fn replace(&mut self, log: &CommandLog) {
-        if !self.log.is_prefix_of(log) {
-            *self = IndexedLog::default();
+    /// Replaces everything after the first `kept` commands.
+    pub fn replace_from(&mut self, kept: usize, rest: &CommandLog) {
+        if !rest.0.starts_with(&self.log.0[kept..]) {
+            let old = std::mem::take(self);
+            old.log.0[..kept].iter().for_each(|command| self.push(*command));
         }
-        for command in &log.0[self.log.0.len()..] {
+        for command in &rest.0[self.log.0.len() - kept..] {
             self.push(*command);
         }
     }

@@ -81,6 +81,10 @@ fn instance_names(instances: &Set<Instance>) -> Vec<String> {
     instances.iter().map(Instance::to_string).collect()
 }
 
+pub(super) fn executed_value(executed: &SharedList<Instance>) -> Value {
+    Value::List(executed.iter().map(Instance::to_value).collect())
+}
+
 pub(super) fn records_value(records: &SharedMap<Instance, Record>) -> Value {
     let describe = |(instance, record): (&Instance, &Record)| match record.promised.round {
         0 => format!("{instance}: {}", record.vote.to_value()),

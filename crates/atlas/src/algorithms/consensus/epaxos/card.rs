@@ -107,16 +107,25 @@ pub const CARD: Card = Card {
         "There are no NACKs or retransmissions. Instead, each timeout triggers recovery for one instance. A \
          replica that misses every message about an instance learns of it only when a committed \
          command depends on it.",
-        "A command’s dependencies include every conflicting instance, not just the latest one from each replica. \
+        "In the scenarios, a command lists every conflicting instance as a dependency. In the playground, it lists \
+         only the latest one from each replica, which implies the earlier ones. \
          Reads, batching, and membership changes are omitted.",
     ],
-    parameters: &[Parameter::new(
-        "patience",
-        "how long A initially waits for a commit before it starts recovery, in ms (B, C, and so on each wait longer); \
+    parameters: &[
+        Parameter::new(
+            "patience",
+            "how long A initially waits for a commit before it starts recovery, in ms (B, C, and so on each wait longer); \
          the fast path times out after a quarter of this time",
-        100,
-        1..=10_000,
-    )],
+            100,
+            1..=10_000,
+        ),
+        Parameter::new(
+            "latest-only",
+            "1: deps lists only each replica’s latest conflicting instance; 0: it lists them all",
+            0,
+            0..=1,
+        ),
+    ],
     variants: &[
         Variant {
             id: "execute-at-commit",

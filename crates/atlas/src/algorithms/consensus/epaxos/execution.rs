@@ -13,7 +13,7 @@ impl EPaxos {
                 component.remove(&instance);
                 self.executed.push(instance);
                 self.record_mut(instance).executed = true;
-                self.backlog.remove(&instance);
+                self.index_as_executed(instance);
                 indications.push(Indication::Executed { instance, command });
             }
         }
@@ -35,14 +35,21 @@ impl EPaxos {
         let (mut reached, mut unvisited) = (Set::from([start]), vec![start]);
         while let Some(instance) = unvisited.pop() {
             // Every dependency of a committed command has a record, and usually only a few of those aren't executed.
-            let dependencies = &self.committed_proposal(instance).ok_or(instance)?.deps;
+            let proposal = self.committed_proposal(instance).ok_or(instance)?;
             for dependency in self.unexecuted() {
-                if dependencies.contains(&dependency) && reached.insert(dependency) {
+                if self.must_follow(proposal, dependency) && reached.insert(dependency) {
                     unvisited.push(dependency);
                 }
             }
         }
         Ok(reached)
+    }
+
+    /// Whether the graph has an edge to `other`. An unlisted instance may turn out to conflict until it's committed.
+    fn must_follow(&self, proposal: &Proposal, other: Instance) -> bool {
+        let conflicts = |committed: &Proposal| committed.command.conflicts_with(proposal.command);
+        let is_implied = other.number < proposal.implied_up_to(other.leader);
+        proposal.deps.contains(&other) || is_implied && self.committed_proposal(other).is_none_or(conflicts)
     }
 
     /// Member of a component with the lowest sequence number; of several, the first by name.

@@ -10,6 +10,7 @@
 
 mod appearance;
 mod card;
+mod executed;
 mod execution;
 mod label;
 mod messages;
@@ -28,7 +29,7 @@ pub use state::{Ballot, Command, Instance, Proposal, Stable, Vote};
 
 use std::rc::Rc;
 
-use orrery_core::internal::{Premise, SharedMap};
+use orrery_core::internal::{Premise, SharedList, SharedMap};
 
 use crate::algorithms::ascending::{among, missing};
 use crate::sim::prelude::*;
@@ -41,8 +42,8 @@ pub struct EPaxos {
     #[variable(name = "cmds", durable, with = appearance::records_value)]
     records: SharedMap<Instance, Record>,
     /// Executed instances, in order.
-    #[variable(durable)]
-    executed: Vec<Instance>,
+    #[variable(durable, with = appearance::executed_value)]
+    executed: SharedList<Instance>,
     /// Ballots that it leads, at most one for each instance, the latest last.
     leading: Vec<Attempt>,
     /// Instance for which the recovery timer runs.
@@ -50,6 +51,9 @@ pub struct EPaxos {
     /// The instances in `records` that aren't executed.
     #[variable(skip)]
     backlog: Unhashed<Set<Instance>>,
+    /// A summary of the other instances in `records`.
+    #[variable(skip)]
+    done: Unhashed<executed::ExecutedSummary>,
 }
 
 /// Parameter and variants of the card.
@@ -61,6 +65,9 @@ pub struct Options {
     always_fast: bool,
     one_ballot: bool,
     cycle_by_name: bool,
+    /// Whether proposals list only the latest conflicting instance of each replica.
+    #[option(equals = 1)]
+    latest_only: bool,
 }
 
 type Ctx<'a> = Context<'a, EPaxos>;
@@ -85,6 +92,7 @@ impl Algorithm for EPaxos {
     fn on_recover(Stable { records, executed }: Stable, ctx: &mut Ctx<'_>) -> Self {
         let backlog = records.iter().filter(|(_, record)| !record.executed).map(|(&instance, _)| instance).collect();
         let mut replica = EPaxos { backlog: Unhashed(backlog), records, executed, ..EPaxos::default() };
+        replica.executed.clone().iter().for_each(|&instance| replica.index_as_executed(instance));
         replica.await_first_uncommitted(ctx);
         replica
     }
@@ -143,7 +151,8 @@ impl EPaxos {
     }
 
     fn begin_pre_accept(&mut self, instance: Instance, ballot: Ballot, command: Command, ctx: &mut Ctx<'_>) {
-        let proposal = self.with_conflicts(instance, Proposal { command, seq: 1, deps: Rc::default() });
+        let is_latest_only = Added(ctx.options().latest_only);
+        let proposal = self.with_conflicts(instance, Proposal { command, seq: 1, deps: Rc::default(), is_latest_only });
         let vote = Vote { ballot, status: Status::PreAcceptedUnchanged, proposal: proposal.clone() };
         self.cast_vote(instance, vote.clone(), ctx);
         self.begin_attempt(instance, ballot, Phase::PreAccept, Some(vote), ctx);
@@ -152,6 +161,9 @@ impl EPaxos {
 
     /// The proposal, placed after every conflicting command that this replica knows.
     fn with_conflicts(&self, instance: Instance, mut proposal: Proposal) -> Proposal {
+        if *proposal.is_latest_only {
+            return self.with_latest_conflicts(instance, proposal);
+        }
         let proposed = proposal.deps.clone();
         let mut is_proposed = among(proposed.iter());
         for (&other, record) in self.records.iter().filter(|(other, _)| **other != instance) {
@@ -159,6 +171,20 @@ impl EPaxos {
                 if !is_proposed(&other) {
                     Rc::make_mut(&mut proposal.deps).insert(other);
                 }
+                proposal.seq = proposal.seq.max(vote.proposal.seq + 1);
+            }
+        }
+        proposal
+    }
+
+    fn with_latest_conflicts(&self, instance: Instance, mut proposal: Proposal) -> Proposal {
+        for writes in self.done.conflicts(proposal.command) {
+            proposal.add_dependency(writes.latest);
+            proposal.seq = proposal.seq.max(writes.highest_seq + 1);
+        }
+        for other in self.unexecuted().filter(|other| *other != instance) {
+            if let Some(vote) = self.vote(other).filter(|vote| vote.may_conflict_with(proposal.command)) {
+                proposal.add_dependency(other);
                 proposal.seq = proposal.seq.max(vote.proposal.seq + 1);
             }
         }
@@ -228,8 +254,11 @@ impl EPaxos {
         ctx.step(label::COMMIT);
         self.stop_leading(instance, ctx);
         // Whatever a committed command depends on has to be committed too, by recovery if need be.
-        for dependency in missing(proposal.deps.iter(), self.records.keys()) {
-            self.record_mut(dependency);
+        for &Instance { number: listed, leader } in proposal.deps.iter() {
+            let first = if *proposal.is_latest_only { 1 } else { listed };
+            for number in first.max(self.done.first_missing(leader))..=listed {
+                self.record_mut(Instance { number, leader });
+            }
         }
         let record = self.record_mut(instance);
         record.vote = Some(Vote { ballot: record.promised, status: Status::Committed, proposal: proposal.clone() });

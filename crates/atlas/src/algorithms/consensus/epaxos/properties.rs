@@ -1,5 +1,7 @@
 //! What Egalitarian Paxos promises.
 
+use orrery_core::internal::ranges_of;
+
 use super::appearance::dependencies_text;
 use super::*;
 
@@ -12,6 +14,17 @@ pub struct Ghost {
     visibility_violation: Option<ObservedViolation>,
     consistency_violation: Option<ObservedViolation>,
     real_time_violation: Option<ObservedViolation>,
+    index: Unhashed<HistoryIndex>,
+}
+
+/// Finds instances by their first commit or execution.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+struct HistoryIndex {
+    committed: RangeSet,
+    /// The committed writes of each command leader to each key.
+    writes: Map<(ProcessId, char), Set<Instance>>,
+    /// The executed writes, by the number of conflicting commands that came before them.
+    executed: Set<(u32, Instance)>,
 }
 
 /// What has become of one instance.
@@ -20,6 +33,9 @@ struct InstanceHistory {
     proposed: Command,
     /// Conflicting instances that were committed when it was proposed.
     earlier_conflicts: Rc<Set<Instance>>,
+    /// Replaces `earlier_conflicts` if only the latest dependencies are listed: the ranges of all instances that were
+    /// committed then.
+    earlier_commits: Added<Rc<Set<(ProcessId, u32, u32)>>>,
     /// First commit, and where it took place.
     first_commit: Option<(ProcessId, Proposal)>,
     /// First replica that executed it, and the number of conflicting commands that it had executed before.
@@ -40,6 +56,14 @@ struct ObservedViolation {
 impl Ghost {
     pub(super) fn observe(&mut self, process: ProcessId, state: &EPaxos, indication: &Indication) {
         match *indication {
+            Indication::Proposed { instance, command }
+                if state.vote(instance).is_some_and(|vote| *vote.proposal.is_latest_only) =>
+            {
+                let earlier = ranges_of(&self.index.committed).iter().copied().collect();
+                let history = self.history_mut(instance);
+                history.proposed = command;
+                history.earlier_commits = Added(Rc::new(earlier));
+            }
             Indication::Proposed { instance, command } => {
                 let earlier = self.committed_conflicts(command).map(|(other, _)| other).collect();
                 let history = self.history_mut(instance);
@@ -85,28 +109,69 @@ impl Ghost {
             let shown = Unhashed(Some(format!("{command} was committed in {instance} but was never proposed there")));
             self.validity_violation = Some(ObservedViolation { process, other: process, sentence, shown });
         }
-        let mut is_dependency = among(first_proposal.deps.iter());
-        let unordered = self.committed_conflicts(first_proposal.command).find(|(rival, rival_proposal)| {
-            *rival != instance && !is_dependency(rival) && !rival_proposal.deps.contains(&instance)
-        });
-        if let Some((rival, _)) = unordered {
+        if self.index.committed.insert((instance.leader, instance.number))
+            && let Some(key) = proposal.command.key()
+        {
+            self.index.writes.get_or_insert_with((instance.leader, key), Set::new).insert(instance);
+        }
+        if let Some(rival) = self.first_unordered(instance, &first_proposal) {
             let sentence = format!("neither of {rival} and {instance} depends on the other");
             let shown = Unhashed(Some(format!("{rival} and {instance} conflict, but neither depends on the other")));
             self.visibility_violation = Some(ObservedViolation { process, other: process, sentence, shown });
         }
     }
 
+    fn first_commit(&self, instance: Instance) -> Option<&Proposal> {
+        Some(&self.instances.get(&instance)?.first_commit.as_ref()?.1)
+    }
+
+    /// The first committed conflict that neither depends on this instance nor is one of its dependencies.
+    fn first_unordered(&self, instance: Instance, proposal: &Proposal) -> Option<Instance> {
+        let conflicts = self.index.writes.iter().filter(|((_, key), _)| Some(*key) == proposal.command.key());
+        let unordered = conflicts.filter_map(|(&(leader, _), writes)| {
+            let first = Instance { number: proposal.implied_up_to(leader) + 1, leader };
+            let mut is_listed = among(proposal.deps.iter());
+            writes.range(first..=Instance { number: u32::MAX, leader }).copied().find(|&rival| {
+                rival != instance
+                    && !is_listed(&rival)
+                    && self.first_commit(rival).is_some_and(|theirs| !theirs.depends_on(instance))
+            })
+        });
+        unordered.min()
+    }
+
+    /// The first conflict that was committed before `instance` was proposed, but that the replica hasn't executed or
+    /// has only executed among the `later` ones.
+    fn first_overtaken(&self, state: &EPaxos, instance: Instance, later: &[Instance]) -> Option<Instance> {
+        let history = self.instances.get(&instance)?;
+        let first_open = |leader| {
+            let numbers = later.iter().filter(|other| other.leader == leader).map(|other| other.number);
+            numbers.fold(state.done.first_missing(leader), u32::min)
+        };
+        let mut earlier: Vec<Instance> = history
+            .earlier_conflicts
+            .iter()
+            .copied()
+            .filter(|other| other.number >= first_open(other.leader))
+            .collect();
+        for &(leader, first, last) in history.earlier_commits.iter() {
+            for number in first.max(first_open(leader))..=last {
+                let other = Instance { number, leader };
+                if self.first_commit(other).is_some_and(|theirs| theirs.command.conflicts_with(history.proposed)) {
+                    earlier.push(other);
+                }
+            }
+        }
+        earlier.into_iter().filter(|other| !state.has_executed(*other) || later.contains(other)).min()
+    }
+
     /// Checks a write against the order of writes to its key: no other write may have been executed at the same index.
     fn observe_execution(&mut self, process: ProcessId, state: &EPaxos, instance: Instance, command: Command) {
         // The state is that after the whole event, which may have executed further instances.
-        let position = state.executed.iter().rposition(|other| *other == instance).unwrap_or(state.executed.len());
-        let later = &state.executed[position..];
-        let executed_before =
-            || state.records.iter().filter(|(other, record)| record.executed && !later.contains(other));
-        let mut was_executed = among(executed_before().map(|(other, _)| other));
-        if let Some(earlier) =
-            self.history_mut(instance).earlier_conflicts.iter().find(|earlier| !was_executed(earlier))
-        {
+        let mut later: Vec<Instance> =
+            state.executed.iter().rev().copied().take_while(|other| *other != instance).collect();
+        later.push(instance);
+        if let Some(earlier) = self.first_overtaken(state, instance, &later) {
             let sentence =
                 format!("{process} executes {instance} before {earlier}, which was committed before {instance} began");
             let shown = Unhashed(Some(format!(
@@ -115,11 +180,15 @@ impl Ghost {
             )));
             self.real_time_violation = Some(ObservedViolation { process, other: process, sentence, shown });
         }
-        let votes = executed_before().filter_map(|(_, record)| record.vote.as_ref());
-        let index = votes.filter(|vote| vote.proposal.command.conflicts_with(command)).count() as u32;
-        for (&rival, history) in self.instances.iter() {
-            if let Some((other, rival_index)) = history.first_execution
-                && rival_index == index
+
+        // Compare it with the writes that were first executed at the same index.
+        let later_votes = later.iter().filter_map(|&other| state.vote(other));
+        let later_count = later_votes.filter(|vote| vote.proposal.command.conflicts_with(command)).count() as u32;
+        let index = state.done.conflicts(command).map(|writes| writes.count).sum::<u32>() - later_count;
+        let lowest = Instance { number: 0, leader: ProcessId(0) };
+        for &(_, rival) in self.index.executed.range((index, lowest)..=(index + 1, lowest)) {
+            if let Some(history) = self.instances.get(&rival)
+                && let Some((other, _)) = history.first_execution
                 && rival != instance
                 && history.proposed.conflicts_with(command)
             {
@@ -130,7 +199,9 @@ impl Ghost {
                 self.consistency_violation.get_or_insert(ObservedViolation { process, other, sentence, shown });
             }
         }
-        self.history_mut(instance).first_execution.get_or_insert((process, index));
+        if self.history_mut(instance).first_execution.get_or_insert((process, index)).1 == index {
+            self.index.executed.insert((index, instance));
+        }
     }
 }
 
@@ -199,9 +270,8 @@ fn dependency_mismatch(view: &GlobalState<'_, EPaxos>, process: ProcessId) -> Op
         let (other, first) = history.first_commit.as_ref()?;
         let own = replica.committed_proposal(instance)?;
         let mut dependencies = first.deps.iter().chain(own.deps.iter()).copied();
-        let disputed =
-            dependencies.find(|dependency| first.deps.contains(dependency) != own.deps.contains(dependency))?;
-        let (with, without) = if own.deps.contains(&disputed) { (process, *other) } else { (*other, process) };
+        let disputed = dependencies.find(|dependency| first.depends_on(*dependency) != own.depends_on(*dependency))?;
+        let (with, without) = if own.depends_on(disputed) { (process, *other) } else { (*other, process) };
         Some(format!(
             "{with} commits {instance} with a dependency on {disputed}, but {without} commits it without \
              that dependency"

@@ -27,6 +27,10 @@ pub enum Command {
 }
 
 impl Command {
+    pub(super) fn key(self) -> Option<char> {
+        if let Command::Write { key, .. } = self { Some(key) } else { None }
+    }
+
     /// Whether the order of the two matters; the paper says that they interfere.
     pub(super) fn conflicts_with(self, other: Command) -> bool {
         matches!((self, other), (Command::Write { key, .. }, Command::Write { key: other, .. }) if key == other)
@@ -41,6 +45,33 @@ pub struct Proposal {
     pub(super) seq: u32,
     /// Dependencies: instances with conflicting commands. They are shared, because each vote stores a copy of all records.
     pub(super) deps: Rc<Set<Instance>>,
+    /// Whether `deps` has at most one instance of each leader, which also stands for that leader's earlier conflicts.
+    pub(super) is_latest_only: Added<bool>,
+}
+
+impl Proposal {
+    /// The number up to which this leader's conflicting instances are dependencies even if they aren't listed.
+    pub(super) fn implied_up_to(&self, leader: ProcessId) -> u32 {
+        if !*self.is_latest_only {
+            return 0;
+        }
+        self.deps.iter().find(|listed| listed.leader == leader).map_or(0, |listed| listed.number)
+    }
+
+    /// Whether a conflicting instance is a dependency, either listed or implied.
+    pub(super) fn depends_on(&self, conflict: Instance) -> bool {
+        conflict.number <= self.implied_up_to(conflict.leader) || self.deps.contains(&conflict)
+    }
+
+    pub(super) fn add_dependency(&mut self, conflict: Instance) {
+        if !self.depends_on(conflict) {
+            let deps = Rc::make_mut(&mut self.deps);
+            if *self.is_latest_only {
+                deps.retain(|listed| listed.leader != conflict.leader);
+            }
+            deps.insert(conflict);
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -85,7 +116,8 @@ pub(super) struct Record {
 pub struct Stable {
     #[variable(name = "cmds", with = appearance::records_value)]
     pub(super) records: SharedMap<Instance, Record>,
-    pub(super) executed: Vec<Instance>,
+    #[variable(with = appearance::executed_value)]
+    pub(super) executed: SharedList<Instance>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -115,12 +147,13 @@ impl Attempt {
         let mut union = Proposal::default();
         for Vote { proposal, .. } in self.votes() {
             union.command = proposal.command;
+            union.is_latest_only = proposal.is_latest_only;
             union.seq = union.seq.max(proposal.seq);
             if union.deps.is_empty() {
                 union.deps = proposal.deps.clone();
             } else if union.deps != proposal.deps {
                 let added = missing(proposal.deps.iter(), union.deps.iter());
-                Rc::make_mut(&mut union.deps).extend(added);
+                added.into_iter().for_each(|conflict| union.add_dependency(conflict));
             }
         }
         union
@@ -151,6 +184,14 @@ impl EPaxos {
 
     pub(super) fn unexecuted(&self) -> impl Iterator<Item = Instance> {
         self.backlog.iter().copied()
+    }
+
+    /// Moves an instance from the backlog to the summary.
+    pub(super) fn index_as_executed(&mut self, instance: Instance) {
+        self.backlog.remove(&instance);
+        if let Some(proposal) = self.committed_proposal(instance).cloned() {
+            self.done.add(instance, &proposal);
+        }
     }
 
     pub(super) fn stable(&self) -> Stable {

@@ -12,7 +12,14 @@ pub(super) const RECOVERY: &str = "Recovery";
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .picture("Dependencies")
     .settings(include_str!("settings.tsv"))
-    .playground(PlaygroundSpec::new().requests(&["write x", "write y"]).processes(5).in_turn().every(4))
+    .playground(
+        PlaygroundSpec::new()
+            .requests(&["write x", "write y"])
+            .processes(5)
+            .in_turn()
+            .every(4)
+            .parameters(&[("latest-only", 1)]),
+    )
     .columns(&[
         StateColumn::new("Commands").shown_as("commands").note("dashed until committed").queue().on_disk(),
         StateColumn::new("cmds").shown_as("instances").note("dashed until committed").queue().optional(),

@@ -102,9 +102,20 @@ pub(super) fn block_name_value(block: &Block) -> Value {
 }
 
 pub(super) fn chain_value(block: &Block) -> Value {
-    Value::List(
-        block.chain.iter().map(|entry| Value::text(format!("{}: {}", entry.view, command_text(entry)))).collect(),
-    )
+    Value::List(block.chain.iter().map(entry_value).collect())
+}
+
+pub(super) fn sent_block_value(block: &Block) -> Value {
+    match block.parent_hash().zip(block.chain.last()) {
+        Some((hash, entry)) => {
+            Value::List(vec![Value::text(format!("parent {:08x}", hash as u32)), entry_value(entry)])
+        }
+        None => chain_value(block),
+    }
+}
+
+fn entry_value(entry: &Entry) -> Value {
+    Value::text(format!("{}: {}", entry.view, command_text(entry)))
 }
 
 pub(super) fn votes_value(votes: &Map<ProcessId, Block>) -> Value {

@@ -1,6 +1,10 @@
 //! Blocks, and the chains that they form.
 
+use std::hash::{Hash, Hasher};
+
 use orrery_core::internal::SharedList;
+
+use crate::sim::prelude::{Added, Unhashed};
 
 /// Command of a client: the value that it writes to x. Equal values are the same command.
 pub type Command = u32;
@@ -10,12 +14,15 @@ pub type Command = u32;
 pub(super) struct Entry {
     pub view: u32,
     pub command: Option<Command>,
+    has_parent_hash: Added<bool>,
+    /// The highest command in the chain up to here. A search for a higher one can stop.
+    highest_command: Unhashed<Option<Command>>,
 }
 
-/// Block, stored with all its ancestors instead of a parent hash. The default is the genesis block, of view 0.
+/// Block, stored with all its ancestors. The default is the genesis block, of view 0.
 ///
 /// Each block carries the quorum certificate of its parent, so all ancestors are certified.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Block {
     pub(super) chain: SharedList<Entry>,
 }
@@ -24,7 +31,21 @@ pub struct Block {
 /// without signatures.
 pub type Certificate = Block;
 
+impl Hash for Block {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        match self.parent_hash() {
+            Some(parent) => (self.chain.last(), parent).hash(state),
+            None => self.chain.hash(state),
+        }
+    }
+}
+
 impl Block {
+    /// The hash that stands for all its ancestors, unless it lists them.
+    pub(super) fn parent_hash(&self) -> Option<u64> {
+        self.chain.last()?.has_parent_hash.then(|| self.chain.prefix_digest(self.chain.len() - 1))
+    }
+
     pub(super) fn view(&self) -> u32 {
         self.chain.last().map_or(0, |entry| entry.view)
     }
@@ -50,9 +71,10 @@ impl Block {
         self.chain.iter().rfind(|entry| entry.view <= view).filter(|entry| entry.view == view)
     }
 
-    pub(super) fn child(&self, view: u32, command: Option<Command>) -> Block {
+    pub(super) fn child(&self, view: u32, command: Option<Command>, has_parent_hash: bool) -> Block {
+        let highest_command = Unhashed(command.max(self.chain.last().and_then(|entry| *entry.highest_command)));
         let mut child = self.clone();
-        child.chain.push(Entry { view, command });
+        child.chain.push(Entry { view, command, has_parent_hash: Added(has_parent_hash), highest_command });
         child
     }
 
@@ -63,7 +85,8 @@ impl Block {
 
     /// Whether this block or an ancestor holds the command.
     pub(super) fn includes(&self, command: Command) -> bool {
-        self.chain.iter().rev().any(|entry| entry.command == Some(command))
+        let mut candidates = self.chain.iter().rev().take_while(|entry| *entry.highest_command >= Some(command));
+        candidates.any(|entry| entry.command == Some(command))
     }
 
     /// Name, by its view: “block 3”.

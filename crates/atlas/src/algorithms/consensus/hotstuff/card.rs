@@ -63,8 +63,9 @@ pub const CARD: Card = Card {
         line(label::CATCH_UP, "upon CATCH-UP(q):  update(q)"),
     ],
     simplified: &[
-        "Hashes and signatures aren’t shown. A block is named after its view and carries all of its \
-         ancestors, so replicas never have to fetch one.",
+        "Signatures aren’t shown, and a block is named after its view. It lists all of its ancestors, or identifies \
+         them by its parent’s hash, as in the playground. Either way, a replica that has a block can read its \
+         ancestors without fetching them.",
         "A Byzantine replica can stay silent, propose an empty block, or present older certificates from its chain, \
          and it can treat each replica differently. A Byzantine replica can’t invent commands or certificates, and it \
          proposes only in views that a quorum has reached. Progress depends on this restriction, because voting for a \
@@ -93,6 +94,12 @@ pub const CARD: Card = Card {
             10..=10_000,
         ),
         Parameter::new("views-per-leader", "the number of consecutive views that each leader gets", 2, 1..=8),
+        Parameter::new(
+            "parent-hashes",
+            "1: a block identifies its ancestors by its parent’s hash; 0: it lists them all",
+            0,
+            0..=1,
+        ),
     ],
     variants: &[
         Variant {

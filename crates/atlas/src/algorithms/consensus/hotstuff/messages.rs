@@ -1,6 +1,6 @@
 //! What the replicas of HotStuff say, are asked, wait for and indicate, and how they can lie.
 
-use super::appearance::{block_name_value, chain_value};
+use super::appearance::{block_name_value, sent_block_value};
 use super::{Block, Certificate, Command};
 use crate::sim::prelude::*;
 
@@ -13,13 +13,13 @@ pub enum Message {
     /// Leader's block for its view.
     #[message("PROPOSE", "PROP", Payload)]
     Propose {
-        #[field(with = chain_value)]
+        #[field(with = sent_block_value)]
         block: Block,
     },
     /// Signature on a block, for the leader of the view after it.
     #[message("VOTE", "VOTE", Answer)]
     Vote {
-        #[field(with = chain_value)]
+        #[field(with = sent_block_value)]
         block: Block,
     },
     /// Call for the next leader, with the view of the sender's last committed block and its oldest pending command.
@@ -34,7 +34,7 @@ pub enum Message {
     /// Certificate that completes a three-chain, for a replica that has missed it.
     #[message("CATCH-UP", "CTCH", Control)]
     CatchUp {
-        #[field(with = chain_value)]
+        #[field(with = sent_block_value)]
         proof: Certificate,
     },
 }
@@ -56,7 +56,7 @@ impl Message {
         match &mut message {
             Message::Propose { block } | Message::Vote { block } => {
                 let command = block.command().filter(|_| forgery != EMPTY_BLOCK);
-                *block = forge_certificate(&block.parent()).child(block.view(), command);
+                *block = forge_certificate(&block.parent()).child(block.view(), command, block.parent_hash().is_some());
             }
             Message::NewView { highest: certificate, .. } | Message::CatchUp { proof: certificate } => {
                 *certificate = forge_certificate(certificate);

@@ -85,6 +85,9 @@ pub struct Options {
     ignore_lock: bool,
     commit_locked: bool,
     allow_gaps: bool,
+    /// Whether a block identifies its ancestors by its parent's hash.
+    #[option(equals = 1)]
+    parent_hashes: bool,
 }
 
 type Ctx<'a> = Context<'a, HotStuff>;
@@ -102,7 +105,7 @@ impl HotStuff {
         }
         ctx.step(label::PROPOSE);
         let command = self.pending.iter().copied().find(|&command| !self.highest.includes(command));
-        let block = self.highest.child(self.view, command);
+        let block = self.highest.child(self.view, command, ctx.options().parent_hashes);
         ctx.send_all(ctx.others(), &Message::Propose { block: block.clone() });
         self.upon_proposal(ctx.me(), block, ctx);
     }

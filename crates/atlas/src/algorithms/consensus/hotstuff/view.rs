@@ -11,6 +11,7 @@ pub(super) const VIEW_CHANGE: &str = "View change";
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .picture("Blocks")
     .settings(include_str!("settings.tsv"))
+    .playground(PlaygroundSpec::new().parameters(&[("parent-hashes", 1)]))
     .columns(&[
         StateColumn::new("view").optional(),
         StateColumn::new("voted").shown_as("chain").log(),

@@ -12,7 +12,7 @@ impl Appearance for CrdtOrSet {
         .settings(include_str!("settings.tsv"))
         .playground(
             PlaygroundSpec::new()
-                .parameters(&[("items", 1)])
+                .parameters(&[("items", 1), ("tag-ranges", 1)])
                 .requests(&["add", "add", "remove"])
                 .values(RequestValues::Scattered),
         )
@@ -40,22 +40,28 @@ impl Appearance for CrdtOrSet {
     fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
         let OrSet { present, removed, .. } = &self.state.crdt;
         let naming = *self.state.crdt.naming;
-        StateRow::new("replica").cell("S", tagged_cell(present, naming)).cell("T", tagged_cell(removed, naming))
+        let tombstones = if removed.pairs.is_empty() {
+            StateCell::queue(removed.range_names().into_iter().map(CellItem::new))
+        } else {
+            tagged_cell(&removed.pairs, naming)
+        };
+        StateRow::new("replica").cell("S", tagged_cell(present, naming)).cell("T", tombstones)
     }
 
     fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {
         let naming = *message.state.crdt.naming;
-        let text = |pairs: &Set<Tagged>| {
+        let text = |pairs: &Set<Tagged>, ranges: Vec<String>| {
             let pairs: Vec<String> = pairs
                 .iter()
                 .map(|pair| format!("{} ({})", naming.name(pair.element), words::tag_name(pair.tag)))
+                .chain(ranges)
                 .collect();
             Value::text(StateCell::list(pairs).to_string())
         };
         let OrSet { present, removed, .. } = &message.state.crdt;
         // A short label has only the first field, and "added none" would hide the tombstones.
-        let added = (!present.is_empty() || removed.is_empty()).then(|| ("S", text(present)));
-        added.into_iter().chain([("T", text(removed))]).collect()
+        let added = (!present.is_empty() || removed.is_empty()).then(|| ("S", text(present, Vec::new())));
+        added.into_iter().chain([("T", text(&removed.pairs, removed.range_names()))]).collect()
     }
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
@@ -69,14 +75,14 @@ impl Appearance for CrdtOrSet {
         let OrSet { present, removed, .. } = &self.state.crdt;
         let mut summary = ProcessSummary { cells: present.iter().map(cell).collect(), ..ProcessSummary::default() };
         if !removed.is_empty() {
-            summary.notes.push(("removed", pairs_value(removed, naming)));
+            summary.notes.push(("removed", tombstones_value(removed, naming)));
         }
         summary
     }
 
     fn chart_values(&self) -> Vec<u32> {
         let OrSet { present, removed, .. } = &self.state.crdt;
-        vec![present.len() as u32, removed.len() as u32]
+        vec![present.len() as u32, removed.len()]
     }
 }
 
@@ -91,7 +97,7 @@ impl Tagged {
 impl State {
     pub(super) fn fields(&self) -> Vec<(&'static str, Value)> {
         let naming = *self.crdt.naming;
-        vec![("S", pairs_value(&self.crdt.present, naming)), ("T", pairs_value(&self.crdt.removed, naming))]
+        vec![("S", pairs_value(&self.crdt.present, naming)), ("T", tombstones_value(&self.crdt.removed, naming))]
     }
 }
 
@@ -101,6 +107,10 @@ fn tagged_cell(pairs: &Set<Tagged>, naming: Naming) -> StateCell {
 
 fn pairs_value(pairs: &Set<Tagged>, naming: Naming) -> Value {
     Value::List(pairs.iter().map(|pair| Value::text(pair.label(naming))).collect())
+}
+
+fn tombstones_value(removed: &Tombstones, naming: Naming) -> Value {
+    if removed.pairs.is_empty() { removed.range_names().to_value() } else { pairs_value(&removed.pairs, naming) }
 }
 
 impl Variables for State {
@@ -113,6 +123,8 @@ impl Variables for State {
 impl ToValue for Elements {
     fn to_value(&self) -> Value {
         let elements: Vec<String> = (0..16).filter(|bit| self.0 >> bit & 1 == 1).map(|bit| self.1.name(bit)).collect();
-        Value::text(format!("{{{}}}", elements.join(", ")))
+        let list = elements.join(", ");
+        // A word in braces would look like a blank that was never filled in.
+        Value::text(if *self.1 == Naming::Items { format!("[{list}]") } else { format!("{{{list}}}") })
     }
 }

@@ -37,8 +37,8 @@ pub const CARD: Card = Card {
     simplified: &[
         "The paper's version (Specification 15) sends operations and requires causal delivery. Here, replicas send \
          states, which can arrive in any order. The set behaves the same way in both versions.",
-        "Removed tags are kept forever. Bieniusa et al. avoid these tombstones by using a vector that records which \
-         tags a replica has seen.",
+        "Removed tags are kept forever, although the playground compresses them into ranges. Bieniusa et al. avoid \
+         these tombstones by using a vector that records which tags a replica has seen.",
         "The elements are the numbers 1 to 9, which can be shown as shopping items. There is no lookup request, \
          because each replica's set is always displayed.",
         "Every state also carries update counts, which Orrery uses to check the properties. The algorithm never reads \
@@ -47,6 +47,12 @@ pub const CARD: Card = Card {
     parameters: &[
         Parameter::new("period", "interval between a replica's STATE messages, in ms", 40, 1..=10_000),
         Parameter::new("items", "1: the elements are shown as shopping items; 0: as numbers", 0, 0..=1),
+        Parameter::new(
+            "tag-ranges",
+            "1: tombstones are kept as ranges of tags; 0: one by one, each with its element",
+            0,
+            0..=1,
+        ),
     ],
     variants: &[
         Variant {

@@ -14,19 +14,18 @@ mod label;
 mod naming;
 mod properties;
 mod reason;
+mod tombstones;
 mod words;
 
 pub use crate::former::entries::crdt_or_set::scenarios;
 pub use properties::Ghost;
 
-use std::rc::Rc;
-
 use orrery_core::internal::Premise;
 
 use super::state_based::{Replica, RoundRobin, Timer, merge_entries};
-use crate::algorithms::ascending::missing;
 use crate::sim::prelude::*;
 use naming::Naming;
+use tombstones::Tombstones;
 
 #[doc(hidden)]
 pub use crate::former::items::crdt_or_set::*;
@@ -56,8 +55,8 @@ pub struct State {
 pub struct OrSet {
     /// S: the elements, each with the tag of an add.
     present: Set<Tagged>,
-    /// T: those that were removed. The set only grows, and most messages and writes to disk leave it as it is.
-    removed: Rc<Set<Tagged>>,
+    /// T: those that were removed.
+    removed: Tombstones,
     naming: Unhashed<Naming>,
 }
 
@@ -120,6 +119,9 @@ pub struct Options {
     /// Whether the elements are shown as shopping items.
     #[option(equals = 1)]
     items: bool,
+    /// Whether tombstones are kept as ranges of tags.
+    #[option(equals = 1)]
+    tag_ranges: bool,
 }
 
 type Ctx<'a> = Context<'a, CrdtOrSet>;
@@ -210,7 +212,7 @@ impl CrdtOrSet {
         }
         ctx.step(label::REMOVE);
         present.retain(|pair| pair.element != element);
-        Rc::make_mut(removed).extend(observed);
+        observed.into_iter().for_each(|pair| removed.insert(pair, ctx.options().tag_ranges));
         self.commit_update(Indication::Remove { element }, ctx);
     }
 
@@ -242,19 +244,11 @@ impl OrSet {
     }
 
     fn merge(&mut self, theirs: &OrSet, options: &Options) {
-        if self.removed != theirs.removed {
-            for pair in missing(theirs.removed.iter(), self.removed.iter()) {
-                Rc::make_mut(&mut self.removed).insert(pair);
-            }
-        }
-        // The union is no larger than their set only if the two are equal. Sharing it makes later comparisons quick.
-        if self.removed.len() == theirs.removed.len() {
-            self.removed = theirs.removed.clone();
-        }
+        self.removed.merge(&theirs.removed);
         self.present.extend(theirs.present.iter().copied());
         let removed = &self.removed;
         if options.remove_by_name {
-            self.present.retain(|pair| removed.iter().all(|gone| gone.element != pair.element));
+            self.present.retain(|pair| !removed.has_element(pair.element));
         } else if !options.union_only {
             self.present.retain(|pair| !removed.contains(pair));
         }

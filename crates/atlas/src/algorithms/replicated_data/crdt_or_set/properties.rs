@@ -1,6 +1,6 @@
 //! What the observed-remove set promises.
 
-use std::rc::Rc;
+use std::sync::Arc;
 
 use super::{CrdtOrSet, Indication};
 use crate::algorithms::replicated_data::state_based::{Replica, replicas_agree, same_updates_same_state};
@@ -15,7 +15,7 @@ struct Update {
     operation: Indication,
     /// Number of each replica's updates that this one knew, itself included.
     causal_past: PerProcess,
-    summary: Unhashed<Rc<Summary>>,
+    summary: Unhashed<Arc<Summary>>,
 }
 
 /// What the updates of one replica amount to, up to and including one of them.
@@ -55,7 +55,7 @@ impl Ghost {
                 }
                 Indication::Merge { .. } => {}
             }
-            *update.summary = Rc::new(summary.clone());
+            *update.summary = Arc::new(summary.clone());
         }
     }
 

@@ -34,7 +34,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         StepCause::Request(_) if step.ignore_reason().is_some() => return None,
         StepCause::Request(Request::Add(element)) => {
             let tag = (me, step.after.n);
-            let reason = match before.present.iter().chain(before.removed.iter()).any(|pair| pair.tag == tag) {
+            let reason = match before.present.iter().any(|pair| pair.tag == tag) || before.removed.has_tag(tag) {
                 true => format!(
                     "{me} lost its tag counter in the crash, so it reuses a tag. The new add can’t be distinguished from the old one."
                 ),
@@ -112,13 +112,13 @@ fn merge_reason(me: ProcessId, before: &OrSet, theirs: &OrSet, after: &OrSet) ->
     let name = |pair: &Tagged| (after.naming.phrase("element ", pair.element), tag_name(pair.tag));
     let mut dropped = before.present.iter().chain(theirs.present.iter()).filter(|pair| !after.present.contains(*pair));
     let mut gained = after.present.iter().filter(|pair| !before.present.contains(*pair));
-    if let Some((element, tag)) = dropped.clone().find(|pair| !after.removed.contains(*pair)).map(name) {
+    if let Some((element, tag)) = dropped.clone().find(|pair| !after.removed.contains(pair)).map(name) {
         return Some(format!(
             "In this run, a tombstone for {element} cancels every add of that element, as in a 2P-Set. As a \
              result, {me} drops {tag}, even though that tag was never removed."
         ));
     }
-    if let Some((element, tag)) = gained.clone().find(|pair| after.removed.contains(*pair)).map(name) {
+    if let Some((element, tag)) = gained.clone().find(|pair| after.removed.contains(pair)).map(name) {
         return Some(format!(
             "In this run, merging takes the union and ignores tombstones, so {element} comes back with the removed tag {tag}."
         ));
@@ -151,9 +151,9 @@ fn merge_reason(me: ProcessId, before: &OrSet, theirs: &OrSet, after: &OrSet) ->
             Some(format!("{me} receives a tombstone for one of its tags, but in this run, merging ignores tombstones."))
         }
         None => (before != after).then(|| {
-            let mut tombstones = after.removed.iter().filter(|pair| !before.removed.contains(*pair)).map(name);
+            let mut tombstones = after.removed.added_since(&before.removed).map(tag_name);
             match (tombstones.next(), tombstones.next()) {
-                (Some((_, tag)), None) => {
+                (Some(tag), None) => {
                     format!("{me} keeps the tombstone for {tag} in case an older state with that tag arrives later.")
                 }
                 _ => format!("{me} keeps the new tombstones in case an older state with those tags arrives later."),

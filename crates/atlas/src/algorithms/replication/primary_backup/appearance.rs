@@ -11,7 +11,11 @@ impl Appearance for PrimaryBackup {
         .settings(include_str!("settings.tsv"))
         .tiers(&[&["client", "view service"]])
         .playground(
-            PlaygroundSpec::new().processes(6).parameters(&[("clients", 2)]).requests(&["write", "read"]).every(12),
+            PlaygroundSpec::new()
+                .processes(6)
+                .parameters(&[("clients", 2), ("incremental", 1)])
+                .requests(&["write", "read"])
+                .every(12),
         )
         .columns(&[
             StateColumn::new("log").log(),
@@ -83,6 +87,7 @@ impl Appearance for PrimaryBackup {
         }
         let Message::Update { view, log } = message else { return crate::sim::Message::fields(message) };
         let log = StateCell::list(log.0.iter().map(command_item)).to_string();
+        let log = if view.is_abridged() && !log.starts_with('…') { format!("…, {log}") } else { log };
         vec![("view", view.number.to_value()), ("log", Value::text(log))]
     }
 

@@ -97,8 +97,9 @@ pub const CARD: Card = Card {
         line(label::CHANGE_VIEW, "    make the other live servers backups; send VIEW(view + 1) to all live servers"),
     ],
     simplified: &[
-        "The object is a single variable. Every UPDATE carries the entire log, whereas a real system sends only the \
-         new entries.",
+        "The object is a single variable. In the pseudocode, every UPDATE carries the entire log, whereas a real \
+         system sends only the new entries. The playground uses incremental updates, which start at the last entry \
+         that all backups have acknowledged.",
         "Reads follow the same path as writes. A real system can give the primary a lease so that it can serve reads \
          on its own.",
         "The view service is a single process with stable storage. A real view service would be replicated with a \
@@ -129,6 +130,12 @@ pub const CARD: Card = Card {
         Parameter::new(
             "form-views",
             "1: servers start without a view and join one by one; 0: all servers start in view 1",
+            0,
+            0..=1,
+        ),
+        Parameter::new(
+            "incremental",
+            "1: an UPDATE starts at the last entry that all backups have acknowledged; 0: it carries the whole log",
             0,
             0..=1,
         ),

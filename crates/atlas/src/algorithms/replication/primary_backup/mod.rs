@@ -72,6 +72,8 @@ pub enum Message {
     View(#[field(each = View::fields)] View),
     #[message("REQUEST", "REQ", Ask)]
     Request(#[field(each = Command::parts)] Command),
+    /// The primary's log. An incremental UPDATE leaves out what its receivers already have: the view's list of backups,
+    /// and the entries before the last one that they have all acknowledged.
     #[message("UPDATE", "UPD", Payload)]
     Update {
         #[field(with = View::shown_number)]
@@ -122,6 +124,9 @@ pub struct Options {
     promote_unsynced: bool,
     /// Variant: only a silent primary leads to a new view.
     only_primary_watched: bool,
+    /// An UPDATE starts at the last entry that all backups have acknowledged.
+    #[option(equals = 1)]
+    incremental: bool,
 }
 
 impl Algorithm for PrimaryBackup {
@@ -257,6 +262,11 @@ impl View {
     /// The initial view: the first server is the primary, and all others are its backups.
     fn first(roles: Roles) -> View {
         View { number: 1, primary: ProcessId(0), backups: roles.servers().skip(1).collect() }
+    }
+
+    /// Whether the UPDATE with this view is incremental. Any other one lists its receiver as a backup.
+    fn is_abridged(&self) -> bool {
+        self.backups.is_empty()
     }
 
     /// The primary, then its backups.

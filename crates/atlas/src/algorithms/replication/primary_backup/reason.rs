@@ -3,6 +3,7 @@
 pub const DUPLICATE_ANSWER: &str = "it has already received this reply";
 pub const FROM_OLD_VIEW: &str = "it comes from an earlier view";
 pub const KNOWS_LATER_VIEW: &str = "it already knows this view or a later one";
+pub const MISSING_ENTRIES: &str = "it is missing the earlier entries of the log";
 pub const NOT_PRIMARY: &str = "it is not the primary";
 pub const OLD_VIEW: &str = "the ACK belongs to an earlier view";
 pub const ONLY_CLIENTS: &str = "only clients read and write";

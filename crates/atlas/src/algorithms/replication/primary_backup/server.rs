@@ -80,7 +80,11 @@ impl Server {
 
     fn update_backups(&self, ctx: &mut Ctx<'_>) {
         if let Some(view) = &self.view {
-            let update = Message::Update { view: view.clone(), log: CommandLog::clone(&self.log) };
+            let acknowledged = self.replicated_len().filter(|_| ctx.options().incremental).unwrap_or(0);
+            let omitted = acknowledged.saturating_sub(1) as usize;
+            let backups = if omitted == 0 { view.backups.clone() } else { Vec::new() };
+            let log = CommandLog(self.log.0[omitted..].to_vec());
+            let update = Message::Update { view: View { backups, ..*view }, log };
             ctx.send_all(view.backups.iter().copied(), &update);
         }
     }
@@ -115,14 +119,30 @@ impl Server {
             ctx.step(label::REFUSE);
             return ctx.ignore(reason::FROM_OLD_VIEW);
         }
+        let Some(omitted) = self.omitted_len(&view, &log) else { return ctx.ignore(reason::MISSING_ENTRIES) };
         ctx.step(label::UPDATE);
-        let (number, length) = (view.number, log.len());
+        let number = view.number;
+        let length = omitted as u32 + log.len();
         if number > self.view_number() {
             self.adopt_view(view, false, ctx);
         }
-        self.log.replace(&log);
+
+        // A late copy must not remove entries that the primary will never send again.
+        let is_late = ctx.options().incremental && number == self.synced_view && length < self.log.len();
+        if !is_late {
+            self.log.replace_from(omitted, &log);
+        }
         self.synced_view = self.synced_view.max(number);
         ctx.send(from, Message::Ack { view: number, length });
+    }
+
+    /// How many entries precede those of an UPDATE, or `None` if this server doesn't have them.
+    fn omitted_len(&self, view: &View, log: &CommandLog) -> Option<usize> {
+        if !view.is_abridged() {
+            return Some(0);
+        }
+        let first = log.0.first().filter(|_| self.synced_view >= view.number)?;
+        self.log.0.iter().rposition(|command| command == first)
     }
 
     pub(super) fn upon_ack(&mut self, from: ProcessId, view: u32, length: u32, ctx: &mut Ctx<'_>) {

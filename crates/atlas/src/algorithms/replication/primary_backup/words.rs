@@ -76,8 +76,8 @@ fn server(step: &Step<'_>, from: ProcessId, before: &Server, after: &Server) -> 
             format!("This is the state transfer for view {}. Each backup must have the primary’s full log before it can be promoted.", view.number),
         )
         .phase(TRANSFERRING),
-        Message::Update { .. } => Narration::new(
-            format!("{me} receives {from}’s UPDATE, copies the log, and replies with ACK."),
+        Message::Update { view: sent, .. } => Narration::new(
+            format!("{me} receives {from}’s UPDATE, copies {}, and replies with ACK.", if sent.is_abridged() { "the new entries" } else { "the log" }),
             format!("{me} hasn’t seen any view after view {}, so it still accepts {from} as the primary.", view.number),
         )
         .phase(REPLICATING),
