@@ -16,6 +16,7 @@ mod abd;
 mod appearance;
 mod assumptions;
 mod atomic_commitment;
+mod auto_traits;
 mod ben_or;
 mod bracha_broadcast;
 mod bully;

@@ -5,7 +5,7 @@
 //! digests, as a search does for the fingerprints of states.
 
 use std::hash::{Hash, Hasher};
-use std::rc::Rc;
+use std::sync::Arc;
 
 use super::digest_of;
 
@@ -17,13 +17,13 @@ type Chunk<T> = Vec<(T, u64)>;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SharedList<T> {
     /// The newest items, fewer than [`CHUNK_LEN`].
-    tail: Rc<Chunk<T>>,
-    full_chunks: Rc<Vec<Rc<Chunk<T>>>>,
+    tail: Arc<Chunk<T>>,
+    full_chunks: Arc<Vec<Arc<Chunk<T>>>>,
 }
 
 impl<T> Default for SharedList<T> {
     fn default() -> Self {
-        SharedList { tail: Rc::default(), full_chunks: Rc::default() }
+        SharedList { tail: Arc::default(), full_chunks: Arc::default() }
     }
 }
 
@@ -68,7 +68,7 @@ impl<T: Clone + Hash> SharedList<T> {
         make_unique(&mut self.tail).push((item, digest));
         if self.tail.len() == CHUNK_LEN {
             let chunk = std::mem::take(&mut self.tail);
-            Rc::make_mut(&mut self.full_chunks).push(chunk);
+            Arc::make_mut(&mut self.full_chunks).push(chunk);
         }
     }
 
@@ -79,7 +79,7 @@ impl<T: Clone + Hash> SharedList<T> {
         }
         let full_chunk_count = length / CHUNK_LEN;
         if full_chunk_count < self.full_chunks.len() {
-            let full_chunks = Rc::make_mut(&mut self.full_chunks);
+            let full_chunks = Arc::make_mut(&mut self.full_chunks);
             self.tail = full_chunks[full_chunk_count].clone();
             full_chunks.truncate(full_chunk_count);
         }
@@ -94,15 +94,15 @@ impl<T: Clone + Hash> SharedList<T> {
     }
 }
 
-/// Unshares a chunk, with room to append. `Rc::make_mut` would copy the chunk twice: once to own it and once to
+/// Unshares a chunk, with room to append. `Arc::make_mut` would copy the chunk twice: once to own it and once to
 /// append.
-fn make_unique<T: Clone>(chunk: &mut Rc<Chunk<T>>) -> &mut Chunk<T> {
-    if Rc::get_mut(chunk).is_none() {
+fn make_unique<T: Clone>(chunk: &mut Arc<Chunk<T>>) -> &mut Chunk<T> {
+    if Arc::get_mut(chunk).is_none() {
         let mut copy = Vec::with_capacity((2 * chunk.len() + 1).min(CHUNK_LEN));
         copy.extend_from_slice(chunk);
-        *chunk = Rc::new(copy);
+        *chunk = Arc::new(copy);
     }
-    Rc::get_mut(chunk).expect("a fresh copy has one owner")
+    Arc::get_mut(chunk).expect("a fresh copy has one owner")
 }
 
 /// Hashes as a vector does, unless the items are plain numbers.

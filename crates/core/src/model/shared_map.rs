@@ -1,7 +1,7 @@
 //! An ordered map for thousands of entries, whose copies share the chunks that neither of them has changed.
 
 use std::hash::{Hash, Hasher};
-use std::rc::Rc;
+use std::sync::Arc;
 
 use super::sorted::hash_unordered;
 
@@ -11,7 +11,7 @@ const MAX_CHUNK_LEN: usize = 128;
 #[derive(Clone, Debug)]
 pub struct SharedMap<K, V> {
     /// The entries in the order of their keys. No chunk is empty.
-    chunks: Vec<Rc<Vec<(K, V)>>>,
+    chunks: Vec<Arc<Vec<(K, V)>>>,
 }
 
 impl<K, V> Default for SharedMap<K, V> {
@@ -50,13 +50,13 @@ impl<K: Clone + Ord, V: Clone> SharedMap<K, V> {
 
     pub fn get_mut(&mut self, key: &K) -> Option<&mut V> {
         let (chunk, index) = self.search(key);
-        index.ok().map(|index| &mut Rc::make_mut(&mut self.chunks[chunk])[index].1)
+        index.ok().map(|index| &mut Arc::make_mut(&mut self.chunks[chunk])[index].1)
     }
 
     pub fn insert(&mut self, key: K, value: V) {
         let (chunk, index) = self.search(&key);
-        let Some(entries) = self.chunks.get_mut(chunk).map(Rc::make_mut) else {
-            return self.chunks.push(Rc::new(vec![(key, value)]));
+        let Some(entries) = self.chunks.get_mut(chunk).map(Arc::make_mut) else {
+            return self.chunks.push(Arc::new(vec![(key, value)]));
         };
         match index {
             Ok(index) => entries[index].1 = value,
@@ -64,7 +64,7 @@ impl<K: Clone + Ord, V: Clone> SharedMap<K, V> {
         }
         if entries.len() == MAX_CHUNK_LEN {
             let upper_half = entries.split_off(MAX_CHUNK_LEN / 2);
-            self.chunks.insert(chunk + 1, Rc::new(upper_half));
+            self.chunks.insert(chunk + 1, Arc::new(upper_half));
         }
     }
 
@@ -104,7 +104,7 @@ mod tests {
             let before = shared.clone();
             shared.insert(key, turn);
             assert_eq!((before.get(&key), digest_of(&before)), (plain.get(&key), digest_of(&plain)));
-            assert!(before.chunks.iter().filter(|chunk| Rc::strong_count(chunk) == 1).count() <= 1);
+            assert!(before.chunks.iter().filter(|chunk| Arc::strong_count(chunk) == 1).count() <= 1);
             plain.insert(key, turn);
             assert_eq!(shared.get_mut(&(key / 2)), plain.get_mut(&(key / 2)));
         }

@@ -61,6 +61,25 @@ fn a_shortcut_changes_no_result_no_error_and_no_count_of_steps() {
     }
 }
 
+/// Lists of at least 256 elements reuse the memory of their earlier copies, which must not bring back an outdated order.
+#[test]
+fn a_long_log_notices_each_change_to_its_order() {
+    let growth = "log += range(10, 310) if n == 1 else []; log.append(308 + n * 2)";
+    let edits = [
+        "if n == 8: log.append(5)",
+        "if n == 8: log[280] = 5",
+        "if n == 8: log.pop(5)",
+        "if n == 8: log.append(5); if n == 10: log[10] = 19; if n == 12: log.pop(308); if n == 36: log.pop()",
+    ];
+    let question = "[len(set(log)), 5 in log, 15 in log, 20 in log, old == log[:len(old)], min(log), max(log)]";
+    for edit in edits {
+        let change = format!("{growth}; {edit}");
+        let quick = outcomes(&change, question);
+        assert!(quick.iter().all(|outcome| !outcome.contains("Err")), "{quick:?}");
+        Round::record(&mut || assert_eq!(quick, outcomes(&change, question), "{edit}"));
+    }
+}
+
 #[test]
 fn a_list_learns_its_order_as_it_grows() {
     let mut list = Datum::list((0..40).map(Datum::Number).collect()).unwrap();

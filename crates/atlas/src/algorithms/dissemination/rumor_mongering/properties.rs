@@ -1,6 +1,7 @@
 //! What rumour mongering promises: nothing twice, nothing invented, nothing lost that was known; and nearly everyone.
 
 use super::{Indication, Item, Options, RumorMongering};
+use crate::algorithms::ascending::among;
 use crate::sim::prelude::*;
 
 /// What the omniscient observer remembers.
@@ -105,9 +106,8 @@ fn no_resurrection(view: &Global<'_>) -> Option<Violation> {
 fn knowledge_only_grows(view: &Global<'_>) -> Option<Violation> {
     let (process, state) = view.touched()?;
     let mut heard = view.ghost().heard.range((process, 0)..=(process, u32::MAX));
-    // Both are sorted, so each search goes on where the last one stopped.
-    let mut known = state.known.keys();
-    let forgotten = heard.find(|(_, rumor)| !known.any(|other| other == rumor));
+    let mut is_known = among(state.known.keys());
+    let forgotten = heard.find(|(_, rumor)| !is_known(rumor));
     violation(forgotten.copied(), |process, rumor| format!("{process} has forgotten rumor {rumor}"))
 }
 

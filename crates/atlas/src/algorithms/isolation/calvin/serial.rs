@@ -1,6 +1,7 @@
 //! The serial run of the masters' logs, against which a node's results are checked.
 
 use std::cell::RefCell;
+use std::panic::RefUnwindSafe;
 
 use super::*;
 use crate::model::Digest;
@@ -28,6 +29,9 @@ impl Checkpoint {
 /// A node's latest checkpoint. It only saves work, so it never tells two states apart.
 #[derive(Clone, Debug, Default)]
 pub struct Verified(RefCell<Checkpoint>);
+
+/// A checkpoint's digest is written last, so one that a panic has left half updated is discarded.
+impl RefUnwindSafe for Verified {}
 
 impl PartialEq for Verified {
     fn eq(&self, _: &Verified) -> bool {
