@@ -37,6 +37,7 @@ export async function playgroundFrames(site, runs) {
   const cases = [
     ["Raft with 5 processes after 1,000 events", "raft", 5, 1_000, "≤ 8"],
     ["Raft with 5 processes after 99,000 events", "raft", 5, 99_000, "≤ twice that"],
+    ["the retry storm and its chart after 20,000 events", "retry-storm", 5, 20_000, "≤ 8"],
     ["gossip among 100 processes", "rumor-mongering", 100, 30, "≤ 16"],
   ];
   const rows = [];
