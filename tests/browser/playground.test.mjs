@@ -44,13 +44,13 @@ test("the first experiment plays by itself and ends on its outcome, and the butt
   assert.ok((await page.locator(".play-try progress").evaluate((bar) => bar.value)) >= 40);
   await elapse(page, 2.5);
   assert.deepEqual([await title(), await headline(page)], ["Experiment 1 of 3", question]);
-  await untilHeadline(page, /^Shard 1 grants/);
-  assert.equal(await page.locator("h1 .is-told").textContent(), "Shard 1");
+  await untilHeadline(page, /^Client 2 receives a DIE/);
+  assert.equal(await page.locator("h1 .is-told").textContent(), "Client 2");
   assert.match(await page.locator("#state-picture").textContent(), /shared/);
-  await untilHeadline(page, /^This is a deadlock/);
-  assert.match(await page.locator("[role=status][aria-live]").first().textContent(), /^This is a deadlock/);
+  await untilHeadline(page, /^The result is x = 2 and y = 1/);
+  assert.match(await page.locator("[role=status][aria-live]").first().textContent(), /^The result is x = 2 and y = 1/);
 
-  await clickButton(page, /^Try this next Abort the younger one/);
+  await clickButton(page, /^Try this next Let both wait/);
   assert.equal(await title(), "Experiment 2 of 3");
   await clickButton(page, /^Table$/);
   assert.equal(await page.locator("#state-picture").count(), 0);
