@@ -11,7 +11,7 @@ use super::outcome::{ExitOutcome, print_stderr};
 use super::programs::read_scenarios;
 use super::source::warn_about_program;
 use crate::catalog::CatalogEntry;
-use crate::document::questions_of;
+use crate::document::{playground_section, questions_of};
 use crate::question::{GivenAnswer, Question};
 use crate::sim::Plan;
 use crate::trace::Recording;
@@ -22,6 +22,7 @@ pub fn test(path: &str, out: &mut impl Write) -> Result<ExitOutcome, CommandErro
         return Err(CommandError::NoScenarios { path: display_name(path).to_owned() });
     };
     warn_about_program(&first.plan);
+    let experiments = playground_section(entry, &first.plan).experiments;
     let mut outcome = ExitOutcome::Success;
     for scenario in &scenarios {
         let algorithm = entry.algorithm(&scenario.plan);
@@ -36,6 +37,11 @@ pub fn test(path: &str, out: &mut impl Write) -> Result<ExitOutcome, CommandErro
             match with_process_names(names, || test_question(question, entry, scenario, &scenarios)) {
                 Ok(detail) => details.push(detail),
                 Err(problem) => errors.push(format!("line {}: {problem}", declared.line)),
+            }
+        }
+        for experiment in experiments.iter().filter(|experiment| experiment.scenario == scenario.id) {
+            if let Err(error) = experiment.rehearse(scenario, algorithm.clone()) {
+                errors.push(error.to_string());
             }
         }
         details.extend(report.caveats);

@@ -41,7 +41,7 @@ pub(crate) use link::{enable_links, pinned_columns, read_plain_link};
 pub use replay::{DocumentReplay, ReplayedDocument};
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use scenarios::checked_scenarios;
-pub(crate) use scenarios::{questions_of, scenario_errors, scenario_with_title, scenarios_of};
+pub(crate) use scenarios::{playground_section, questions_of, scenario_errors, scenario_with_title, scenarios_of};
 pub use shorthand::{enable_shorthand, read_script};
 
 use std::sync::Arc;

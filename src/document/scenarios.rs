@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use orrery_atlas::internal::listed_scenario;
+use orrery_atlas::internal::{listed_scenario, listing};
 use orrery_core::internal::{
     Definition, PlaygroundSection, ProgramScenario, ScenarioError, charts_header, default_plan, definition_of,
     scenarios,
@@ -11,6 +11,7 @@ use orrery_scene::internal::ChartChoices;
 
 use super::document::{Document, DocumentView};
 use super::limits::MAX_TITLE;
+use crate::catalog::CatalogEntry;
 use crate::program::{ALGORITHM_ID, ProgramText};
 use crate::program_run;
 use crate::question::Question;
@@ -62,6 +63,13 @@ pub(crate) fn checked_scenarios(definition: &Rc<Definition>) -> Result<Vec<Progr
             Err(errors)
         }
     }
+}
+
+/// The section `playground:` of the plan's own program, or else of the built-in algorithm.
+pub(crate) fn playground_section(entry: &CatalogEntry, plan: &Plan) -> PlaygroundSection {
+    let own_text = plan.program.as_ref().map(|program| program.text.as_str());
+    let text = own_text.or_else(|| Some(listing(entry.card.id)?.current_text()));
+    PlaygroundSection::read(text.unwrap_or_default())
 }
 
 /// A run of a user's program has no origin, so its title is what ties it to a scenario.

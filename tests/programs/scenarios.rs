@@ -86,6 +86,28 @@ fn a_long_scenario_ends_at_its_time_and_answers_its_question_from_its_measures()
 }
 
 #[test]
+fn an_experiment_that_cannot_be_played_fails_the_test_of_its_scenario() {
+    let program = |length: &str, start: u32| {
+        let text = format!(
+            "language 2\non start: timer tick in 1 ms\non timer tick: timer tick in 1 ms\n\
+             scenario ticks \"Ticks\":\n    ending \"It ticks.\"\n    run {length} events\n\
+             playground: try \"Watch\": ticks from {start}\n"
+        );
+        file(&format!("ticks-{length}-{start}.orr"), &text)
+    };
+    assert!(answer(&["test", &program("10", 8)]).starts_with("ok "));
+
+    let too_late = (program("10", 9), "line 7: the scenario “ticks” ends at event 9; start the experiment before");
+    let too_long = (program("20001", 0), "line 7: an experiment can have at most 20,000 events");
+    for (path, expected) in [too_late, too_long] {
+        let output = orrery(&["test", &path]);
+        let errors = String::from_utf8_lossy(&output.stderr);
+        assert_eq!(output.status.code(), Some(1), "{errors}");
+        assert!(errors.contains(expected), "{errors}");
+    }
+}
+
+#[test]
 fn a_mistake_in_a_scenario_is_refused_with_its_line() {
     let path = file("slip.orr", &QUEUE.replace("delay 1 ms", "1 s pause Sever"));
     refused(

@@ -53,9 +53,9 @@ pub use crate::program_run::algorithm::algorithm as program_algorithm;
 pub use crate::program_run::planned::definition_of;
 pub use crate::program_run::process::ProcessState;
 pub use crate::program_run::scenarios::{
-    Beside, DeclaredExperiment, FormerProgram, LAST_EVENT, ListedProgram, ListedScenario, ListedScenarios, NamedValues,
-    Opening, PlaygroundSection, ProgramScenario, RequestLabels, ScenarioError, ScenarioProblem, ScenarioQuestion,
-    ScenarioReport, quantity_variable, scenarios,
+    Beside, DeclaredExperiment, ExperimentError, FormerProgram, LAST_EVENT, ListedProgram, ListedScenario,
+    ListedScenarios, NamedValues, Opening, PlaygroundSection, ProgramScenario, RequestLabels, ScenarioError,
+    ScenarioProblem, ScenarioQuestion, ScenarioReport, quantity_variable, scenarios,
 };
 pub use crate::program_run::settings::{default_plan, plan_title, with_first_requests};
 pub use crate::program_run::tracing::trace_lines;

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use orrery_atlas::internal::listing;
 use orrery_core::internal::{Beside, PlaygroundSection};
 
+use crate::document::playground_section;
 use crate::session::shown::Shown;
 
 impl Shown {
@@ -17,10 +17,8 @@ impl Shown {
     }
 
     pub(crate) fn playground_section(&self) -> Rc<PlaygroundSection> {
-        self.caches.playground_section.get_or_compute((), || {
-            let own_text = self.recording().plan().program.as_ref().map(|program| program.text.as_str());
-            let text = own_text.or_else(|| Some(listing(self.run.entry.card.id)?.current_text()));
-            PlaygroundSection::read(text.unwrap_or_default())
-        })
+        self.caches
+            .playground_section
+            .get_or_compute((), || playground_section(self.run.entry, self.recording().plan()))
     }
 }

@@ -33,7 +33,7 @@ pub fn charts_header(line: &str) -> Option<&str> {
 }
 
 /// The rest of a line that begins the section `playground:`. Returns `None` for any other line.
-fn playground_header(line: &str) -> Option<&str> {
+pub fn playground_header(line: &str) -> Option<&str> {
     line.strip_prefix("playground:")
 }
 
@@ -42,14 +42,9 @@ pub fn begins_skipped_section(line: &str) -> bool {
     charts_header(line).or(playground_header(line)).is_some()
 }
 
-/// The number of the line that begins the section `charts:`.
-pub fn charts_line(lines: &[&str]) -> Option<u16> {
-    (1..).zip(lines).find(|(_, line)| charts_header(line).is_some()).map(|(number, _)| number)
-}
-
-/// The number of the line that begins the section `playground:`.
-pub fn playground_line(lines: &[&str]) -> Option<u16> {
-    (1..).zip(lines).find(|(_, line)| playground_header(line).is_some()).map(|(number, _)| number)
+/// The number of the line that begins the section that `header` recognizes.
+pub fn header_line(lines: &[&str], header: fn(&str) -> Option<&str>) -> Option<u16> {
+    (1..).zip(lines).find(|(_, line)| header(line).is_some()).map(|(number, _)| number)
 }
 
 /// The lines of the section that `header` recognizes, each with its number.

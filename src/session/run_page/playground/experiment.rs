@@ -4,7 +4,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use orrery_atlas::internal::listed_scenario;
-use orrery_core::internal::{DeclaredExperiment, PlaygroundSection, ProgramScenario, with_commas};
+use orrery_core::internal::{DeclaredExperiment, ExperimentError, PlaygroundSection, ProgramScenario};
 
 use super::open::switch_to;
 use super::pace::speed_to_fit;
@@ -23,8 +23,6 @@ pub(crate) const COUNTDOWN_MICROS: u64 = 4 * SECOND;
 const TARGET_MICROS: u64 = 14_500_000;
 /// About how long a hold takes, including the time to slow down and speed up again, µs.
 const TYPICAL_HOLD_MICROS: u64 = 2_400_000;
-/// A longer run would take too long to prepare and to watch.
-const MAX_EVENTS: u32 = 20_000;
 
 type ScenarioReader = fn(&Plan) -> Vec<ProgramScenario>;
 
@@ -124,7 +122,7 @@ pub(super) fn start(stage: &mut Stage<'_>, index: usize) {
     };
     let (experiment, rehearsal) = match rehearse(stage, index, declared, scenario) {
         Ok(rehearsed) => rehearsed,
-        Err(refusal) => return stage.refuse(refusal),
+        Err(error) => return stage.refuse(format!("This experiment can’t be played ({error}).")),
     };
 
     let setup = rehearsal.truncated_with(experiment.starts_at, []);
@@ -139,36 +137,17 @@ fn rehearse(
     index: usize,
     declared: &DeclaredExperiment,
     scenario: ProgramScenario,
-) -> Result<(Experiment, Recording), String> {
-    let plan = Rc::new(scenario.plan.clone());
-    let mut run = Recording::new(shown.run.entry.algorithm(&plan), plan.clone(), Vec::new());
-    while !has_reached_ending(&scenario, &run) && run.record() {
-        if run.len() > MAX_EVENTS {
-            let limit = with_commas(u64::from(MAX_EVENTS));
-            return Err(format!("An experiment can have at most {limit} events. Shorten “{}”.", scenario.id));
-        }
-    }
+) -> Result<(Experiment, Recording), ExperimentError> {
+    let run = declared.rehearse(&scenario, shown.run.entry.algorithm(&scenario.plan))?;
+    let plan = run.plan().clone();
     let starts_at = declared.starts_at;
     let ends_at = run.last();
-    if starts_at >= ends_at {
-        return Err(format!("“{}” ends at event {ends_at}, so it can’t be played from {starts_at}.", scenario.id));
-    }
 
     // The question holds the clock too.
     let landmarks = scenario.landmarks.iter().filter(|landmark| (starts_at + 1..ends_at).contains(&landmark.event));
     let hold_count = landmarks.count() as u64 + 1;
     let speed = speed_to_fit(&run, starts_at, TARGET_MICROS.saturating_sub(hold_count * TYPICAL_HOLD_MICROS));
     Ok((Experiment { index, scenario: Rc::new(scenario), plan, starts_at, ends_at, speed }, run))
-}
-
-/// The ending is at the event that the scenario names, or else at its first violation, or else at its last step.
-fn has_reached_ending(scenario: &ProgramScenario, run: &Recording) -> bool {
-    if let Some(event) = scenario.stated_ending() {
-        return run.last() >= event;
-    }
-    let limit = scenario.limit();
-    let is_time_up = limit.until.is_some_and(|until| run.head().next_event_time().is_none_or(|next| next > until));
-    !run.head().violations().is_empty() || run.len() >= limit.events || is_time_up
 }
 
 /// A link holds only its run. If that is the run of an experiment, this makes it one again.

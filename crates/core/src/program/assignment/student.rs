@@ -11,7 +11,7 @@ use crate::program::limits::MAX_ERRORS;
 use crate::program::mistake::{ErrorKind, ProgramError, SourceLocation};
 use crate::program::parse_sections::SectionParser;
 use crate::program::resolve::resolve_names;
-use crate::program::scenario_text::{charts_line, playground_line};
+use crate::program::scenario_text::{charts_header, header_line, playground_header};
 use crate::program::syntax::{Local, Name, Statement, StatementKind};
 
 type Admitted<T> = Result<T, Box<AssignmentError>>;
@@ -53,7 +53,9 @@ pub fn parse_submission(text: &str, specification: &Specification) -> Result<Def
     let StudentParser { sections, mut judge } = parser;
     // The lexer skips these sections.
     let source_lines = &sections.source_lines;
-    for (word, line) in [("charts", charts_line(source_lines)), ("playground", playground_line(source_lines))] {
+    let charts = header_line(source_lines, charts_header);
+    let playground = header_line(source_lines, playground_header);
+    for (word, line) in [("charts", charts), ("playground", playground)] {
         if let Some(line) = line {
             judge.note(refuse(start_of_line(line), AssignmentProblem::NotInSubmission { word: word.to_owned() }));
         }

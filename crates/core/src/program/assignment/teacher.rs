@@ -16,7 +16,7 @@ use crate::program::parse_sections::{SectionParser, push_bounded};
 use crate::program::problem::Problem;
 use crate::program::requests::parse_signature;
 use crate::program::resolve::resolve_names;
-use crate::program::scenario_text::{charts_line, playground_line};
+use crate::program::scenario_text::{charts_header, header_line, playground_header};
 use crate::program::suggestion::nearest_name;
 use crate::program::syntax::{Expr, ExprKind, Handler, Local, Name, TemporalOperator, VariableDeclaration};
 use crate::program::warning::{Concern, ProgramWarning};
@@ -63,12 +63,12 @@ pub fn parse_specification(text: &str) -> Result<Specification, Vec<ProgramError
     if let Err(error) = parser.check_whole(&lines) {
         parser.sections.block_parser.report(error.location, error.problem);
     }
-    if let Some(line) = playground_line(&parser.sections.source_lines) {
+    if let Some(line) = header_line(&parser.sections.source_lines, playground_header) {
         let problem = Problem::Message("an assignment has no playground; remove this section");
         parser.sections.block_parser.report(start_of_line(line), problem.into());
     }
     let TeacherParser { sections, mut specification, .. } = parser;
-    let charts = charts_line(&sections.source_lines);
+    let charts = header_line(&sections.source_lines, charts_header);
     let warning = charts.map(|line| ProgramWarning::At(start_of_line(line), Concern::ChartsInAssignment));
     specification.definition = sections.finish()?;
     specification.definition.warnings.extend(warning);

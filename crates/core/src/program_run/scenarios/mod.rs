@@ -2,7 +2,7 @@
 //!
 //! The parser keeps a scenario's body as lines of text. `reader` turns them into a [`ProgramScenario`], with `questions`
 //! and `conditions` for its questions. `listed` reads them for the catalog, and `playground` reads which of them are
-//! experiments.
+//! experiments. `rehearsal` plays those.
 
 mod conditions;
 mod error;
@@ -11,6 +11,7 @@ mod playground;
 mod quantity;
 mod questions;
 mod reader;
+mod rehearsal;
 mod request_labels;
 mod scenario;
 pub(crate) mod statements;
@@ -27,6 +28,7 @@ pub use playground::{Beside, DeclaredExperiment, PlaygroundSection};
 pub(super) use quantity::enable_quantities;
 pub use quantity::quantity_variable;
 pub use questions::ScenarioQuestion;
+pub use rehearsal::ExperimentError;
 pub use request_labels::{NamedValues, RequestLabels};
 pub use scenario::{Opening, ProgramScenario, ScenarioReport};
 

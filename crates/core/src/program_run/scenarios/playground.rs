@@ -53,7 +53,7 @@ pub struct DeclaredExperiment {
     pub scenario: String,
     /// The event at which play starts. The earlier ones are only its setup.
     pub starts_at: u32,
-    line: u16,
+    pub(super) line: u16,
 }
 
 impl PlaygroundSection {

@@ -247,7 +247,7 @@ fn your_own_program_has_a_question_an_opening_picture_and_experiments() {
 
     let mut late = own_playground("playground: try \"Lose it\": lost from 90\n");
     play(&mut late, PlayMessage::Try(None));
-    assert!(is_refused(&late) && notice(&late).ends_with("so it can’t be played from 90."), "{}", notice(&late));
+    assert!(is_refused(&late) && notice(&late).contains("start the experiment before that"), "{}", notice(&late));
 }
 
 #[test]
