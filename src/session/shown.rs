@@ -1,6 +1,6 @@
 //! What is shown of a run: what every picture and every sentence reads.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use orrery_core::internal::PlaygroundSection;
@@ -8,7 +8,7 @@ use orrery_core::internal::PlaygroundSection;
 use crate::catalog::{self, CatalogEntry};
 use crate::document::Density;
 use crate::explore::Glossary;
-use crate::model::CardOf;
+use crate::model::{CardOf, Map};
 use crate::question::Questions;
 use crate::scene::input::causal_overlay::CausalOverlay;
 use crate::session::ViewingHistory;
@@ -60,6 +60,8 @@ pub struct Shown {
     pub(crate) pins: Pins,
     /// The text in a field of the selected process's menu, and the kind of request that it's for.
     pub(crate) typed_text: Option<(u8, String)>,
+    /// The values that were typed for that menu's other requests, before the one in `selection`.
+    pub(crate) earlier_values: Map<u8, u32>,
     /// It is there if the run is shown on the page, as opposed to being used by the command or by a program.
     pub(crate) drawer: Option<Drawer>,
     /// Whether `feedback.spoken` is about something other than the step, such as the selection or a cut.
@@ -148,6 +150,8 @@ pub(super) struct Caches {
     pub outline: OutlineCache,
     /// The chart beside a playground's network.
     pub side_chart: RefCell<Option<Box<LiveMeasures>>>,
+    /// Whether that chart needs another frame to catch up with the run.
+    pub is_chart_behind: Cell<bool>,
     pub playground_section: Cache<(), PlaygroundSection>,
     /// The label and the question of each experiment.
     pub experiment_menu: Cache<(), Vec<(String, String)>>,
@@ -187,6 +191,7 @@ impl Shown {
             view: View::default(),
             pins: Pins::default(),
             typed_text: None,
+            earlier_values: Map::new(),
             drawer: None,
             speaks_aside: false,
             live: None,

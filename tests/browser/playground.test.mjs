@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { addressed, axe, goTo, open, openTool, orrery, overflow, painted, press, ready, start, where } from "./harness.mjs";
-import { centerOf, chips, chooseAt, clickAt, clickButton, elapse, headline, isRunning, openPlayground, stateTable } from "./live.mjs";
+import { centerOf, chips, chooseAt, clickAt, clickButton, elapse, headline, isRunning, openPlayground, playgroundPath, stateTable } from "./live.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -62,6 +62,15 @@ test("the first experiment plays by itself and ends on its outcome, and the butt
   await page.getByLabel("More experiments and requests").click();
   await clickButton(page, "Leave the experiment");
   assert.deepEqual([await title(), await headline(page)], ["Playground", question]);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("no experiment starts by itself in an embedded page", async () => {
+  const { page, context, faults } = await openPlayground(site, "raft", { countsDown: true, path: `${playgroundPath("raft")}&embed=1` });
+  await elapse(page, 5);
+  assert.equal((await orrery(page, "scenario")).plan.script?.length ?? 0, 0);
+  assert.equal(await page.locator(".play-try progress").count(), 0);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -438,6 +447,8 @@ test("on a phone with reduced motion, it waits to be started, and everything has
   await page.getByLabel("Automatic requests", { exact: true }).check();
   await press(page, "Escape");
   await runUntil(page, async () => /x=2/.test((await stateTable(page)).A.log));
+  await clickButton(page, /^Try this/);
+  await untilHeadline(page, /which survived because a majority had it/);
   assert.equal(await overflow(page), 0);
   assert.deepEqual(await axe(page), []);
   assert.deepEqual(await faults(), []);
@@ -449,9 +460,11 @@ test("a request takes your own text by keyboard, and says what it can't type", a
   await page.getByLabel("More experiments and requests").press("Enter");
   await page.getByRole("listitem").filter({ hasText: /^Type/ }).first().getByRole("button", { name: "Edit…" }).press("Enter");
   const menu = page.getByRole("dialog");
-  await menu.and(page.locator(":focus")).waitFor();
+  await menu.getByRole("group", { name: /^Type/ }).locator(".field:focus").waitFor();
   await menu.getByRole("textbox", { name: "Your text" }).pressSequentially("wix€");
   assert.match(await menu.textContent(), /You can’t type “€” here/);
+  await press(page, "Enter");
+  await page.getByRole("alert").filter({ hasText: "You can’t type “€” here" }).waitFor();
   assert.deepEqual(await axe(page), []);
   await press(page, "Backspace", "Enter");
   await clickButton(page, "Table");
@@ -460,9 +473,11 @@ test("a request takes your own text by keyboard, and says what it can't type", a
   await context.close();
 });
 
-test("you can choose a request's value by name", async () => {
+test("a menu lies beside the network, and you can choose a request's value by name", async () => {
   const { page, context, faults } = await openPlayground(site, "crdt-or-set");
   await clickAt(page, await centerOf(page, 0));
+  const menuLeft = (await page.getByRole("dialog").boundingBox()).x;
+  for (const process of [0, 1, 2]) assert.ok((await centerOf(page, process)).x + 40 < menuLeft, "the menu leaves the network free");
   const list = page.getByRole("dialog").getByRole("combobox").first();
   const item = await list.getByRole("option").last().textContent();
   await list.selectOption({ label: item });

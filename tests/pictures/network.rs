@@ -275,12 +275,13 @@ fn a_live_table_keeps_its_width_and_its_columns_while_its_logs_grow() {
 
 #[test]
 fn a_chain_is_a_row_in_its_own_order() {
-    // Later in CRAQ, a read makes the head ask the tail, which adds that link.
-    for (algorithm, length, events) in [("chain-replication", 3, 60), ("craq", 3, 8), ("retry-amplification", 4, 60)] {
-        let list = newest(&playground(algorithm, events)).list;
+    for (algorithm, length) in [("chain-replication", 3), ("craq", 3), ("retry-amplification", 4)] {
+        let list = newest(&playground(algorithm, 60)).list;
         let row: Vec<Point> = (0..length).map(|process| center(&list, HitTarget::Process(process))).collect();
         assert!(row.windows(2).all(|pair| pair[0].y == pair[1].y && pair[0].x < pair[1].x), "{algorithm}: {row:?}");
-        assert!(links(&list).contains(&(0, 1)) && !links(&list).contains(&(0, 2)), "{algorithm}");
+        // In CRAQ, a read makes the head ask the tail.
+        let drawn = links(&list);
+        assert!(drawn.contains(&(0, 1)) && drawn.contains(&(0, 2)) == (algorithm == "craq"), "{algorithm}");
     }
 }
 

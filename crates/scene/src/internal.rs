@@ -6,8 +6,8 @@ pub use crate::scene::input::incident::{Failure, Incident};
 pub use crate::scene::input::palette::Palette;
 pub use crate::scene::measures::{
     ChartChoices, LoadChoice, Plotted, Queue, RunSamples, SettingStyle, Split, SweepChart, SweepCurve, SweepPicture,
-    TimeCharts, TimePicture, chart_pane, least_height, measure_label, names_a_rate, queue_picture, sentence_case,
-    time_picture,
+    TimeCharts, TimePicture, chart_pane, least_height, measure_label, names_a_rate, queue_picture, remark_pane,
+    sentence_case, time_picture,
 };
 pub use crate::scene::overview::landmarks::landmarks_of;
 pub use crate::scene::run_view::diagram::message_text::{message_fields, message_summary};

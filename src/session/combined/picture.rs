@@ -118,7 +118,7 @@ impl Shown {
     ) -> RunPicture {
         let mut picture = self.draw_without_chart(input, outline, options, size);
         if self.side_pane() == Some(Picture::Chart) {
-            side_chart::draw(self, options, &mut picture);
+            side_chart::draw(self, input.world.now(), options, &mut picture);
         }
         picture
     }

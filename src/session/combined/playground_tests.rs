@@ -6,8 +6,10 @@ use orrery_scene::internal::{RunOptions, Screen};
 use super::picture::run_options;
 use crate::model::{SECOND, Time};
 use crate::scene::draw::display_list::{DisplayList, HitTarget};
-use crate::session::message::{BranchMessage, Input, Picture, PinMessage, PlayButton, PlayMessage, RunMessage};
-use crate::session::run_page::picture::outline::outline;
+use crate::session::message::{
+    BranchMessage, Input, Picture, PinMessage, PlayButton, PlayMessage, PlaybackMessage, RunMessage, WriteMessage,
+};
+use crate::session::run_page::picture::outline::{outline, outline_at};
 use crate::session::run_page::picture::side_chart::in_words;
 use crate::session::run_page::playground::clock::live_clock;
 use crate::session::run_page::playground::headline::told;
@@ -65,6 +67,19 @@ fn a_state_picture_is_beside_the_network_and_the_table_is_one_click_away() {
 }
 
 #[test]
+fn a_program_can_open_with_its_table_beside_the_network() {
+    let program = orrery_atlas::internal::listing("two-phase-locking").unwrap().current_text();
+    let side_pane = |more: &str| {
+        let mut session = Session::landing();
+        session.update(WriteMessage::Show);
+        session.update(WriteMessage::SetText(format!("{program}{more}")));
+        session.handle(Input::Play(PlayMessage::Open(None)));
+        session.side_pane()
+    };
+    assert_eq!([side_pane(""), side_pane("    beside table\n")], [Some(Picture::State), None]);
+}
+
+#[test]
 fn an_algorithm_about_clocks_opens_on_the_timeline() {
     assert_eq!(["lamport-clock", "raft"].map(|id| playground(id).picture()), [Picture::Timeline, Picture::Network]);
 }
@@ -83,6 +98,33 @@ fn a_live_chart_is_beside_the_network_and_follows_a_move_and_its_undo() {
 
     session.handle(Input::Pin(PinMessage::Picture(Picture::Network)));
     assert!(!shows(&session, "goodput") && session.has_side_switch());
+}
+
+#[test]
+fn the_chart_of_a_long_run_has_no_numbers_until_it_has_caught_up() {
+    let mut session = playground("retry-storm");
+    session.update(PlaybackMessage::Step(2_500));
+    let is_measuring = |session: &Session| {
+        let items = format!("{:?}", drawn(session).items);
+        assert_ne!(items.contains("Measuring the run"), items.contains("goodput"));
+        assert_eq!(items.contains("Measuring the run"), session.take_chart_request());
+        items.contains("Measuring the run")
+    };
+    assert_eq!([(); 3].map(|()| is_measuring(&session)), [true, true, false]);
+}
+
+#[test]
+fn an_exported_picture_has_the_chart_of_its_own_moment() {
+    let mut session = playground("retry-storm");
+    session.update(PlaybackMessage::Step(2_500));
+    let options = RunOptions { is_exported: true, ..RunOptions::default() };
+    let exported = |session: &Session| {
+        let input = session.scene_input(500.0, None, 1.0);
+        format!("{:?}", session.draw_picture(&input, &outline_at(session, 500), &options, (1280.0, 600.0)).list.items)
+    };
+    let from_the_end = exported(&session);
+    session.update(PlaybackMessage::Seek(500));
+    assert!(from_the_end.contains("goodput") && from_the_end == exported(&session));
 }
 
 #[test]

@@ -59,7 +59,7 @@ fn key_events(shown: &Shown) -> Vec<u32> {
 fn pictures(shown: &Shown, events: &[u32], screen: Screen, size: (f32, f32)) -> Vec<DisplayList> {
     let outline = outline_at(shown, events.last().copied().unwrap_or_default());
     if shown.picture() != Picture::Timeline {
-        let options = RunOptions { screen, ..RunOptions::default() };
+        let options = RunOptions { screen, is_exported: true, ..RunOptions::default() };
         let draw = |event: &u32| {
             let mut input = shown.scene_input(*event as f32, None, 1.0);
             input.selection = Selection::Nothing;

@@ -34,10 +34,14 @@ pub(in crate::session) fn update_selection(stage: &mut Stage<'_>, message: Selec
     if matches!(message, SelectionMessage::Select(_) | SelectionMessage::Next(_)) {
         (stage.selection.previewed_fault, stage.selection.request_value) = (None, None);
         stage.typed_text = None;
+        stage.earlier_values.clear();
     }
     match message {
         SelectionMessage::Preview(fault) => stage.selection.previewed_fault = fault,
-        SelectionMessage::RequestValue(offer, value) => stage.selection.request_value = Some((offer, value)),
+        SelectionMessage::RequestValue(offer, value) => {
+            let earlier = stage.selection.request_value.replace((offer, value));
+            stage.earlier_values.extend(earlier);
+        }
         SelectionMessage::Select(selection) => stage.selection.selection = selection,
         SelectionMessage::Next(by) => select_next(stage, by),
         SelectionMessage::Term(name) => {

@@ -30,7 +30,7 @@ pub(crate) enum TypingError {
 pub(crate) fn text_argument(shown: &Shown, offer: u8) -> Option<(Argument, NamedValues)> {
     let section = shown.playground_section();
     arguments_of(&**shown.recording().algorithm(), offer).into_iter().find_map(|argument| {
-        let values = section.requests.values_of(&argument.name).filter(|values| values.is_text)?;
+        let values = section.requests.names_of(&argument).filter(|values| values.is_text)?;
         Some((argument, values.clone()))
     })
 }

@@ -300,6 +300,7 @@ impl Shown {
             view: self.view.clone(),
             pins: self.pins.clone(),
             typed_text: None,
+            earlier_values: self.earlier_values.clone(),
             drawer: self.drawer,
             speaks_aside: self.speaks_aside,
             live: None,

@@ -25,7 +25,7 @@ pub(crate) fn request_choices(shown: &Shown, process: ProcessId) -> Vec<MenuChoi
     for (offer, _) in world.offers_at(process) {
         let accepted = accepted_argument(shown, process, offer);
         // If a field vanished under the user's fingers, their next keys would be taken for shortcuts.
-        if accepted.is_some() || is_being_edited(shown, process, offer) {
+        if accepted.is_some() || is_being_edited(shown, process, offer) || has_untried_values(shown, offer) {
             listed.push((offer, accepted));
             replaced.extend(shown.playground_section().requests.replaced_by(&**world.algorithm(), offer));
         }
@@ -44,13 +44,25 @@ pub(crate) fn request_choices(shown: &Shown, process: ProcessId) -> Vec<MenuChoi
 }
 
 fn typed_value(shown: &Shown, process: ProcessId, offer: u8) -> Option<u32> {
-    let (typed_for, value) = shown.selection.request_value?;
-    (typed_for == offer && shown.selection.selection == Selection::Process(process)).then_some(value)
+    if shown.selection.selection != Selection::Process(process) {
+        return None;
+    }
+    match shown.selection.request_value {
+        Some((typed_for, value)) if typed_for == offer => Some(value),
+        _ => shown.earlier_values.get(&offer).copied(),
+    }
 }
 
 fn is_being_edited(shown: &Shown, process: ProcessId, offer: u8) -> bool {
     let has_text = shown.typed_text.as_ref().is_some_and(|(typed_for, _)| *typed_for == offer);
     has_text && shown.selection.selection == Selection::Process(process) || typed_value(shown, process, offer).is_some()
+}
+
+/// Whether a user's program might accept a value that the menu hasn't tried. A test reaches every built-in request.
+fn has_untried_values(shown: &Shown, offer: u8) -> bool {
+    let recording = shown.recording();
+    let bounds = recording.algorithm().offers()[usize::from(offer)].argument;
+    recording.plan().program.is_some() && bounds.is_some_and(|it| (it.max - it.min) as usize >= MAX_VALUES_TRIED)
 }
 
 fn request_choice(shown: &Shown, process: ProcessId, offer: u8, argument: u32) -> MenuChoice {

@@ -1,6 +1,6 @@
 //! The menus that act on the run: the popover of the selection, and the moves of a lesson or a challenge.
 
-mod fields;
+pub mod fields;
 pub mod moves;
 pub mod popover;
 

@@ -183,8 +183,10 @@ fn action(session: &Session, index: usize, choice: &MenuChoice, dispatch: &Callb
         Some(value) => format!("{:?} {}", session.selection.selection, value.offer),
         None => index.to_string(),
     };
+    // Two requests can have fields with the same name.
+    let group_name = choice.request_value.as_ref().map(|_| choice.name.clone());
     html! {
-        <span {key} class="popover-action">
+        <span {key} class="popover-action" role={group_name.as_ref().map(|_| "group")} aria-label={group_name.clone()}>
             <button type="button" class="boxed" disabled={choice.refusal.is_some()} {onclick}
                 onpointerenter={send_on_event(dispatch, choice.preview_message())} onpointerleave={send_on_event(dispatch, SelectionMessage::Preview(None))}
                 onfocus={send_on_event(dispatch, choice.preview_message())} onblur={send_on_event(dispatch, SelectionMessage::Preview(None))}>
@@ -192,7 +194,7 @@ fn action(session: &Session, index: usize, choice: &MenuChoice, dispatch: &Callb
                 if let Some(key) = &choice.shortcut { <kbd class="kbd">{ key.clone() }</kbd> }
             </button>
             if let Some(value) = &choice.request_value {
-                { fields(session, value, dispatch) }
+                { fields(session, choice, value, dispatch) }
             }
         </span>
     }

@@ -30,7 +30,9 @@ pub fn advance(frames: &mut LiveFrames, session: &mut Session, pointed_at: Optio
     let is_held = pointed_at.into_iter().chain(session.selection.selection.hit()).any(is_in_flight);
     let is_blank = session.view.presenting.is_some_and(|presenting| presenting.curtain);
     if is_held || is_blank || !is_ticking(session) {
-        *frames = LiveFrames { needs_paint: true, ..LiveFrames::default() };
+        // A render lets the chart measure more of the run, and it asks for the next frame.
+        let needs_render = session.take_chart_request();
+        *frames = LiveFrames { needs_render, needs_paint: !needs_render, ..LiveFrames::default() };
         return;
     }
     let event = session.playback.event;

@@ -10,10 +10,13 @@ use crate::session::labels::rule_name;
 use crate::session::run_page::menus::requests::request_choices;
 use crate::session::run_page::playground::buttons::{INTERVALS_MS, request_every, requesters};
 use crate::session::run_page::playground::experiment;
-use crate::session::{ActMessage, Input, MenuChoice, PlayButton, PlayMessage, SelectionMessage, Shown, Tool};
+use crate::session::{
+    ActMessage, Input, MenuChoice, PlayButton, PlayMessage, SelectionMessage, SessionMessage, Shown, Tool,
+};
 use crate::sim::Action;
 use crate::ui::browser::browser;
 use crate::ui::run_page::heading::with_names;
+use crate::ui::run_page::menus::fields::field_id;
 use crate::ui::run_page::picture::marks::POPOVER_ID;
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::cached::cached;
@@ -58,19 +61,27 @@ fn experiments(shown: &Shown, dispatch: &Callback<Input>) -> Html {
 
 fn requests(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let request = |process: ProcessId, choice: MenuChoice| {
-        html! {
-            <li><button type="button" disabled={choice.refusal.is_some()} title={choice.refusal.clone()} onclick={on_click_send(dispatch, choice.message)}>
-                { sized_icon(choice.icon, 16, "") }<span>{ with_names(shown, &format!("{} at {process}", choice.name)) }</span>
-            </button>
-            if choice.request_value.is_some() { { edit_button(process, &choice.name, dispatch) } }
+        let SessionMessage::Act(ActMessage::Action(Action::Request { offer, .. })) = choice.message else {
+            return None;
+        };
+        // Requests come and go while the run goes on, and the focus has to stay with its own.
+        Some(html! {
+            <li key={format!("{} {offer}", process.0)}>
+                <button type="button" disabled={choice.refusal.is_some()} title={choice.refusal.clone()} onclick={on_click_send(dispatch, choice.message)}>
+                    { sized_icon(choice.icon, 16, "") }<span>{ with_names(shown, &format!("{} at {process}", choice.name)) }</span>
+                </button>
+                if choice.request_value.is_some() { { edit_button(process, offer, &choice.name, dispatch) } }
             </li>
-        }
+        })
     };
+    let rows = requesters(shown).into_iter().flat_map(|process| {
+        request_choices(shown, process).into_iter().filter_map(move |choice| request(process, choice))
+    });
     let interval_ms = shown.world().automatic_requests().map(|(_, interval_ms)| interval_ms);
     html! {
         <>
             <ul class="play-requests" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>
-                for process in requesters(shown) { { for request_choices(shown, process).into_iter().map(|choice| request(process, choice)) } }
+                { rows.collect::<Html>() }
             </ul>
             <p>{ "To send a request to another process, click that process." }</p>
             <label class="play-switch">
@@ -81,11 +92,11 @@ fn requests(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     }
 }
 
-/// Opens the process's own menu, which has the fields for the request's arguments.
-fn edit_button(process: ProcessId, request: &str, dispatch: &Callback<Input>) -> Html {
+/// Opens the process's own menu, and moves the focus to the request's first field.
+fn edit_button(process: ProcessId, offer: u8, request: &str, dispatch: &Callback<Input>) -> Html {
     let onclick = dispatch.reform(move |_| {
         // That menu isn't in the page yet.
-        Timeout::new(0, || _ = browser::focus(POPOVER_ID)).forget();
+        Timeout::new(0, move || _ = browser::focus(&field_id(offer, 0)) || browser::focus(POPOVER_ID)).forget();
         SelectionMessage::Select(Selection::Process(process)).into()
     });
     html! { <button type="button" aria-description={request.to_owned()} {onclick}>{ "Edit…" }</button> }

@@ -57,6 +57,10 @@ impl RequestLabels {
     pub fn replaced_by(&self, algorithm: &dyn DynAlgorithm, offer: u8) -> Option<u8> {
         let offers = algorithm.offers();
         let replaced = self.replaced_name(offers.get(usize::from(offer))?.name)?;
+        if self.replaced_name(replaced).is_some() {
+            // The editor reports this, but a link's program is played as it is.
+            return None;
+        }
         u8::try_from(offers.iter().position(|kind| kind.name == replaced)?).ok()
     }
 
@@ -67,7 +71,12 @@ impl RequestLabels {
         })
     }
 
-    pub fn values_of(&self, argument: &str) -> Option<&NamedValues> {
+    /// The names of this argument's values. A link's program may have too few, and then they don't apply.
+    pub fn names_of(&self, argument: &Argument) -> Option<&NamedValues> {
+        self.values_of(&argument.name).filter(|values| values.names.len() as u64 == argument.count())
+    }
+
+    fn values_of(&self, argument: &str) -> Option<&NamedValues> {
         self.0.iter().find_map(|declared| match &declared.wording {
             Wording::Values(values) if declared.subject == argument => Some(values),
             _ => None,
@@ -77,7 +86,7 @@ impl RequestLabels {
     /// A value of an argument as menus show it.
     pub fn value_text(&self, argument: &Argument, value: u32) -> String {
         let index = value.wrapping_sub(argument.min) as usize;
-        let name = self.values_of(&argument.name).and_then(|values| values.names.get(index));
+        let name = self.names_of(argument).and_then(|values| values.names.get(index));
         name.cloned().unwrap_or_else(|| argument.shown_text(value))
     }
 
@@ -90,7 +99,7 @@ impl RequestLabels {
             let argument = arguments.iter().find(|argument| argument.name == name)?;
             let value = self.value_text(argument, argument.value_in(number));
             label += before;
-            if self.values_of(name).is_some_and(|values| values.is_text) {
+            if self.names_of(argument).is_some_and(|values| values.is_text) {
                 label += &format!("“{}”", typed.unwrap_or(&value));
             } else {
                 label += &value;

@@ -19,7 +19,7 @@ mod sweep;
 pub use choices::{ChartChoices, LoadChoice};
 pub use general::RunSamples;
 pub use over_time::{TimePicture, least_height, time_picture};
-pub use pane::chart_pane;
+pub use pane::{chart_pane, remark_pane};
 pub use panels::{Split, TimeCharts};
 pub use plotted::Plotted;
 pub use queue::{Queue, queue_picture};

@@ -33,3 +33,12 @@ pub fn chart_pane(charts: &TimeCharts, room: Point, zoom: f32, now: Time) -> Dis
     magnify(&mut list, zoom);
     list
 }
+
+/// A pane that has only this remark, in place of the charts.
+pub fn remark_pane(remark: &str, room: Point, zoom: f32) -> DisplayList {
+    let size = pt(room.x / zoom, room.y / zoom);
+    let mut list = DisplayList::new(size.x, size.y);
+    list.text(Text::new(remark, pt(0.5 * size.x, 0.5 * size.y), TICK, Tone::Ink1).middle());
+    magnify(&mut list, zoom);
+    list
+}

@@ -28,31 +28,21 @@ pub struct Rehearsal {
 }
 
 /// The trial that a live run asks for.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Trial {
     experiment: Option<Rehearsal>,
-    /// The outline is in the page's first download, and this pointer keeps the trial's code out of it.
-    run: fn(&Recording, Option<&Rehearsal>, &mut Samples) -> Option<f32>,
 }
 
 impl Trial {
     /// The trial of a run that began as this experiment, or as none.
     pub fn new(experiment: Option<Rehearsal>) -> Trial {
-        Trial { experiment, run }
+        Trial { experiment }
     }
 
     pub(super) fn run(&self, recording: &Recording, samples: &mut Samples) -> Option<f32> {
-        (self.run)(recording, self.experiment.as_ref(), samples)
+        run(recording, self.experiment.as_ref(), samples)
     }
 }
-
-impl PartialEq for Trial {
-    fn eq(&self, other: &Trial) -> bool {
-        self.experiment == other.experiment
-    }
-}
-
-impl Eq for Trial {}
 
 /// Fills and fixes the samples. Returns the length of the experiment in hops, if the trial has reached its ending.
 fn run(recording: &Recording, experiment: Option<&Rehearsal>, samples: &mut Samples) -> Option<f32> {

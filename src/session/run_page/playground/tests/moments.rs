@@ -46,6 +46,7 @@ fn in_every_playground_the_headline_is_about_what_is_drawn_whatever_you_do() {
             let before = told(&session).map(|told| told.event);
             match digest_of(&(seed, frame)) % 40 {
                 throw @ 0..3 => play(&mut session, PlayMessage::Press(buttons[throw as usize])),
+                3 => play(&mut session, PlayMessage::Try(None)),
                 _ => _ = session.run_clock(SECOND / 2),
             }
             assert_same_moment(&session, before, entry.card.id);

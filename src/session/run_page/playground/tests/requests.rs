@@ -21,9 +21,13 @@ playground:
 const A: ProcessId = ProcessId(0);
 
 fn editor() -> Session {
+    playground_of(EDITOR)
+}
+
+fn playground_of(program: &str) -> Session {
     let mut session = Session::landing();
     session.update(WriteMessage::Show);
-    session.update(WriteMessage::SetText(EDITOR.to_owned()));
+    session.update(WriteMessage::SetText(program.to_owned()));
     play(&mut session, PlayMessage::Open(None));
     play(&mut session, PlayMessage::Press(PlayButton::AutomaticRequests));
     session
@@ -126,6 +130,40 @@ fn a_label_names_the_value_and_a_refused_value_keeps_its_field() {
     session.handle(Input::EditText(0, "a".to_owned()));
     session.handle(Input::TypeText(Action::Request { process: A, offer: 0, argument: 0 }, "abab".to_owned()));
     assert_eq!((names_at(&session, A).len(), offered(&session, A)), (2, vec![]));
+}
+
+#[test]
+fn each_request_keeps_its_typed_value_until_the_menu_closes() {
+    let mut session = editor();
+    let usual = names_at(&session, A);
+    session.update(SelectionMessage::Select(Selection::Process(A)));
+    session.update(SelectionMessage::RequestValue(1, 3));
+    session.update(SelectionMessage::RequestValue(0, 0));
+    assert_eq!(names_at(&session, A)[1], "Paint it blue");
+    session.update(SelectionMessage::Select(Selection::Process(A)));
+    assert_eq!(names_at(&session, A), usual);
+}
+
+#[test]
+fn a_request_with_too_many_values_to_try_keeps_its_field() {
+    let mut session = playground_of(
+        "language 2\nstate: items = {500}\non request ping: pass\n\
+         on request remove(key in 1..1000) when key in items: items = items - {key}\n",
+    );
+    assert_eq!((names_at(&session, A).len(), offered(&session, A)), (2, vec![0]));
+    session.update(SelectionMessage::Select(Selection::Process(A)));
+    session.update(SelectionMessage::RequestValue(1, 500));
+    assert_eq!(offered(&session, A), [0, 1]);
+}
+
+#[test]
+fn a_line_with_an_error_neither_hides_a_request_nor_names_its_values() {
+    let session = editor();
+    let algorithm = &**session.recording().algorithm();
+    let text = EDITOR.replace("{shade}\"", "{shade}\" replaces paint").replace(", \"blue\"", "");
+    let labels = orrery_core::internal::PlaygroundSection::read(&text).requests;
+    assert_eq!(labels.replaced_by(algorithm, 1), None);
+    assert_eq!(labels.fill(algorithm, 1, 1, None).as_deref(), Some("Paint it 1"));
 }
 
 #[test]
