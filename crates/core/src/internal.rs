@@ -76,7 +76,8 @@ pub use crate::sim::instances::Repetition;
 pub use crate::sim::linearizable::{RETRY, operands, with_linearizability};
 pub use crate::sim::link_change::LinkChange;
 pub use crate::sim::play::{
-    LoadName, default_interval_ms, main_offer, playground_on_graph, playground_plan, typical_delay,
+    LoadName, default_interval_ms, experiment_plan, kept_in_experiments, main_offer, playground_on_graph,
+    playground_plan, typical_delay,
 };
 pub use crate::sim::property_subject::property_subject;
 pub use crate::sim::setting_label::{SettingLabel, setting_labels};

@@ -50,6 +50,14 @@ pub struct PlaygroundSpec {
     load_names: [&'static str; 3],
     /// The only links of the network, or none if every process is linked to every other.
     graph: &'static [(ProcessId, ProcessId)],
+    /// The names of the `parameters` that also apply in experiments.
+    kept: &'static [&'static str],
+}
+
+/// Makes these parameters of a playground apply in its experiments too, so that you can go on after the ending, for
+/// example with a second transaction. They must leave the events up to the ending as they are.
+pub const fn kept_in_experiments(kept: &'static [&'static str], spec: PlaygroundSpec) -> PlaygroundSpec {
+    PlaygroundSpec { kept, ..spec }
 }
 
 /// A playground whose network has only these links, each in both directions.
@@ -109,6 +117,7 @@ impl PlaygroundSpec {
             shows_load: false,
             load_names: [""; 3],
             graph: &[],
+            kept: &[],
         }
     }
 
@@ -170,6 +179,17 @@ impl Default for PlaygroundSpec {
     fn default() -> PlaygroundSpec {
         PlaygroundSpec::new()
     }
+}
+
+/// Turns a scenario's plan into the plan of its experiment.
+pub fn experiment_plan(algorithm: &dyn DynAlgorithm, mut plan: Plan) -> Plan {
+    let spec = &algorithm.view_spec().playground;
+    for (name, value) in spec.parameters {
+        if spec.kept.contains(name) {
+            plan = plan.set(name, *value);
+        }
+    }
+    plan
 }
 
 /// Turns an algorithm's default plan into the plan of its playground. Build the algorithm again from the result,

@@ -4,7 +4,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use orrery_atlas::internal::listed_scenario;
-use orrery_core::internal::{DeclaredExperiment, ExperimentError, PlaygroundSection, ProgramScenario};
+use orrery_core::internal::{DeclaredExperiment, ExperimentError, PlaygroundSection, ProgramScenario, experiment_plan};
 
 use super::open::switch_to;
 use super::pace::speed_to_fit;
@@ -107,7 +107,9 @@ fn scenario_of(shown: &Shown, declared: &DeclaredExperiment) -> Option<ProgramSc
     if plan.program.is_some() {
         return READ_SCENARIOS.get()?(plan).into_iter().find(|scenario| scenario.id == declared.scenario);
     }
-    Some(listed_scenario(shown.run.entry.card.id, &declared.scenario)?.declared.clone())
+    let mut scenario = listed_scenario(shown.run.entry.card.id, &declared.scenario)?.declared.clone();
+    scenario.plan = experiment_plan(&**shown.recording().algorithm(), scenario.plan);
+    Some(scenario)
 }
 
 /// Replaces the run by the experiment with this index. Undo brings the run back.

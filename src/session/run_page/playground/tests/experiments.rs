@@ -47,7 +47,17 @@ fn fault_of_experiment(session: &mut Session, index: usize) -> Option<String> {
     // The scenario's own run is the reference, and `orrery test` holds that to its `expect` lines.
     let plan = scenario.declared.plan.clone();
     let event = session.playback.event;
-    let reference = crate::session::Shown::with_plan(session.run.entry, plan, event + 1, event).world();
+    let reference = crate::session::Shown::with_plan(session.run.entry, plan, event + 1, event);
+    let events = |shown: &crate::session::Shown| {
+        let rows = shown.recording().rows(0, event);
+        rows.map(|(_, row)| (row.at, row.kind, row.process, row.peer, row.mark)).collect::<Vec<_>>()
+    };
+    let is_same_run = if reference.recording().plan() == session.recording().plan() {
+        reference.world().digest() == session.world().digest()
+    } else {
+        // The playground has kept a parameter, which may change the contents of messages but no event.
+        events(&reference) == events(session)
+    };
     let is_at_ending = scenario.ends_at() == event || scenario.ends_at() == u32::MAX;
     let is_broken = |status: &PropertyStatus| matches!(status, PropertyStatus::Broken { .. });
     let is_violated = session.world().property_statuses().iter().any(is_broken);
@@ -55,7 +65,7 @@ fn fault_of_experiment(session: &mut Session, index: usize) -> Option<String> {
     // A scenario may name an ending that comes before its violation.
     let expects_violation = scenario.declared.expected_violation().is_some();
     let limit = if index == 0 { 15 } else { 30 };
-    if !is_at_ending || reference.digest() != session.world().digest() {
+    if !is_at_ending || !is_same_run {
         Some(format!("it stops at event {event}, which isn't its scenario's ending"))
     } else if headline(session) != scenario.declared.ending {
         Some(format!("it ends on “{}”", headline(session)))
@@ -108,6 +118,20 @@ fn an_experiment_holds_at_its_landmarks_and_then_keeps_its_result_while_the_run_
     assert!(session.playback.playing && session.playback.event > started.ends_at);
     let (question, detail) = headline::text(&session);
     assert!(question.ends_with(&started.scenario.ending) || detail.ends_with(&started.scenario.ending), "{detail}");
+}
+
+#[test]
+fn a_protocol_that_runs_once_can_run_again_after_an_experiment() {
+    for (id, index) in [("paxos", 0), ("three-phase-commit", 2), ("bracha-broadcast", 1)] {
+        let mut session = trying(id, index);
+        watch_to_ending(&mut session);
+        run_for(&mut session, 30);
+        assert!(button(&session, PlayButton::MainRequest).is_some(), "{id}");
+    }
+    for id in ["byzantine-generals", "floodset"] {
+        let offer_count = |session: &Session| session.recording().algorithm().offers().len();
+        assert_eq!(offer_count(&trying(id, 0)), offer_count(&playground(id)), "{id}");
+    }
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The state table, message labels, and phases of three-phase commit.
 
-use orrery_core::internal::{Repetition, view_with_instances};
+use orrery_core::internal::{Repetition, kept_in_experiments, view_with_instances};
 
 use super::*;
 
@@ -15,7 +15,10 @@ const REPETITION: Repetition =
 pub const VIEW: ViewSpec = view_with_instances(&REPETITION)
     .settings(include_str!("settings.tsv"))
     .tiers(&[&["coordinator"], &["participant"]])
-    .playground(PlaygroundSpec::new().parameters(&[("transactions", 100)]).manual().opening(&[(1, A, "commit")]))
+    .playground(kept_in_experiments(
+        &["transactions"],
+        PlaygroundSpec::new().parameters(&[("transactions", 100)]).manual().opening(&[(1, A, "commit")]),
+    ))
     .columns(&[
         StateColumn::new("state"),
         StateColumn::new("coordinator").short("coord.").note("as far as it knows"),

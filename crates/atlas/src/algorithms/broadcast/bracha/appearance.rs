@@ -1,6 +1,6 @@
 //! How the pictures and the inspector show a process.
 
-use orrery_core::internal::{Repetition, view_with_instances};
+use orrery_core::internal::{Repetition, kept_in_experiments, view_with_instances};
 
 use super::*;
 use crate::algorithms::broadcast::words::DELIVERING;
@@ -15,7 +15,10 @@ impl Appearance for Bracha {
     const NEXT: &'static str = "pbft";
     const VIEW: ViewSpec = view_with_instances(&REPETITION)
         .settings(include_str!("settings.tsv"))
-        .playground(PlaygroundSpec::new().parameters(&[("broadcasts", 100)]).manual().opening(&[(1, A, "broadcast")]))
+        .playground(kept_in_experiments(
+            &["broadcasts"],
+            PlaygroundSpec::new().parameters(&[("broadcasts", 100)]).manual().opening(&[(1, A, "broadcast")]),
+        ))
         .columns(&[
             StateColumn::new("echoes").shown_as("ECHO from").short("echoes").note("value from each").slots(),
             StateColumn::new("readies").shown_as("READY from").short("readies").note("value from each").slots(),

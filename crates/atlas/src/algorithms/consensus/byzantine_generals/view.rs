@@ -1,6 +1,6 @@
 //! The state table, message labels, and phases of the Byzantine generals.
 
-use orrery_core::internal::view_with_request;
+use orrery_core::internal::{kept_in_experiments, view_with_request};
 
 use super::*;
 
@@ -11,7 +11,10 @@ pub const DECIDING: &str = "Decide";
 pub const VIEW: ViewSpec = view_with_request::<General>()
     .picture("Votes")
     .settings(include_str!("settings.tsv"))
-    .playground(PlaygroundSpec::new().manual().target(COMMANDER).parameters(&[("repeat", 60)]))
+    .playground(kept_in_experiments(
+        &["repeat"],
+        PlaygroundSpec::new().manual().target(COMMANDER).parameters(&[("repeat", 60)]),
+    ))
     .tiers(&[&["commander"]])
     .columns(&[
         StateColumn::new("val").shown_as("orders from").short("orders").note("according to each general"),

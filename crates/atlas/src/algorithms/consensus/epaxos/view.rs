@@ -1,5 +1,7 @@
 //! The roles, columns, message labels, and phases of EPaxos in the run view.
 
+use orrery_core::internal::kept_in_experiments;
+
 use super::appearance::{dependencies_text, replies_needed};
 use super::*;
 
@@ -12,14 +14,15 @@ pub(super) const RECOVERY: &str = "Recovery";
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .picture("Dependencies")
     .settings(include_str!("settings.tsv"))
-    .playground(
+    .playground(kept_in_experiments(
+        &["latest-only"],
         PlaygroundSpec::new()
             .requests(&["write x", "write y"])
             .processes(5)
             .in_turn()
             .every(4)
             .parameters(&[("latest-only", 1)]),
-    )
+    ))
     .columns(&[
         StateColumn::new("Commands").shown_as("commands").note("dashed until committed").queue().on_disk(),
         StateColumn::new("cmds").shown_as("instances").note("dashed until committed").queue().optional(),

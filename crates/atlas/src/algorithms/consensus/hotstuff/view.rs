@@ -1,5 +1,7 @@
 //! The roles, columns, message labels, and phases of HotStuff in the run view.
 
+use orrery_core::internal::kept_in_experiments;
+
 use super::block::Entry;
 use super::*;
 
@@ -11,7 +13,7 @@ pub(super) const VIEW_CHANGE: &str = "View change";
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .picture("Blocks")
     .settings(include_str!("settings.tsv"))
-    .playground(PlaygroundSpec::new().parameters(&[("parent-hashes", 1)]))
+    .playground(kept_in_experiments(&["parent-hashes"], PlaygroundSpec::new().parameters(&[("parent-hashes", 1)])))
     .columns(&[
         StateColumn::new("view").optional(),
         StateColumn::new("voted").shown_as("chain").log(),

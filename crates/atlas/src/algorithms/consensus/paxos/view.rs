@@ -1,5 +1,7 @@
 //! The roles, columns, message labels, and phases of Paxos in the run view.
 
+use orrery_core::internal::kept_in_experiments;
+
 use super::*;
 
 pub(super) const PREPARING: &str = "Phase 1: Prepare";
@@ -32,7 +34,10 @@ const FAST: &[&str] = &["fast-paxos", "collision", "forced-pick", "no-fast-quoru
 
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
-    .playground(PlaygroundSpec::new().processes(5).manual().parameters(&[("late-proposals", 1)]))
+    .playground(kept_in_experiments(
+        &["late-proposals"],
+        PlaygroundSpec::new().processes(5).manual().parameters(&[("late-proposals", 1)]),
+    ))
     .columns(&[
         StateColumn::new("own").shown_as("own value").short("own"),
         StateColumn::new("promised").note("highest ballot"),

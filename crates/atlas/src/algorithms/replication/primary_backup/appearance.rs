@@ -1,5 +1,7 @@
 //! How the pictures and the inspector show a process.
 
+use orrery_core::internal::kept_in_experiments;
+
 use super::*;
 use crate::algorithms::replication::client_view::{client_row, command_item, log_cell};
 
@@ -10,13 +12,14 @@ impl Appearance for PrimaryBackup {
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
         .tiers(&[&["client", "view service"]])
-        .playground(
+        .playground(kept_in_experiments(
+            &["incremental"],
             PlaygroundSpec::new()
                 .processes(6)
                 .parameters(&[("clients", 2), ("incremental", 1)])
                 .requests(&["write", "read"])
                 .every(12),
-        )
+        ))
         .columns(&[
             StateColumn::new("log").log(),
             StateColumn::new("view").note("and its primary"),
