@@ -9,9 +9,12 @@ use orrery::algorithms::consensus::epaxos::Request::{WriteX, WriteY};
 use orrery::catalog::CatalogEntry;
 use orrery::faults::{EffectFilter, Fault};
 use orrery::links::Network;
-use orrery::model::ProcessId;
+use orrery::model::{MessageId, ProcessId, Time};
 use orrery::sim::prelude::{A, B, C, D, E, ms};
 use orrery::sim::{Action, Effect, Plan, PropertyStatus};
+use orrery::trace::Recording;
+use orrery_core::internal::{Arrowhead, Place, state_picture};
+use orrery_scene::internal::narration;
 
 const SEEDS: u64 = 2_000;
 
@@ -169,6 +172,31 @@ fn a_lost_disk_hides_a_conflict_however_dependencies_are_listed() {
         for property in ["visibility", "execution consistency", "execution linearizability"] {
             assert!(is_broken(run, property), "{property} {latest_only}");
         }
+    }
+}
+
+/// D misses the COMMIT for B.1, which writes y, and then commits a write to x that lists only B.2.
+#[test]
+fn an_unlisted_instance_that_holds_up_a_command_is_explained_and_drawn() {
+    for latest_only in [0, 1] {
+        let plan = plan(5).set("latest-only", latest_only).at(0).request(B, WriteY(1));
+        let plan = plan.at(ms(25)).drop(MessageId { from: B, to: D, nth: 1, copy: 0 });
+        let plan = plan.at(ms(30)).request(B, WriteX(2)).at(ms(65)).request(D, WriteX(3));
+        let mut recording = Recording::new(entry().algorithm(&plan), plan.into(), Vec::new());
+        recording.record_to(40);
+        let commits = |event: &u32| narration(&recording, *event).headline.contains("commits instance D.1");
+        let event = (0..recording.len()).find(commits).expect("D commits its write");
+
+        let reason = narration(&recording, event).reason;
+        let explanation = match latest_only {
+            0 => "so D executes D.1.",
+            _ => "until it knows that B.1 is committed. Listing B.2 means waiting for B’s earlier instances",
+        };
+        assert!(reason.contains(explanation), "{reason}");
+
+        let picture = state_picture(&recording, event, Some(D), Time(ms(85))).expect("EPaxos has a picture");
+        let arrow = Place::Edge { earlier: "D.1".to_owned(), later: "B.1".to_owned(), head: Arrowhead::AtLater };
+        assert_eq!(picture.parts.iter().any(|part| part.place == arrow), latest_only == 1);
     }
 }
 

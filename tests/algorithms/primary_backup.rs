@@ -3,11 +3,16 @@
 
 use crate::support::clients::Watch;
 use crate::support::{Dice, Run};
+use orrery::algorithms::replication::client::Request::Write;
 use orrery::algorithms::replication::primary_backup::Indication;
 use orrery::catalog::CatalogEntry;
 use orrery::faults::Fault;
-use orrery::model::{IndicationKind, MILLISECOND, ProcessId, Time};
+use orrery::links::Network;
+use orrery::model::{IndicationKind, MILLISECOND, MessageId, ProcessId, Time};
+use orrery::sim::prelude::{A, B, D, E, ms};
 use orrery::sim::{Action, Effect, Plan, PropertyStatus};
+use orrery::trace::Recording;
+use orrery_scene::internal::narration;
 
 const DELAY: u64 = 10 * MILLISECOND;
 const READ: u8 = 0;
@@ -96,6 +101,34 @@ fn check_random_schedules(plan: &Plan) {
         assert!(watch.can_be_ordered(), "seed {seed}");
     }
     assert!(ended > 2_000 && reached > 100, "{ended} operations ended, all of them in {reached} runs");
+}
+
+/// Whether one of the first steps has a headline with these words.
+fn has_headline(plan: Plan, words: &str) -> bool {
+    let mut recording = Recording::new(entry().algorithm(&plan), plan.into(), Vec::new());
+    recording.record_to(30);
+    (0..recording.len()).any(|event| narration(&recording, event).headline.contains(words))
+}
+
+#[test]
+fn a_backup_keeps_its_log_for_a_late_update_only_if_updates_are_incremental() {
+    for incremental in [0, 1] {
+        let plan = plan().processes(5).set("clients", 2).set("incremental", incremental);
+        let network = Network { fifo: false, ..plan.network };
+        let plan = plan.network(network).at(0).request(D, Write(1)).at(ms(1)).request(E, Write(2));
+        let plan = plan.at(ms(15)).delay(MessageId { from: A, to: B, nth: 0, copy: 0 }, ms(20));
+        assert_eq!(has_headline(plan, "B receives a late UPDATE from A, keeps its longer log"), incremental == 1);
+    }
+}
+
+#[test]
+fn a_restarted_backup_is_missing_entries_only_if_updates_are_incremental() {
+    for incremental in [0, 1] {
+        let plan = plan().processes(4).set("incremental", incremental);
+        let plan = plan.at(0).request(D, Write(1)).at(ms(45)).request(D, Write(2)).at(ms(90)).request(D, Write(3));
+        let plan = plan.at(ms(102)).crash(B).at(ms(104)).recover(B);
+        assert_eq!(has_headline(plan, "B ignores A’s UPDATE because it is missing"), incremental == 1);
+    }
 }
 
 /// Whoever answers before the backups have the command may lose it.

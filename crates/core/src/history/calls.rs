@@ -5,9 +5,9 @@ use super::error::HistoryError;
 use super::number::{Number, parse_number};
 use super::operation::{History, HistoryBuilder, OperationOutcome};
 use super::parser::{Form, FormKind};
-use super::points::indices_by_key;
 use super::spec::OperationKind;
 use super::time::parse_time;
+use crate::model::compact_sort::compact_sort;
 use crate::model::{Map, Set};
 
 /// Type of an entry, as Jepsen names it.
@@ -250,7 +250,8 @@ fn has_newest_first(entries: &[HistoryEntry]) -> bool {
 
 /// Indices of the keys in ascending order of key, and whether all keys are distinct.
 fn sorted_indices(keys: &[i128]) -> (Vec<u32>, bool) {
-    let order = indices_by_key(keys.iter().copied().zip(0..).collect());
+    let mut order: Vec<u32> = (0..keys.len() as u32).collect();
+    compact_sort(&mut order, |index| keys[*index as usize]);
     let unique = order.windows(2).all(|pair| keys[pair[0] as usize] < keys[pair[1] as usize]);
     (order, unique)
 }

@@ -5,13 +5,14 @@ use super::datum::Datum;
 use super::error::HistoryError;
 use super::operation::{History, HistoryBuilder, OperationOutcome};
 use super::parser::{Form, FormKind};
-use super::points::indices_by_key;
 use super::spec::OperationKind;
 use super::time::{BILLION, parse_time};
+use crate::model::compact_sort::compact_sort;
 
 pub fn read_intervals(operations: &[Form]) -> Result<History, HistoryError> {
     // Intervals are closed: at the same time calls come before answers, each in the order of the file.
-    let (mut moments, operation_count) = (Vec::with_capacity(operations.len() * 2), operations.len() as u32);
+    let mut moments: Vec<(i128, u32)> = Vec::with_capacity(operations.len() * 2);
+    let operation_count = operations.len() as u32;
     let mut all_integers = true;
     for (index, operation) in (0..).zip(operations) {
         let line = operation.line;
@@ -34,8 +35,9 @@ pub fn read_intervals(operations: &[Form]) -> Result<History, HistoryError> {
             all_integers &= answer % BILLION == 0;
         }
     }
+    compact_sort(&mut moments, |moment| *moment);
     let mut builder = HistoryBuilder::new();
-    for moment in indices_by_key(moments) {
+    for (_, moment) in moments {
         let answer = moment >= operation_count;
         let operation = &operations[(moment % operation_count) as usize];
         // Times with a fraction are used for ordering only, and not kept.

@@ -4,8 +4,8 @@
 use super::datum::Datum;
 use super::error::HistoryError;
 use super::number::{Number, parse_number};
-use super::points::indices_by_key;
 use super::write::write_datum;
+use crate::model::compact_sort::compact_sort;
 use crate::model::digest_of;
 
 /// Greatest depth of nested forms. A history needs four, a serialised exception a few more.
@@ -88,8 +88,9 @@ fn sorted(items: Vec<Datum>) -> Vec<Datum> {
         Datum::Number(index) => i128::from(*index),
         other => i128::from(digest_of(other)) + (1 << 64),
     };
-    let order = indices_by_key((0..).zip(&items).map(|(index, item)| (sort_key(item), index)).collect());
-    order.into_iter().map(|index| items[index as usize].clone()).collect()
+    let mut keyed: Vec<(i128, Datum)> = items.into_iter().map(|item| (sort_key(&item), item)).collect();
+    compact_sort(&mut keyed, |(key, _)| *key);
+    keyed.into_iter().map(|(_, item)| item).collect()
 }
 
 /// Reader of forms, with its byte offset in the text.

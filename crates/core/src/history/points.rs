@@ -1,9 +1,7 @@
 //! Linearization points: where in its interval each operation takes effect. A person may move them.
 
-use std::cmp::Reverse;
-use std::collections::BinaryHeap;
-
 use super::operation::{History, OperationOutcome};
+use crate::model::compact_sort::compact_sort;
 
 /// Position on the axis of events for each operation that has a linearization point.
 #[derive(Clone, Debug, PartialEq)]
@@ -103,14 +101,9 @@ impl LinearizationPoints {
 
     /// Operations in the order of their points, for [`super::check_order`].
     pub fn order(&self) -> Vec<u32> {
+        let mut order: Vec<u32> = (0..self.0.len() as u32).filter(|operation| self.at(*operation).is_some()).collect();
         // Positions are never negative, so their bits compare as the floats do.
-        let keyed = (0..).zip(&self.0).filter_map(|(index, at)| Some((i128::from((*at)?.to_bits()), index)));
-        indices_by_key(keyed.collect())
+        compact_sort(&mut order, |operation| self.at(*operation).map(f32::to_bits));
+        order
     }
-}
-
-/// Sorts pairs of key and index, and returns the indices. A heap is less code in the page than a sort.
-pub(super) fn indices_by_key(keyed: Vec<(i128, u32)>) -> Vec<u32> {
-    let mut heap: BinaryHeap<Reverse<(i128, u32)>> = keyed.into_iter().map(Reverse).collect();
-    std::iter::from_fn(|| heap.pop()).map(|Reverse((_, index))| index).collect()
 }

@@ -23,8 +23,9 @@ impl<T: Hash + Default + PartialEq> Hash for Added<T> {
 /// Field that is never hashed, so a search takes two states that differ only in it for the same state. That is why no
 /// handler may read it, and no property's verdict may depend on a value that an earlier step left in it.
 ///
-/// The exception is an index or a running total that follows from the hashed state. Handlers and properties may read
-/// one, as long as it gives the same answers as reading that state would.
+/// The exceptions are an index or a running total that follows from the hashed state, and a cache that is validated
+/// against that state before each use. Handlers and properties may read one, as long as it gives the same answers as
+/// reading that state would.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Unhashed<T>(pub T);
 

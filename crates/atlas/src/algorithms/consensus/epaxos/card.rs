@@ -107,8 +107,8 @@ pub const CARD: Card = Card {
         "There are no NACKs or retransmissions. Instead, each timeout triggers recovery for one instance. A \
          replica that misses every message about an instance learns of it only when a committed \
          command depends on it.",
-        "In the scenarios, a command lists every conflicting instance as a dependency. In the playground, it lists \
-         only the latest one from each replica, which implies the earlier ones. \
+        "A command lists every conflicting instance as a dependency. If “Listed dependencies” is set to “Latest per \
+         replica,” it lists only the latest one from each replica, which implies the earlier ones. \
          Reads, batching, and membership changes are omitted.",
     ],
     parameters: &[

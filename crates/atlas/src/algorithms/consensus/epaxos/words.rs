@@ -250,18 +250,40 @@ fn execution(step: &Step<'_>, instance: Instance) -> String {
     let executed: Vec<String> = executed.map(Instance::to_string).collect();
     let order = if executed.len() > 3 { format!("{} commands", executed.len()) } else { executed.join(", then ") };
     match after.dependency_closure(instance) {
-        Err(missing) if after.has_executed(instance) => {
-            format!("In this run, {me} executes {instance} without waiting for its dependency {missing}.")
-        }
-        Err(missing) => {
-            format!("{me} can’t execute {instance} until it knows that the dependency {missing} is committed.")
-        }
+        Err(missing) => uncommitted_instance(step, instance, missing),
         Ok(_) if step.ran_line(label::CYCLE) => format!(
             "The dependencies form a cycle (a strongly connected component). {me} sorts the commands in the cycle and \
              executes {order}."
         ),
         Ok(_) => format!("There are no dependencies left to wait for, so {me} executes {order}."),
     }
+}
+
+/// How an uncommitted instance holds up a committed one. If only the latest conflicts are listed, an unlisted
+/// instance may not conflict at all, so it isn't called a dependency.
+fn uncommitted_instance(step: &Step<'_>, instance: Instance, missing: Instance) -> String {
+    let me = step.me;
+    let has_executed = step.after.has_executed(instance);
+    let omits_missing = |proposal: &&Proposal| *proposal.is_latest_only && !proposal.deps.contains(&missing);
+    let Some(proposal) = step.after.committed_proposal(instance).filter(omits_missing) else {
+        return if has_executed {
+            format!("In this run, {me} executes {instance} without waiting for its dependency {missing}.")
+        } else {
+            format!("{me} can’t execute {instance} until it knows that the dependency {missing} is committed.")
+        };
+    };
+    if has_executed {
+        return format!("In this run, {me} executes {instance} without waiting for {missing} to commit.");
+    }
+
+    let leader = missing.leader;
+    let listed = Instance { number: proposal.implied_up_to(leader), leader };
+    let cause = if missing.number < listed.number {
+        format!("Listing {listed} means waiting for {leader}’s earlier instances to commit too.")
+    } else {
+        format!("One of its dependencies is waiting for {missing}.")
+    };
+    format!("{me} can’t execute {instance} until it knows that {missing} is committed. {cause}")
 }
 
 /// Narrates an ignored event, and explains the common cases.

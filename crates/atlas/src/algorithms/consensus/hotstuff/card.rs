@@ -64,7 +64,7 @@ pub const CARD: Card = Card {
     ],
     simplified: &[
         "Signatures aren’t shown, and a block is named after its view. It lists all of its ancestors, or identifies \
-         them by its parent’s hash, as in the playground. Either way, a replica that has a block can read its \
+         them by its parent’s hash if “Parent hashes” is on. Either way, a replica that has a block can read its \
          ancestors without fetching them.",
         "A Byzantine replica can stay silent, propose an empty block, or present older certificates from its chain, \
          and it can treat each replica differently. A Byzantine replica can’t invent commands or certificates, and it \

@@ -37,8 +37,8 @@ pub const CARD: Card = Card {
     simplified: &[
         "The paper's version (Specification 15) sends operations and requires causal delivery. Here, replicas send \
          states, which can arrive in any order. The set behaves the same way in both versions.",
-        "Removed tags are kept forever, although the playground compresses them into ranges. Bieniusa et al. avoid \
-         these tombstones by using a vector that records which tags a replica has seen.",
+        "Removed tags are kept forever, although the setting “Tombstone ranges” compresses them. Bieniusa et al. \
+         avoid these tombstones by using a vector that records which tags a replica has seen.",
         "The elements are the numbers 1 to 9, which can be shown as shopping items. There is no lookup request, \
          because each replica's set is always displayed.",
         "Every state also carries update counts, which Orrery uses to check the properties. The algorithm never reads \

@@ -90,7 +90,7 @@ impl Appearance for PrimaryBackup {
         }
         let Message::Update { view, log } = message else { return crate::sim::Message::fields(message) };
         let log = StateCell::list(log.0.iter().map(command_item)).to_string();
-        let log = if view.is_abridged() && !log.starts_with('…') { format!("…, {log}") } else { log };
+        let log = if view.omits_backups() && !log.starts_with('…') { format!("…, {log}") } else { log };
         vec![("view", view.number.to_value()), ("log", Value::text(log))]
     }
 

@@ -98,7 +98,7 @@ pub const CARD: Card = Card {
     ],
     simplified: &[
         "The object is a single variable. In the pseudocode, every UPDATE carries the entire log, whereas a real \
-         system sends only the new entries. The playground uses incremental updates, which start at the last entry \
+         system sends only the new entries. If “Incremental updates” is on, an UPDATE starts at the last entry \
          that all backups have acknowledged.",
         "Reads follow the same path as writes. A real system can give the primary a lease so that it can serve reads \
          on its own.",

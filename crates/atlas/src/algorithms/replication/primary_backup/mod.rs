@@ -264,8 +264,9 @@ impl View {
         View { number: 1, primary: ProcessId(0), backups: roles.servers().skip(1).collect() }
     }
 
-    /// Whether the UPDATE with this view is incremental. Any other one lists its receiver as a backup.
-    fn is_abridged(&self) -> bool {
+    /// With the option `incremental`, this marks an UPDATE that leaves out entries. Any other UPDATE that a server sends
+    /// lists its receiver as a backup.
+    fn omits_backups(&self) -> bool {
         self.backups.is_empty()
     }
 

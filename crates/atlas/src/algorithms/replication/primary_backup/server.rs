@@ -119,7 +119,9 @@ impl Server {
             ctx.step(label::REFUSE);
             return ctx.ignore(reason::FROM_OLD_VIEW);
         }
-        let Some(omitted) = self.omitted_len(&view, &log) else { return ctx.ignore(reason::MISSING_ENTRIES) };
+        let is_abridged = ctx.options().incremental && view.omits_backups();
+        let omitted = if is_abridged { self.omitted_len(&view, &log) } else { Some(0) };
+        let Some(omitted) = omitted else { return ctx.ignore(reason::MISSING_ENTRIES) };
         ctx.step(label::UPDATE);
         let number = view.number;
         let length = omitted as u32 + log.len();
@@ -136,11 +138,8 @@ impl Server {
         ctx.send(from, Message::Ack { view: number, length });
     }
 
-    /// How many entries precede those of an UPDATE, or `None` if this server doesn't have them.
+    /// How many entries precede those of an incremental UPDATE, or `None` if this server doesn't have them.
     fn omitted_len(&self, view: &View, log: &CommandLog) -> Option<usize> {
-        if !view.is_abridged() {
-            return Some(0);
-        }
         let first = log.0.first().filter(|_| self.synced_view >= view.number)?;
         self.log.0.iter().rposition(|command| command == first)
     }

@@ -61,9 +61,16 @@ fn server(step: &Step<'_>, from: ProcessId, before: &Server, after: &Server) -> 
         return Some(Narration::routine(format!("{me} sends a {name} message to the view service.")));
     };
     let view = after.view.as_ref()?;
+    let acks_only_a_prefix =
+        step.sent().any(|(_, sent)| matches!(sent, Message::Ack { length, .. } if *length < after.log.len()));
     Some(match message {
         Message::Request(command) => request(step, command, before, after),
         Message::Ack { .. } => ack(step, from, before, after)?,
+        Message::Update { .. } if acks_only_a_prefix => Narration::new(
+            format!("{me} receives a late UPDATE from {from}, keeps its longer log, and replies with ACK."),
+            format!("{me} already has later entries. It must not remove them, because {from}’s incremental updates might never include them again."),
+        )
+        .phase(REPLICATING),
         Message::Update { view, .. } if view.number < before.latest_view => Narration::new(
             format!("{me} accepts {from}’s UPDATE from an old view ({}) and overwrites its log.", view.number),
             "In this run, backups don’t check the view number. That allows a split brain, in which two primaries both complete requests.",
@@ -77,7 +84,7 @@ fn server(step: &Step<'_>, from: ProcessId, before: &Server, after: &Server) -> 
         )
         .phase(TRANSFERRING),
         Message::Update { view: sent, .. } => Narration::new(
-            format!("{me} receives {from}’s UPDATE, copies {}, and replies with ACK.", if sent.is_abridged() { "the new entries" } else { "the log" }),
+            format!("{me} receives {from}’s UPDATE, copies {}, and replies with ACK.", if sent.omits_backups() { "the new entries" } else { "the log" }),
             format!("{me} hasn’t seen any view after view {}, so it still accepts {from} as the primary.", view.number),
         )
         .phase(REPLICATING),
@@ -280,6 +287,13 @@ fn ignored(step: &Step<'_>, from: ProcessId) -> Option<Narration> {
         )
         .key("Old view rejected")
         .caption("rejected"),
+        reason::MISSING_ENTRIES => Narration::new(
+            format!("{me} ignores {from}’s UPDATE because it is missing the earlier entries of the log."),
+            format!(
+                "An incremental UPDATE leaves out entries that {me} has already acknowledged, but {me} no longer has \
+                 them. It needs a state transfer before it can send another ACK."
+            ),
+        ),
         reason::NOT_PRIMARY => Narration::routine(format!("{me} isn’t the primary, so it ignores {from}’s REQUEST.")),
         reason::STATE_LOST => Narration::new(
             format!("{me} ignores the VIEW that would make it the primary."),
