@@ -7,7 +7,7 @@ use orrery_core::internal::playground_plan;
 use serde_json::Value;
 
 use crate::support::Run;
-use crate::support::shell::json;
+use crate::support::shell::{answer, json};
 use crate::support::steps::variable;
 
 /// The summary of a run that violates no property.
@@ -181,4 +181,39 @@ fn playgrounds_open_with_data() {
 fn a_node_can_broadcast_while_its_last_broadcast_is_still_spreading() {
     let twice = run("hyparview --processes 5", "1ms broadcast at Node 1; 2ms broadcast at Node 1");
     assert_eq!(twice.total("reached"), 2 * 5);
+}
+
+#[test]
+fn a_restarted_sender_does_not_reuse_a_number() {
+    let script = |request| format!("1ms {request} at A; 100ms crash A; 110ms recover A; 300ms {request} at A");
+    assert_eq!(run("hyparview --processes 5", &script("broadcast")).total("reached"), 2 * 5);
+    assert_eq!(run("view-synchrony", &script("multicast")).variable("Member 2", "delivered"), "{11}");
+}
+
+#[test]
+fn a_repeated_join_needs_no_second_view() {
+    let restart = "1ms crash Member 1; 20ms recover Member 1";
+    for script in [restart.to_owned(), format!("{restart}; 55ms drop Membership->Member 1 #1")] {
+        let joined = run("view-synchrony --set timeout=80 --until 1s", &script);
+        assert_eq!(["Member 1", "Membership"].map(|process| joined.variable(process, "view")), ["2"; 2], "{script}");
+    }
+}
+
+#[test]
+fn kafka_recovers_from_a_lost_confirmation_and_ignores_a_late_one() {
+    let arguments = "kafka-replication --set timeout=150 --set retry=200 --until 300ms";
+    let lost = run(arguments, "12ms crash Broker 2; 15ms produce at Broker 1; 180ms drop Controller->Broker 1 #1");
+    assert_eq!(["shrinking", "watermark"].map(|name| lost.variable("Broker 1", name)), ["no", "1"]);
+
+    // The repeated confirmation arrives at 120 ms, when Broker 2 is back in the ISR.
+    let regrown = "45ms shrink at Broker 1; 66ms produce at Broker 1; 71ms delay Controller->Broker 1 #2 by 40ms";
+    let late = run(arguments, &format!("{regrown}; 115ms crash Broker 2"));
+    assert_eq!(late.variable("Broker 1", "isr"), "{Broker 1, Broker 2}");
+}
+
+#[test]
+fn a_shard_does_not_promise_a_hedge_once_hedging_is_off() {
+    let script = ["--script", "1ms stop_hedging at Frontend", "--script", "2s call at Frontend"];
+    let story = answer(&[&["run", "hedged-requests", "--set", "slow_share=0", "--narrate"][..], &script[..]].concat());
+    assert!(story.contains("Unless the frontend hedges") && !story.contains("With hedging"), "{story}");
 }

@@ -5,6 +5,7 @@ use orrery::session::{RunMessage, Session, WriteMessage};
 use orrery::sim::{CURRENT_RULES, PropertyStatus, World};
 
 use super::status;
+use crate::support::shell::json;
 use crate::support::steps::variable;
 
 /// Links of format version 4 to the runs that went wrong. Columns: name, digest at the end, link.
@@ -81,4 +82,16 @@ fn the_winner_leads_although_the_initiator_crashes_while_announcing_it() {
 fn a_duplicated_ack_does_not_hide_a_crash_for_a_round() {
     // A member stops counting rounds when it notices the failure.
     assert_eq!(old_and_new("stale-ack").map(|world| variable(&world, 2, "round")), ["3", "2"]);
+}
+
+/// The transfer ends in a program error, so its digest includes the number of the line that fails.
+#[test]
+fn an_older_isolation_run_keeps_its_digest_when_messages_are_duplicated() {
+    let link = "#s=BQD3vHsiYSI6Imlzb2xhdGlvbi1sZXZlbHMiLCJzIjpbInJhbmdlLWxvY2siLDgzNzQzNjg4Ml0sInYiOlswLDBdfQ";
+    for (request, seed, digest) in [("deposit", "52", "be5fe71c6add035c"), ("transfer", "3", "eb7d8f524e583fc5")] {
+        let script = format!("1ms {request} at Client 1");
+        let mut words = vec!["run", link, "--json", "--summary", "--network", "duplicating"];
+        words.extend(["--seed", seed, "--replace-script", script.as_str()]);
+        assert_eq!(json(&words, 1).pop().expect("a summary")["summary"]["digest"], digest, "{request}");
+    }
 }
