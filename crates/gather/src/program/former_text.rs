@@ -20,6 +20,9 @@ pub(super) fn read_all(folder: &Path) -> Result<Vec<FormerProgram>, Error> {
         if corrections.is_empty() {
             return Err(Error::new(&file, format!("start this file with \"{CORRECTED}\" and the corrected rule")));
         }
+
+        // A run that ends in an error has that line's number in its digest, so the comments mustn't shift the lines.
+        let text = text.splitn(corrections.len() + 1, '\n').last().unwrap_or_default();
         all.push(FormerProgram { rules, text, corrections: corrections.leak() });
     }
     all.sort_by_key(|former| former.rules);
