@@ -807,7 +807,7 @@ function print(rows) {
   }
 }
 
-const playground = (site) => playgroundFrames(site, RUNS);
+const playground = (site) => playgroundFrames(site, RUNS, Object.keys(shippedTitles()));
 const workers = (site) => checksOnCores(site, RUNS);
 
 const MEASURES = [

@@ -115,7 +115,8 @@ test("the links of version 0.1.4 to a playground, an assignment, and a lecture o
   const checks = {
     async playground(page) {
       assert.equal(await orrery(page, "event"), 122);
-      const chips = (await page.locator(".fault-chip").allInnerTexts()).join(" ");
+      // The last chip may be folded into a menu.
+      const chips = (await page.locator(".fault-chip").allTextContents()).join(" ");
       for (const name of ["Partition", "A–B slow", "Automatic requests"]) assert.ok(chips.includes(name), chips);
       await page.getByRole("heading", { level: 1, name: /E .*commit.*x=2/ }).waitFor();
     },
