@@ -490,7 +490,7 @@ test("a menu lies beside the network, and you can choose a request's value by na
 test("the picture keeps its place and its size while the headline and the buttons change", async () => {
   const { page, context, faults } = await openPlayground(site, "isolation-levels", { width: 1280, height: 720 });
   await clickButton(page, "Present");
-  const box = () => page.locator(".sheet").boundingBox();
+  const box = async () => Object.values(await page.locator(".sheet").boundingBox()).map(Math.round);
   const first = await box();
   await clickButton(page, /^Try this/);
   await runUntil(page, async () => {

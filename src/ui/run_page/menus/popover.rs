@@ -64,7 +64,8 @@ pub fn popover(session: &Session, dispatch: &Callback<Input>) -> Html {
                             onclick={dispatch.reform(move |_| Input::Pin(PinMessage::Lane(process)))}>{ "Pin lane" }</button>
                     }
                     if !view.links.is_empty() { { link_buttons(&view.links, dispatch) } }
-                    { for notes.map(|note| html! { <p>{ with_names(session, &note) }</p> }) }
+                    // As separate children, a new note would shift the others, and a field would lose the focus.
+                    { notes.map(|note| html! { <p>{ with_names(session, &note) }</p> }).collect::<Html>() }
                 </div>
             }
             if let Some(contents) = folded.filter(|_| !view.sections.is_empty()) {
