@@ -11,8 +11,6 @@ use crate::session::shown::Shown;
 use crate::sim::{DynAlgorithm, Plan};
 use crate::trace::Decision;
 
-/// Catching up with a long run takes several slices of this many events, so that the page stays responsive.
-pub(crate) const EVENTS_PER_SLICE: u32 = 250;
 /// The charts are computed again when the run has grown by this share of its length, which is about one pixel.
 const LEAST_GROWTH: u32 = 300;
 

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::model::Time;
 use crate::scene::draw::theme::{Theme, Tone};
 use crate::session::run_page::drawer::charts::run_charts;
-use crate::session::run_page::picture::measures::{EVENTS_PER_SLICE, LiveMeasures, RunToMeasure};
+use crate::session::run_page::picture::measures::{LiveMeasures, RunToMeasure};
 use crate::session::run_page::playground::clock::now;
 use crate::session::{ChartsCommand, Input, Shown};
 use crate::ui::browser::browser;
@@ -17,6 +17,9 @@ use crate::ui::charts::has_measures;
 use crate::ui::own_page::Canvases;
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::disclosure::Disclosure;
+
+/// Catching up with a long run takes several slices of this many events, so that the page stays responsive.
+const EVENTS_PER_SLICE: u32 = 250;
 
 const BOX_ID: &str = "play-charts";
 const RUN_BOX_ID: &str = "run-charts";
