@@ -1,6 +1,6 @@
 //! The scenario language means the same for an algorithm in Rust as for a program.
 
-use std::process::{Command, ExitCode};
+use std::process::ExitCode;
 
 use orrery::catalog;
 use orrery::question::Questions;
@@ -9,6 +9,7 @@ use orrery_atlas::internal::{listing, use_edited_scenarios};
 use orrery_core::internal::ListedScenarios;
 use serde_json::{Value, json};
 
+use crate::support::alone::has_run_alone;
 use crate::support::shell::{answer, file};
 
 fn entry(algorithm: &str, text: &str) -> Result<Value, String> {
@@ -153,11 +154,8 @@ fn the_command_tests_the_scenarios_of_a_built_in_algorithm() {
 /// An edit reaches the whole process, so this test starts itself again, alone.
 #[test]
 fn the_scenario_of_the_manual_joins_chang_roberts_with_its_question() {
-    if std::env::var_os("IS_ALONE").is_none() {
-        let mut alone = Command::new(std::env::current_exe().unwrap());
-        let output = alone.arg("the_scenario_of_the_manual_joins").env("IS_ALONE", "1").output().unwrap();
-        let report = String::from_utf8_lossy(&output.stdout);
-        return assert!(report.contains("1 passed"), "{report}{}", String::from_utf8_lossy(&output.stderr));
+    if has_run_alone("the_scenario_of_the_manual_joins") {
+        return;
     }
     use_edited_scenarios(|id| {
         let example =

@@ -13,6 +13,8 @@ use orrery::model::ProcessId;
 use orrery::sim::{Action, Cause, Plan, Step, World};
 use orrery::trace::Recording;
 
+use crate::support::alone::has_run_alone;
+
 const SERVERS: u16 = 5;
 /// Number of events at the end that stay seekable.
 const WINDOW: u32 = 20_000;
@@ -129,7 +131,10 @@ fn soak(events: u32) {
 
 #[test]
 fn a_long_run_needs_no_more_memory_than_its_window_and_can_be_repeated() {
-    soak(1_000_000);
+    // Other tests would count toward the resident memory.
+    if !has_run_alone("a_long_run_needs_no_more_memory_than_its_window") {
+        soak(1_000_000);
+    }
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! What several test files share. The part that the algorithms' tests also use is in `runs.rs`.
 #![allow(dead_code)] // Each test file uses its own part of this.
 
+pub mod alone;
 pub mod drawn_runs;
 pub mod golden;
 pub mod graph;
