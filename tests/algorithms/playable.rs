@@ -241,7 +241,7 @@ fn planning_to_vote_no_does_not_hide_the_transaction_that_is_under_way() {
 #[test]
 fn the_set_names_its_elements_in_the_same_way_everywhere() {
     let labels = PlaygroundSection::read("playground:\n    request add \"Add {element}\"\n").requests;
-    for (items, name) in [(0, "1"), (1, "milk")] {
+    for (items, name, set) in [(0, "1", "{1}"), (1, "milk", "[milk]")] {
         let script = "1ms crash A; 2ms recover A; 3ms add 1 at A";
         let mut run = changed("crdt-or-set", script, |plan| plan.set("items", items));
         assert_eq!(labels.fill(&**run.world.algorithm(), 0, 1, None), Some(format!("Add {name}")));
@@ -253,7 +253,7 @@ fn the_set_names_its_elements_in_the_same_way_everywhere() {
                 }
             }
         });
-        assert_eq!(said[..2], [format!("adds {name}"), format!("now has {{{name}}}")]);
+        assert_eq!(said[..2], [format!("adds {name}"), format!("now has {set}")]);
         assert_eq!(variable(&run.world, 1, "S"), format!("[{name}·A1]"));
     }
 }

@@ -27,7 +27,6 @@ fn no_shipped_scenario_breaks_a_rule_in_vain() {
     });
 }
 
-const CURED: &str = "It needs many timeouts, which the other cures prevent.";
 const TWO_PROCESSES: &str = "It does nothing with two processes, which a program can't declare.";
 const RIVALS: &str = "It needs several leaders that interrupt each other at the right moments.";
 
@@ -38,9 +37,6 @@ const RARE: &[(&str, &str)] = &[
     ("cristian/use-server-time", "It needs a clock that is off."),
     ("cristian/step-back", "It needs a clock that is ahead."),
     ("berkeley/mean-of-all", "It needs a clock that is far off."),
-    ("retry-storm/deadlines", CURED),
-    ("retry-storm/retry-budget", CURED),
-    ("retry-storm/circuit-breaker", CURED),
     ("heartbeat-fd/any-answer", "It needs an answer that is a whole round late."),
     ("timeout-free-heartbeat/check-path", TWO_PROCESSES),
     ("next-in-line/try-next", "It needs two crashes, and more than two processes."),

@@ -84,6 +84,7 @@ const DISAGREEING: &[(&str, &str)] = &[
     ("file-leases/endless-lease", "A write that never completes contradicts no read."),
     ("dynamo-quorum/figure-3", "Dynamo returns siblings, which no register does."),
     ("dynamo-quorum/two-clients", "Dynamo returns siblings, which no register does."),
+    ("dynamo-quorum/writers-apart", "Dynamo returns siblings, which no register does."),
     ("dynamo-quorum/new-then-old", "Dynamo doesn't promise that reads stay in order."),
     ("dynamo-quorum/compare-clocks", LOST),
     ("dynamo-quorum/new-version-alone", LOST),
