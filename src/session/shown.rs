@@ -58,8 +58,8 @@ pub struct Shown {
     pub questions: QuestionState,
     pub view: View,
     pub(crate) pins: Pins,
-    /// The text in a field of the selected process's menu, and the kind of request that it's for.
-    pub(crate) typed_text: Option<(u8, String)>,
+    /// The texts in the fields of the selected process's menu, for each kind of request.
+    pub(crate) typed_texts: Map<u8, String>,
     /// The values that were typed for that menu's other requests, before the one in `selection`.
     pub(crate) earlier_values: Map<u8, u32>,
     /// It is there if the run is shown on the page, as opposed to being used by the command or by a program.
@@ -190,7 +190,7 @@ impl Shown {
             questions: QuestionState::default(),
             view: View::default(),
             pins: Pins::default(),
-            typed_text: None,
+            typed_texts: Map::new(),
             earlier_values: Map::new(),
             drawer: None,
             speaks_aside: false,

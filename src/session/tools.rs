@@ -201,7 +201,7 @@ fn dispatch_input(session: &mut Session, input: Input) {
         Input::Work(message) => update_work(session, message),
 
         // These have no state but the run and its view.
-        Input::EditText(offer, text) => return stage.typed_text = Some((offer, text)),
+        Input::EditText(offer, text) => return drop(stage.typed_texts.insert(offer, text)),
         Input::TypeText(request, text) => return type_text(stage, &request, &text),
         Input::Split(message) => return update_split(stage, message),
         Input::Field(field, text) => return set_field(stage, field, &text),

@@ -217,9 +217,9 @@ fn process_contents(session: &Session, process: ProcessId) -> Popover {
 
 /// The request of this choice and the text in its field, unless that is empty.
 fn typed_request<'a>(session: &'a Session, choice: &MenuChoice) -> Option<(Action, &'a str)> {
-    let (offer, text) = session.typed_text.as_ref()?;
+    let text = session.typed_texts.get(&choice.request_value.as_ref()?.offer)?;
     let SessionMessage::Act(ActMessage::Action(request)) = &choice.message else { return None };
-    if text.is_empty() || choice.request_value.as_ref()?.offer != *offer {
+    if text.is_empty() {
         return None;
     }
     Some((request.clone(), text))

@@ -33,7 +33,7 @@ pub struct SelectionState {
 pub(in crate::session) fn update_selection(stage: &mut Stage<'_>, message: SelectionMessage) {
     if matches!(message, SelectionMessage::Select(_) | SelectionMessage::Next(_)) {
         (stage.selection.previewed_fault, stage.selection.request_value) = (None, None);
-        stage.typed_text = None;
+        stage.typed_texts.clear();
         stage.earlier_values.clear();
     }
     match message {

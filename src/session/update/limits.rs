@@ -299,7 +299,7 @@ impl Shown {
             questions: questions_so_far(self),
             view: self.view.clone(),
             pins: self.pins.clone(),
-            typed_text: None,
+            typed_texts: Default::default(),
             earlier_values: self.earlier_values.clone(),
             drawer: self.drawer,
             speaks_aside: self.speaks_aside,

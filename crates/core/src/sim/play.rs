@@ -184,8 +184,9 @@ impl Default for PlaygroundSpec {
 /// Turns a scenario's plan into the plan of its experiment.
 pub fn experiment_plan(algorithm: &dyn DynAlgorithm, mut plan: Plan) -> Plan {
     let spec = &algorithm.view_spec().playground;
+    debug_assert!(spec.kept.iter().all(|kept| spec.parameters.iter().any(|(name, _)| name == kept)));
     for (name, value) in spec.parameters {
-        if spec.kept.contains(name) {
+        if spec.kept.contains(name) && plan.parameters.get(*name).is_none() {
             plan = plan.set(name, *value);
         }
     }

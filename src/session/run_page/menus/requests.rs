@@ -25,8 +25,11 @@ pub(crate) fn request_choices(shown: &Shown, process: ProcessId) -> Vec<MenuChoi
     for (offer, _) in world.offers_at(process) {
         let accepted = accepted_argument(shown, process, offer);
         // If a field vanished under the user's fingers, their next keys would be taken for shortcuts.
-        if accepted.is_some() || is_being_edited(shown, process, offer) || has_untried_values(shown, offer) {
+        let is_offered = accepted.is_some() || is_being_edited(shown, process, offer);
+        if is_offered || has_untried_values(shown, offer) {
             listed.push((offer, accepted));
+        }
+        if is_offered {
             replaced.extend(shown.playground_section().requests.replaced_by(&**world.algorithm(), offer));
         }
     }
@@ -54,7 +57,7 @@ fn typed_value(shown: &Shown, process: ProcessId, offer: u8) -> Option<u32> {
 }
 
 fn is_being_edited(shown: &Shown, process: ProcessId, offer: u8) -> bool {
-    let has_text = shown.typed_text.as_ref().is_some_and(|(typed_for, _)| *typed_for == offer);
+    let has_text = shown.typed_texts.contains_key(&offer);
     has_text && shown.selection.selection == Selection::Process(process) || typed_value(shown, process, offer).is_some()
 }
 

@@ -72,11 +72,11 @@ impl RequestFields<'_> {
 
     fn text(&self, id: String, session: &Session) -> Html {
         let offer = self.value.offer;
-        let typed = session.typed_text.clone().filter(|(typed_for, _)| *typed_for == offer);
+        let typed = session.typed_texts.get(&offer).cloned().unwrap_or_default();
         let edit = self.dispatch.reform(move |event: Event| Input::EditText(offer, browser::field_text(&event)));
         html! {
             <input {id} class="field" type="text" aria-label="Your text" aria-description={self.refusal.clone()} placeholder="Your text"
-                autocapitalize="none" spellcheck="false" value={typed.map(|(_, text)| text).unwrap_or_default()}
+                autocapitalize="none" spellcheck="false" value={typed}
                 onkeydown={&self.on_key} oninput={edit.reform(Event::from)} onfocus={edit.reform(Event::from)} />
         }
     }

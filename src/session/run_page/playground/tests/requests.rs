@@ -148,12 +148,13 @@ fn each_request_keeps_its_typed_value_until_the_menu_closes() {
 fn a_request_with_too_many_values_to_try_keeps_its_field() {
     let mut session = playground_of(
         "language 2\nstate: items = {500}\non request ping: pass\n\
-         on request remove(key in 1..1000) when key in items: items = items - {key}\n",
+         on request remove(key in 1..1000) when key in items: items = items - {key}\n\
+         playground: request remove \"Remove {key}\" replaces ping\n",
     );
     assert_eq!((names_at(&session, A).len(), offered(&session, A)), (2, vec![0]));
     session.update(SelectionMessage::Select(Selection::Process(A)));
     session.update(SelectionMessage::RequestValue(1, 500));
-    assert_eq!(offered(&session, A), [0, 1]);
+    assert_eq!(offered(&session, A), [1]);
 }
 
 #[test]
