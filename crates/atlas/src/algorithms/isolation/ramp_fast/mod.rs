@@ -14,6 +14,8 @@ mod words;
 
 pub use crate::former::entries::ramp_fast::scenarios;
 
+use std::sync::Arc;
+
 use crate::sim::prelude::*;
 
 /// Timestamp of a transaction that writes; 0 for the initial versions.
@@ -47,8 +49,9 @@ pub struct Version {
     item: Item,
     value: u32,
     timestamp: Timestamp,
-    /// The paper's metadata: the other items that the transaction writes.
-    siblings: Set<Item>,
+    /// The paper's metadata: the other items that the transaction writes. It's shared, so that a long list of
+    /// versions is cheap to copy.
+    siblings: Arc<Set<Item>>,
 }
 
 /// A client, which runs one transaction at a time.
@@ -151,7 +154,7 @@ impl Algorithm for RampFast {
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         if ctx.me().0 < partition_count(ctx) {
-            let initial = Version { item: ctx.me(), value: 0, timestamp: 0, siblings: Set::new() };
+            let initial = Version { item: ctx.me(), value: 0, timestamp: 0, siblings: Arc::default() };
             return Self::Partition(Partition { versions: vec![initial], latest_commit: 0 });
         }
         let (write_set, awaited) = (Set::new(), Set::new());
@@ -265,7 +268,8 @@ impl Client {
         for &item in &self.write_set {
             let mut siblings = if ctx.options().no_metadata { Set::new() } else { self.write_set.clone() };
             siblings.remove(&item);
-            let version = Version { item, value: value_of(item), timestamp: self.timestamp, siblings };
+            let version =
+                Version { item, value: value_of(item), timestamp: self.timestamp, siblings: Arc::new(siblings) };
             ctx.send(item, Message::Prepare { version });
         }
     }
