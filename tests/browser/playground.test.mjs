@@ -467,6 +467,7 @@ test("a request takes your own text by keyboard, and says what it can't type", a
   await page.getByRole("alert").filter({ hasText: "You can’t type “€” here" }).waitFor();
   assert.deepEqual(await axe(page), []);
   await press(page, "Backspace", "Enter");
+  await page.getByLabel("More experiments and requests").and(page.locator(":focus")).waitFor();
   await clickButton(page, "Table");
   await runUntil(page, async () => (await rowsWith(page, /w\W*i\W*x/)).length > 1);
   assert.deepEqual(await faults(), []);

@@ -27,6 +27,14 @@ const MAX_PROCESS_BUTTONS: usize = 16;
 /// The controls above the plot reach this far into it, px.
 const CONTROLS_OVERHANG: f32 = 2.0;
 
+/// When the open popover closes, the focus returns to the element with this id.
+pub fn note_opener(id: &str) {
+    if let Some(container) = browser::element(CONTAINER_ID) {
+        // This fails only for a name that no attribute can have.
+        let _ = container.set_attribute(OPENER, id);
+    }
+}
+
 /// The element that holds the buttons. `on_focus` is called when the focus enters or leaves one of them.
 pub fn container(on_focus: Callback<FocusEvent>, dispatch: &Callback<Input>) -> Html {
     let dispatch = dispatch.clone();
@@ -40,9 +48,8 @@ pub fn container(on_focus: Callback<FocusEvent>, dispatch: &Callback<Input>) -> 
         dispatch.emit(SelectionMessage::Select(selection).into());
         // The popover exists only after the page has been rendered.
         wasm_bindgen_futures::spawn_local(async move {
-            if let Some(container) = browser::element(CONTAINER_ID).filter(|_| browser::focus(POPOVER_ID)) {
-                // This fails only for a name that no attribute can have.
-                let _ = container.set_attribute(OPENER, &button.id());
+            if browser::focus(POPOVER_ID) {
+                note_opener(&button.id());
             }
         });
     });

@@ -19,6 +19,9 @@ use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::{icon, sized_icon};
 use crate::ui::widgets::menu;
 
+/// The id of the button that opens the menu beside the main button.
+pub(super) const MORE_MENU_ID: &str = "more-requests";
+
 pub fn footer(session: &Session, dispatch: &Callback<Input>) -> Html {
     let world = session.world();
     let violation = world.violations().iter().find(|violation| violation.event == session.playback.event);
@@ -139,7 +142,7 @@ fn more_menu(shown: &Shown, has_experiments: bool, dispatch: &Callback<Input>) -
     let label = if has_experiments { "More experiments and requests" } else { "More requests" };
     html! {
         <details class="foot-menu" onkeydown={menu::close_on_escape}>
-            <summary class="wide primary has-menu" aria-label={label}></summary>
+            <summary id={MORE_MENU_ID} class="wide primary has-menu" aria-label={label}></summary>
             { tools::drawer().map_or_else(loading_menu, |drawer| (drawer.more_menu)(shown, dispatch)) }
         </details>
     }

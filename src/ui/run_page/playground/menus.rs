@@ -3,7 +3,7 @@
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
-use super::footer::press;
+use super::footer::{MORE_MENU_ID, press};
 use crate::model::{ProcessId, Variant};
 use crate::scene::input::scene_input::Selection;
 use crate::session::labels::rule_name;
@@ -17,7 +17,7 @@ use crate::sim::Action;
 use crate::ui::browser::browser;
 use crate::ui::run_page::heading::with_names;
 use crate::ui::run_page::menus::fields::field_id;
-use crate::ui::run_page::picture::marks::POPOVER_ID;
+use crate::ui::run_page::picture::marks::{POPOVER_ID, note_opener};
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::cached::cached;
 use crate::ui::widgets::icon::sized_icon;
@@ -96,7 +96,11 @@ fn requests(shown: &Shown, dispatch: &Callback<Input>) -> Html {
 fn edit_button(process: ProcessId, offer: u8, request: &str, dispatch: &Callback<Input>) -> Html {
     let onclick = dispatch.reform(move |_| {
         // That menu isn't in the page yet.
-        Timeout::new(0, move || _ = browser::focus(&field_id(offer, 0)) || browser::focus(POPOVER_ID)).forget();
+        let enter_menu = move || {
+            _ = browser::focus(&field_id(offer, 0)) || browser::focus(POPOVER_ID);
+            note_opener(MORE_MENU_ID);
+        };
+        Timeout::new(0, enter_menu).forget();
         SelectionMessage::Select(Selection::Process(process)).into()
     });
     html! { <button type="button" aria-description={request.to_owned()} {onclick}>{ "Edit…" }</button> }
