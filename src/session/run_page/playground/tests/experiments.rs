@@ -1,6 +1,7 @@
 //! Tests of the experiments, and of the section `playground:` that declares them.
 
 use orrery_atlas::internal::listed_scenario;
+use orrery_core::internal::experiment_plan;
 
 use super::super::{experiment, headline};
 use super::*;
@@ -47,17 +48,16 @@ fn fault_of_experiment(session: &mut Session, index: usize) -> Option<String> {
     // The scenario's own run is the reference, and `orrery test` holds that to its `expect` lines.
     let plan = scenario.declared.plan.clone();
     let event = session.playback.event;
-    let reference = crate::session::Shown::with_plan(session.run.entry, plan, event + 1, event);
+    let played = |plan| crate::session::Shown::with_plan(session.run.entry, plan, event + 1, event);
     let events = |shown: &crate::session::Shown| {
         let rows = shown.recording().rows(0, event);
         rows.map(|(_, row)| (row.at, row.kind, row.process, row.peer, row.mark)).collect::<Vec<_>>()
     };
-    let is_same_run = if reference.recording().plan() == session.recording().plan() {
-        reference.world().digest() == session.world().digest()
-    } else {
-        // The playground has kept a parameter, which may change the contents of messages but no event.
-        events(&reference) == events(session)
-    };
+
+    // A parameter that the playground keeps may change the contents of messages, but no event.
+    let reference = played(experiment_plan(&**session.recording().algorithm(), plan.clone()));
+    let is_same_run =
+        reference.world().digest() == session.world().digest() && events(&played(plan)) == events(session);
     let is_at_ending = scenario.ends_at() == event || scenario.ends_at() == u32::MAX;
     let is_broken = |status: &PropertyStatus| matches!(status, PropertyStatus::Broken { .. });
     let is_violated = session.world().property_statuses().iter().any(is_broken);

@@ -39,7 +39,10 @@ pub fn draw(view: &GlobalState<'_, EPaxos>) -> StatePicture {
         }
 
         // An unlisted instance only gets an arrow while it holds up a committed command.
-        let Some(proposal) = replica.committed_proposal(**instance).filter(|_| !record.executed) else { continue };
+        if record.executed {
+            continue;
+        }
+        let Some(proposal) = replica.committed_proposal(**instance) else { continue };
         for (other, _) in &latest {
             if other.number < proposal.implied_up_to(other.leader) && replica.committed_proposal(**other).is_none() {
                 picture.edge(&instance.to_string(), &other.to_string(), "waits for");
