@@ -10,7 +10,7 @@ use crate::model::{ProcessId, RoleStyle, SECOND};
 use crate::scene::draw::display_list::DisplayList;
 use crate::session::run_page::picture::outline::outline;
 use crate::session::run_page::playground::buttons::button;
-use crate::session::run_page::playground::clock::{is_full, is_request_due, live_clock};
+use crate::session::run_page::playground::clock::{is_full, is_request_due, live_clock, motion};
 use crate::session::run_page::playground::headline;
 use crate::session::{ActMessage, Input, PlayButton, PlayMessage, Session, SessionMessage};
 use crate::sim::Action;
@@ -85,6 +85,7 @@ impl Demo {
             screen,
             clock: Some(live_clock(shown)),
             told_process: headline::told(shown).and_then(|told| told.process),
+            motion: motion(shown),
             table_share: Some(0.34),
             hides_legend: true,
             hides_table: screen == Screen::Phone,

@@ -30,6 +30,7 @@ pub use crate::model::added::Undigested;
 pub use crate::model::argument::Argument;
 pub use crate::model::compact_sort::compact_sort;
 pub use crate::model::id::with_process_names;
+pub use crate::model::process_parts::{MAX_CELLS, PartForm, PartsData, ProcessPart, pips};
 pub use crate::model::range_set::ranges_of;
 pub use crate::model::shared_list::SharedList;
 pub use crate::model::shared_map::SharedMap;
@@ -67,6 +68,7 @@ pub use crate::sim::act::Act;
 pub use crate::sim::additions::{
     AddedRequest, ValueNames, view_with_gauges, view_with_instances, view_with_request, view_with_value_names,
 };
+pub use crate::sim::appearance::parts_of;
 pub use crate::sim::arguments::{arguments_of, arguments_text};
 pub use crate::sim::assumptions::{DUPLICATE_BY_HAND, has_fifo_link, percent, set_fifo, unmet_by_actions};
 pub use crate::sim::budget::{Limit, exceeds_property_work};
@@ -87,7 +89,9 @@ pub use crate::sim::start::indications_at_start;
 pub use crate::sim::state_row::QuorumGoal;
 pub use crate::sim::stored::{StoredItem, versions_value};
 pub use crate::sim::verdict::{CutShort, OpenQuestions, PropertyRemark, RunVerdict, Undecided};
-pub use crate::sim::view_spec::{branch_label, holder_label, view_with_branch_label, view_with_holder_label};
+pub use crate::sim::view_spec::{
+    branch_label, declared_layout, holder_label, view_with_branch_label, view_with_holder_label,
+};
 pub use crate::trace::chosen::chosen_element;
 pub use crate::trace::picture::state_picture;
 pub use crate::trace::sent::sent_serials;

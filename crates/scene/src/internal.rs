@@ -18,11 +18,12 @@ pub use crate::scene::run_view::key_steps::{KeyStep, key_steps};
 pub use crate::scene::run_view::legend::Symbol;
 pub use crate::scene::run_view::moments::{StatePanel, moments, state_legend, state_panel};
 pub use crate::scene::run_view::network::partition::partition_sides;
+pub use crate::scene::run_view::network::parts::words::add_part_columns;
 pub use crate::scene::run_view::network::{MAX_CAPTIONED, network_view};
 pub use crate::scene::run_view::news::Subject;
 pub use crate::scene::run_view::news::outcome::outcome_of_move;
 pub use crate::scene::run_view::options::{
-    Cut, CutKind, Landmarks, LiveClock, Picture, QuestionMarks, RunOptions, Screen,
+    Cut, CutKind, Landmarks, LiveClock, Motion, Picture, QuestionMarks, RunOptions, Screen,
 };
 pub use crate::scene::run_view::outline::{ColumnChoice, Outline, PhaseStrip};
 pub use crate::scene::run_view::stacked::clock::SharedClock;

@@ -16,6 +16,7 @@ use crate::session::run_page::heading::changed::change_up_to;
 use crate::session::run_page::heading::narration::{WatchView, build_watch_view, commentary, is_violated_at};
 use crate::session::run_page::picture::outline::last_planned_event;
 use crate::session::run_page::picture::side_chart;
+use crate::session::run_page::playground::clock::motion;
 use crate::session::run_page::playground::headline::told;
 use crate::session::session::Session;
 use crate::session::shown::Shown;
@@ -198,6 +199,7 @@ pub(crate) fn add_watch_marks(shown: &Shown, options: &mut RunOptions) {
         shown.selection.previewed_fault.clone().filter(|_| has_menu).or_else(|| shown.dragged_partition());
     if shown.is_live() {
         options.told_process = told(shown).and_then(|told| told.process);
+        options.motion = motion(shown);
     } else {
         let (story, event) = (shown_story(shown), shown.playback.event);
         options.is_ending = story.is_some_and(|story| story.ends_at == event);

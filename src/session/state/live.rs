@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use orrery_core::internal::ProgramScenario;
-use orrery_scene::internal::Subject;
+use orrery_scene::internal::{Motion, Subject};
 
 use crate::model::{IndicationKind, ProcessId, RoleStyle};
 use crate::sim::{EventKind, Plan, World};
@@ -50,6 +50,8 @@ pub(crate) struct Told {
 pub(crate) struct Holds {
     /// How much longer the clock stands still.
     pub left: u64,
+    /// The event of the latest hold, and how long that has lasted.
+    pub motion: Motion,
     /// How much longer it then takes to get back to full speed.
     pub ramp: u64,
     /// How long the clock has run, not counting the holds.

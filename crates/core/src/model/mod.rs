@@ -12,6 +12,7 @@ pub(crate) mod id;
 pub(crate) mod state_picture;
 mod log;
 mod per_process;
+pub(crate) mod process_parts;
 pub(crate) mod range_set;
 pub(crate) mod shared_list;
 pub(crate) mod shared_map;

@@ -9,6 +9,7 @@ use super::delays::DelayDraws;
 use super::durations::Durations;
 use super::keywords::{CellStyle, MessageStyle, ObjectKind, RoleAppearance};
 use super::mistake::{ProgramError, SourceLocation};
+use super::parse_parts::{LayoutDeclaration, PartDeclaration};
 use super::picture::PictureDeclaration;
 use super::syntax::{
     Assumptions, Expr, Handler, Name, ParameterDeclaration, PropertyDeclaration, TextPiece, VariableDeclaration,
@@ -70,6 +71,9 @@ pub struct Definition {
     pub role_styles: Vec<(Name, RoleAppearance)>,
     pub columns: Vec<Column>,
     pub picture: Option<PictureDeclaration>,
+    /// What Network draws on and beside the processes.
+    pub parts: Vec<PartDeclaration>,
+    pub layout: LayoutDeclaration,
     /// The texts of `show me as "…"`.
     pub lane_captions: Vec<Column>,
     pub message_looks: Vec<MessageLook>,

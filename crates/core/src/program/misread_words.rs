@@ -50,6 +50,7 @@ pub fn words_as_conditions<'p>(program: &'p Definition, hooks: &'p [Hook], nodes
     let mut conditions: Vec<&Expr> = nodes.iter().flat_map(|node| tested_by(*node)).collect();
     conditions.extend(claims.into_iter().chain(branches));
     conditions.extend(columns.flat_map(|column| &column.condition));
+    conditions.extend(program.parts.iter().flat_map(|part| &part.condition));
 
     // Follow each condition to the parts that give it its value.
     let sources = WordSources::of(program, nodes);

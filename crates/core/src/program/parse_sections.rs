@@ -17,11 +17,11 @@ use super::syntax::{Expr, Name, PropertyDeclaration, TemporalOperator};
 use super::warning::{Concern, ProgramWarning};
 
 /// The keywords that begin a section, besides [`SECTION_KEYWORDS`]. Elsewhere they are ordinary names.
-const SOFT_KEYWORDS: [&str; 9] =
-    ["language", "role", "record", "const", "rule", "scenario", "gauge", "phases", "picture"];
+const SOFT_KEYWORDS: [&str; 10] =
+    ["language", "role", "record", "const", "rule", "scenario", "gauge", "phases", "picture", "layout"];
 
 /// The sections that are about the whole program, so that a role can't have them.
-const GLOBAL_SECTIONS: [&str; 13] = [
+const GLOBAL_SECTIONS: [&str; 14] = [
     "language",
     "algorithm",
     "run",
@@ -35,10 +35,12 @@ const GLOBAL_SECTIONS: [&str; 13] = [
     "rule",
     "scenario",
     "picture",
+    "layout",
 ];
 
 /// The sections whose numbers never reach a process.
-const SECTIONS_WITHOUT_CODE: [&str; 7] = ["language", "run", "assumes", "parameters", "role", "show", "picture"];
+const SECTIONS_WITHOUT_CODE: [&str; 8] =
+    ["language", "run", "assumes", "parameters", "role", "show", "picture", "layout"];
 
 /// Parses all sections of a program.
 pub fn parse(text: &str, version: u8) -> Result<Definition, Vec<ProgramError>> {
@@ -163,6 +165,7 @@ impl<'l, 'a> SectionParser<'l, 'a> {
             "clients" => self.parse_clients(cursor, location),
             "show" => self.parse_show(cursor),
             "picture" => self.parse_picture(cursor),
+            "layout" => self.parse_layout(cursor),
             "phases" => self.parse_phases(cursor),
             "assignment" if matches!(cursor.peek(), Some(Token::Name(_))) => {
                 let message = "this file is an assignment, not a program; open it under Teach, or use “orrery grade”";

@@ -5,14 +5,19 @@ use super::definition::{Column, Definition, MessageLook, Owner};
 use super::keywords::{CELL_STYLES, CellStyle, MESSAGE_STYLES, ROLE_STYLES, join_names, look_up};
 use super::lexer::Token;
 use super::mistake::{ErrorKind, fail};
+use super::parse_parts::{PART_KINDS, PartKind, parse_condition, parse_part};
 use super::parse_say::parse_template;
 use super::parse_sections::{SectionParser, push_bounded};
+use super::picture::STYLES;
 use super::syntax::{Expr, ExprKind, Name};
+use crate::model::state_picture::PartStyle;
 
 impl SectionParser<'_, '_> {
     pub fn parse_show(&mut self, cursor: &mut Cursor<'_, '_>) -> ParseResult<()> {
-        let owner = self.owner;
-        let is_about_messages = cursor.peek_at(1) == Some(Token::Punct(":")) && cursor.eat("messages");
+        let has_heading = matches!((cursor.peek(), cursor.peek_at(1)), (Some(Token::Name(_)), Some(Token::Punct(":"))));
+        let is_about_messages = has_heading && cursor.eat("messages");
+        let names_role = has_heading && !is_about_messages && self.owner.is_none() && cursor.peek_at(2).is_none();
+        let owner = if names_role { self.parse_members(cursor)? } else { self.owner };
         cursor.eat(":");
         self.parse_each(cursor, |program, cursor| match is_about_messages {
             true => parse_message_look(program, cursor),
@@ -21,7 +26,7 @@ impl SectionParser<'_, '_> {
     }
 }
 
-/// Parses a column of the state table, the words under a process's name, or the style of a role.
+/// Parses a column of the state table, a part, the words under a process's name, or the style of a role.
 fn parse_column(program: &mut Definition, cursor: &mut Cursor<'_, '_>, owner: Owner) -> ParseResult<()> {
     let (label, is_bare_name) = match cursor.eat_quoted() {
         Some(label) => (label, false),
@@ -39,6 +44,10 @@ fn parse_column(program: &mut Definition, cursor: &mut Cursor<'_, '_>, owner: Ow
     }
     if template.is_none() && cursor.eat("as") {
         let Name { name: phrase, location } = cursor.expect_name("a style (such as “leader” or “queue”)")?;
+        if let Some(kind) = part_kind(&phrase, is_bare_name && label.name == "me", cursor) {
+            let part = parse_part(cursor, (owner, label.name, value), kind)?;
+            return push_bounded(&mut program.parts, part, location);
+        }
         if let (true, Ok(style)) = (is_bare_name, look_up(&phrase, ROLE_STYLES)) {
             return push_bounded(&mut program.role_styles, (label, style), location);
         }
@@ -47,12 +56,12 @@ fn parse_column(program: &mut Definition, cursor: &mut Cursor<'_, '_>, owner: Ow
             Some(CellStyle::Queue | CellStyle::Log | CellStyle::Slots) => prefix = cursor.eat_text(),
             Some(_) => {}
             None => {
-                let known = format!("{}, {}", join_names(ROLE_STYLES), join_names(CELL_STYLES));
+                let known = [join_names(ROLE_STYLES), join_names(CELL_STYLES), join_names(&PART_KINDS[1..])].join(", ");
                 return fail(location, ErrorKind::UnknownPhrase { phrase, of: "style", known });
             }
         }
     }
-    let condition = if cursor.eat("when") { Some(cursor.parse_expr()?) } else { None };
+    let condition = parse_condition(cursor)?;
     let is_caption = is_bare_name && label.name == "me" && template.is_some();
     let column = Column {
         owner,
@@ -66,6 +75,15 @@ fn parse_column(program: &mut Definition, cursor: &mut Cursor<'_, '_>, owner: Ow
         local_count: 0,
     };
     push_bounded(if is_caption { &mut program.lane_captions } else { &mut program.columns }, column, label.location)
+}
+
+/// The part that the word after `as` declares, with the style of a fill. A queue without brackets is a column.
+fn part_kind(phrase: &str, is_about_me: bool, cursor: &Cursor<'_, '_>) -> Option<(PartKind, PartStyle)> {
+    match (look_up(phrase, STYLES), look_up(phrase, PART_KINDS)) {
+        (Ok(style), _) if is_about_me => Some((PartKind::Fill, style)),
+        (_, Ok(PartKind::Queue)) if cursor.peek() != Some(Token::Punct("(")) => None,
+        (_, kind) => Some((kind.ok()?, PartStyle::Plain)),
+    }
 }
 
 /// Parses `ACK "round {n}" as reply like PING`. Only the name is required.

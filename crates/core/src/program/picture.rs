@@ -33,7 +33,7 @@ const KINDS: &[KeywordEntry<PictureKind>] = &[
     ("curve", PictureKind::Curve),
 ];
 
-const STYLES: &[KeywordEntry<PartStyle>] = &[
+pub(super) const STYLES: &[KeywordEntry<PartStyle>] = &[
     ("plain", PartStyle::Plain),
     ("active", PartStyle::Active),
     ("good", PartStyle::Good),
@@ -111,7 +111,7 @@ pub struct DrawStatement {
     pub(super) meaning: Option<Expr>,
 }
 
-fn meaning_of<T: Copy>(word: &Name, of: &'static str, table: &[KeywordEntry<T>]) -> ParseResult<T> {
+pub(super) fn meaning_of<T: Copy>(word: &Name, of: &'static str, table: &[KeywordEntry<T>]) -> ParseResult<T> {
     look_up(&word.name, table).or_else(|_| {
         fail(word.location, ErrorKind::UnknownPhrase { phrase: word.name.clone(), of, known: join_names(table) })
     })
@@ -154,7 +154,7 @@ pub fn parse_draw(cursor: &mut Cursor<'_, '_>) -> ParseResult<StatementKind> {
 }
 
 /// Turns the strings that an argument can stand for into templates.
-fn parse_placeholders(expr: &mut Expr) -> ParseResult<()> {
+pub(super) fn parse_placeholders(expr: &mut Expr) -> ParseResult<()> {
     match &mut expr.kind {
         ExprKind::Text(text) => {
             let mut values = Vec::new();
@@ -284,7 +284,7 @@ impl<'p> Interpreter<'p, '_> {
         Ok(())
     }
 
-    fn eval_text(&mut self, expr: &'p Expr) -> EvalResult<String> {
+    pub(super) fn eval_text(&mut self, expr: &'p Expr) -> EvalResult<String> {
         let (mut text, symbols) = (String::new(), &self.program.symbol_names);
         match &expr.kind {
             ExprKind::Conditional(parts) => {

@@ -52,10 +52,11 @@ pub(super) fn resolve_names(program: &mut Definition, hooks: &mut [Hook]) -> Res
         resolver.resolve_handler([CodeRegion::Condition, CodeRegion::Observer], None, &mut hook.code);
     }
     resolver.resolve_top_level_exprs(program);
-    // The picture comes last, because the numbers of the other strings are part of a run's digest.
+    // The pictures come last, because the numbers of the other strings are part of a run's digest.
     if let Some(picture) = &mut program.picture {
         resolver.resolve_handler([CodeRegion::Picture; 2], None, &mut picture.code);
     }
+    resolver.resolve_parts(program);
     resolver.check_calls();
     let Resolver { mut found, reads_clock, .. } = resolver;
     found.errors.extend(program.check_client_store(&found.indications).err().map(|error| *error));
@@ -226,6 +227,18 @@ impl Resolver<'_> {
             for default in defaults.iter().flatten() {
                 self.resolve_expr(CodeRegion::Initialiser, role, &mut default.clone());
             }
+        }
+    }
+
+    fn resolve_parts(&mut self, program: &mut Definition) {
+        for part in &mut program.parts {
+            let owner = part.owner;
+            part.local_count = self.resolve_region(CodeRegion::Display, owner, |it| it.resolve_part(part)).local_count;
+        }
+        for place in &mut program.layout.places {
+            let exprs = place.condition.iter_mut().chain([&mut place.place]);
+            place.local_count =
+                self.resolve_region(CodeRegion::Display, place.owner, |it| it.resolve_exprs(exprs)).local_count;
         }
     }
 

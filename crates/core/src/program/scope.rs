@@ -201,6 +201,12 @@ impl<'d> Scope<'d> {
         self.locals.push(Binding::new(local.clone(), true));
     }
 
+    /// Declares `it` as the first local, even if the program has something else of that name.
+    pub fn declare_item(&mut self) {
+        self.slot_count = self.slot_count.max(1);
+        self.locals.push(Binding::new(Local { name: "it".to_owned(), location: self.location, slot: 0 }, true));
+    }
+
     /// Number of visible locals, so that those of a comprehension can be dropped after it.
     pub fn binding_count(&self) -> usize {
         self.locals.len()

@@ -3,6 +3,7 @@
 use super::Datum;
 use super::assignment::Hook;
 use super::definition::Definition;
+use super::parse_parts::PartDeclaration;
 use super::syntax::{AssignTarget, Expr, ExprKind, Handler, Statement, StatementKind, Storage, VariableDeclaration};
 use crate::model::Set;
 
@@ -86,6 +87,8 @@ impl Definition {
         for column in self.columns.iter().chain(&self.lane_captions) {
             skipped.extend(column.condition.iter().chain([&column.value]));
         }
+        skipped.extend(self.parts.iter().flat_map(PartDeclaration::expressions));
+        skipped.extend(self.layout.places.iter().flat_map(|it| it.condition.iter().chain([&it.place])));
         for node in &nodes {
             match *node {
                 Node::Statement(StatementKind::Assert(assertion)) => skipped.extend(&assertion.values),

@@ -19,6 +19,7 @@ use super::table::column_role;
 use super::words::{InternedNames, ProgramIndication};
 use crate::history::OperationKind;
 use crate::model::argument::Argument;
+use crate::model::process_parts::ProcessParts;
 use crate::model::state_picture::StatePicture;
 use crate::model::{Badge, IndicationKind, ProcessId, ProcessSummary, ReplyVerdict, Role, Time, Value, Variable};
 use crate::program::definition::{Definition, Owner, is_visible};
@@ -402,6 +403,10 @@ impl DynAlgorithm for ProgramAlgorithm {
 
     fn state_row(&self, state: &dyn DynValue, env: &LocalEnv) -> StateRow {
         ProcessState::downcast(state).map(|state| self.row_of(state, env.clock)).unwrap_or_default()
+    }
+
+    fn parts(&self, state: &dyn DynValue, env: &LocalEnv) -> ProcessParts {
+        ProcessState::downcast(state).map(|state| self.parts_of(state, env.clock)).unwrap_or_default()
     }
 
     fn declared_role(&self, process: ProcessId) -> Option<u8> {

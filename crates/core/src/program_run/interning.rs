@@ -58,7 +58,7 @@ fn label_of(program: &Definition, look: &MessageLook) -> MessageLabel {
     }
 }
 
-/// A view with the program's phases and message labels. If the program has only one role, that is the plain role.
+/// A view with the program's phases, message labels, and layout. If the program has only one role, that is the plain role.
 pub fn view_of(program: &Definition, declared: ViewSpec) -> &'static ViewSpec {
     // A program's timeouts were chosen for the delays of its default plan.
     let playground = declared.playground.constant_delay();
@@ -71,11 +71,14 @@ pub fn view_of(program: &Definition, declared: ViewSpec) -> &'static ViewSpec {
     };
     let view = ViewSpec { playground, plain_role, is_sparse, ..declared };
     let labels: Vec<MessageLabel> = program.message_looks.iter().map(|look| label_of(program, look)).collect();
+    let layout = program.layout.layout;
+    let titles = &program.layout.titles;
     VIEWS.with_borrow_mut(|views| {
         let is_same = |known: &&&ViewSpec| {
             known.phases == sequences
                 && known.messages == labels
-                && ***known == view.phases(known.phases).messages(known.messages)
+                && known.layout.1 == titles
+                && ***known == view.phases(known.phases).messages(known.messages).layout(layout, known.layout.1)
         };
         if let Some(known) = views.iter().find(is_same) {
             return *known;
@@ -85,7 +88,7 @@ pub fn view_of(program: &Definition, declared: ViewSpec) -> &'static ViewSpec {
         }
         let leak = |sequence: &Vec<String>| &*sequence.iter().map(|it| intern_bounded(it)).collect::<Vec<_>>().leak();
         let phases = sequences.iter().map(leak).collect::<Vec<_>>().leak();
-        let view = &*Box::leak(Box::new(view.phases(phases).messages(labels.leak())));
+        let view = &*Box::leak(Box::new(view.phases(phases).messages(labels.leak()).layout(layout, leak(titles))));
         views.push(view);
         view
     })

@@ -14,6 +14,7 @@ mod events;
 mod holdings;
 mod facts;
 mod interning;
+mod parts;
 mod picture;
 pub(crate) mod planned;
 pub(crate) mod process;

@@ -31,6 +31,7 @@ use super::view_spec::ViewSpec;
 use crate::clocks::Timestamp;
 use crate::history::{Datum, OperationKind};
 use crate::model::argument::Argument;
+use crate::model::process_parts::ProcessParts;
 use crate::model::state_picture::StatePicture;
 use crate::model::{Badge, IndicationKind, ProcessId, ProcessSummary, ReplyVerdict, Role, Time, Value, Variable};
 use crate::sim::row_holdings::holdings_from_row;
@@ -428,6 +429,12 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
 
     fn state_row(&self, state: &dyn DynValue, env: &LocalEnv) -> StateRow {
         downcast::<A>(state).state_row(env, &self.options)
+    }
+
+    fn parts(&self, state: &dyn DynValue, env: &LocalEnv) -> ProcessParts {
+        let mut parts = ProcessParts::default();
+        downcast::<A>(state).parts(&mut parts, env, &self.options);
+        parts
     }
 
     fn shown_fields(&self, message: &dyn DynValue) -> Vec<(&'static str, Value)> {

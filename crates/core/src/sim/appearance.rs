@@ -1,14 +1,17 @@
 //! Appearance of processes in the pictures.
 
 use super::contract::{Algorithm, Message as _, PlanSettings};
+use super::dyn_value::DynValue;
+use super::erased::DynAlgorithm;
 use super::held::{Evidence, Holdings, LocalEnv};
 use super::narration::Narration;
 use super::property::GlobalState;
 use super::state_row::StateRow;
 use super::telling::StepView;
-use super::view_spec::ViewSpec;
+use super::view_spec::{ColumnStyle, ViewSpec};
 use super::world::World;
 use crate::clocks::{ClockKind, Timestamp};
+use crate::model::process_parts::{PartsData, ProcessParts};
 use crate::model::state_picture::StatePicture;
 use crate::model::{Badge, IndicationKind, ProcessId, ProcessSummary, Role, RoleStyle, Value};
 
@@ -46,6 +49,12 @@ pub trait Appearance: Algorithm {
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {
         let _ = (env, options);
         StateRow::new(self.role().name)
+    }
+
+    /// Declares what Network draws on and beside the process. By default, that is its queues, logs, and quorums.
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Self::Options) {
+        let _ = (env, options);
+        add_default_parts(parts, &Self::VIEW);
     }
 
     /// What happened in a step of this process, and why. With `None`, the view only says what was received and sent.
@@ -136,6 +145,19 @@ pub trait Appearance: Algorithm {
         let _ = (from, message);
         None
     }
+}
+
+fn add_default_parts(parts: &mut ProcessParts, view: &ViewSpec) {
+    for column in view.columns.iter().filter(|column| !column.is_optional) {
+        if matches!(column.style, ColumnStyle::Queue | ColumnStyle::Log) || !column.counted_kinds.is_empty() {
+            parts.column(column.heading, column.name);
+        }
+    }
+}
+
+/// What Network draws for a process in this state.
+pub fn parts_of(algorithm: &dyn DynAlgorithm, state: &dyn DynValue, env: &LocalEnv) -> PartsData {
+    algorithm.parts(state, env).data
 }
 
 /// Ring or tree in which an algorithm arranges its processes.

@@ -29,6 +29,7 @@ use super::view_spec::ViewSpec;
 use crate::clocks::Timestamp;
 use crate::history::{Datum, OperationKind};
 use crate::model::argument::Argument;
+use crate::model::process_parts::ProcessParts;
 use crate::model::state_picture::StatePicture;
 use crate::model::{Badge, IndicationKind, ProcessId, ProcessSummary, ReplyVerdict, Role, Time, Value, Variable};
 
@@ -265,6 +266,12 @@ pub trait DynAlgorithm {
     fn state_row(&self, state: &dyn DynValue, env: &LocalEnv) -> StateRow {
         let _ = env;
         StateRow::new(self.role_and_badge(state).0.name)
+    }
+    /// What Network draws on and beside the process.
+    #[doc(hidden)]
+    fn parts(&self, state: &dyn DynValue, env: &LocalEnv) -> ProcessParts {
+        let _ = (state, env);
+        ProcessParts::default()
     }
     /// What happened in a step of a process, and why.
     fn narrate(&self, step: &ProcessStep<'_>) -> Option<Narration> {

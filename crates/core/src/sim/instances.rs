@@ -25,6 +25,7 @@ use super::property::{DynGlobalState, FirstViolation, LivenessProgress};
 use super::state_row::StateRow;
 use super::telling::{ProcessStep, ProcessStepCause};
 use crate::history::Datum;
+use crate::model::process_parts::ProcessParts;
 use crate::model::state_picture::StatePicture;
 use crate::model::{Badge, IndicationKind, ProcessId, ProcessSummary, Role, StateHasher, Time, Value, Variable};
 
@@ -373,6 +374,10 @@ impl DynAlgorithm for InstanceLayer {
         let instances = downcast::<Instances>(state);
         let pending = if instances.upcoming.is_some() { ", request pending" } else { "" };
         row.note(format!("{} {}{pending}", self.names.noun, instances.count().max(1)))
+    }
+
+    fn parts(&self, state: &dyn DynValue, env: &LocalEnv) -> ProcessParts {
+        self.inner.parts(shown_state(state), env)
     }
 
     fn counts_for(&self, state: &dyn DynValue, from: ProcessId, message: &dyn DynValue) -> Option<u8> {

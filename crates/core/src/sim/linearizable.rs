@@ -22,6 +22,7 @@ use super::state_row::StateRow;
 use super::telling::ProcessStep;
 use crate::clocks::Timestamp;
 use crate::history::{OperationKind, SequentialSpec};
+use crate::model::process_parts::ProcessParts;
 use crate::model::{Badge, Map, ProcessId, ProcessSummary, Role, Synchrony, Value, Variable};
 
 const NAME: &str = "linearizable";
@@ -376,6 +377,7 @@ impl DynAlgorithm for Judged {
         fn fields(message: &dyn DynValue) -> Vec<(&'static str, Value)>;
         fn tell(step: &ProcessStep<'_>) -> Option<String>;
         fn state_row(state: &dyn DynValue, env: &LocalEnv) -> StateRow;
+        fn parts(state: &dyn DynValue, env: &LocalEnv) -> ProcessParts;
         fn narrate(step: &ProcessStep<'_>) -> Option<Narration>;
         fn shown_fields(message: &dyn DynValue) -> Vec<(&'static str, Value)>;
         fn samples(state: &dyn DynValue, env: &LocalEnv, samples: &mut Vec<Sample>);

@@ -18,7 +18,7 @@ mod action;
 mod adapter;
 pub(crate) mod additions;
 pub(crate) mod instances;
-mod appearance;
+pub(crate) mod appearance;
 pub(crate) mod arguments;
 pub(crate) mod assumptions;
 mod automatic;
@@ -83,6 +83,7 @@ mod world;
 
 #[doc(hidden)]
 pub use crate::former::sim::*;
+pub use crate::model::process_parts::{Claim, NetworkLayout, PartItem, PartSymbol, ProcessParts};
 pub use crate::model::state_picture::{PartStyle, PictureKind, StatePicture};
 pub use act_words::{ParseActionError, read_action, read_script_entry, read_time};
 pub use action::{Action, Refusal};

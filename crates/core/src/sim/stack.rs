@@ -30,6 +30,7 @@ use super::step::Step;
 use super::telling::{ProcessStep, ProcessStepCause};
 use crate::clocks::Timestamp;
 use crate::links::{LinkAbstraction, LinkStack, process_random_below};
+use crate::model::process_parts::ProcessParts;
 use crate::model::{
     Badge, Map, MessageFamily, MessageKind, ProcessId, ProcessSummary, ReplyVerdict, Role, StateHasher, Value,
     Variable, digest_of,
@@ -514,6 +515,10 @@ impl DynAlgorithm for LinkLayer {
 
     fn state_row(&self, state: &dyn DynValue, env: &LocalEnv) -> StateRow {
         self.inner().state_row(inner_state(state), env)
+    }
+
+    fn parts(&self, state: &dyn DynValue, env: &LocalEnv) -> ProcessParts {
+        self.inner().parts(inner_state(state), env)
     }
 
     fn samples(&self, state: &dyn DynValue, env: &LocalEnv, samples: &mut Vec<super::Sample>) {

@@ -3,6 +3,7 @@
 
 use super::additions::Addition;
 use super::play::PlaygroundSpec;
+use crate::model::process_parts::NetworkLayout;
 
 /// How the run view presents an algorithm. Every part is optional, and the view falls back on the names in the code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -45,6 +46,8 @@ pub struct ViewSpec {
     /// The legend's words for a link of the tree that is used in both directions.
     pub(crate) branch_label: &'static str,
     pub(crate) addition: Addition,
+    /// How Network arranges the processes, with the title of each group.
+    pub(crate) layout: (NetworkLayout, &'static [&'static str]),
 }
 
 /// A view that declares only the legend's words for a thick lane.
@@ -63,6 +66,10 @@ pub const fn view_with_branch_label(label: &'static str) -> ViewSpec {
 
 pub fn branch_label(view: &ViewSpec) -> &'static str {
     view.branch_label
+}
+
+pub fn declared_layout(view: &ViewSpec) -> (NetworkLayout, &'static [&'static str]) {
+    view.layout
 }
 
 impl ViewSpec {
@@ -87,6 +94,7 @@ impl ViewSpec {
             badges_form_cut: false,
             addition: Addition::None,
             holder_label: None,
+            layout: (NetworkLayout::Automatic, &[]),
             branch_label: "tree link",
         }
     }
@@ -113,6 +121,12 @@ impl ViewSpec {
 
     pub const fn tiers(self, tiers: &'static [&'static [&'static str]]) -> ViewSpec {
         ViewSpec { tiers, ..self }
+    }
+
+    /// Chooses the layout of Network. It has one group for each title, and an empty title isn't drawn. A process
+    /// names its group with `ProcessParts::place`, or else belongs to its tier.
+    pub const fn layout(self, layout: NetworkLayout, titles: &'static [&'static str]) -> ViewSpec {
+        ViewSpec { layout: (layout, titles), ..self }
     }
 
     #[doc(hidden)]

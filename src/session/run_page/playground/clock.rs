@@ -1,7 +1,7 @@
 //! The clock of a playground. It turns real time into simulated time, and plays the events that fall due.
 
 use orrery_core::internal::with_commas;
-use orrery_scene::internal::LiveClock;
+use orrery_scene::internal::{LiveClock, Motion};
 
 use super::buttons::button;
 use super::pace::{EASE_MICROS, ease_percent, hurry, speed};
@@ -27,6 +27,11 @@ pub(crate) fn now(shown: &Shown) -> Time {
 /// The clock for the picture.
 pub(crate) fn live_clock(shown: &Shown) -> LiveClock {
     LiveClock { now: now(shown), micros_per_second: speed(shown) }
+}
+
+/// What the parts of the picture need to move, as long as the clock runs.
+pub(crate) fn motion(shown: &Shown) -> Option<Motion> {
+    shown.live.as_ref().filter(|_| shown.playback.playing).map(|live| live.holds.motion)
 }
 
 /// The time from the current event to the next one. It is `None` if nothing more happens by itself.
@@ -95,12 +100,17 @@ pub(in crate::session) fn run_clock(stage: &mut Stage<'_>, real_micros: u64) -> 
 
 /// Spends real time on the countdown and the hold, and returns how much simulated time the rest is worth.
 fn simulated_time(stage: &mut Stage<'_>, real_micros: u64) -> u64 {
+    let event = stage.playback.event;
     let Some(live) = &mut stage.live else { return 0 };
     // The countdown waits while the pointer is on the buttons.
     if live.held_target.is_none() {
         live.countdown = live.countdown.map(|left| left.saturating_sub(real_micros));
     }
     let running = real_micros.saturating_sub(live.holds.left);
+    if live.holds.left > 0 {
+        let earlier = if live.holds.motion.held_event == event { live.holds.motion.held_micros } else { 0 };
+        live.holds.motion = Motion { held_event: event, held_micros: earlier + real_micros - running };
+    }
     live.holds.left = live.holds.left.saturating_sub(real_micros);
     if running == 0 {
         return 0;

@@ -213,6 +213,7 @@ impl PictureCanvas {
             // With reduced motion, the picture jumps from one event to the next.
             options.clock =
                 Some(if self.reduces_motion { LiveClock { now: input.world.now(), ..clock } } else { clock });
+            options.motion = options.motion.filter(|_| !self.reduces_motion);
         }
         if let Some((tools, views)) = tools::loaded().zip(self.framed_views) {
             return (tools.draw_frame)(shown, &input, views, &options, size);

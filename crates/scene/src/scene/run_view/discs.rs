@@ -4,6 +4,7 @@ use orrery_core::internal::compact_sort;
 
 use super::diagram::lanes::shown_status;
 use super::geometry::Geometry;
+use super::network::parts::look::{disc_tones, draw_badge};
 use super::options::RunOptions;
 use super::rich_text::{Span, TextBlock};
 use super::sizes::Sizes;
@@ -17,7 +18,7 @@ use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::groups::MAX_COMPARED;
 use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::scene::words::sentence;
-use crate::sim::ProcessStatus;
+use crate::sim::{PartItem, ProcessStatus};
 
 /// How far the mark of a playground's headline reaches beyond a disc, px.
 const HALO_WIDTH: f32 = 6.0;
@@ -248,18 +249,18 @@ pub fn counted_name(input: &SceneInput<'_>, role: Role, count: u16) -> String {
     }
 }
 
-/// Draws a process as a disc with its name, its crown, and the symbol of its fault. `tint` colors a plain disc.
+/// Draws a process as a disc with its name, its crown, and the symbol of its fault. Only Network gives it a `fill`.
 pub fn draw_process(
     list: &mut DisplayList,
     input: &SceneInput<'_>,
     options: &RunOptions,
     process: ProcessId,
     (at, radius): (Point, f32),
-    tint: Option<Hue>,
+    fill: Option<&PartItem>,
 ) {
     let is_known = input.viewpoint().is_none_or(|viewpoint| viewpoint.process == process);
     list.faded(if is_known { 1.0 } else { UNKNOWN_OPACITY }, |list| {
-        draw_disc(list, input, options, process, (at, radius), tint);
+        draw_disc(list, input, options, process, (at, radius), fill);
         if input.world.style(process) == RoleStyle::Leader {
             let crown = if is_stale(input, options, process) { GlyphKind::CrownHollow } else { GlyphKind::Crown };
             list.glyph(Glyph::new(crown, at - pt(0.0, 1.08 * radius), Tone::Hue(Hue::Amber)).size(radius));
@@ -273,28 +274,29 @@ pub fn draw_disc(
     options: &RunOptions,
     process: ProcessId,
     (at, radius): (Point, f32),
-    tint: Option<Hue>,
+    fill: Option<&PartItem>,
 ) {
     let Some(host) = input.world.host(process) else { return };
     let question = options.open_question().filter(|question| question.stop <= input.event);
     let (is_highlighted, sizes) = (question.is_some_and(|it| it.about == Some(process)), Sizes::of(options.screen));
     let status = shown_status(input, host.status(), input.world.style(process));
     let is_down = status == ProcessStatus::Crashed;
-    let (fill, edge) = match input.world.style(process) {
-        _ if is_down => (Tone::Raised, Stroke::new(Tone::Ink2, 1.75).dash(Dash::Of(3.0, 3.0))),
-        RoleStyle::Leader => (Tone::Tint(Hue::Amber), Stroke::new(Tone::Hue(Hue::Amber), 2.5)),
-        RoleStyle::Holder => (Tone::Tint(Hue::Magenta), Stroke::new(Tone::Hue(Hue::Magenta), 2.5)),
-        _ => tint.map_or((Tone::Canvas, Stroke::new(Tone::Ink0, 1.75)), |hue| {
-            (Tone::Tint(hue), Stroke::new(Tone::Hue(hue), 2.5))
-        }),
+    let fill = fill.filter(|_| !is_down);
+    let tinted = |hue: Hue| (Tone::Tint(hue), Stroke::new(Tone::Hue(hue), 2.5), Tone::Ink0);
+    let (ground, edge, ink) = match (fill.map(disc_tones), input.world.style(process)) {
+        _ if is_down => (Tone::Raised, Stroke::new(Tone::Ink2, 1.75).dash(Dash::Of(3.0, 3.0)), Tone::Ink1),
+        (Some((ground, edge, ink)), _) => (ground, Stroke::new(edge, 1.75), ink),
+        (None, RoleStyle::Leader) => tinted(Hue::Amber),
+        (None, RoleStyle::Holder) => tinted(Hue::Magenta),
+        (None, _) => (Tone::Canvas, Stroke::new(Tone::Ink0, 1.75), Tone::Ink0),
     };
-    list.circle(at, radius, Some(Fill::Solid(if is_highlighted { Tone::Selection } else { fill })), Some(edge));
+    let (ground, ink) = if is_highlighted { (Tone::Selection, Tone::Ink0) } else { (ground, ink) };
+    list.circle(at, radius, Some(Fill::Solid(ground)), Some(edge));
     let name = abbreviation(process, input.process_count());
     let font = Font::new((0.9 * radius).max(sizes.small().size)).weight(FontWeight::Id);
     let (font, name) = fit_name(input.measure, &name, font, if sizes.is_projector() { 1.9 } else { 1.55 } * radius);
     if radius >= 0.5 * font.size {
-        let tone = if is_down { Tone::Ink1 } else { Tone::Ink0 };
-        list.text(Text::new(name, at + pt(0.0, font.baseline_offset()), font, tone).middle());
+        list.text(Text::new(name, at + pt(0.0, font.baseline_offset()), font, ink).middle());
     }
     let symbol = match status {
         ProcessStatus::Crashed => Some((GlyphKind::Crash, Hue::Red)),
@@ -307,6 +309,8 @@ pub fn draw_disc(
         let center = at + pt(0.8, -0.8) * radius;
         list.circle(center, 0.4 * radius, Some(Fill::Solid(Tone::Panel)), None);
         list.glyph(Glyph::new(kind, center, Tone::Hue(hue)).size(0.65 * radius));
+    } else if let Some(fill) = fill {
+        draw_badge(list, fill, (at + pt(0.78, -0.78) * radius, 0.4 * radius));
     }
 }
 

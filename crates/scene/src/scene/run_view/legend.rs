@@ -2,6 +2,8 @@
 
 use super::diagram::arrows::{Arrow, Ending};
 use super::geometry::Geometry;
+use super::network::parts::look::draw_fill_dot;
+use super::network::parts::queue::draw_square;
 use super::options::Screen;
 use super::rich_text::{Span, TextBlock};
 use super::sizes::Sizes;
@@ -16,7 +18,7 @@ use crate::scene::draw::path::{Path, Point, Rect, pt, zigzag};
 use crate::scene::draw::text::FontWeight;
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::words::narration::VIOLATION_CAPTION;
-use crate::sim::StateCell;
+use crate::sim::{PartItem, StateCell};
 
 /// Something on screen that the legend explains.
 #[derive(Clone, Debug, PartialEq)]
@@ -61,6 +63,10 @@ pub enum Symbol {
     Line(Stroke, &'static str),
     /// A link with an arrowhead, with the variable that it stands for.
     Pointer(&'static str),
+    /// The fill of some processes, with its words.
+    Fill(PartItem),
+    /// An item of a queue, with its words.
+    Queued(PartItem),
     /// A remark without a sample.
     Note(String),
 }
@@ -75,6 +81,7 @@ impl Symbol {
             }
             Symbol::Capsule { name, .. } | Symbol::Timer(_, name) | Symbol::Note(name) => name,
             Symbol::Relation(_, _, meaning) => meaning,
+            Symbol::Fill(item) | Symbol::Queued(item) => &item.text,
             Symbol::Bars => "number of events",
             Symbol::Event(_, _, meaning) | Symbol::Zigzag(meaning) | Symbol::Line(_, meaning) => *meaning,
             Symbol::Reply => "reply",
@@ -170,6 +177,8 @@ impl Symbol {
                 list.polyline(points, Stroke::new(Tone::Hue(Hue::Red), 1.75).round());
             }
             Symbol::Line(stroke, _) => list.line(left, left + pt(18.0 * scale, 0.0), *stroke),
+            Symbol::Fill(fill) => draw_fill_dot(list, fill, (center, 8.0 * scale)),
+            Symbol::Queued(item) => draw_square(list, item, Rect::centred(center, area.h, area.h)),
             Symbol::Note(_) => return 0.0,
             _ => {}
         }

@@ -86,6 +86,8 @@ pub struct RunOptions {
     pub clock: Option<LiveClock>,
     /// With that clock, the process that the headline is about.
     pub told_process: Option<ProcessId>,
+    /// With that clock, what the parts need to move smoothly. Without it, they jump to their places.
+    pub motion: Option<Motion>,
     /// Whether the state picture takes the table's place beside the network.
     pub has_state_beside: bool,
     /// Whether that place is left empty for a chart.
@@ -139,6 +141,21 @@ pub struct LiveClock {
     pub micros_per_second: u64,
 }
 
+/// The latest hold of a playground that is playing. Simulated time stands still in a hold, but the parts move on.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Motion {
+    pub held_event: u32,
+    /// How long the clock has been held there, in real microseconds.
+    pub held_micros: u64,
+}
+
+impl Motion {
+    /// How many seconds the clock has stood still since this event.
+    pub(super) fn held_seconds_since(self, event: u32) -> f32 {
+        if event <= self.held_event { self.held_micros as f32 / 1e6 } else { 0.0 }
+    }
+}
+
 /// What a question adds to the picture.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct QuestionMarks {
@@ -163,6 +180,11 @@ impl RunOptions {
     /// Whether this process is marked because a playground's headline is about it.
     pub(super) fn is_told(&self, process: ProcessId) -> bool {
         self.clock.is_some() && self.told_process == Some(process)
+    }
+
+    /// Whether a playground's clock stands on the event that its headline is about.
+    pub(super) fn is_held(&self, input: &SceneInput<'_>) -> bool {
+        self.clock.is_some_and(|clock| clock.now == input.world.now()) && self.told_process.is_some()
     }
 
     pub(super) fn open_question(&self) -> Option<&QuestionMarks> {

@@ -3,12 +3,13 @@
 //! Columns are sized once from the outline, so that the now line doesn't move during playback. An outline only covers
 //! the events that it was extended to, so one that ends at an open question reveals nothing about the answer.
 
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
 use orrery_core::internal::with_process_names;
 
 use super::key_steps::news_of;
+use super::network::parts::cast::Needs;
 use super::news::{News, ReadStep, Reporter};
 use super::rows::Reading;
 use super::table::model::former_role;
@@ -113,6 +114,8 @@ pub struct Outline {
     pub(super) cut_links: RefCell<Map<u32, CutLinks>>,
     /// How many of the run's interesting events such a diagram has read, and the elections among them.
     pub(super) elections: RefCell<(usize, Vec<u32>)>,
+    /// The room that the parts of each process need in Network.
+    pub(super) part_needs: OnceCell<Rc<[Needs]>>,
 }
 
 impl Outline {

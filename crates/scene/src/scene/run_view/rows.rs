@@ -25,11 +25,9 @@ impl Reading {
         Some(Reading::of_state(world, process, &**host.state.as_ref()?, host.clock(true_time)))
     }
 
-    /// The state that a crashed process would have if it recovered now.
+    /// What a crashed process would show if it recovered now.
     pub fn after_recovery(world: &World, process: ProcessId) -> Option<Reading> {
-        let (host, env) = (world.host(process)?, handler_env(world, process)?);
-        let state = world.algorithm().recover(host.stable.as_deref(), &env, &mut HandlerEffects::default());
-        Some(Reading::of_state(world, process, &*state, env.now))
+        Some(Reading::of_state(world, process, &*recovered_state(world, process)?, world.clock(process)?))
     }
 
     /// The state that the receiver would have if this message arrived now, unless it would ignore the message.
@@ -46,7 +44,7 @@ impl Reading {
         effects.ignored.is_none().then(|| Reading::of_state(world, process, &*state, env.now))
     }
 
-    fn of_state(world: &World, process: ProcessId, state: &dyn DynValue, clock: Time) -> Reading {
+    pub fn of_state(world: &World, process: ProcessId, state: &dyn DynValue, clock: Time) -> Reading {
         let algorithm = world.algorithm();
         let env = LocalEnv { me: process, process_count: world.plan().processes, clock };
         let mut row = algorithm.state_row(state, &env);
@@ -101,6 +99,12 @@ impl Reading {
             _ => self.cell(column),
         }
     }
+}
+
+/// The state that a crashed process would have if it recovered now.
+pub fn recovered_state(world: &World, process: ProcessId) -> Option<Rc<dyn DynValue>> {
+    let (host, env) = (world.host(process)?, handler_env(world, process)?);
+    Some(world.algorithm().recover(host.stable.as_deref(), &env, &mut HandlerEffects::default()))
 }
 
 fn handler_env(world: &World, process: ProcessId) -> Option<HandlerEnv> {

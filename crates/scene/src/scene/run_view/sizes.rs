@@ -132,6 +132,11 @@ impl Sizes {
         Font::new(self.small)
     }
 
+    /// How much larger than on a laptop the labels are.
+    pub fn type_scale(&self) -> f32 {
+        self.label / LAPTOP.label
+    }
+
     pub fn is_projector(&self) -> bool {
         self.scale > 1.0
     }

@@ -2,6 +2,7 @@
 
 use super::messages::entry_value;
 use super::*;
+use crate::sim::{PartItem, ProcessParts};
 
 impl Appearance for Raft {
     const TAKEAWAY: &'static str =
@@ -18,6 +19,19 @@ impl Appearance for Raft {
 
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {
         view::state_row(self, env, options)
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Self::Options) {
+        parts.fill(PartItem::new(format!("{} in term {}", self.role().name, self.current_term)));
+        parts.column("log", "log");
+
+        // A leader shows the votes that elected it until it has an entry of its own to count.
+        let last_term = self.log.get(self.log.last_index()).map(|entry| entry.term);
+        match self.role {
+            ServerRole::Follower => parts.keep_room(),
+            ServerRole::Leader if last_term == Some(self.current_term) => parts.column("ACKs", "Acknowledged"),
+            _ => parts.column("votes", "votes"),
+        }
     }
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {

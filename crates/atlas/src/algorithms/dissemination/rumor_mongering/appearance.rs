@@ -5,6 +5,7 @@ use std::any::Any;
 use orrery_core::internal::view_with_gauges;
 
 use super::*;
+use crate::sim::{NetworkLayout, PartItem, PartSymbol, ProcessParts};
 
 impl Appearance for RumorMongering {
     const TAKEAWAY: &'static str = "Gossip reaches most processes in O(log N) rounds, but it can miss a few of them.";
@@ -12,6 +13,7 @@ impl Appearance for RumorMongering {
     const VIEW: ViewSpec = view_with_gauges(&[("rumors_heard", heard_count), ("rumors_spreading", spreading_count)])
         .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().processes(20).parameters(&[("k", 3)]).every(60))
+        .layout(NetworkLayout::Crowd, &[])
         .columns(&[
             StateColumn::new("known").shown_as("rumors heard").short("rumors"),
             StateColumn::new("infective").shown_as("spreading"),
@@ -53,6 +55,14 @@ impl Appearance for RumorMongering {
             .cell("cnt", (!counts.is_empty()).then(|| StateCell::list(counts)))
             .cell("quiet rounds", options.pulls.then(|| StateCell::value(self.quiet_rounds)))
             .cell("fixed partners", (!self.fixed_partners.is_empty()).then(|| StateCell::list(&self.fixed_partners)))
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        parts.fill(match self.role().style {
+            RoleStyle::Informed => PartItem::new("spreading").color(1).symbol(PartSymbol::Waves),
+            RoleStyle::Retired => PartItem::new("heard, but stopped").color(4).symbol(PartSymbol::Check),
+            _ => PartItem::new("not told yet"),
+        });
     }
 
     fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {

@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for Heartbeat {
     const TAKEAWAY: &'static str = "No timeout can tell a crashed process from a slow one.";
@@ -41,6 +42,17 @@ impl Appearance for Heartbeat {
         let is_shared = !options.push || peers.len() + 1 == usize::from(env.process_count);
         let note = if is_shared { String::new() } else { format!("for {}", peers.join(", ")) };
         StateRow::new("process").cell("T", StateCell::noted(Time(longest), note))
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+        let others = ProcessId::all(env.process_count).filter(|other| *other != env.me);
+        if !options.push {
+            parts.votes("ACKs this round", self.alive.iter().copied().filter(|other| *other != env.me), others, 0);
+        }
+        for suspect in self.suspected.keys() {
+            let tag = PartItem::new(format!("suspects {suspect}")).style(PartStyle::Waiting);
+            parts.belief(*suspect, tag.symbol(PartSymbol::Question), Claim::Crashed);
+        }
     }
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {

@@ -3,6 +3,10 @@
 use super::words::clock_text;
 use super::*;
 use crate::algorithms::time::words::signed_text;
+use crate::sim::{NetworkLayout, PartItem, PartStyle, ProcessParts};
+
+/// The hand of a clock goes around once in this time, so that an offset of a few milliseconds can be seen.
+const TURN_MICROS: i64 = 240_000;
 
 impl Appearance for Berkeley {
     const TAKEAWAY: &'static str = "Clocks can agree on their average even when no process knows the true time.";
@@ -13,6 +17,7 @@ impl Appearance for Berkeley {
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
         .tiers(&[&["master"], &["client"]])
+        .layout(NetworkLayout::Rows, &[])
         .playground(PlaygroundSpec::new().processes(4).manual().clocks(&[
             (0, 0),
             (40_000, 50),
@@ -56,6 +61,20 @@ impl Appearance for Berkeley {
         };
         row.cell("Clock", StateCell::value(clock_text(env.clock)))
             .cell("adjusted", self.last_adjustment.map(|last| StateCell::value(signed_text(last.by))))
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts.clock(env.clock.0 as i64, TURN_MICROS, self.last_adjustment.map_or(0, |last| last.by));
+        if self.is_master {
+            let offset = |(process, estimate): (&ProcessId, &Estimate)| {
+                let is_outlier = self.polled_at.is_none() && !self.agreeing.contains(process);
+                let style = if is_outlier { PartStyle::Bad } else { PartStyle::Active };
+                PartItem::new(signed_text(estimate.ahead)).under(process).style(style)
+            };
+            parts.cells("offsets it measured", self.estimates.iter().map(offset));
+        } else if let Some(last) = self.last_adjustment.filter(|last| last.round == self.round) {
+            parts.fill(PartItem::new(format!("moved by {}", signed_text(last.by))).style(PartStyle::Good));
+        }
     }
 
     fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {

@@ -1,13 +1,16 @@
-//! A run with too many processes for discs: each is a dot whose shape tells its role.
+//! A run with too many processes for discs: each is a dot whose fill tells its role.
+
+use orrery_core::internal::compact_sort;
 
 use super::flights::Flight;
 use super::labels::Beside;
 use super::layout::MAX_DISCS;
 use super::links::draw_arrowhead;
+use super::parts::look::draw_fill_dot;
 use super::{Network, sides};
 use crate::faults::Fault;
 use crate::model::{ProcessId, Role, RoleStyle};
-use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke};
+use crate::scene::draw::display_list::{DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::{Hue, Tone};
@@ -16,7 +19,7 @@ use crate::scene::run_view::discs::{CRASHED, UNKNOWN_OPACITY, draw_process, grou
 use crate::scene::run_view::legend::Symbol;
 use crate::scene::run_view::rich_text::{Span, TextBlock};
 use crate::scene::words::sentence;
-use crate::sim::EventKind;
+use crate::sim::{EventKind, PartItem};
 
 /// The golden angle, in turns.
 const SPIRAL_STEP: f32 = 0.381_966;
@@ -79,11 +82,14 @@ impl Network<'_> {
             }
             let role = if will_crash { CRASHED } else { group_role(input, process) };
             match input.viewpoint().is_none_or(|viewpoint| viewpoint.process == process) {
-                true => draw_dot(list, (at, radius), role),
-                false => list.faded(UNKNOWN_OPACITY, |list| draw_dot(list, (at, radius), role)),
+                true => draw_dot(list, (at, radius), role, self.cast.fill(process)),
+                false => {
+                    list.faded(UNKNOWN_OPACITY, |list| draw_dot(list, (at, radius), role, self.cast.fill(process)))
+                }
             }
             list.hit(HitShape::Circle(at, radius), target, sentence::hit(input, target));
         }
+        self.count_fills();
         let (stroke, large) = (Stroke::new(Tone::Hue(Hue::Amber), 2.5), 16.0 * self.sizes.scale);
         for step in path.windows(2) {
             let way = self.layout.link(step[0], step[1]).inset(large);
@@ -93,8 +99,26 @@ impl Network<'_> {
         }
         for process in path {
             let at = self.layout.place(*process);
-            draw_process(list, input, self.options, *process, (at, large), Some(Hue::Amber));
+            draw_process(list, input, self.options, *process, (at, large), self.cast.fill(*process));
             self.labels.block_disc(at, large);
+        }
+    }
+
+    /// Dots have no captions, so the legend says what each fill means and how many have it.
+    fn count_fills(&mut self) {
+        let mut counts: Vec<(&PartItem, usize)> = Vec::new();
+        let dots = ProcessId::all(self.input.process_count()).filter(|process| !self.layout.hubs.contains(process));
+        for fill in dots.filter_map(|process| self.cast.fill(process)).filter(|fill| !fill.text.is_empty()) {
+            match counts.iter_mut().find(|(known, _)| *known == fill) {
+                Some((_, count)) => *count += 1,
+                None => counts.push((fill, 1)),
+            }
+        }
+        compact_sort(&mut counts, |(fill, _)| std::cmp::Reverse(fill.text.clone()));
+        for (fill, count) in counts {
+            let mut sample = fill.clone();
+            sample.text = format!("{count} {}", fill.text);
+            self.symbols.insert(0, Symbol::Fill(sample));
         }
     }
 
@@ -119,32 +143,13 @@ impl Network<'_> {
     }
 }
 
-/// Draws a process so that its shape tells its role, also without colors.
-pub fn draw_dot(list: &mut DisplayList, (at, radius): (Point, f32), role: Role) {
-    let edge = |tone: Tone, share: f32| Some(Stroke::new(tone, (share * radius).max(1.0)));
-    let (fill, edge) = match role.style {
-        _ if role == CRASHED => {
-            return list.glyph(Glyph::new(GlyphKind::Crash, at, Tone::Hue(Hue::Red)).size(2.2 * radius));
-        }
-        RoleStyle::Leader => {
-            return list.glyph(Glyph::new(GlyphKind::Crown, at, Tone::Hue(Hue::Amber)).size(2.8 * radius));
-        }
-        RoleStyle::Informed => (Tone::Hue(Hue::Green), edge(Tone::Tint(Hue::Green), 0.35)),
-        RoleStyle::Holder => (Tone::Tint(Hue::Magenta), edge(Tone::Hue(Hue::Magenta), 0.4)),
-        RoleStyle::Candidate => {
-            (Tone::Tint(Hue::Blue), edge(Tone::Hue(Hue::Blue), 0.2).map(|it| it.dash(Dash::Candidate)))
-        }
-        RoleStyle::Coordinator => (Tone::Canvas, edge(Tone::Ink0, 0.4)),
-        RoleStyle::Retired => (Tone::Ink2, None),
-        RoleStyle::Plain => (Tone::Canvas, edge(Tone::Ink2, 0.16)),
-    };
-    list.circle(
-        at,
-        if role.style == RoleStyle::Informed { 1.05 } else { 0.85 } * radius,
-        Some(Fill::Solid(fill)),
-        edge,
-    );
-    if role.style == RoleStyle::Retired {
-        list.fill_rect(Rect::centred(at, 0.9 * radius, 0.24 * radius), Fill::Solid(Tone::Canvas));
+/// Draws a process so that its symbol tells its role, also without colors.
+pub fn draw_dot(list: &mut DisplayList, (at, radius): (Point, f32), role: Role, fill: Option<&PartItem>) {
+    if role == CRASHED {
+        list.glyph(Glyph::new(GlyphKind::Crash, at, Tone::Hue(Hue::Red)).size(2.2 * radius));
+    } else if role.style == RoleStyle::Leader {
+        list.glyph(Glyph::new(GlyphKind::Crown, at, Tone::Hue(Hue::Amber)).size(2.8 * radius));
+    } else {
+        draw_fill_dot(list, fill.unwrap_or(&PartItem::new("")), (at, 0.9 * radius));
     }
 }

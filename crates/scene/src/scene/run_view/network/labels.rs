@@ -67,6 +67,10 @@ impl Labels {
         self.strong_lines.extend(line.windows(2).map(|piece| (piece[0], piece[1])));
     }
 
+    pub fn is_on_line(&self, area: Rect) -> bool {
+        self.lines.iter().any(|(from, to)| area.is_crossed(*from, *to))
+    }
+
     pub fn is_on_strong_line(&self, area: Rect) -> bool {
         self.strong_lines.iter().any(|(from, to)| area.is_crossed(*from, *to))
     }

@@ -1,7 +1,12 @@
 //! Where the processes are: on the algorithm's ring or tree, in columns by role, in a chain, on a circle, or in a crowd.
 
+use orrery_core::internal::declared_layout;
+
 use super::arranged::{LayoutInput, positions, sparse_links};
+use super::groups::{Arranged, Groups};
 use super::partition::partition_sides;
+use super::parts::cast::Cast;
+use super::parts::slots::Slot;
 use super::ring::Ring;
 use super::sides::{self, Seam};
 use super::{crowd, tree};
@@ -12,7 +17,7 @@ use crate::scene::input::scene_input::SceneInput;
 use crate::scene::run_view::geometry::MAX_LANES;
 use crate::scene::run_view::network::flight_path::FlightPath;
 use crate::scene::run_view::sizes::Sizes;
-use crate::sim::Shape;
+use crate::sim::{NetworkLayout, Shape};
 
 /// Beyond this many processes, there are no captions and no idle links.
 pub const MAX_CAPTIONED: u16 = MAX_LANES as u16;
@@ -24,6 +29,13 @@ const MAX_ON_RING: u16 = 100;
 const FULL_RADIUS: f32 = 27.0;
 /// A column with more processes than this becomes a fan.
 const MAX_IN_COLUMN: usize = 5;
+
+/// A larger group doesn't fit in one column or row.
+const MAX_IN_GROUP: usize = 10;
+/// Any later groups share the column or row with this index.
+const MAX_GROUP: u32 = 7;
+/// The room that a circle leaves on each side for the parts of its processes, on a laptop.
+const SLOT_WIDTH: f32 = 208.0;
 
 /// In a chosen layout, any further sides of a partition share the last column.
 const MAX_COLUMNS: usize = 6;
@@ -50,11 +62,18 @@ pub struct Layout {
     /// Whether the processes were placed so that each side is together.
     pub are_sides_together: bool,
     pub seam: Option<Seam>,
+    /// The panel behind each group that has a title.
+    pub panels: Vec<(Rect, &'static str)>,
+    /// The room for the queue in front of a process, and for its other parts.
+    pub trays: Vec<(ProcessId, Rect)>,
+    pub slots: Vec<Slot>,
+    /// How far behind its place each process is that has just changed its group.
+    lags: Vec<(ProcessId, Point)>,
 }
 
 impl Layout {
     pub fn new(
-        input: &SceneInput<'_>,
+        (input, cast): (&SceneInput<'_>, &Cast),
         shape: Option<&Shape>,
         (area, sizes): (Rect, &Sizes),
         has_captions: bool,
@@ -62,7 +81,11 @@ impl Layout {
         let (count, room) = (input.process_count(), area.w.min(area.h).max(1.0));
         let largest = if count > MAX_CAPTIONED || !has_captions { 0.75 } else { 1.2 } * FULL_RADIUS * sizes.scale;
         let radius = largest.min(room / if has_captions { 12.5 } else { 18.0 });
-        let tiers = tiers(input);
+        let has_cards = has_captions && cast.needs_room();
+        let has_clocks = has_cards && cast.needs.iter().any(|needs| needs.clock_offset.is_some());
+        let radius = if has_clocks { 1.35 * radius } else { radius };
+        let declared = declared_layout(input.recording.algorithm().view_spec()).0;
+        let tiers = tiers(input, &|process| cast.place(process));
         let mut tier_sizes = [0_usize; 257];
         let slot = |tier: &Option<u8>| tier.map_or(256, usize::from);
         tiers.iter().for_each(|tier| tier_sizes[slot(tier)] += 1);
@@ -70,7 +93,8 @@ impl Layout {
         let is_hub = |process: &ProcessId| count > MAX_CAPTIONED && tiers.get(process.index()).is_some_and(is_small);
         let hubs: Vec<ProcessId> = ProcessId::all(count).filter(is_hub).collect();
         let sides = if input.viewpoint().is_some() { Vec::new() } else { partition_sides(&input.world) };
-        let mut layout = Layout { area, radius, hubs, sides, is_crowd: count > MAX_DISCS, ..Layout::default() };
+        let is_crowd = count > if declared == NetworkLayout::Crowd { MAX_CAPTIONED } else { MAX_DISCS };
+        let mut layout = Layout { area, radius, hubs, sides, is_crowd, ..Layout::default() };
         // Captions go beside the outer discs, or on a narrow screen above and below them.
         let caption = if has_captions && (count <= MAX_CAPTIONED || !layout.hubs.is_empty()) {
             8.6 * sizes.label().size
@@ -79,7 +103,12 @@ impl Layout {
         };
         let is_narrow = area.w < 3.7 * caption;
         let rim = 1.4 * radius + 6.0;
-        let margin = if is_narrow { pt(rim + 10.0, rim + sizes.label().size) } else { pt(rim + caption, rim) };
+        let side = if has_cards { (0.25 * area.w).min(SLOT_WIDTH * sizes.type_scale()) } else { 0.0 };
+        let margin = if is_narrow {
+            pt(rim + side.max(10.0), rim + sizes.label().size)
+        } else {
+            pt(rim + side.max(caption), rim)
+        };
         let frame =
             Rect::centred(area.centre(), (area.w - 2.0 * margin.x).max(1.0), (area.h - 2.0 * margin.y).max(1.0));
         let no_wider = |ratio: f32| Rect::centred(frame.centre(), frame.w.min(ratio * frame.h), frame.h);
@@ -93,6 +122,7 @@ impl Layout {
             ArenaLayout::Tree => tree.is_some(),
             ArenaLayout::Columns | ArenaLayout::Grid | ArenaLayout::Line => false,
         };
+        let is_tree_layout = is_own && tree.is_some();
         let mut largest_dot = f32::MAX;
         match (shape, tree) {
             _ if !is_own => {
@@ -109,6 +139,10 @@ impl Layout {
             _ if layout.is_crowd => {
                 layout.place_crowd(count, area.inflate(-16.0 * sizes.scale), frame.x);
             }
+            _ if let Some(is_rows) = grouping(input, &tiers, has_cards && shape.is_none()) => {
+                layout.place_groups((input, cast), tiers, (is_rows || is_narrow, has_cards), sizes);
+            }
+            _ if declared == NetworkLayout::Circle => layout.place_around(cast, count, no_wider(1.65)),
             (_, Some(places)) => layout.places = places,
             _ if input.recording.algorithm().view_spec().is_chain && area.w > 70.0 * sizes.scale * f32::from(count) => {
                 // The captions of a chain go under it.
@@ -135,13 +169,81 @@ impl Layout {
             layout.move_to(moved_places(input, &layout.places, area, rim));
         }
         layout.radius = match layout.ring.is_none() && layout.is_crowd {
-            true => (0.19 * (area.w * area.h / f32::from(count)).sqrt()).min(10.0 * sizes.scale).min(largest_dot),
+            true => (0.23 * (area.w * area.h / f32::from(count)).sqrt()).min(18.0 * sizes.scale).min(largest_dot),
             // Moved processes may lie on top of each other, which mustn't make all of them vanish.
             false if arrangement.layout == ArenaLayout::Free => radius.min((0.28 * layout.least_distance()).max(9.0)),
-            false => radius.min(if layout.is_dense() { 0.42 } else { 0.28 } * layout.least_distance()),
+            false if layout.is_dense() => radius.min(0.42 * layout.least_distance()),
+            false => {
+                radius.min(if has_cards && !layout.tiers.is_empty() { 0.34 } else { 0.28 } * layout.least_distance())
+            }
         };
         layout.seam = Seam::between(&layout.sides, &layout.places, layout.radius);
+        if has_captions && cast.has_cards {
+            // A tree may change during the run, and the slots must not.
+            let first_tree =
+                shape.filter(|it| matches!(it, Shape::Tree(_))).and_then(|_| input.recording.world_at(0).shape(None));
+            layout.find_slots(cast, sizes, first_tree.as_ref().filter(|_| is_tree_layout));
+        }
+        layout.glide();
         layout
+    }
+
+    /// Puts each group in a column or a row.
+    fn place_groups(
+        &mut self,
+        (input, cast): (&SceneInput<'_>, &Cast),
+        tiers: Vec<Option<u8>>,
+        (is_rows, has_cards): (bool, bool),
+        sizes: &Sizes,
+    ) {
+        let titles = declared_layout(input.recording.algorithm().view_spec()).1;
+        let tiers_at_start = self::tiers(input, &|process| cast.needs(process).place);
+        let others = tiers_at_start.iter().flatten().max().map_or(0, |last| last.saturating_add(1));
+        let numbered = |tiers: &[Option<u8>]| -> Vec<u8> {
+            let group = |process: ProcessId| tiers.get(process.index()).copied().flatten().unwrap_or(others);
+            ProcessId::all(input.process_count()).map(group).collect()
+        };
+        let (now, at_start) = (numbered(&tiers), numbered(&tiers_at_start));
+        let (area, rim, unit) = (self.area, 1.3 * self.radius + 4.0, sizes.type_scale());
+        let groups = Groups { cast, now: &now, at_start: &at_start, titles, is_rows, has_cards, area, rim, unit };
+        let Arranged { places, panels, trays } = groups.arrange();
+
+        // A process whose group has just changed is still on its way.
+        for process in ProcessId::all(input.process_count()) {
+            let Some(change) = cast.change(process).filter(|change| change.progress < 1.0) else { continue };
+            if change.before.place != cast.place(process) {
+                let place_before = |it: ProcessId| if it == process { change.before.place } else { cast.place(it) };
+                let before = Groups { now: &numbered(&self::tiers(input, &place_before)), ..groups }.arrange();
+                let way_back = before.places[process.index()] - places[process.index()];
+                self.lags.push((process, way_back * (1.0 - change.progress)));
+            }
+        }
+        (self.places, self.panels, self.trays) = (places, panels, trays);
+        self.tiers = now.into_iter().map(Some).collect();
+    }
+
+    /// Holds back the processes that are on their way to another group, with their slots.
+    fn glide(&mut self) {
+        for (process, lag) in std::mem::take(&mut self.lags) {
+            self.places[process.index()] = self.place(process) + lag;
+            self.slots.iter_mut().filter(|slot| slot.process == process).for_each(|it| it.area = it.area.moved(lag));
+        }
+    }
+
+    /// Puts the processes of group 0 in the middle of a circle of the others.
+    fn place_around(&mut self, cast: &Cast, count: u16, frame: Rect) {
+        let (inner, outer): (Vec<ProcessId>, Vec<ProcessId>) =
+            ProcessId::all(count).partition(|it| cast.place(*it) == Some(0));
+        self.places = vec![frame.centre(); usize::from(count)];
+        self.are_sides_together = inner.is_empty();
+        let seats = circle(outer.len(), frame);
+        let order = sides::seats(if inner.is_empty() { &self.sides } else { &[] }, outer.len());
+        outer.iter().zip(order).for_each(|(process, seat)| self.places[process.index()] = seats[seat]);
+
+        let middle = seats.iter().fold(pt(0.0, 0.0), |sum, seat| sum + *seat * (1.0 / seats.len() as f32));
+        let middle = if outer.len() > 2 { middle } else { pt(frame.centre().x, frame.y) };
+        let seats = circle(inner.len(), Rect::centred(middle, 0.36 * frame.w, 0.3 * frame.h));
+        inner.iter().zip(seats).for_each(|(process, seat)| self.places[process.index()] = seat);
     }
 
     /// Places the processes in a layout that the user has chosen, and returns the least distance between them. The columns
@@ -172,6 +274,7 @@ impl Layout {
     /// Puts the processes at these places, which gives up the ring and the islands.
     pub fn move_to(&mut self, places: Vec<Point>) {
         (self.places, self.ring, self.are_sides_together) = (places, None, false);
+        (self.panels, self.trays, self.slots, self.lags) = Default::default();
         if self.is_crowd {
             self.hubs.clear();
         }
@@ -252,7 +355,7 @@ impl Layout {
 
     /// The link between the centers of two processes. It bends around the others, and it's the same in both directions.
     pub fn link(&self, from: ProcessId, to: ProcessId) -> FlightPath {
-        let (start, end) = (self.place(from), self.place(to));
+        let (start, end) = (self.end_of_link(from, to), self.end_of_link(to, from));
         if let Some(arc) = self.ring.as_ref().and_then(|ring| ring.arc(from, to)) {
             return arc;
         }
@@ -268,7 +371,7 @@ impl Layout {
             let lift = (0.3 * super::dot(inward, (end - start).unit().perp())).clamp(-0.3 * length, 0.3 * length);
             return FlightPath { from: start, to: end, lift };
         }
-        let others = self.places.iter().copied().filter(|at| *at != start && *at != end);
+        let others = self.places.iter().copied().filter(|at| *at != self.place(from) && *at != self.place(to));
         FlightPath::around(start, end, others, self.outer_radius() + 6.0)
     }
 }
@@ -283,8 +386,35 @@ fn moved_places(input: &SceneInput<'_>, places: &[Point], area: Rect, rim: f32) 
     (0..).map(ProcessId).zip(places).map(place).collect()
 }
 
+/// Whether the groups are rows instead of columns, or `None` if the processes aren't arranged in groups. Tiers become
+/// groups when their processes have parts beside them.
+fn grouping(input: &SceneInput<'_>, tiers: &[Option<u8>], has_cards: bool) -> Option<bool> {
+    let view = input.recording.algorithm().view_spec();
+    let size = |tier: &Option<u8>| tiers.iter().filter(|other| *other == tier).count();
+    let largest = tiers.iter().map(size).max().unwrap_or(usize::from(input.process_count()));
+    match declared_layout(view).0 {
+        _ if largest > MAX_IN_GROUP => None,
+        NetworkLayout::Columns => Some(false),
+        NetworkLayout::Rows => Some(true),
+        NetworkLayout::Automatic if has_cards && view.is_chain => Some(true),
+        NetworkLayout::Automatic if has_cards && !tiers.is_empty() && !tiers.contains(&None) => Some(false),
+        _ => None,
+    }
+}
+
+/// The group of each process. One that declares no place keeps the tier of its role.
+fn tiers(input: &SceneInput<'_>, place: &dyn Fn(ProcessId) -> Option<u32>) -> Vec<Option<u8>> {
+    let (layout, all) =
+        (declared_layout(input.recording.algorithm().view_spec()).0, ProcessId::all(input.process_count()));
+    if !matches!(layout, NetworkLayout::Columns | NetworkLayout::Rows) {
+        return tiers_of_roles(input);
+    }
+    let declared: Vec<Option<u8>> = all.map(|process| place(process).map(|place| place.min(MAX_GROUP) as u8)).collect();
+    if declared.iter().any(Option::is_some) { declared } else { tiers_of_roles(input) }
+}
+
 /// The column of each process, from the algorithm's declaration or from a program's roles.
-fn tiers(input: &SceneInput<'_>) -> Vec<Option<u8>> {
+fn tiers_of_roles(input: &SceneInput<'_>) -> Vec<Option<u8>> {
     let (algorithm, all) = (input.recording.algorithm(), || ProcessId::all(input.process_count()));
     let declared = algorithm.view_spec().tiers;
     if declared.is_empty() && !algorithm.view_spec().is_chain {

@@ -1,6 +1,7 @@
 //! Draws the messages: capsules and dots with their trails, the ripple of an arrival, and the cross of a loss.
 
 use super::Network;
+use super::capsule_text::joined;
 use super::flights::{Flight, Stage};
 use super::labels::Beside;
 use super::links::{draw_arrowhead, draw_trail};
@@ -9,29 +10,21 @@ use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape,
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::{Hue, Tone};
-use crate::scene::run_view::diagram::message_text::{LabelPart, key_fields, known_fields};
+use crate::scene::run_view::diagram::message_text::key_fields;
 use crate::scene::run_view::legend::{Symbol, draw_capsule};
 use crate::scene::run_view::network::flight_path::FlightPath;
-use crate::scene::run_view::outline::declared_label;
 use crate::scene::run_view::rich_text::{Span, TextBlock, text_width};
 use crate::scene::words::generic::message_name;
 use crate::scene::words::sentence;
 use crate::sim::Shape;
 use crate::trace::MessageRow;
 
-/// A capsule has at most this many characters, unless it has only the message's name.
-const MAX_CAPSULE_CHARS: usize = 11;
-const MAX_NAME_CHARS: usize = 13;
-/// If there is only one kind of message, even a longer field says more than its name.
-const MAX_ONLY_KIND_CHARS: usize = 15;
-/// With more messages than this on screen, only the current one is a capsule.
-const MAX_CAPSULES: usize = 40;
-/// A message that goes to at least this many other processes counts as a broadcast.
-const MIN_BROADCAST: usize = 3;
 /// The legend names the kinds of this many of the newest messages, so that it doesn't flicker in a live run.
 const MAX_EXPLAINED: u32 = 120;
 /// A flight that takes less than this many seconds can't be followed, so its link glows instead.
 const MIN_FLIGHT_SECONDS: f32 = 0.1;
+/// A link glows more with each such flight, up to this many.
+const MAX_GLOW_LAYERS: usize = 3;
 /// Where a capsule of the current step looks for room: ahead and to the right, in multiples of its height.
 const SHIFTS: [(f32, f32); 9] =
     [(0.0, 0.0), (1.0, 0.0), (0.0, 1.0), (1.0, 1.0), (-1.0, 0.0), (0.0, -1.0), (1.5, 1.5), (0.0, 2.0), (0.0, 3.0)];
@@ -55,7 +48,7 @@ struct Placed {
 }
 
 impl Network<'_> {
-    fn hue(&self, row: &MessageRow) -> Hue {
+    pub(super) fn hue(&self, row: &MessageRow) -> Hue {
         if row.forged && self.input.viewpoint().is_none() { Hue::Red } else { self.palette.hue(row) }
     }
 
@@ -91,62 +84,6 @@ impl Network<'_> {
     /// Whether a message is pale because the current step has nothing to do with it.
     fn recedes(&self, flight: &Flight) -> bool {
         self.is_stepped() && flight.row.sent < self.input.event && !self.is_singled_out(flight)
-    }
-
-    /// When everybody answers a broadcast with a broadcast, only the copy for each sender's next neighbor is labeled.
-    fn is_echo(&self, row: &MessageRow) -> bool {
-        let (recording, count) = (self.input.recording, self.input.process_count());
-        // How far around the circle each copy of a message goes.
-        let distance = |row: &MessageRow| (row.id.to.0 + count - row.id.from.0 - 1) % count;
-        let copies = |row: &MessageRow| -> Vec<&MessageRow> {
-            let serials = recording.row(row.sent).map_or(0..0, |it| it.first_sent..it.first_sent + u32::from(it.sent));
-            let siblings = serials.filter_map(|serial| recording.message(serial));
-            siblings.filter(|other| other.kind == row.kind && other.id.to != other.id.from).collect()
-        };
-        let (own, cause) = (copies(row), recording.row(row.sent).and_then(|sent| recording.message(sent.message)));
-        own.len() >= MIN_BROADCAST
-            && cause.is_some_and(|cause| copies(cause).len() >= MIN_BROADCAST)
-            && own.iter().any(|other| other.ended != other.sent && distance(other) < distance(row))
-    }
-
-    /// The text of a message's capsule, or `None` if it's only a dot.
-    fn capsule_text(&self, flight: &Flight, count: usize) -> Option<String> {
-        let (recording, row) = (self.input.recording, &flight.row);
-        let is_routine =
-            self.palette.is_heartbeat(row) && (self.palette.is_idle_reply(row) || !self.palette.is_reply(row));
-        if !self.needs_label(flight)
-            && (is_routine || self.layout.is_crowd || count > MAX_CAPSULES || self.is_echo(row))
-        {
-            return None;
-        }
-        let (algorithm, event) = (recording.algorithm(), self.input.event);
-        let name = message_name(&**algorithm, row.kind);
-        let parts = key_fields(recording, self.outline, flight.serial, event);
-        let first = parts.first().map(joined).unwrap_or_default();
-        let field = declared_label(recording, row.kind).map_or("", |label| label.capsule_field);
-        let fields = known_fields(recording, self.outline, flight.serial, event);
-        let declared = fields.iter().find(|(other, _)| *other == field).map(|(_, value)| value.to_string());
-        let detail = match (declared, row.sign) {
-            (Some(value), _) => value.trim_matches(['[', ']']).to_owned(),
-            (None, Some(sign)) => algorithm.verdict(row.kind, sign).to_owned(),
-            (None, None) => first.clone(),
-        };
-        let short = algorithm.kinds().get(usize::from(row.kind)).map_or("", |kind| kind.short);
-        // The name says nothing if there is only one kind of message, and a ring has no room for it.
-        let needs_name = algorithm.kinds().len() > 1 && (field.is_empty() || self.layout.ring.is_none());
-        let fits = |text: &str, most: usize| (1..=most).contains(&text.chars().count());
-        let both = format!("{name} {detail}");
-        let link = self.layout.place(row.id.to) - self.layout.place(row.id.from);
-        let has_room = link.y.abs() >= self.layout.radius
-            || link.x.abs() >= 2.0 * self.layout.outer_radius() + 1.3 * text_width(&both, self.sizes.heading());
-        let text = match () {
-            () if needs_name && has_room && fits(&both, MAX_CAPSULE_CHARS) => both.trim_end(),
-            () if algorithm.kinds().len() == 1 && fits(&detail, MAX_ONLY_KIND_CHARS) => &detail,
-            () if (!needs_name || !field.is_empty()) && fits(&detail, MAX_CAPSULE_CHARS) => &detail,
-            () if fits(name, MAX_NAME_CHARS) => name,
-            () => [detail.as_str(), &first].into_iter().find(|text| fits(text, MAX_CAPSULE_CHARS)).unwrap_or(short),
-        };
-        Some(text.to_owned()).filter(|text| !text.is_empty())
     }
 
     fn capsule_height(&self) -> f32 {
@@ -196,11 +133,16 @@ impl Network<'_> {
     /// Draws what lies under the discs: the trails, the ripples, and the highlight of the current message.
     pub(super) fn draw_trails(&mut self, list: &mut DisplayList, flights: &[Flight]) {
         let (layout, scale, is_too_fast) = (&self.layout, self.layout.scale(), self.is_too_fast());
+        let mut glowing = Vec::new();
         for flight in flights {
             let (row, tone) = (&flight.row, Tone::Hue(self.hue(&flight.row)));
             let link = || layout.link(row.id.from, row.id.to).inset(layout.outer_radius());
             if is_too_fast {
-                list.faded(0.12, |list| list.polyline(link().line(0.0, 1.0), Stroke::new(tone, 5.0 * scale)));
+                let ends = (row.id.from, row.id.to);
+                if glowing.iter().filter(|known| **known == ends).count() < MAX_GLOW_LAYERS {
+                    glowing.push(ends);
+                    list.faded(0.12, |list| list.polyline(link().line(0.0, 1.0), Stroke::new(tone, 5.0 * scale)));
+                }
                 continue;
             }
             let is_followed = self.is_followed(flight);
@@ -233,6 +175,7 @@ impl Network<'_> {
             if let Stage::Arrived(age) = flight.stage
                 && age < 1.0
                 && !self.palette.is_heartbeat(row)
+                && !self.options.is_held(self.input)
             {
                 let (radius, stroke) = (layout.outer_radius() + 18.0 * scale * age, Stroke::new(tone, 3.0 * scale));
                 list.faded(0.55 * (1.0 - age), |list| list.circle(layout.place(row.id.to), radius, None, Some(stroke)));
@@ -267,7 +210,8 @@ impl Network<'_> {
 
     fn place_at_rest(&self, flights: &[Flight]) -> Vec<Placed> {
         self.place_with_shifts(flights, |flight: &Flight| {
-            let shifts = if self.is_stepped() { self.shifts(flight) } else { vec![SHIFTS[0]] };
+            let stands_still = self.is_stepped() || self.options.is_held(self.input) && !self.layout.is_crowd;
+            let shifts = if stands_still { self.shifts(flight) } else { vec![SHIFTS[0]] };
             shifts.into_iter()
         })
     }
@@ -333,9 +277,11 @@ impl Network<'_> {
             // If two capsules would overlap, the second one becomes a dot. Only a moving one may pass over a caption.
             let is_free = |area: &Rect| {
                 let (inner, overlap) = (area.inflate(-2.0), 0.3 * self.layout.radius);
-                let has_room = match self.options.clock {
-                    Some(_) => self.labels.has_room(&inner, overlap),
-                    None => self.labels.is_free(&inner, overlap),
+                let is_moving = self.options.clock.is_some() && !self.options.is_held(self.input);
+                let has_room = if is_moving {
+                    self.labels.has_room(&inner, overlap)
+                } else {
+                    self.labels.is_free(&inner, overlap)
                 };
                 has_room && !placed.iter().any(|other| other.text.is_some() && other.area.intersects(&inner))
             };
@@ -406,10 +352,13 @@ impl Network<'_> {
             let name = message_name(&**self.input.recording.algorithm(), flight.row.kind);
             let lacks_name = !text.as_ref().is_some_and(|text| text.starts_with(name));
             let is_first = !named.contains(&name);
+            // Beside parts, a moving name would be one label too many. The legend has it.
+            let has_legend_only =
+                self.options.clock.is_some() && self.cast.needs_room() && !self.is_singled_out(flight);
             named.push(name);
             let label = self.message_label(
                 flight,
-                (lacks_name && (is_first || text.is_none())).then_some(name),
+                (lacks_name && (is_first || text.is_none()) && !has_legend_only).then_some(name),
                 text.as_deref().unwrap_or_default(),
             );
             labels.extend(self.is_whole.then_some((label, *area, *right)));
@@ -587,8 +536,4 @@ impl Network<'_> {
 /// Whether a message has just arrived from another process, so that it's an arrow and no longer a capsule.
 fn is_arrow(flight: &Flight) -> bool {
     flight.is_current && matches!(flight.stage, Stage::Arrived(_)) && flight.row.id.from != flight.row.id.to
-}
-
-fn joined(part: &LabelPart) -> String {
-    part.iter().map(|(text, _)| text.as_str()).collect()
 }

@@ -15,7 +15,13 @@ pub mod partition;
 
 mod sides;
 
+pub mod parts;
+
+mod groups;
+
 mod layout;
+
+mod room;
 
 mod ring;
 
@@ -25,13 +31,15 @@ mod links;
 
 mod processes;
 
-mod queues;
-
 mod crowd;
 
 mod flights;
 
+mod capsule_text;
+
 mod messages;
+
+mod traces;
 
 mod callouts;
 
@@ -41,7 +49,7 @@ pub(super) mod table;
 
 pub use layout::MAX_CAPTIONED;
 
-use orrery_core::internal::with_process_names;
+use orrery_core::internal::{declared_layout, with_process_names};
 
 use super::legend::{self, Symbol};
 use super::options::{RunOptions, Screen};
@@ -56,14 +64,17 @@ use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::palette::Palette;
 use crate::scene::input::scene_input::SceneInput;
-use crate::sim::Shape;
+use crate::sim::{NetworkLayout, Shape};
 use labels::Labels;
 use layout::Layout;
+use parts::cast::Cast;
 
 /// The height of the strip above the network, where the page puts its controls. It is scaled like the symbols.
 pub(super) const CONTROLS_HEIGHT: f32 = 44.0;
 /// The picture's size on a laptop. One that is both wider and higher is magnified.
 const USUAL_SIZE: Point = pt(1366.0, 400.0);
+/// The share of the width that a live table may take if the processes have parts beside them.
+const TABLE_SHARE_BESIDE_PARTS: f32 = 0.34;
 
 /// Draws the network and the state table at this width and height. The outline must cover the current step.
 pub fn network_view(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, size: (f32, f32)) -> RunPicture {
@@ -90,30 +101,29 @@ fn magnification(options: &RunOptions, (width, height): (f32, f32)) -> f32 {
 fn draw(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, (width, height): (f32, f32)) -> RunPicture {
     let path = crowd::path_to_selected(input);
     // The captions come from the table, so it's planned even if it's hidden.
-    let with_table = RunOptions { hides_table: false, ..options.clone() };
+    let cast = Cast::of(input, outline, options);
+    let table_share = options.table_share.or(cast.needs_room().then_some(TABLE_SHARE_BESIDE_PARTS));
+    let with_table = RunOptions { hides_table: false, table_share, ..options.clone() };
     let (mut geometry, mut plan) = table::lay_out(input, outline, &with_table, &path, (width, height));
     let has_pane = options.has_state_beside || options.has_chart_beside;
     let has_table = !options.hides_table && !has_pane;
     let captions = (!has_table).then(|| table::hide(input, outline, options, &mut geometry, &mut plan));
     if has_pane {
-        pane::make_room(&mut geometry);
+        let has_declared_layout =
+            declared_layout(input.recording.algorithm().view_spec()).0 != NetworkLayout::Automatic;
+        pane::make_room(&mut geometry, cast.needs_room() || has_declared_layout);
     }
 
     let mut list = DisplayList::new(width, height);
     list.fill_rect(Rect::new(0.0, 0.0, width, height), Fill::Solid(Tone::Panel));
     list.fill_rect(geometry.past(), Fill::Solid(Tone::Canvas));
     let (table, is_cut) = if has_table {
-        table::draw(&mut list, input, outline, options, &geometry, &plan)
+        table::draw(&mut list, (input, &cast), outline, options, &geometry, &plan)
     } else {
         (StateTable::default(), has_pane && pane::draw(&mut list, input, options, &geometry))
     };
 
-    let mut network = Network::new(input, outline, options, geometry.plot, true);
-    let lacks_rows = captions.is_none() && table.rows.len() < input.lanes().len();
-    if lacks_rows && !network.layout.tiers.is_empty() && input.process_count() <= MAX_CAPTIONED {
-        let (mut geometry, mut plan) = table::lay_out(input, outline, options, &path, (width, height));
-        network.full_table = Some(table::hide(input, outline, options, &mut geometry, &mut plan));
-    }
+    let mut network = Network::new((input, &cast), outline, options, geometry.plot, true);
     network.draw(&mut list, captions.as_ref().unwrap_or(&table), &path);
     if options.clock.is_none() && !options.hides_table {
         phases::draw(
@@ -131,7 +141,9 @@ fn draw(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, (width,
 
 /// Draws a small network beside the table of a guide's figure. The figure's lanes already name the roles.
 pub(super) fn draw_inset(list: &mut DisplayList, input: &SceneInput<'_>, outline: &Outline, area: Rect) {
-    Network::new(input, outline, &RunOptions::default(), area, false).draw(list, &StateTable::default(), &[]);
+    let options = RunOptions::default();
+    let cast = Cast::of(input, outline, &options);
+    Network::new((input, &cast), outline, &options, area, false).draw(list, &StateTable::default(), &[]);
 }
 
 /// Draws the network with discs of this radius at these places, which the library's `arena` promises.
@@ -139,7 +151,9 @@ pub fn network_at(list: &mut DisplayList, input: &SceneInput<'_>, places: &[Poin
     let screen = if input.scale > 1.0 { Screen::Room } else { Screen::Laptop };
     let (outline, options) = (Outline::default(), RunOptions { screen, ..RunOptions::default() });
     with_process_names(input.recording.process_names(), || {
-        let mut network = Network::new(input, &outline, &options, Rect::new(0.0, 0.0, list.width, list.height), true);
+        let cast = Cast::of(input, &outline, &options);
+        let area = Rect::new(0.0, 0.0, list.width, list.height);
+        let mut network = Network::new((input, &cast), &outline, &options, area, true);
         network.layout.radius = radius;
         network.layout.move_to(places.to_vec());
         network.draw(list, &StateTable::default(), &[]);
@@ -149,6 +163,7 @@ pub fn network_at(list: &mut DisplayList, input: &SceneInput<'_>, places: &[Poin
 /// What every layer of the network is drawn from.
 struct Network<'a> {
     input: &'a SceneInput<'a>,
+    cast: &'a Cast,
     outline: &'a Outline,
     options: &'a RunOptions,
     sizes: &'static Sizes,
@@ -159,15 +174,13 @@ struct Network<'a> {
     /// Whether this is the whole picture, and not an inset.
     is_whole: bool,
     labels: Labels,
-    /// A row for every process, if the visible table has fewer. The queues are then drawn from it.
-    full_table: Option<StateTable>,
     /// What the legend has to explain.
     symbols: Vec<Symbol>,
 }
 
 impl<'a> Network<'a> {
     fn new(
-        input: &'a SceneInput<'a>,
+        (input, cast): (&'a SceneInput<'a>, &'a Cast),
         outline: &'a Outline,
         options: &'a RunOptions,
         area: Rect,
@@ -175,21 +188,10 @@ impl<'a> Network<'a> {
     ) -> Network<'a> {
         let sizes = Sizes::of(options.screen);
         let shape = input.viewpoint().is_none().then(|| input.world.shape(input.acting_process())).flatten();
-        let layout = Layout::new(input, shape.as_ref(), (area, sizes), is_whole);
+        let shape = ring::declared_ring(input, cast).or(shape);
+        let layout = Layout::new((input, cast), shape.as_ref(), (area, sizes), is_whole);
         let (palette, labels) = (Palette::of(input), Labels::within(area.inflate(2.0), shape.is_none()));
-        Network {
-            input,
-            outline,
-            options,
-            sizes,
-            palette,
-            shape,
-            layout,
-            is_whole,
-            labels,
-            full_table: None,
-            symbols: Vec::new(),
-        }
+        Network { input, cast, outline, options, sizes, palette, shape, layout, is_whole, labels, symbols: Vec::new() }
     }
 
     /// Draws the layers from back to front. `path` is how a rumor reached the selected process.
@@ -199,17 +201,25 @@ impl<'a> Network<'a> {
         for (_, at) in self.layout.named_discs() {
             self.labels.block_disc(at, self.layout.outer_radius().max(self.layout.named_radius()));
         }
+        self.draw_panels(list);
         self.draw_islands(list);
+        let bands = self.draw_outlines(list);
         self.draw_ring(list, &flights);
         self.draw_links(list, &flights);
+        let traces = self.draw_traces(list, &flights);
+        let beliefs = self.draw_beliefs(list);
         self.draw_trails(list, &flights);
         if self.layout.is_crowd {
             self.draw_crowd(list, path);
             self.name_ends(list, &flights, path);
         }
-        self.draw_processes(list, table);
-        self.draw_queues(list, table);
+        self.draw_processes(list);
+        self.draw_parts(list, table);
+        self.draw_captions(list, table);
         self.draw_keys(list);
+        self.tag_beliefs(list, beliefs);
+        self.tag_outlines(list, bands);
+        self.label_traces(list, &traces);
         self.draw_callouts(list);
         self.draw_messages(list, &flights);
     }

@@ -9,18 +9,20 @@ use crate::scene::run_view::geometry::Geometry;
 use crate::scene::run_view::options::RunOptions;
 use crate::scene::run_view::state::draw_centered;
 
-/// The network's share of the width, or on a phone of the height.
+/// The network's share of the width, or on a phone of the height. It's larger for parts and declared layouts.
 const NETWORK_SHARE: f32 = 0.52;
+const SHARE_WITH_PARTS: f32 = 0.61;
 const MARGIN: f32 = 6.0;
 
 /// Divides a picture whose table is hidden. The pane becomes the table's area, and the network gets the plot.
-pub fn make_room(geometry: &mut Geometry) {
+pub fn make_room(geometry: &mut Geometry, needs_room: bool) {
+    let share = if needs_room { SHARE_WITH_PARTS } else { NETWORK_SHARE };
     let bottom = geometry.height - geometry.sizes.legend;
     if geometry.is_vertical() {
-        geometry.now = (NETWORK_SHARE * bottom).round();
+        geometry.now = (share * bottom).round();
         geometry.table = Rect::new(0.0, geometry.now, geometry.width, bottom - geometry.now);
     } else {
-        geometry.now = (NETWORK_SHARE * geometry.width).round();
+        geometry.now = (share * geometry.width).round();
         geometry.table = Rect::new(geometry.now, 0.0, geometry.width - geometry.now, bottom);
     }
 

@@ -3,15 +3,16 @@
 use super::Network;
 use super::labels::Beside;
 use super::layout::MAX_CAPTIONED;
-use super::queues::MAX_COUNTABLE;
+use super::parts::cast::MAX_CARDS;
+use super::parts::look::{hue_of, ink_of};
 use crate::faults::Fault;
-use crate::model::{ProcessId, RoleStyle};
+use crate::model::ProcessId;
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Point, pt};
 use crate::scene::draw::text::FontWeight;
 use crate::scene::draw::theme::{Hue, Tone};
-use crate::scene::run_view::discs::{abbreviation, conflict, draw_process, is_stale, mark_if_told};
+use crate::scene::run_view::discs::{CRASHED, abbreviation, conflict, draw_process, is_stale, mark_if_told};
 use crate::scene::run_view::legend::Symbol;
 use crate::scene::run_view::rich_text::{Span, TextBlock};
 use crate::scene::run_view::rows::timer_label;
@@ -23,9 +24,11 @@ use crate::sim::{ArmedTimer, ColumnStyle, EventKind, Shape, StateCell, ViewSpec}
 const MAX_EVENTS_READ: u32 = 600;
 /// A value that is longer than this is left to the table.
 const MAX_VALUE_CHARS: usize = 19;
+/// The caption of a longer queue gives its length instead of its items.
+const MAX_LISTED: usize = 16;
 
 impl Network<'_> {
-    pub(super) fn draw_processes(&mut self, list: &mut DisplayList, table: &StateTable) {
+    pub(super) fn draw_processes(&mut self, list: &mut DisplayList) {
         let (input, radius) = (self.input, self.layout.named_radius());
         let outer = self.layout.outer_radius().max(radius);
         if let Some((one, other)) = conflict(input) {
@@ -36,8 +39,7 @@ impl Network<'_> {
                 list.circle(self.layout.place(process), outer + 6.0, Some(Fill::Solid(Tone::Tint(Hue::Red))), None);
             }
         }
-        let discs = self.layout.named_discs();
-        for &(process, at) in &discs {
+        for (process, at) in self.layout.named_discs() {
             let target = HitTarget::Process(process.0);
             if self.options.clock.is_none()
                 && input.acting_process() == Some(process)
@@ -55,13 +57,24 @@ impl Network<'_> {
             if !self.layout.is_crowd {
                 self.draw_timer(list, process, at);
             }
-            draw_process(list, input, self.options, process, (at, radius), tint_of(input.world.style(process)));
+            if !self.draw_clock(list, process, (at, radius)) {
+                draw_process(list, input, self.options, process, (at, radius), self.cast.fill(process));
+            }
             if self.options.preview == Some(Fault::Crash { process }) {
                 list.glyph(Glyph::new(GlyphKind::Crash, at, Tone::Hue(Hue::Red)).size(1.5 * radius));
             }
             list.hit(HitShape::Circle(at, outer), target, sentence::hit(input, target));
         }
-        for (process, at) in discs {
+    }
+
+    /// Captions the discs that have no parts beside them. The others got their captions with those.
+    pub(super) fn draw_captions(&mut self, list: &mut DisplayList, table: &StateTable) {
+        let input = self.input;
+        let outer = self.layout.outer_radius().max(self.layout.named_radius());
+        for (process, at) in self.layout.named_discs() {
+            if self.layout.has_slot(process) && at == self.layout.place(process) {
+                continue;
+            }
             let offset = at - self.layout.area.centre();
             let toward = match self.layout.ring {
                 Some(_) => offset,
@@ -73,7 +86,7 @@ impl Network<'_> {
             let row = row.filter(|_| self.is_captioned(process));
             let lines = self.caption((process, at), row, table);
             // Where space is short, a caption loses its last lines. Only an unusual role may then lie across links.
-            let is_usual = row.is_some_and(|row| !row.is_down) && input.world.style(process) == RoleStyle::Plain;
+            let is_usual = row.is_some_and(|row| !row.is_down) && self.cast.fill(process).is_none();
             let is_needed = !is_usual || abbreviation(process, input.process_count()) != process.to_string();
             for count in (1..=lines.len()).rev() {
                 let caption = lines[..count].iter().cloned().fold(TextBlock::default(), TextBlock::above);
@@ -175,14 +188,11 @@ impl Network<'_> {
             if let Some(viewpoint) = input.viewpoint().filter(|_| input.process_count() <= MAX_CAPTIONED) {
                 add(&knowledge::news_note(viewpoint, process), FontWeight::Label, Tone::Ink1);
             }
+            if let Some(fill) = self.cast.fill(process).filter(|_| input.process_count() as usize <= MAX_CARDS) {
+                add(&fill.text, FontWeight::Strong, ink_of(fill));
+            }
             add(of_shape.unwrap_or_default(), FontWeight::Label, Tone::Ink1);
             return lines;
-        };
-        let hue = match input.world.style(process) {
-            _ if row.is_down => Some(Hue::Red),
-            RoleStyle::Leader => Some(Hue::Amber),
-            RoleStyle::Holder => Some(Hue::Magenta),
-            style => tint_of(style),
         };
         let host = input.world.host(process);
         let is_faulty = row.is_down || host.is_some_and(|host| host.paused || host.is_byzantine());
@@ -191,25 +201,17 @@ impl Network<'_> {
             add(&row.role, FontWeight::Text, Tone::Ink1);
             return lines;
         }
-        let is_stale = is_stale(input, self.options, process);
-        // “Node 2” needs no second line that says “node.”
-        let is_in_name = name.split(' ').next().is_some_and(|word| word.eq_ignore_ascii_case(&row.role));
-        // In a ring or a tree, the role that everybody has would only take room.
-        let plain_role = if self.shape.is_some() {
-            input.world.algorithm().view_spec().plain_role
-        } else {
-            ViewSpec::new().plain_role
-        };
-        let role = if row.role == plain_role || is_in_name { "" } else { &row.role };
-        let (weight, plain) = (if hue.is_some() { FontWeight::Strong } else { FontWeight::Label }, Tone::Ink0);
+        let plain = Tone::Ink0;
+        let (role, hue) = self.role_words(process, Some(row));
         let tone = hue.map_or(if has_long_name { Tone::Ink1 } else { plain }, Tone::TextHue);
-        add(&format!("{}{role}", if is_stale { "stale " } else { "" }), weight, tone);
+        add(&role, if hue.is_some() { FontWeight::Strong } else { FontWeight::Label }, tone);
         // A ring or a tree needs its room for the messages, so a still picture of one doesn't repeat the table.
         let is_left_to_table = self.shape.is_some() && self.options.clock.is_none() && !self.options.hides_table;
         let fact = match of_shape.filter(|label| !role.ends_with(label) && !role.starts_with(label)) {
             _ if is_faulty => row.role_note.clone(),
             Some(label) => label.to_owned(),
-            None if is_left_to_table || self.has_only_squares(row, table) => row.role_note.clone(),
+            None if self.cast.fill(process).is_some_and(|fill| !fill.text.is_empty()) => String::new(),
+            None if is_left_to_table || self.layout.tray(process).is_some() => row.role_note.clone(),
             None => first_value(row, table).unwrap_or_else(|| row.role_note.clone()),
         };
         let is_alone = role.is_empty() && !has_long_name;
@@ -220,20 +222,67 @@ impl Network<'_> {
         );
         lines
     }
-}
 
-/// The color of a role that the diagram doesn't color.
-pub fn tint_of(style: RoleStyle) -> Option<Hue> {
-    match style {
-        RoleStyle::Candidate => Some(Hue::Blue),
-        RoleStyle::Informed => Some(Hue::Green),
-        RoleStyle::Retired => Some(Hue::Slate),
-        _ => None,
+    /// What a process is doing, with the color of those words: the text of its fill, or else its role.
+    fn role_words(&self, process: ProcessId, row: Option<&TableRow>) -> (String, Option<Hue>) {
+        let input = self.input;
+        if self.is_known(process) && input.world.host(process).is_some_and(|host| host.state.is_none()) {
+            return (CRASHED.name.to_owned(), Some(Hue::Red));
+        }
+        let fill = self.cast.fill(process);
+        let declared = fill.map(|fill| fill.text.as_str()).filter(|text| !text.is_empty());
+        let role = row.map(|row| row.role.as_str()).or_else(|| Some(input.world.role(process)?.name));
+        let role = role.filter(|_| self.is_known(process)).unwrap_or_default();
+
+        // “Node 2” needs no second line that says “node.”
+        let is_in_name = process.to_string().split(' ').next().is_some_and(|word| word.eq_ignore_ascii_case(role));
+        // In a ring or a tree, or above parts, the role that everybody has would only take room.
+        let is_short_of_room = self.shape.is_some() || self.layout.has_slot(process);
+        let is_plain = role == ViewSpec::new().plain_role
+            || is_short_of_room && role == input.world.algorithm().view_spec().plain_role;
+        let words = declared.unwrap_or(if is_plain || is_in_name { "" } else { role });
+        let stale = if is_stale(input, self.options, process) { "stale " } else { "" };
+        (format!("{stale}{words}"), fill.and_then(hue_of))
+    }
+
+    /// The line above a process's parts: its name if the disc has only a part of it, what it's doing, and its fault.
+    pub(super) fn heading(&self, process: ProcessId, table: &StateTable, (width, height): (f32, f32)) -> TextBlock {
+        let (input, font) = (self.input, self.sizes.body().weight(FontWeight::Strong));
+        let (role, hue) = self.role_words(process, table.rows.iter().find(|row| row.process == process));
+        let name = Some(process.to_string()).filter(|name| *name != abbreviation(process, input.process_count()));
+        let host = input.world.host(process).filter(|_| self.is_known(process));
+        let note = match input.viewpoint() {
+            Some(viewpoint) if viewpoint.process != process => knowledge::news_note(viewpoint, process),
+            _ if host.is_some_and(|host| host.paused) => "paused".to_owned(),
+            None if host.is_some_and(|host| host.is_byzantine()) => "Byzantine".to_owned(),
+            _ => self.off_ring_note(process).unwrap_or_default(),
+        };
+        let plain = if name.is_some() { Tone::Ink1 } else { Tone::Ink0 };
+        let note_tone = if self.is_known(process) { Tone::TextHue(Hue::Red) } else { Tone::Ink1 };
+        let words =
+            [(name.unwrap_or_default(), Tone::Ink0), (role, hue.map_or(plain, Tone::TextHue)), (note, note_tone)];
+        let words = words.into_iter().filter(|(text, _)| !text.is_empty());
+        let spans: Vec<Span> = words.map(|(text, tone)| Span::new(text, font, tone)).collect();
+
+        // They share a line if they fit.
+        let separated = |(index, span): (usize, &Span)| {
+            Span::new(
+                if index + 1 < spans.len() { format!("{} · ", span.text) } else { span.text.clone() },
+                font,
+                span.tone,
+            )
+        };
+        let line = TextBlock::line(spans.iter().enumerate().map(separated));
+        if line.width() <= width {
+            return line;
+        }
+        let lines = spans.iter().map(|span| TextBlock::wrapped(std::slice::from_ref(span), width));
+        lines.fold(TextBlock::default(), TextBlock::above).cut_to((width, height))
     }
 }
 
 /// The most important cell of a row, with its heading.
-pub(super) fn first_cell<'a>(row: &'a TableRow, table: &StateTable) -> Option<(&'static str, &'a StateCell)> {
+fn first_cell<'a>(row: &'a TableRow, table: &StateTable) -> Option<(&'static str, &'a StateCell)> {
     let in_column = table.columns.first().map(|first| first.column.short_heading).zip(row.cells.first());
     let (heading, cell) = row.pairs.first().map(|(name, cell)| (*name, cell)).or(in_column)?;
     Some((heading, &cell.content))
@@ -258,7 +307,7 @@ fn first_value(row: &TableRow, table: &StateTable) -> Option<String> {
         StateCell::Slots(_) => fitting(&cell.to_string()),
         StateCell::Versions(_) if !values.is_empty() => fitting(&values.join(", ")),
         StateCell::Queue(_) if values.is_empty() => fitting("empty"),
-        StateCell::Queue(_) if values.len() > MAX_COUNTABLE => fitting(&format!("{} items", values.len())),
+        StateCell::Queue(_) if values.len() > MAX_LISTED => fitting(&format!("{} items", values.len())),
         StateCell::Queue(_) => (1..=values.len().min(MAX_VALUE_CHARS / 3)).rev().find_map(|count| {
             let rest = if count < values.len() { format!(" +{}", values.len() - count) } else { String::new() };
             fitting(&(values[..count].join(", ") + &rest))

@@ -2,25 +2,27 @@
 
 use std::f32::consts::PI;
 
+use orrery_core::internal::{PartForm, declared_layout};
+
 use super::flights::Flight;
 use super::labels::Beside;
-use super::links::draw_arrowhead;
+use super::parts::cast::Cast;
+use super::parts::look::hue_of;
 use super::{Network, dot};
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::{Dash, DisplayList, Glyph, Stroke};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::input::scene_input::SceneInput;
 use crate::scene::run_view::legend::Symbol;
 use crate::scene::run_view::network::flight_path::FlightPath;
 use crate::scene::run_view::rich_text::{Span, TextBlock};
 use crate::scene::run_view::sizes::Sizes;
-use crate::sim::{RingNode, RingShape, Shape};
+use crate::sim::{NetworkLayout, PartItem, RingNode, RingShape, Shape};
 
 /// The number of rounds in which nodes that are too close are pushed apart.
 const RELAXATION_ROUNDS: usize = 60;
-/// The most messages that are drawn as the route of a lookup.
-const MAX_ROUTE_LENGTH: usize = 12;
 /// Keys pile up in a live run. Beyond this many, their labels would leave no room for the messages.
 const MAX_LABELED_KEYS: usize = 6;
 
@@ -43,7 +45,7 @@ impl Ring {
         let is_crowded = 2.0 * radius * shape.nodes.len() as f32 > 2.2 * area.w.min(area.h);
         let half_height = (0.5 * area.h - rim - 0.9 * sizes.label().size).max(1.0);
         let half_width = (0.5 * area.w - if is_crowded { radius } else { rim + 1.6 * sizes.label().size })
-            .clamp(1.0, 1.45 * half_height);
+            .clamp(1.0, if is_crowded { 1.45 } else { 1.0 } * half_height);
         let radii = pt(half_width, half_height.min(1.2 * half_width));
         let position_count = shape.position_count.max(1) as f32;
         let mut nodes: Vec<(RingNode, f32)> = Vec::new();
@@ -68,6 +70,11 @@ impl Ring {
 
     pub fn discs(&self) -> impl Iterator<Item = (ProcessId, Point)> + '_ {
         self.nodes.iter().map(|(node, turn)| (node.process, self.at(*turn)))
+    }
+
+    /// The ring as straight pieces.
+    pub fn outline(&self) -> Vec<(Point, Point)> {
+        (0..16_u8).map(|step| (self.at(f32::from(step) / 16.0), self.at(f32::from(step + 1) / 16.0))).collect()
     }
 
     pub fn node_count(&self) -> usize {
@@ -133,8 +140,29 @@ impl Ring {
     }
 }
 
+/// The ring that an algorithm's layout declares, if it does.
+pub fn declared_ring(input: &SceneInput<'_>, cast: &Cast) -> Option<Shape> {
+    let count = input.process_count();
+    let ring = match declared_layout(input.recording.algorithm().view_spec()).0 {
+        NetworkLayout::OneWayRing => RingShape::one_way(count, |_| String::new()),
+        NetworkLayout::HashRing(position_count) => {
+            let node = |process: ProcessId| {
+                let position = cast.place(process)?.checked_rem(position_count)?;
+                Some(RingNode { process, position, label: String::new() })
+            };
+            RingShape {
+                position_count,
+                nodes: ProcessId::all(count).filter_map(node).collect(),
+                ..RingShape::default()
+            }
+        }
+        _ => return None,
+    };
+    Some(Shape::Ring(ring))
+}
+
 impl Network<'_> {
-    /// Draws the ring of a hash space, the arc of a sought key's owner, and the way of the current lookup.
+    /// Draws the ring of a hash space, with each range in the color of its owner's fill, and the acting process's fingers.
     pub(super) fn draw_ring(&mut self, list: &mut DisplayList, flights: &[Flight]) {
         let (Some(ring), Some(Shape::Ring(shape))) = (&self.layout.ring, &self.shape) else { return };
         if shape.one_way && !self.layout.is_crowd {
@@ -142,7 +170,15 @@ impl Network<'_> {
         }
         let outline = ring.line(0.0, 0.0);
         outline.windows(2).for_each(|piece| self.labels.avoid(piece[0], piece[1]));
-        list.polyline(outline, Stroke::new(Tone::Ink2, 2.0).round());
+        list.polyline(outline.clone(), Stroke::new(Tone::Raised, 12.0 * self.layout.scale()));
+        list.polyline(outline, Stroke::new(Tone::Ink2, 1.25).round());
+        for (index, (node, turn)) in ring.nodes.iter().enumerate().filter(|_| !shape.one_way) {
+            if let Some(hue) = self.cast.fill(node.process).and_then(hue_of) {
+                let range = ring.line(ring.nodes[(index + ring.nodes.len() - 1) % ring.nodes.len()].1, *turn);
+                list.polyline(range.clone(), Stroke::new(Tone::Tint(hue), 12.0 * self.layout.scale()));
+                list.polyline(range, Stroke::new(Tone::Hue(hue), 3.5));
+            }
+        }
         // These belong to the process that acted last, which changes too quickly in a live run.
         if self.options.clock.is_some() || shape.one_way {
             return;
@@ -153,7 +189,7 @@ impl Network<'_> {
             list.polyline(arc.clone(), Stroke::new(Tone::Tint(Hue::Green), 11.0));
             list.polyline(arc, Stroke::new(Tone::Hue(Hue::Green), 2.5));
         }
-        let (recording, mut symbols) = (self.input.recording, Vec::new());
+        let mut symbols = Vec::new();
         let way = |from, to| self.layout.link(from, to).inset(self.layout.outer_radius());
         for (actor, finger) in shape.fingers.iter().filter_map(|finger| Some((self.input.acting_process()?, *finger))) {
             // The ring itself already leads to a near neighbor.
@@ -168,25 +204,6 @@ impl Network<'_> {
                 symbols.extend((!flights.iter().any(is_along)).then_some(Symbol::Line(stroke, "finger")));
             }
         }
-        let (mut event, mut last_hop) = (self.input.event, None);
-        for _ in 0..MAX_ROUTE_LENGTH {
-            let handled = recording.row(event).and_then(|row| recording.message(row.message));
-            let Some(message) = handled.filter(|message| message.sent < event) else { break };
-            // The whole route has the color of its last hop, so that one entry in the legend explains it.
-            let last = *last_hop.get_or_insert(message);
-            let (tone, way) = (self.palette.tone(last), way(message.id.from, message.id.to));
-            event = message.sent;
-            // The arrow of the last hop covers the link that it's on.
-            if [last.id.from, last.id.to].iter().all(|end| [message.id.from, message.id.to].contains(end)) {
-                continue;
-            }
-            let line = way.line(0.0, 0.97);
-            line.windows(2).for_each(|piece| self.labels.avoid(piece[0], piece[1]));
-            self.labels.avoid_strongly(&line);
-            list.polyline(line, Stroke::new(tone, 1.75));
-            draw_arrowhead(list, (&way, 1.0), tone, 10.0 * self.sizes.scale);
-            symbols.push(Symbol::Line(Stroke::new(tone, 1.75), "earlier hops"));
-        }
         symbols.into_iter().for_each(|symbol| self.explain(symbol));
     }
 
@@ -199,28 +216,54 @@ impl Network<'_> {
         })
     }
 
-    /// Draws each key as a diamond. A sought key is labeled with its position, and any other one also with its owners.
+    /// The keys that processes declare, and those of the shape. A sought one is named by its position, and any other
+    /// one also by its owners. It has the color of the first owner's fill.
+    fn keys(&self, shape: &RingShape) -> Vec<(u32, PartItem)> {
+        let parts = ProcessId::all(self.input.process_count()).flat_map(|process| self.cast.parts(process));
+        let declared = parts.filter_map(|part| match part.form {
+            PartForm::Key(position) => Some((position.checked_rem(shape.position_count)?, part.items.first()?.clone())),
+            _ => None,
+        });
+        let of_shape = shape.keys.iter().map(|key| {
+            let owners = shape.keys.iter().filter(|other| other.position == key.position).filter_map(|key| key.owner);
+            let owners: Vec<String> = owners.map(|owner| owner.to_string()).collect();
+            let text = if key.is_sought {
+                format!("key {}", key.position)
+            } else {
+                format!("{}: {}", key.position, owners.join(", "))
+            };
+            let mut name = PartItem::new(text);
+            name.color = key.owner.and_then(|owner| self.cast.fill(owner)?.color);
+            (key.position, name)
+        });
+
+        let mut keys: Vec<(u32, PartItem)> = Vec::new();
+        for key in declared.chain(of_shape) {
+            if keys.iter().all(|(position, _)| *position != key.0) {
+                keys.push(key);
+            }
+        }
+        keys
+    }
+
+    /// Draws each key as a diamond with its name.
     pub(super) fn draw_keys(&mut self, list: &mut DisplayList) {
         let (Some(ring), Some(Shape::Ring(shape))) = (&self.layout.ring, &self.shape) else { return };
         let (size, green, mut labels) = (22.0 * self.sizes.scale, Tone::Hue(Hue::Green), Vec::new());
         let clearance = self.layout.radius + 0.4 * size;
-        for (index, key) in shape.keys.iter().enumerate() {
-            if shape.keys[..index].iter().any(|other| other.position == key.position) {
-                continue;
-            }
-            let on_ring = ring.at(ring.turn_of(key.position, clearance));
+        for (position, name) in self.keys(shape) {
+            let on_ring = ring.at(ring.turn_of(position, clearance));
             let inward = (ring.center - on_ring).unit();
             let is_covered = ring.discs().any(|(_, at)| at.distance(on_ring) < self.layout.radius + 0.1 * size);
             let at = on_ring + inward * if is_covered { clearance + 4.0 } else { 0.0 };
-            list.glyph(Glyph::new(GlyphKind::Change, at, green).size(size));
+            let hue = hue_of(&name).unwrap_or(Hue::Green);
+            list.glyph(Glyph::new(GlyphKind::Change, at, Tone::Hue(hue)).size(size));
             self.labels.block(Rect::centred(at, 0.5 * size, 0.5 * size));
-            let owners = shape.keys.iter().filter(|other| other.position == key.position).filter_map(|key| key.owner);
-            let owners: Vec<String> = owners.map(|owner| owner.to_string()).collect();
-            let (text, font) = match key.is_sought {
-                true => (format!("key {}", key.position), self.sizes.heading()),
-                false => (format!("{}: {}", key.position, owners.join(", ")), self.sizes.label()),
-            };
-            labels.push((TextBlock::line([Span::new(text, font, Tone::TextHue(Hue::Green))]), at, inward));
+            labels.push((
+                TextBlock::line([Span::new(name.text, self.sizes.heading(), Tone::TextHue(hue))]),
+                at,
+                inward,
+            ));
         }
         let has_labels = labels.len() <= MAX_LABELED_KEYS || self.options.clock.is_none();
         for (label, at, inward) in labels {

@@ -4,14 +4,14 @@
 
 use super::CONTROLS_HEIGHT;
 use super::crowd::draw_dot;
-use super::layout::{MAX_CAPTIONED, MAX_DISCS};
-use super::processes::tint_of;
+use super::layout::MAX_CAPTIONED;
+use super::parts::cast::Cast;
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::{DisplayList, HitShape, HitTarget, Stroke};
 use crate::scene::draw::path::{Rect, pt};
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::scene_input::SceneInput;
-use crate::scene::run_view::discs::{counted_name, draw_process, mark_if_told, role_counts};
+use crate::scene::run_view::discs::{counted_name, draw_process, group_role, mark_if_told, role_counts};
 use crate::scene::run_view::geometry::Geometry;
 use crate::scene::run_view::options::RunOptions;
 use crate::scene::run_view::outline::Outline;
@@ -150,7 +150,7 @@ fn first_column(geometry: &Geometry) -> f32 {
 /// Draws the table, and returns it with whether any of its text had to be cut.
 pub fn draw(
     list: &mut DisplayList,
-    input: &SceneInput<'_>,
+    (input, cast): (&SceneInput<'_>, &Cast),
     outline: &Outline,
     options: &RunOptions,
     geometry: &Geometry,
@@ -159,7 +159,7 @@ pub fn draw(
     let (past, sizes, counts) = (geometry.past(), geometry.row_sizes(), counts_height(geometry));
     list.line(geometry.point(geometry.now, 0.0), pt(past.right(), past.bottom()), Stroke::new(Tone::Hairline, 1.0));
     if counts > 0.0 {
-        draw_counts(list, input, geometry);
+        draw_counts(list, (input, cast), geometry);
     }
     let table = live_table(input, outline, options, geometry, plan);
     let rows: Vec<f32> = geometry.lanes.iter().map(|(_, middle)| *middle).collect();
@@ -168,16 +168,15 @@ pub fn draw(
     let is_cut = blocks::draw(list, &table, plan, &frame, &outline.samples);
     for &(process, middle) in &geometry.lanes {
         let (at, radius) = (pt(disc_x(geometry), middle), geometry.disc_radius());
-        let tint = tint_of(input.world.style(process)).filter(|_| input.process_count() <= MAX_DISCS);
         mark_if_told(list, options, process, (at, radius));
-        draw_process(list, input, options, process, (at, radius), tint);
+        draw_process(list, input, options, process, (at, radius), cast.fill(process));
         list.hit(HitShape::Circle(at, radius), HitTarget::Cell(process.0, 0), format!("the state of {process}"));
     }
     (table, is_cut)
 }
 
 /// Says how many processes have each role. One process's view knows no roles but its own.
-fn draw_counts(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &Geometry) {
+fn draw_counts(list: &mut DisplayList, (input, cast): (&SceneInput<'_>, &Cast), geometry: &Geometry) {
     let (sizes, area, size) = (geometry.sizes, geometry.table, geometry.sizes.label().size);
     let per_line = counts_per_line(geometry);
     let (left, width) = (area.x + 1.8 * size, (area.w - 1.8 * size) / f32::from(per_line));
@@ -185,7 +184,8 @@ fn draw_counts(list: &mut DisplayList, input: &SceneInput<'_>, geometry: &Geomet
     for ((role, count), index) in counts.into_iter().take(COUNT_LINES).zip(0u8..) {
         let at =
             pt(left + width * f32::from(index % per_line), area.y + (f32::from(index / per_line) + 0.7) * 1.9 * size);
-        draw_dot(list, (at, 0.55 * size), role);
+        let example = input.lanes().into_iter().find(|process| group_role(input, *process) == role);
+        draw_dot(list, (at, 0.55 * size), role, example.and_then(|process| cast.fill(process)));
         let spans = [
             Span::new(format!("{count} "), sizes.heading(), Tone::Ink0),
             Span::new(counted_name(input, role, count), sizes.label(), Tone::Ink0),

@@ -26,6 +26,7 @@ pub mod words;
 use orrery_core::internal::{Part, PictureData, Place, state_picture, with_process_names};
 
 use super::geometry::Geometry;
+use super::network::parts::cast::Cast;
 use super::network::{CONTROLS_HEIGHT, table};
 use super::options::{RunOptions, Screen};
 use super::outline::Outline;
@@ -72,7 +73,9 @@ pub fn state_view(input: &SceneInput<'_>, outline: &Outline, options: &RunOption
         list.fill_rect(whole, Fill::Solid(Tone::Panel));
         list.fill_rect(if has_table { geometry.past() } else { whole }, Fill::Solid(Tone::Canvas));
         let (table, mut is_cut) = match has_table {
-            true => table::draw(&mut list, input, outline, options, &geometry, &plan),
+            true => {
+                table::draw(&mut list, (input, &Cast::of(input, outline, options)), outline, options, &geometry, &plan)
+            }
             false => (StateTable::default(), false),
         };
         let mut plot = geometry.plot;

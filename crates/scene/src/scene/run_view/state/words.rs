@@ -44,7 +44,7 @@ pub fn describe_picture(data: &PictureData) -> String {
 }
 
 /// A number of microseconds, which may be negative, with its unit.
-pub(super) fn time_text(micros: i64) -> String {
+pub fn time_text(micros: i64) -> String {
     let is_long = micros.unsigned_abs() >= 10_000_000 && micros % 1_000 == 0;
     if is_long { decimal(micros, 1_000_000) + " s" } else { decimal(micros, 1_000) + " ms" }
 }

@@ -1,0 +1,255 @@
+//! Reads the parts of all processes at one moment, and finds out which of them have just changed.
+
+use std::rc::Rc;
+
+use orrery_core::internal::{PartForm, PartsData, ProcessPart, parts_of};
+
+use super::columns::fill_in_columns;
+use super::look::role_fill;
+use crate::model::{ProcessId, Time};
+use crate::scene::input::scene_input::SceneInput;
+use crate::scene::run_view::options::RunOptions;
+use crate::scene::run_view::outline::Outline;
+use crate::scene::run_view::rows::recovered_state;
+use crate::sim::{DynValue, LocalEnv, PartItem, PartStyle, World};
+
+/// If more processes than this have parts beside them, none of those is drawn.
+pub const MAX_CARDS: usize = 12;
+/// How long an item takes to move into place, and how long a change stays marked, in seconds.
+const MOVE_SECONDS: f32 = 0.35;
+const GLOW_SECONDS: f32 = 0.9;
+/// With more events than this while a mark lasts, everything would flash, so nothing does.
+const MAX_RECENT_EVENTS: u32 = 24;
+/// Only the changes of this many processes are marked at once, because each one replays a part of the run.
+const MAX_CHANGES: usize = 4;
+
+/// The room that a process needs. It comes from the start of the run, so that the layout never changes.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Needs {
+    /// The number of parts beside its disc.
+    pub part_count: usize,
+    /// Whether the first of those is a queue.
+    pub has_queue: bool,
+    /// If it has a clock, how far that is from the true time, in microseconds.
+    pub clock_offset: Option<u64>,
+    pub place: Option<u32>,
+}
+
+/// What a process had before its latest step.
+pub struct Change {
+    pub process: ProcessId,
+    pub before: PartsData,
+    /// How far its items have moved to their new places, from 0 to 1.
+    pub progress: f32,
+    /// How strongly the new items are marked, from 1 down to 0.
+    pub glow: f32,
+}
+
+#[derive(Default)]
+pub struct Cast {
+    pub needs: Rc<[Needs]>,
+    all: Vec<PartsData>,
+    changes: Vec<Change>,
+    /// Whether few enough processes have parts beside them for those to be drawn.
+    pub has_cards: bool,
+}
+
+/// Whether a part goes beside its process, and not on its disc, a link, or the ring.
+pub fn is_beside(part: &ProcessPart) -> bool {
+    !matches!(part.form, PartForm::Belief { .. } | PartForm::Outline(_) | PartForm::Key(_))
+}
+
+impl Cast {
+    pub fn of(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions) -> Cast {
+        let reader = PartsReader { input, outline };
+        let needs = outline.part_needs.get_or_init(|| reader.needs()).clone();
+        let has_cards = needs.iter().filter(|needs| needs.part_count > 0).count() <= MAX_CARDS;
+        let is_detailed =
+            |needs: &Needs| has_cards && needs.part_count > 0 || input.process_count() as usize <= MAX_CARDS;
+        let now = live_true_time(input, options);
+        let read = |(process, needs): (ProcessId, &Needs)| {
+            let parts = reader.shown(process, now, is_detailed(needs));
+            parts.unwrap_or_else(|| PartsData { place: needs.place, ..PartsData::default() })
+        };
+        let mut all: Vec<PartsData> = ProcessId::all(input.process_count()).zip(needs.iter()).map(read).collect();
+        for (process, parts) in ProcessId::all(input.process_count()).zip(&mut all) {
+            // A fill that has only words keeps the look of the role.
+            let declared = parts.fill.take();
+            let has_look =
+                |fill: &PartItem| fill.style != PartStyle::Plain || fill.color.is_some() || fill.symbol.is_some();
+            parts.fill =
+                match role_fill(input.world.style(process)).filter(|_| !declared.as_ref().is_some_and(has_look)) {
+                    Some(mut of_role) => {
+                        of_role.text = declared.map(|fill| fill.text).unwrap_or_default();
+                        Some(of_role)
+                    }
+                    None => declared,
+                };
+        }
+        let changes = if has_cards { reader.changes(options, now) } else { Vec::new() };
+        Cast { needs, all, changes, has_cards }
+    }
+
+    /// Whether some processes have parts beside them.
+    pub fn needs_room(&self) -> bool {
+        self.has_cards && self.needs.iter().any(|needs| needs.part_count > 0)
+    }
+
+    pub fn parts(&self, process: ProcessId) -> &[ProcessPart] {
+        self.all.get(process.index()).map_or(&[], |data| &data.parts)
+    }
+
+    pub fn fill(&self, process: ProcessId) -> Option<&PartItem> {
+        self.all.get(process.index())?.fill.as_ref()
+    }
+
+    pub fn place(&self, process: ProcessId) -> Option<u32> {
+        self.all.get(process.index())?.place
+    }
+
+    pub fn needs(&self, process: ProcessId) -> Needs {
+        self.needs.get(process.index()).copied().unwrap_or_default()
+    }
+
+    pub fn change(&self, process: ProcessId) -> Option<&Change> {
+        self.changes.iter().find(|change| change.process == process)
+    }
+
+    /// The first error in a program's parts.
+    pub fn failure(&self) -> Option<&str> {
+        self.all.iter().find_map(|data| data.failure.as_deref())
+    }
+}
+
+/// The true time, which in a playground goes on between events.
+pub fn live_true_time(input: &SceneInput<'_>, options: &RunOptions) -> Time {
+    let waited = options.clock.map_or(0, |clock| clock.now.since(input.world.now()));
+    input.world.true_time().after(waited)
+}
+
+pub struct PartsReader<'a> {
+    pub input: &'a SceneInput<'a>,
+    pub outline: &'a Outline,
+}
+
+impl PartsReader<'_> {
+    fn needs(&self) -> Rc<[Needs]> {
+        let start = self.input.recording.world_at(0);
+        let of_process = |process: ProcessId| {
+            let data = self.in_world(&start, (process, 0), start.true_time(), true).unwrap_or_default();
+            let mut beside = data.parts.iter().filter(|part| is_beside(part));
+            Needs {
+                part_count: beside.clone().count(),
+                clock_offset: beside.clone().find_map(|part| match part.form {
+                    PartForm::Clock { reading, .. } => Some(reading.unsigned_abs().abs_diff(start.true_time().0)),
+                    _ => None,
+                }),
+                has_queue: beside.next().is_some_and(|part| matches!(part.form, PartForm::Queue { .. })),
+                place: data.place,
+            }
+        };
+        ProcessId::all(self.input.process_count()).map(of_process).collect()
+    }
+
+    /// The parts that a process shows now, unless they are unknown. Without details, a crashed one shows none.
+    pub fn shown(&self, process: ProcessId, now: Time, is_detailed: bool) -> Option<PartsData> {
+        let input = self.input;
+        if input.viewpoint().is_some_and(|viewpoint| viewpoint.process != process) {
+            return None;
+        }
+        let live = self.in_world(&input.world, (process, input.event), now, is_detailed);
+        live.or_else(|| is_detailed.then(|| self.after_crash(process)).flatten())
+    }
+
+    fn in_world(&self, world: &World, at: (ProcessId, u32), now: Time, is_detailed: bool) -> Option<PartsData> {
+        let state = world.host(at.0)?.state.as_ref()?;
+        self.in_state(world, at, (&**state, now), is_detailed)
+    }
+
+    fn in_state(
+        &self,
+        world: &World,
+        (process, event): (ProcessId, u32),
+        (state, now): (&dyn DynValue, Time),
+        is_detailed: bool,
+    ) -> Option<PartsData> {
+        let clock = world.host(process)?.clock(now);
+        let env = LocalEnv { me: process, process_count: world.plan().processes, clock };
+        let mut data = parts_of(&**world.algorithm(), state, &env);
+        if is_detailed {
+            let finished =
+                |name: &str| self.outline.finished_quorum(event, process, name).map(|(_, cell)| cell.clone());
+            fill_in_columns(&mut data.parts, world, (state, &env), &finished);
+        }
+        Some(data)
+    }
+
+    /// A crashed process shows the cells and queues that it had. Whatever a recovery wouldn't bring back is lost.
+    fn after_crash(&self, process: ProcessId) -> Option<PartsData> {
+        let (recording, world) = (self.input.recording, &self.input.world);
+        let event = self.outline.crash_of(recording, process, self.input.event)?.saturating_sub(1);
+        let last_world = recording.world_at(event);
+        let then = last_world.true_time();
+        let mut last = self.in_world(&last_world, (process, event), then, true)?;
+        let kept = self.in_state(world, (process, event), (&*recovered_state(world, process)?, then), true)?;
+
+        last.fill = None;
+        last.parts.retain(is_beside);
+        for part in &mut last.parts {
+            let same = kept.parts.iter().find(|other| other.label == part.label);
+            let kept_items = same.map_or(&[][..], |same| &same.items);
+            let is_kept = |item: &PartItem| kept_items.iter().any(|it| it.text == item.text && it.under == item.under);
+            match part.form {
+                PartForm::Cells | PartForm::Queue { .. } => {
+                    part.items.iter_mut().for_each(|item| item.is_lost |= !is_kept(item));
+                }
+                PartForm::Gauge { .. } if same == Some(part) => {}
+                _ => part.form = PartForm::Hidden,
+            }
+        }
+        Some(last)
+    }
+
+    /// The processes whose latest step is still marked, with what they had before it.
+    fn changes(&self, options: &RunOptions, now: Time) -> Vec<Change> {
+        let (input, mut changes) = (self.input, Vec::<Change>::new());
+        for (event, progress, glow) in self.recent_steps(options) {
+            let Some(process) = input.recording.row(event).and_then(|row| row.at_process()) else { continue };
+            let is_known = input.viewpoint().is_none_or(|viewpoint| viewpoint.process == process);
+            if !is_known || changes.len() == MAX_CHANGES || changes.iter().any(|change| change.process == process) {
+                continue;
+            }
+            let before = self.in_world(&input.recording.world_at(event - 1), (process, event - 1), now, true);
+            changes.extend(before.map(|before| Change { process, before, progress, glow }));
+        }
+        changes
+    }
+
+    /// The events that are still marked, from the newest back, each with its progress and its glow.
+    fn recent_steps(&self, options: &RunOptions) -> Vec<(u32, f32, f32)> {
+        let input = self.input;
+        let Some(clock) = options.clock else {
+            return (input.event > 0).then_some((input.event, 1.0 - options.scroll_lag, 1.0)).into_iter().collect();
+        };
+        let mut steps: Vec<(u32, f32, f32)> = Vec::new();
+        for event in (1..=input.event).rev() {
+            let Some(row) = input.recording.row(event) else { break };
+            let seconds = clock.now.since(row.at) as f32 / clock.micros_per_second.max(1) as f32;
+            if seconds >= GLOW_SECONDS {
+                break;
+            }
+            if input.event - event == MAX_RECENT_EVENTS {
+                steps.retain(|(event, ..)| *event == input.event && options.is_held(input));
+                break;
+            }
+
+            // Items keep moving while the clock holds, but the mark stays for as long as the sentence does.
+            let moved = options.motion.map_or(f32::MAX, |motion| seconds + motion.held_seconds_since(event));
+            let share = (moved / MOVE_SECONDS).min(1.0);
+            if event == input.event || !self.outline.is_routine(event) {
+                steps.push((event, share * (2.0 - share), 1.0 - seconds / GLOW_SECONDS));
+            }
+        }
+        steps
+    }
+}

@@ -1,0 +1,145 @@
+//! Finds a slot beside each disc for that process's parts.
+//!
+//! Slots depend on where the processes are, and not on what the parts hold, so they keep still during a run.
+
+use crate::model::ProcessId;
+use crate::scene::draw::path::{Point, Rect, pt};
+
+/// The sizes that are tried, on a laptop, from the best down.
+const SIZES: [(f32, f32); 21] = [
+    (360.0, 170.0),
+    (280.0, 150.0),
+    (210.0, 150.0),
+    (300.0, 108.0),
+    (200.0, 112.0),
+    (165.0, 130.0),
+    (148.0, 120.0),
+    (260.0, 76.0),
+    (230.0, 100.0),
+    (165.0, 100.0),
+    (190.0, 72.0),
+    (130.0, 110.0),
+    (260.0, 46.0),
+    (140.0, 72.0),
+    (100.0, 100.0),
+    (170.0, 44.0),
+    (110.0, 62.0),
+    (72.0, 62.0),
+    (110.0, 36.0),
+    (72.0, 36.0),
+    (64.0, 18.0),
+];
+/// The cost of a link through a slot, and of a slot on the inner side of its disc. Half of the wanted height costs 6.
+const CROSSING_COST: f32 = 4.0;
+const INWARD_COST: f32 = 0.8;
+/// The directions from a disc in which its slot may lie, and where the slot's middle is along that side, from -1 to 1.
+const SIDES: [(f32, f32, f32); 12] = [
+    (1.0, 0.0, 0.0),
+    (-1.0, 0.0, 0.0),
+    (0.0, 1.0, 0.0),
+    (0.0, -1.0, 0.0),
+    (1.0, 0.0, -1.0),
+    (1.0, 0.0, 1.0),
+    (-1.0, 0.0, -1.0),
+    (-1.0, 0.0, 1.0),
+    (0.0, 1.0, -1.0),
+    (0.0, 1.0, 1.0),
+    (0.0, -1.0, -1.0),
+    (0.0, -1.0, 1.0),
+];
+
+#[derive(Clone, Copy, Debug)]
+pub struct Slot {
+    pub process: ProcessId,
+    pub area: Rect,
+    /// The direction from the disc, along one axis.
+    pub side: Point,
+}
+
+/// What slots have to keep clear of.
+pub struct Surroundings {
+    pub bounds: Rect,
+    /// The center of each disc, with the room that it takes around that.
+    pub discs: Vec<(Point, f32)>,
+    pub blocked: Vec<Rect>,
+    /// The links that are likely to be used.
+    pub lines: Vec<(Point, Point)>,
+    /// How far a slot is from the center of its own disc.
+    pub clearance: f32,
+    /// How much larger than on a laptop the type is.
+    pub unit: f32,
+}
+
+impl Surroundings {
+    /// Finds slots of one size for a group of processes, so that their parts look alike. If no size fits all of them,
+    /// those that have no room are left out.
+    pub fn place_group(&mut self, members: &[(ProcessId, Point)], part_count: usize) -> Vec<Slot> {
+        let wanted = if part_count == 0 { pt(110.0, 36.0) } else { pt(250.0, 20.0 + 46.0 * part_count.min(3) as f32) };
+        let (mut best, mut lowest) = (Vec::new(), f32::MAX);
+        for (width, height) in SIZES.into_iter().filter(|(width, height)| part_count > 0 || width * height < 4_000.0) {
+            let shortfall = 12.0 * (1.0 - height / wanted.y).max(0.0) + 6.0 * (1.0 - width / wanted.x).max(0.0);
+            let (mut slots, mut cost) = (Vec::new(), shortfall - width * height / 80_000.0);
+            if cost >= lowest {
+                continue;
+            }
+            for member in members {
+                let found = self.place_one(*member, pt(width, height) * self.unit, &slots);
+                cost += found.map_or(100.0, |(_, cost)| cost / members.len() as f32);
+                slots.extend(found.map(|(slot, _)| slot));
+            }
+            if cost < lowest {
+                (best, lowest) = (slots, cost);
+            }
+        }
+        self.blocked.extend(best.iter().map(|slot: &Slot| slot.area.inflate(2.0)));
+        best
+    }
+
+    /// The best free slot of this size, with its cost.
+    fn place_one(&self, (process, at): (ProcessId, Point), size: Point, others: &[Slot]) -> Option<(Slot, f32)> {
+        let (mut best, mut lowest) = (None, f32::MAX);
+        let outward = (at - self.bounds.centre()).unit();
+        for (x, y, along) in SIDES {
+            let side = pt(x, y);
+            let area = self.area_beside(at, size, (side, along));
+            let is_free = self.is_inside(&area)
+                && self.discs.iter().all(|(center, radius)| area.distance(*center) >= *radius)
+                && self.blocked.iter().chain(others.iter().map(|slot| &slot.area)).all(|it| !it.intersects(&area));
+            if !is_free {
+                continue;
+            }
+
+            // Parts rarely fill the far end of their slot, so a link hurts most near the disc.
+            let near = Rect::centred(area.centre().lerp(at + side * self.clearance, 0.4), 0.6 * size.x, 0.6 * size.y);
+            let crosses =
+                |area: &Rect| self.lines.iter().filter(|(from, to)| area.is_crossed(*from, *to)).count() as f32;
+            let crossings = (0.35 * crosses(&area) + crosses(&near)).min(2.5);
+            let inwardness = 1.0 - (side.x * outward.x + 0.6 * side.y * outward.y);
+            let cost = CROSSING_COST * crossings + INWARD_COST * inwardness + 0.4 * along.abs();
+            if cost < lowest {
+                (best, lowest) = (Some((Slot { process, area, side }, cost)), cost);
+            }
+        }
+        best
+    }
+
+    /// The area on one side of a disc. It slides along that side to stay in the picture.
+    fn area_beside(&self, at: Point, size: Point, (side, along): (Point, f32)) -> Rect {
+        let bounds = self.bounds;
+        let reach = pt(side.x * (self.clearance + 0.5 * size.x), side.y * (self.clearance + 0.5 * size.y));
+        let mut area = Rect::centred(at + reach, size.x, size.y);
+        if side.y == 0.0 {
+            area.y += along * (0.5 * size.y - 0.45 * self.clearance).max(0.0);
+            area.y = area.y.min(bounds.bottom() - area.h).max(bounds.y);
+        } else {
+            area.x += along * (0.5 * size.x - self.clearance).max(0.0);
+            area.x = area.x.min(bounds.right() - area.w).max(bounds.x);
+        }
+        area
+    }
+
+    fn is_inside(&self, area: &Rect) -> bool {
+        let bounds = self.bounds.inflate(0.5);
+        area.x >= bounds.x && area.y >= bounds.y && area.right() <= bounds.right() && area.bottom() <= bounds.bottom()
+    }
+}
