@@ -3,6 +3,7 @@
 pub mod bracha;
 pub mod causal;
 pub mod isis;
+mod parts;
 pub mod reliable;
 pub mod sequencer;
 pub mod uniform;

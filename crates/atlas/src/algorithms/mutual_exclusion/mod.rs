@@ -6,6 +6,7 @@ pub mod lamport_mutex;
 pub mod lease_lock;
 pub mod maekawa;
 pub mod mutex_client;
+mod parts;
 pub mod raymond;
 mod reason;
 pub mod ricart_agrawala;

@@ -7,6 +7,7 @@ pub mod hlc;
 pub mod lamport_clock;
 pub mod ntp_offset;
 mod clock_client;
+mod parts;
 mod reason;
 pub mod vector_clock;
 mod words;

@@ -4,6 +4,7 @@ use orrery_core::internal::{Repetition, kept_in_experiments, view_with_instances
 
 use super::*;
 use crate::algorithms::broadcast::words::DELIVERING;
+use crate::sim::{PartItem, PartSymbol, ProcessParts};
 use words::{ECHOING, READYING, SENDING};
 
 const REPETITION: Repetition =
@@ -39,6 +40,35 @@ impl Appearance for Bracha {
             ("readies", "the value in each process’s READY"),
         ])
         .scenarios(&[ScenarioView::of(&["no-ready"]).columns(&["echoes", "delivered"])]);
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+        // Each value has its own color, which is never red.
+        let colored = |text: String, value: Content| PartItem::new(text).color(value % 5);
+        if let Some(value) = self.delivered {
+            parts.fill(colored(format!("delivered {value}"), value).symbol(PartSymbol::Check));
+        } else if let Some(value) = self.sent_ready {
+            parts.fill(colored(format!("ready for {value}"), value).symbol(PartSymbol::Flag));
+        }
+
+        let from_each = |values: &Map<ProcessId, Content>| -> Vec<PartItem> {
+            let cell = |sender: ProcessId| match values.get(&sender) {
+                Some(value) => colored(value.to_string(), *value).under(sender),
+                None => PartItem::new("").under(sender).pending(true),
+            };
+            ProcessId::all(env.process_count).map(cell).collect()
+        };
+        parts.cells("echoes", from_each(&self.echoes));
+        if !options.no_ready {
+            let leading = self.readies.values().copied().max_by_key(|value| count_senders(&self.readies, *value));
+            let ready = self.readies.iter().filter(|(_, value)| Some(**value) == leading).map(|(sender, _)| *sender);
+            parts.votes(
+                "ready",
+                ready,
+                ProcessId::all(env.process_count),
+                2 * u32::from(max_faulty(env.process_count)) + 1,
+            );
+        }
+    }
 
     fn role(&self) -> Role {
         let (name, style) = match (self.delivered, self.sent_ready) {

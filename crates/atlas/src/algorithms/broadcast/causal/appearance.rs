@@ -1,7 +1,9 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::broadcast::parts::delivery_order;
 use crate::algorithms::broadcast::words::{ACK_LABEL, BROADCASTING, DELIVERING, HEARTBEAT_LABEL, PING_LABEL};
+use crate::sim::{PartItem, PartStyle, ProcessParts};
 
 impl Appearance for Causal {
     const TAKEAWAY: &'static str =
@@ -31,6 +33,19 @@ impl Appearance for Causal {
             ("buffer", "messages that have arrived but can’t be delivered yet"),
             ("delivered", "the messages passed to the application, in order"),
         ]);
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        delivery_order(parts, &self.delivered);
+        let held = |(sender, message): &(ProcessId, Stamped)| {
+            let cause = self.first_missing(*sender, message).map(reliable::broadcast_name);
+            let item = PartItem::new(message.name(*sender)).color_of(*sender).pending(true);
+            item.under(cause.map_or_else(String::new, |cause| format!("needs {cause}")))
+        };
+        parts.cells("held back", self.buffer.iter().map(held));
+        if !self.buffer.is_empty() {
+            parts.fill(PartItem::new("missing a cause").style(PartStyle::Waiting));
+        }
+    }
 
     fn role(&self) -> Role {
         Role { name: "peer", style: RoleStyle::Plain }

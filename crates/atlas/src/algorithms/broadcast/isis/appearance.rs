@@ -1,7 +1,9 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::broadcast::parts::{delivery_order, message_item};
 use crate::algorithms::broadcast::words::DELIVERING;
+use crate::sim::{Claim, PartItem, PartStyle, ProcessParts};
 use words::{AGREEING, MULTICASTING, PROPOSING};
 
 impl Appearance for Isis {
@@ -32,6 +34,33 @@ impl Appearance for Isis {
             ("queue", "undelivered messages and their sequence numbers"),
             ("proposals", "the numbers proposed for its own messages"),
         ]);
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        if let Some((_, proposals)) = self.proposals.iter().next() {
+            let mut missing = ProcessId::all(env.process_count).filter(|member| !proposals.contains_key(member));
+            parts.fill(
+                PartItem::new(format!("{} of {} proposals", proposals.len(), env.process_count))
+                    .style(PartStyle::Waiting),
+            );
+            if let (Some(last), None) = (missing.next(), missing.next()) {
+                parts.belief(
+                    last,
+                    PartItem::new(format!("waits for {last}")).style(PartStyle::Waiting),
+                    Claim::Unjudged,
+                );
+            }
+        }
+
+        // A proposed number is dashed and has a question mark until it's final.
+        let mut queue: Vec<(&BroadcastId, &Queued)> = self.queue.iter().collect();
+        queue.sort_by_key(|(_, queued)| queued.stamp);
+        let held = |(key, queued): (&BroadcastId, &Queued)| {
+            let number = format!("{}{}", queued.stamp.0, if queued.is_final { " final" } else { "?" });
+            message_item(*key).under(number).pending(!queued.is_final)
+        };
+        parts.cells("queue", queue.into_iter().map(held));
+        delivery_order(parts, &self.delivered);
+    }
 
     fn role(&self) -> Role {
         Role { name: "member", style: RoleStyle::Plain }

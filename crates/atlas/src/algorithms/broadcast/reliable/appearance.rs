@@ -1,7 +1,9 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::broadcast::parts::{message_item, suspicions};
 use crate::algorithms::broadcast::words::{ACK_LABEL, BROADCASTING, DELIVERING, HEARTBEAT_LABEL, PING_LABEL, RELAYING};
+use crate::sim::{PartItem, PartSymbol, ProcessParts};
 
 impl<P: Payload> Appearance for Reliable<P> {
     const TAKEAWAY: &'static str = "Relaying lets every correct process deliver a message, even if its sender crashes.";
@@ -32,6 +34,19 @@ impl<P: Payload> Appearance for Reliable<P> {
             ("crashed", "the processes that the failure detector suspects"),
         ])
         .scenarios(&[ScenarioView::of(&["lazy-crash", "lazy-forget", "false-suspicion"]).starts_at(40)]);
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        // The cells hold the latest message of each sender.
+        let mut latest = Map::new();
+        for &(sender, _, last) in orrery_core::internal::ranges_of(&self.delivered) {
+            latest.insert(sender, last);
+        }
+        parts.cells("delivered", latest.iter().map(|(sender, number)| message_item((*sender, *number))));
+        if let Some(key) = self.delivered.iter().next().filter(|_| self.delivered.iter().nth(1).is_none()) {
+            parts.fill(PartItem::new("has the message").color_of(key.0).symbol(PartSymbol::Mail));
+        }
+        suspicions(parts, &self.crashed);
+    }
 
     fn role(&self) -> Role {
         Role { name: "peer", style: RoleStyle::Plain }

@@ -1,7 +1,9 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::broadcast::parts::{SHOWN_DELIVERIES, delivery_order, message_item};
 use crate::algorithms::broadcast::words::DELIVERING;
+use crate::sim::{NetworkLayout, PartItem, PartStyle, PartSymbol, ProcessParts};
 use words::{NUMBERING, SUBMITTING};
 
 impl Appearance for TotalOrder {
@@ -10,6 +12,7 @@ impl Appearance for TotalOrder {
     const NEXT: &'static str = "isis-total-order";
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::Rows, &["Sequencer", "Members"])
         .playground(PlaygroundSpec::new().in_turn().every(3))
         .columns(&[
             StateColumn::new("delivered").log(),
@@ -33,6 +36,22 @@ impl Appearance for TotalOrder {
             ("received", "messages that have arrived but aren’t delivered yet"),
             ("order", "the sequence numbers of undelivered messages"),
         ]);
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        parts.place(u32::from(self.id != SEQUENCER));
+        if self.id == SEQUENCER {
+            let counter = PartItem::new(format!("next number: {}", self.last_number + 1));
+            parts.fill(counter.style(PartStyle::Active).symbol(PartSymbol::Flag));
+        } else if !self.order.is_empty() {
+            parts.fill(PartItem::new(format!("missing #{}", self.next)).style(PartStyle::Waiting));
+        }
+        delivery_order(parts, &self.delivered);
+        let held = |key: &BroadcastId| {
+            let number = self.order.iter().find(|(_, numbered)| *numbered == key);
+            message_item(*key).under(number.map_or("#?".to_owned(), |(number, _)| format!("#{number}"))).pending(true)
+        };
+        parts.cells("held back", self.received.keys().take(SHOWN_DELIVERIES).map(held));
+    }
 
     fn role(&self) -> Role {
         match self.id {

@@ -1,7 +1,9 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::broadcast::parts::suspicions;
 use crate::algorithms::broadcast::words::{ACK_LABEL, BROADCASTING, DELIVERING, HEARTBEAT_LABEL, PING_LABEL, RELAYING};
+use crate::sim::{PartItem, PartStyle, ProcessParts};
 
 impl Appearance for Uniform {
     const TAKEAWAY: &'static str =
@@ -27,6 +29,25 @@ impl Appearance for Uniform {
             ("delivered", "the messages passed to the application"),
             ("crashed", "the processes that the failure detector suspects"),
         ]);
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+        suspicions(parts, &self.crashed);
+        let Some(key) = self.shown_message() else { return parts.keep_room() };
+        let name = reliable::broadcast_name(key);
+        parts.fill(if self.delivered.contains(&key) {
+            PartItem::new(format!("delivered {name}")).style(PartStyle::Good)
+        } else {
+            PartItem::new(format!("holding {name}")).style(PartStyle::Waiting)
+        });
+
+        // With all-ack, it waits for every process that it doesn't suspect.
+        let holders = self.ack.get(&key).cloned().unwrap_or_default();
+        let is_counted = |process: &ProcessId| holders.contains(process) || !self.crashed.contains(process);
+        let voters: Vec<ProcessId> = ProcessId::all(env.process_count).filter(is_counted).collect();
+        let quorum = u32::from(env.process_count / 2) + u32::from(!options.quorum_minus_one);
+        let needs = if options.all_ack { voters.len() as u32 } else { quorum };
+        parts.votes("known copies", holders.iter().copied(), voters, needs);
+    }
 
     fn role(&self) -> Role {
         Role { name: "peer", style: RoleStyle::Plain }

@@ -3,6 +3,7 @@
 use orrery_core::internal::playground_on_graph;
 
 use super::*;
+use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for Echo {
     const TAKEAWAY: &'static str =
@@ -64,6 +65,25 @@ impl Appearance for Echo {
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
         words::narrate(step)
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+        let Some((_, wave)) = self.shown_wave() else { return parts.keep_room() };
+        let fill = match (wave.is_over, wave.parent) {
+            (true, None) => {
+                PartItem::new(format!("counted {} nodes", wave.total)).style(PartStyle::Good).symbol(PartSymbol::Flag)
+            }
+            (true, Some(_)) => PartItem::new(format!("echoed {}", wave.total)).style(PartStyle::Good),
+            (false, None) => PartItem::new("initiator").style(PartStyle::Active).symbol(PartSymbol::Waves),
+            (false, Some(_)) => PartItem::new("waiting").style(PartStyle::Waiting),
+        };
+        if let Some(parent) = wave.parent {
+            parts.belief(parent, PartItem::new("parent").style(fill.style), Claim::Unjudged);
+        }
+        parts.fill(fill);
+        let neighbors = options.graph.get(env.me.index()).map_or(&[][..], Vec::as_slice);
+        let heard = neighbors.iter().copied().filter(|neighbor| !wave.missing.contains(neighbor));
+        parts.votes("heard from", heard, neighbors.iter().copied(), neighbors.len() as u32);
     }
 
     /// A node can't tell which wave the tree shows, so it has no color while it is busy with several.

@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::sim::{NetworkLayout, ProcessParts};
 use words::{ACKNOWLEDGING, LEASING, STORING, WORKING};
 
 impl Appearance for WorkQueue {
@@ -9,6 +10,7 @@ impl Appearance for WorkQueue {
     const CHARTED: &'static [&'static str] = &["open tasks"];
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::Columns, &["Supervisor", "Workers", "Storage"])
         .tiers(&[&["supervisor"], &["idle"], &["storage"]])
         .playground(PlaygroundSpec::new().every(3).target(C))
         .columns(&[
@@ -39,6 +41,14 @@ impl Appearance for WorkQueue {
             ("on its disk", "tasks whose output only this worker has"),
         ])
         .scenarios(&[ScenarioView::of(&["output-on-disk"]).columns(&["tasks", "task", "on its disk", "Lease"])]);
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        match self {
+            Self::Supervisor(supervisor) => super::parts::supervisor(parts, supervisor),
+            Self::Storage(storage) => super::parts::storage(parts, storage),
+            Self::Worker(worker) => super::parts::worker(parts, worker),
+        }
+    }
 
     fn role(&self) -> Role {
         let (name, style) = match self {

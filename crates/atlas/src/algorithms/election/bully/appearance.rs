@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for Bully {
     const TAKEAWAY: &'static str = "The live process with the highest ID wins, as long as every reply arrives in time.";
@@ -46,6 +47,24 @@ impl Appearance for Bully {
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
         words::narrate(step)
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        match self.state {
+            State::Normal if self.is_leader() => {
+                parts.fill(PartItem::new("coordinator").style(PartStyle::Good).symbol(PartSymbol::Flag))
+            }
+            State::Normal => {}
+            State::Candidate => {
+                parts.fill(PartItem::new("asking higher IDs").style(PartStyle::Active).symbol(PartSymbol::Up))
+            }
+            State::Waiting => parts.fill(PartItem::new("outranked").style(PartStyle::Waiting)),
+        }
+        if let Some(leader) = self.leader.filter(|leader| *leader != self.id) {
+            parts.belief(leader, PartItem::new(format!("follows {leader}")).style(PartStyle::Good), Claim::Up);
+        }
+        let rank = i64::from(self.id.0) + 1;
+        parts.gauge("ID", PartItem::new(rank), (rank, env.process_count.into()), None);
     }
 
     fn role(&self) -> Role {

@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::sim::{NetworkLayout, PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for ChangRoberts {
     const TAKEAWAY: &'static str =
@@ -11,6 +12,7 @@ impl Appearance for ChangRoberts {
 
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::OneWayRing, &[])
         .playground(PlaygroundSpec::new().manual().opening(&[(1, A, "start an election")]))
         .columns(&[
             StateColumn::new("id").shown_as("ID"),
@@ -44,6 +46,21 @@ impl Appearance for ChangRoberts {
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
         words::narrate(step)
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
+        match self.leader {
+            Some(leader) if leader == self.id => {
+                parts.fill(PartItem::new("leader").style(PartStyle::Good).symbol(PartSymbol::Flag))
+            }
+            _ if self.participant => parts
+                .fill(PartItem::new(format!("sent {}", self.sent)).style(PartStyle::Waiting).symbol(PartSymbol::Mail)),
+            Some(leader) => parts
+                .fill(PartItem::new(format!("follows ID {leader}")).style(PartStyle::Active).symbol(PartSymbol::Check)),
+            None => {}
+        }
+        let highest = options.ids.iter().copied().max().unwrap_or(self.id);
+        parts.gauge("ID", PartItem::new(self.id), (self.id.into(), highest.into()), None);
     }
 
     fn role(&self) -> Role {

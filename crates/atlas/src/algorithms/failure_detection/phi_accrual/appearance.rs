@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::sim::StatePicture;
+use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for PhiAccrual {
     const TAKEAWAY: &'static str =
@@ -72,6 +73,31 @@ impl Appearance for PhiAccrual {
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
         words::narrate(step)
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+        let level = |(peer, watched): (&ProcessId, &Watched)| {
+            (watched.phi(watched.last_arrival.map(|arrival| env.clock.since(arrival)), options), *peer)
+        };
+        if let Some((phi, peer)) = self.others.iter().map(level).max() {
+            let threshold = i64::from(options.threshold);
+            let number = match phi {
+                0 => PartItem::new("< 1"),
+                _ => PartItem::new(format!("{phi} for {peer}")).style(PartStyle::Waiting),
+            };
+            parts.gauge("suspicion φ", number, (phi.into(), threshold), Some(threshold));
+        }
+
+        let usual_gap = |(peer, watched): (&ProcessId, &Watched)| {
+            let mean = watched.window.mean()? / MILLISECOND;
+            let deviation = watched.window.variance().isqrt().max(options.deviation) / MILLISECOND;
+            Some(PartItem::new(format!("{mean} ± {deviation}")).under(peer))
+        };
+        parts.cells("usual gap (ms)", self.others.iter().filter_map(usual_gap));
+        for suspect in self.suspected(options) {
+            let tag = PartItem::new(format!("suspects {suspect}")).style(PartStyle::Waiting);
+            parts.belief(suspect, tag.symbol(PartSymbol::Question), Claim::Crashed);
+        }
     }
 
     fn role(&self) -> Role {

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::sim;
+use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for Swim {
     const TAKEAWAY: &'static str =
@@ -78,6 +79,31 @@ impl Appearance for Swim {
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
         words::narrate(step)
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        let detour = self.probe.filter(|probe| probe.has_asked_helpers);
+        match detour {
+            _ if self.is_removed => parts.fill(PartItem::new("removed").style(PartStyle::Bad)),
+            Some(Probe { target, answered: false, .. }) => {
+                parts.fill(PartItem::new("asking helpers").style(PartStyle::Active).symbol(PartSymbol::Question));
+                parts.belief(target, PartItem::new("no ACK").style(PartStyle::Waiting), Claim::Unjudged);
+            }
+            Some(Probe { target, .. }) => parts.fill(PartItem::new(format!("reached {target}")).style(PartStyle::Good)),
+            None if self.incarnation > 0 => {
+                let refuted = PartItem::new(format!("incarnation {}", self.incarnation));
+                parts.fill(refuted.style(PartStyle::Good).symbol(PartSymbol::Up));
+            }
+            None => {}
+        }
+
+        let member = |(id, belief): (&ProcessId, &Belief)| match belief.status {
+            Status::Alive if belief.incarnation > 0 => PartItem::new(id).style(PartStyle::Good).symbol(PartSymbol::Up),
+            Status::Alive => PartItem::new(id),
+            Status::Suspect => PartItem::new(id).style(PartStyle::Waiting).symbol(PartSymbol::Question),
+            Status::Failed => PartItem::new(id).style(PartStyle::Bad).lost(true),
+        };
+        parts.cells("members", self.members.iter().map(member));
     }
 
     fn role(&self) -> Role {

@@ -2,6 +2,7 @@
 
 use super::transaction::account_name;
 use super::*;
+use crate::sim::ProcessParts;
 
 impl Appearance for Calvin {
     const TAKEAWAY: &'static str =
@@ -9,6 +10,10 @@ impl Appearance for Calvin {
     const NEXT: &'static str = "ramp-fast";
     const VIEW: ViewSpec = view::VIEW;
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Abort];
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
+        super::parts::declare(parts, self, options);
+    }
 
     fn role(&self) -> Role {
         let (name, style) = match self.placement {

@@ -8,6 +8,7 @@
 mod appearance;
 mod card;
 mod label;
+mod parts;
 mod properties;
 mod reason;
 mod serial;

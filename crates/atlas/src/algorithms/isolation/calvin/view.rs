@@ -2,6 +2,7 @@
 
 use super::transaction::account_name;
 use super::*;
+use crate::sim::NetworkLayout;
 
 pub const SEQUENCING: &str = "Sequence";
 pub const SCHEDULING: &str = "Schedule";
@@ -11,6 +12,7 @@ pub const RECOVERING: &str = "Recovery";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
+    .layout(NetworkLayout::Rows, &[])
     .playground(PlaygroundSpec::new().requests(&["transfer", "deposit"]).values(RequestValues::Default).in_turn())
     .columns(&[
         StateColumn::new("balance"),

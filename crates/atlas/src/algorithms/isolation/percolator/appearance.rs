@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::sim::{PartItem, ProcessParts};
 
 impl Appearance for Percolator {
     const TAKEAWAY: &'static str =
@@ -8,6 +9,14 @@ impl Appearance for Percolator {
     const NEXT: &'static str = "spanner-commit-wait";
     const VIEW: ViewSpec = view::VIEW;
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Deliver];
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        match self {
+            Self::Oracle(last) => parts.gauge("timestamp", PartItem::new(last), ((*last).into(), 0), None),
+            Self::Account(account) => super::parts::account(parts, account, env.me),
+            Self::Client(client) => super::parts::client(parts, client),
+        }
+    }
 
     fn role(&self) -> Role {
         let (name, style) = match self {

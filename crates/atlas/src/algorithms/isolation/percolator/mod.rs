@@ -16,6 +16,7 @@ mod appearance;
 mod card;
 mod client;
 mod label;
+mod parts;
 mod properties;
 mod reason;
 mod view;

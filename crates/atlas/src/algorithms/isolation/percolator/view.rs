@@ -1,6 +1,7 @@
 //! The state table, message labels, and phases of Percolator.
 
 use super::*;
+use crate::sim::NetworkLayout;
 
 pub const READING: &str = "Read";
 pub const PREWRITING: &str = "Prewrite";
@@ -10,6 +11,7 @@ pub const RESOLVING: &str = "Resolve a lock";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
+    .layout(NetworkLayout::Columns, &["Oracle", "Clients", "Accounts"])
     .tiers(&[&["oracle"], &["client"], &["row"]])
     .playground(
         PlaygroundSpec::new().requests(&["transfer", "read"]).values(RequestValues::Scattered).every(20).target(D),

@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::sim::ProcessParts;
 
 impl Appearance for RampFast {
     const TAKEAWAY: &'static str =
@@ -8,6 +9,13 @@ impl Appearance for RampFast {
     const NEXT: &'static str = "invariant-confluence";
     const VIEW: ViewSpec = view::VIEW;
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Deliver];
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        match self {
+            Self::Partition(partition) => super::parts::partition(parts, partition),
+            Self::Client(client) => super::parts::client(parts, client),
+        }
+    }
 
     fn role(&self) -> Role {
         let (name, style) = match self {

@@ -2,6 +2,7 @@
 
 use super::words::item_name;
 use super::*;
+use crate::sim::NetworkLayout;
 
 pub const PREPARING: &str = "Prepare";
 pub const COMMITTING: &str = "Commit";
@@ -10,6 +11,7 @@ pub const REPAIRING: &str = "Round 2: Repair";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
+    .layout(NetworkLayout::Rows, &["Clients", "Partitions"])
     .tiers(&[&["client"], &["partition"]])
     .playground(PlaygroundSpec::new().requests(&["write all", "read all"]).every(4))
     .columns(&[

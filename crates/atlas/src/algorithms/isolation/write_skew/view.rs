@@ -1,6 +1,7 @@
 //! The state table, message labels, and phases of the write skew example.
 
 use super::*;
+use crate::sim::NetworkLayout;
 
 pub const READING: &str = "Read snapshot";
 pub const DECIDING: &str = "Decide";
@@ -8,6 +9,7 @@ pub const VALIDATING: &str = "Validate and commit";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
+    .layout(NetworkLayout::Rows, &["Database", "Doctors"])
     .tiers(&[&["database"], &["on call"]])
     .playground(PlaygroundSpec::new().requests(&["sign off", "sign off", "sign on"]))
     .columns(&[

@@ -1,7 +1,9 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::mutual_exclusion::parts::{holder, lock_fill, waiter};
 use crate::algorithms::mutual_exclusion::words::{CRITICAL_SECTION, RELEASING, REQUESTING};
+use crate::sim::{Claim, NetworkLayout, ProcessParts};
 
 impl Appearance for CentralServerMutex {
     const TAKEAWAY: &'static str =
@@ -11,6 +13,7 @@ impl Appearance for CentralServerMutex {
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::Columns, &["Clients", "Lock server"])
         .tiers(&[&["server"], &["released"]])
         .playground(PlaygroundSpec::new().in_turn().every(5))
         .columns(&[
@@ -29,6 +32,24 @@ impl Appearance for CentralServerMutex {
             ("holder", "the client that was granted the lock"),
             ("queue", "the waiting clients, in order of arrival"),
         ]);
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        match self {
+            Self::Server(server) => {
+                parts.place(1);
+                parts.queue("waiting", server.queue.iter().map(waiter), None);
+                if let Some(client) = server.holder {
+                    parts.belief(client, holder(format!("granted to {client}")), Claim::Unjudged);
+                }
+            }
+            Self::Client(state) => {
+                parts.place(0);
+                if let Some(fill) = lock_fill(*state) {
+                    parts.fill(fill);
+                }
+            }
+        }
+    }
 
     fn role(&self) -> Role {
         let (name, style) = match self {

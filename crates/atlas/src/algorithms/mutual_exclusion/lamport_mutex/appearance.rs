@@ -1,7 +1,9 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::mutual_exclusion::parts::{answers, lock_fill};
 use crate::algorithms::mutual_exclusion::words::{CRITICAL_SECTION, RELEASING, REQUESTING, everyone_row, heard_from};
+use crate::sim::{PartItem, ProcessParts};
 
 impl Appearance for LamportMutex {
     const TAKEAWAY: &'static str =
@@ -31,6 +33,17 @@ impl Appearance for LamportMutex {
             ("queue", "the pending requests, in timestamp order"),
             ("awaiting", "processes that haven’t sent a later timestamp"),
         ]);
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        if let Some(fill) = lock_fill(self.state) {
+            parts.fill(fill.color_of(env.me));
+        }
+        let request = |stamp: &LamportTimestamp| {
+            PartItem::new(stamp.process).under(format!("time {}", stamp.clock)).color_of(stamp.process)
+        };
+        parts.cells("request queue", self.queue.iter().map(request));
+        answers(parts, "heard from", env, (self.state, &self.awaiting));
+    }
 
     fn role(&self) -> Role {
         let style = match self.state {

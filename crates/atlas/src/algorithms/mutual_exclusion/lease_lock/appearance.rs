@@ -5,6 +5,7 @@ use orrery_core::internal::view_with_holder_label;
 use super::*;
 use crate::algorithms::mutual_exclusion::words::rejection;
 use crate::sim::StatePicture;
+use crate::sim::{NetworkLayout, ProcessParts};
 use words::{ACQUIRING, READING, RELEASING, WRITING};
 
 impl Appearance for LeaseLock {
@@ -15,6 +16,7 @@ impl Appearance for LeaseLock {
     const VIEW: ViewSpec = view_with_holder_label("thinks it holds the lock")
         .picture("Leases")
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::Columns, &["Lock service", "Clients", "Storage"])
         .tiers(&[&["lock service"], &["idle"], &["storage"]])
         .playground(PlaygroundSpec::new().in_turn().every(12))
         .columns(&[
@@ -48,6 +50,14 @@ impl Appearance for LeaseLock {
             ("last token", "the highest token that the client has received"),
             ("lease until", "when the lease expires, by the client’s clock"),
         ]);
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        match self {
+            Self::Service(service) => super::parts::service(parts, service),
+            Self::Storage(storage) => super::parts::storage(parts, storage),
+            Self::Client(client) => super::parts::client(parts, client),
+        }
+    }
 
     fn role(&self) -> Role {
         let (name, style) = match self {

@@ -16,6 +16,7 @@ mod card;
 mod client;
 mod label;
 mod picture;
+mod parts;
 mod properties;
 mod reason;
 mod service;

@@ -1,8 +1,10 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::mutual_exclusion::parts::lock_fill;
 use crate::algorithms::mutual_exclusion::words::{CRITICAL_SECTION, RELEASING, REQUESTING, permission_row, rejection};
 use crate::sim::StatePicture;
+use crate::sim::{Claim, PartItem, ProcessParts};
 
 impl Appearance for Maekawa {
     const TAKEAWAY: &'static str = "Any two voting sets intersect, so about √N votes are enough for mutual exclusion.";
@@ -42,6 +44,24 @@ impl Appearance for Maekawa {
         ])
         .scenarios(&[ScenarioView::of(&["displaced", "no-second-failed"])
             .columns(&["lock", "locked", "queue", "failed", "quorum"])]);
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        // A requester, its voting set, and the votes that it holds all have the same color.
+        if let Some(fill) = lock_fill(self.state) {
+            parts.fill(fill.color_of(env.me));
+            parts.outline(PartItem::new(format!("{}’s voters", env.me)).color_of(env.me), self.quorum.iter().copied());
+            parts.votes("votes", self.locked.iter().copied(), self.quorum.iter().copied(), self.quorum.len() as u32);
+        } else {
+            parts.keep_room();
+        }
+
+        // As a voter, it has one vote, and the other requests wait for it.
+        if let Some(vote) = self.lock.filter(|vote| vote.process != env.me) {
+            parts.belief(vote.process, PartItem::new("vote").color_of(vote.process), Claim::Unjudged);
+        }
+        let request = |stamp: &LamportTimestamp| PartItem::new(stamp.process).color_of(stamp.process).pending(true);
+        parts.cells("next in line", self.queue.iter().map(request));
+    }
 
     fn role(&self) -> Role {
         let style = match self.state {

@@ -1,9 +1,11 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::mutual_exclusion::parts::{fill_with_token, waiter};
 use crate::algorithms::mutual_exclusion::words::{
     AWAITING_TOKEN, CRITICAL_SECTION, KEEPING_TOKEN, PASSING_TOKEN, REQUESTING, token_row,
 };
+use crate::sim::{Claim, PartItem, PartStyle, ProcessParts};
 
 impl Appearance for Raymond {
     const TAKEAWAY: &'static str = "Each node only needs to know which neighbor is closer to the token.";
@@ -32,6 +34,15 @@ impl Appearance for Raymond {
             ("asked", "whether it has an outstanding REQUEST"),
         ])
         .scenarios(&[ScenarioView::of(&["no-request-back"]).columns(&["holder", "queue", "state"])]);
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        fill_with_token(parts, self.state, self.has_token());
+        if !self.has_token() {
+            let pointer = if self.asked { waiter("asked") } else { PartItem::new("").style(PartStyle::Active) };
+            parts.belief(self.holder, pointer, Claim::Unjudged);
+        }
+        parts.cells("queue", self.queue.iter().map(waiter));
+    }
 
     fn role(&self) -> Role {
         let (name, style) = match self.state {

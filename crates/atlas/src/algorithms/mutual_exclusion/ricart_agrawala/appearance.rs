@@ -1,7 +1,9 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::mutual_exclusion::parts::{answers, lock_fill, waiter};
 use crate::algorithms::mutual_exclusion::words::{CRITICAL_SECTION, REQUESTING, everyone_row, heard_from};
+use crate::sim::{Claim, PartSymbol, ProcessParts};
 
 impl Appearance for RicartAgrawala {
     const TAKEAWAY: &'static str =
@@ -30,6 +32,17 @@ impl Appearance for RicartAgrawala {
             ("awaiting", "processes whose REPLY is still missing"),
             ("deferred", "processes that get a REPLY when this one leaves"),
         ]);
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        if let (Some(mut fill), Some(stamp)) = (lock_fill(self.state), self.stamp) {
+            fill.text = format!("{} (time {})", fill.text, stamp.clock);
+            parts.fill(fill);
+        }
+        answers(parts, "replies", env, (self.state, &self.awaiting));
+        for &requester in &self.deferred {
+            parts.belief(requester, waiter(format!("defers {requester}")).symbol(PartSymbol::Pause), Claim::Unjudged);
+        }
+    }
 
     fn role(&self) -> Role {
         let style = match self.state {

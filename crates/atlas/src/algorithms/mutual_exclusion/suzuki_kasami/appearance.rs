@@ -1,9 +1,11 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::mutual_exclusion::parts::fill_with_token;
 use crate::algorithms::mutual_exclusion::words::{
     AWAITING_TOKEN, CRITICAL_SECTION, KEEPING_TOKEN, PASSING_TOKEN, REQUESTING, token_row,
 };
+use crate::sim::{PartItem, PartStyle, ProcessParts};
 
 impl Appearance for SuzukiKasami {
     const TAKEAWAY: &'static str = "An entry costs N messages, or none at all if the process already has the token.";
@@ -30,6 +32,26 @@ impl Appearance for SuzukiKasami {
             ("LN", "each process’s last served request"),
             ("Q", "the processes that get the token next"),
         ]);
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        fill_with_token(parts, self.state, self.token.is_some());
+        let numbered = |(process, number): (ProcessId, &u32)| PartItem::new(number).under(process);
+        let processes = || ProcessId::all(env.process_count);
+
+        // Only the token holder can tell which requests are still pending.
+        let request = |(process, number): (ProcessId, &u32)| {
+            let served = self.token.as_ref().and_then(|token| token.last_served.get(process.index()));
+            let style = match served {
+                Some(served) if number > served => PartStyle::Waiting,
+                _ if *number == 0 => PartStyle::Faint,
+                _ => PartStyle::Plain,
+            };
+            numbered((process, number)).style(style)
+        };
+        parts.cells("requested", processes().zip(self.request_numbers.iter()).map(request));
+        let served = self.token.iter().flat_map(|token| processes().zip(token.last_served.iter()));
+        parts.cells("token: served", served.map(|entry| numbered(entry).style(PartStyle::Active)));
+    }
 
     fn role(&self) -> Role {
         let (name, style) = match (self.state, &self.token) {

@@ -1,9 +1,11 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::mutual_exclusion::parts::fill_with_token;
 use crate::algorithms::mutual_exclusion::words::{
     AWAITING_TOKEN, CRITICAL_SECTION, KEEPING_TOKEN, PASSING_TOKEN, token_row,
 };
+use crate::sim::{NetworkLayout, ProcessParts};
 
 impl Appearance for TokenRingMutex {
     const TAKEAWAY: &'static str =
@@ -13,6 +15,7 @@ impl Appearance for TokenRingMutex {
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::OneWayRing, &[])
         .playground(PlaygroundSpec::new().in_turn().every(5))
         .columns(&[
             StateColumn::new("state"),
@@ -22,6 +25,10 @@ impl Appearance for TokenRingMutex {
         .messages(&[MessageLabel::new("TOKEN", "")])
         .phases(&[&[AWAITING_TOKEN, CRITICAL_SECTION, PASSING_TOKEN], &[KEEPING_TOKEN]])
         .meanings(&[("state", "whether the process wants or holds the lock"), ("token", "whether it has the token")]);
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        fill_with_token(parts, self.state, self.token);
+    }
 
     fn role(&self) -> Role {
         let style = match self.state {

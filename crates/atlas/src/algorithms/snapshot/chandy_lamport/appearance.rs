@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for ChandyLamport {
     const TAKEAWAY: &'static str =
@@ -48,6 +49,26 @@ impl Appearance for ChandyLamport {
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
         words::narrate(step)
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        parts.gauge("balance", PartItem::new(self.balance), (self.balance.into(), 0), None);
+        let Some((_, snapshot)) = self.latest_snapshot() else { return parts.keep_room() };
+        parts.fill(if snapshot.open.is_empty() {
+            PartItem::new("recorded").style(PartStyle::Good)
+        } else {
+            PartItem::new("recording").style(PartStyle::Waiting).symbol(PartSymbol::Flag)
+        });
+
+        // A channel is dashed until its marker has arrived, and it disappears then if it was empty.
+        let channel = |sender: &ProcessId| {
+            let is_open = snapshot.open.contains(sender);
+            let money: u64 = snapshot.channels.get(sender).into_iter().flatten().map(|amount| u64::from(*amount)).sum();
+            let item = PartItem::new(money).under(format!("from {sender}")).style(PartStyle::Active).pending(is_open);
+            (is_open || money > 0).then_some(item)
+        };
+        let own = PartItem::new(snapshot.recorded).under("own").style(PartStyle::Good);
+        parts.cells("snapshot", [own].into_iter().chain(self.incoming.iter().filter_map(channel)));
     }
 
     fn role(&self) -> Role {

@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::sim::{Claim, PartItem, PartStyle, ProcessParts};
 
 impl Appearance for ChandyMisraHaas {
     const TAKEAWAY: &'static str =
@@ -61,6 +62,24 @@ impl Appearance for ChandyMisraHaas {
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
         words::narrate(step)
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        let style = if self.deadlocked { PartStyle::Bad } else { PartStyle::Waiting };
+        if !self.waits_for.is_empty() {
+            parts.fill(PartItem::new(if self.deadlocked { "found a deadlock" } else { "blocked" }).style(style));
+        }
+        for &holder in &self.waits_for {
+            parts.belief(holder, PartItem::new(format!("waits for {holder}")).style(style), Claim::Unjudged);
+        }
+        let probe = |initiator: &ProcessId| {
+            if *initiator == env.me {
+                PartItem::new(initiator).under("its own").style(PartStyle::Bad)
+            } else {
+                PartItem::new(initiator).style(PartStyle::Active)
+            }
+        };
+        parts.cells("probes seen", self.seen.keys().map(probe));
     }
 
     fn role(&self) -> Role {

@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for DijkstraScholten {
     const TAKEAWAY: &'static str =
@@ -47,6 +48,30 @@ impl Appearance for DijkstraScholten {
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
         words::narrate(step)
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        if !self.tasks.is_empty() {
+            parts.fill(PartItem::new("working").style(PartStyle::Active).symbol(PartSymbol::Play));
+        } else if self.engaged {
+            parts.fill(PartItem::new("passive").style(PartStyle::Waiting));
+        } else if self.announced {
+            parts.fill(PartItem::new("job finished").style(PartStyle::Good).symbol(PartSymbol::Flag));
+        }
+        if let Some(parent) = self.parent {
+            parts.belief(parent, PartItem::new("parent").style(PartStyle::Waiting), Claim::Unjudged);
+        }
+        parts.cells("tasks", self.tasks.iter().map(|size| PartItem::new(size).style(PartStyle::Active)));
+        if self.deficit > 0 {
+            parts.gauge(
+                "signals due",
+                PartItem::new(self.deficit).style(PartStyle::Waiting),
+                (self.deficit.into(), 0),
+                None,
+            );
+        } else {
+            parts.keep_room();
+        }
     }
 
     fn role(&self) -> Role {

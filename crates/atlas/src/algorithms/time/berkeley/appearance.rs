@@ -2,11 +2,9 @@
 
 use super::words::clock_text;
 use super::*;
+use crate::algorithms::time::parts::TURN_MICROS;
 use crate::algorithms::time::words::signed_text;
 use crate::sim::{NetworkLayout, PartItem, PartStyle, ProcessParts};
-
-/// The hand of a clock goes around once in this time, so that an offset of a few milliseconds can be seen.
-const TURN_MICROS: i64 = 240_000;
 
 impl Appearance for Berkeley {
     const TAKEAWAY: &'static str = "Clocks can agree on their average even when no process knows the true time.";

@@ -1,7 +1,9 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::time::words::{clock_text, signed_text};
+use crate::algorithms::time::parts::TURN_MICROS;
+use crate::algorithms::time::words::{clock_text, magnitude_text, signed_text};
+use crate::sim::{NetworkLayout, PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for Cristian {
     const TAKEAWAY: &'static str = "Reading a server’s clock can leave a client off by up to half the round-trip time.";
@@ -10,6 +12,7 @@ impl Appearance for Cristian {
 
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::Columns, &["Time server", "Clients"])
         .tiers(&[&["server"], &["client"]])
         .playground(PlaygroundSpec::new().processes(3).manual().clocks(&[
             (0, 0),
@@ -60,6 +63,29 @@ impl Appearance for Cristian {
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
         words::narrate(step)
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+        parts.clock(env.clock.0 as i64, TURN_MICROS, self.reading.map_or(0, |reading| reading.stepped));
+        parts.place(u32::from(!self.is_server));
+        if self.is_server {
+            return;
+        }
+        if self.slewing {
+            parts.fill(PartItem::new("slowing down").style(PartStyle::Waiting).symbol(PartSymbol::Down));
+        } else if self.t0.is_some() {
+            parts.fill(PartItem::new("asking").style(PartStyle::Active).symbol(PartSymbol::Question));
+        } else if let Some(reading) = self.reading {
+            parts.fill(PartItem::new(format!("moved by {}", signed_text(reading.gap()))).style(PartStyle::Good));
+        }
+        let estimate = |reading: &Reading| {
+            let added = if options.use_server_time { 0 } else { reading.rtt / 2 };
+            [
+                PartItem::new(magnitude_text(reading.rtt as i64)).under("round trip"),
+                PartItem::new(signed_text(added as i64)).under("for the reply").style(PartStyle::Active),
+            ]
+        };
+        parts.cells("", self.reading.iter().flat_map(estimate));
     }
 
     fn role(&self) -> Role {

@@ -1,8 +1,10 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::time::parts::TURN_MICROS;
 use crate::algorithms::time::signed_duration_text;
 use crate::algorithms::time::words::{EVENT_PHASES, SEND};
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for HybridClock {
     const TAKEAWAY: &'static str = "Hybrid timestamps respect causality and still stay close to physical time.";
@@ -47,6 +49,18 @@ impl Appearance for HybridClock {
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
         words::narrate(step)
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts.clock(env.clock.0 as i64, TURN_MICROS, 0);
+        let is_ahead = self.pt.is_some_and(|pt| pt < self.stamp.l);
+        if is_ahead {
+            parts.fill(PartItem::new("stamps ahead").style(PartStyle::Waiting).symbol(PartSymbol::Up));
+        }
+        let time_style = if is_ahead { PartStyle::Waiting } else { PartStyle::Active };
+        let counter_style = if self.stamp.c > 0 { PartStyle::Waiting } else { PartStyle::Plain };
+        let time = PartItem::new(self.stamp.l).under("time").style(time_style);
+        parts.cells("timestamp", [time, PartItem::new(self.stamp.c).under("counter").style(counter_style)]);
     }
 
     /// The role says whether l runs ahead of the physical clock.

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::algorithms::time::words::{EVENT_PHASES, SEND};
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for LamportClock {
     const TAKEAWAY: &'static str =
@@ -35,6 +36,17 @@ impl Appearance for LamportClock {
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
         words::narrate(step)
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        let mut reading = PartItem::new(self.clock);
+        if let Some(own_count) = self.overruled {
+            parts.fill(
+                PartItem::new(format!("jumped past {own_count}")).style(PartStyle::Active).symbol(PartSymbol::Up),
+            );
+            reading = reading.style(PartStyle::Active);
+        }
+        parts.gauge("logical clock", reading, (self.clock as i64, 0), None);
     }
 
     fn role(&self) -> Role {

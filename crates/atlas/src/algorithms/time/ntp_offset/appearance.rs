@@ -1,8 +1,10 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::time::words::{clock_text, signed_text};
+use crate::algorithms::time::parts::TURN_MICROS;
+use crate::algorithms::time::words::{clock_text, magnitude_text, signed_text};
 use crate::sim::StatePicture;
+use crate::sim::{Claim, NetworkLayout, PartItem, PartStyle, ProcessParts};
 
 impl Appearance for NtpOffset {
     const TAKEAWAY: &'static str =
@@ -13,6 +15,7 @@ impl Appearance for NtpOffset {
     const VIEW: ViewSpec = ViewSpec::new()
         .picture("Intervals")
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::Rows, &["Client", "Time servers"])
         .tiers(&[&["client without the time"], &["server"]])
         .playground(PlaygroundSpec::new().manual().clocks(&[(40_000, 50)]).parameters(&[("period", 200)]))
         .columns(&[
@@ -70,6 +73,30 @@ impl Appearance for NtpOffset {
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
         words::narrate(step)
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+        parts.clock(env.clock.0 as i64, TURN_MICROS, 0);
+        if !self.is_client {
+            return;
+        }
+
+        // The client judges each server by whether its interval overlaps the selected one.
+        for (&id, server) in self.servers.iter() {
+            let Some(interval) = server.offset_interval(env.clock, options) else { continue };
+            let tag = PartItem::new(signed_text(interval.middle()));
+            let style = match self.offset {
+                Some(selected) if interval.low <= selected.high && selected.low <= interval.high => PartStyle::Good,
+                Some(_) => PartStyle::Bad,
+                None => PartStyle::Waiting,
+            };
+            parts.belief(id, tag.style(style), Claim::Unjudged);
+        }
+        let selected = |offset: Interval| {
+            let error = format!("± {}", magnitude_text(offset.radius() as i64));
+            PartItem::new(signed_text(offset.middle())).under(error).style(PartStyle::Good)
+        };
+        parts.cells("chosen offset", self.offset.map(selected));
     }
 
     fn role(&self) -> Role {

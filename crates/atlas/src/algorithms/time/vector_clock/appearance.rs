@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::algorithms::time::words::{EVENT_PHASES, SEND};
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for VectorClocks {
     const TAKEAWAY: &'static str =
@@ -29,6 +30,16 @@ impl Appearance for VectorClocks {
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
         words::narrate(step)
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        let entry = |(process, count): (ProcessId, &u32)| {
+            let item = PartItem::new(count).under(process);
+            let item = if self.raised_entries.contains(&process) { item.symbol(PartSymbol::Up) } else { item };
+            if *count == 0 { item.style(PartStyle::Faint) } else { item.color_of(process) }
+        };
+        parts.cells("events it knows", ProcessId::all(env.process_count).zip(self.vector.0.0.iter()).map(entry));
+        parts.fill(PartItem::new("").color_of(env.me));
     }
 
     fn role(&self) -> Role {

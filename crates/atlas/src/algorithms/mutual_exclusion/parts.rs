@@ -1,0 +1,48 @@
+//! The parts of the Network picture that the mutual exclusion algorithms share.
+
+use super::mutex_client::State;
+use crate::sim::prelude::*;
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
+
+/// The fill of a process that wants or holds the lock.
+pub(super) fn lock_fill(state: State) -> Option<PartItem> {
+    match state {
+        State::Released => None,
+        State::Wanted => Some(waiter("waiting")),
+        State::Held => Some(holder("has the lock")),
+    }
+}
+
+/// Fills a process of an algorithm that passes a token.
+pub(super) fn fill_with_token(parts: &mut ProcessParts, state: State, has_token: bool) {
+    let fill = match state {
+        State::Released if !has_token => return,
+        State::Released => PartItem::new("has the token").style(PartStyle::Active).symbol(PartSymbol::Key),
+        State::Wanted => waiter("wants the token"),
+        State::Held if has_token => holder("using the token").symbol(PartSymbol::Key),
+        State::Held => holder("has the lock"),
+    };
+    parts.fill(fill);
+}
+
+pub(super) fn waiter(text: impl std::fmt::Display) -> PartItem {
+    PartItem::new(text).style(PartStyle::Waiting)
+}
+
+pub(super) fn holder(text: impl std::fmt::Display) -> PartItem {
+    PartItem::new(text).style(PartStyle::Good).symbol(PartSymbol::Lock)
+}
+
+/// A tally of the other processes that have answered the current request. It's empty without a request.
+pub(super) fn answers(
+    parts: &mut ProcessParts,
+    label: &'static str,
+    env: &LocalEnv,
+    (state, awaiting): (State, &Set<ProcessId>),
+) {
+    if state == State::Released {
+        return parts.keep_room();
+    }
+    let others = || ProcessId::all(env.process_count).filter(|other| *other != env.me);
+    parts.votes(label, others().filter(|other| !awaiting.contains(other)), others(), u32::from(env.process_count) - 1);
+}
