@@ -1,6 +1,7 @@
 //! The Network picture: its reference screens, its motion under a live clock, and its marks for faults.
 
 mod emphasis;
+mod parts;
 
 use std::collections::BTreeSet;
 use std::rc::Rc;

@@ -21,6 +21,8 @@ pub(in crate::session) mod speaker;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(crate) mod spoken_state;
 #[cfg(test)]
+mod landmark_tests;
+#[cfg(test)]
 mod playground_tests;
 #[cfg(test)]
 mod steady_tests;

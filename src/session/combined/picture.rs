@@ -31,24 +31,31 @@ impl Shown {
         if self.side_pane().is_some() { Picture::Network } else { self.wanted_picture() }
     }
 
-    /// The state picture or the chart, if one of them takes the table's place beside the network.
+    /// What takes the table's place beside the network: the state picture, the chart, or more of the network.
     pub(crate) fn side_pane(&self) -> Option<Picture> {
         if !self.is_live() {
             return None;
         }
-        Some(self.wanted_picture()).filter(|picture| matches!(picture, Picture::State | Picture::Chart))
+        Some(self.wanted_picture()).filter(|picture| matches!(picture, Picture::State | Picture::Chart | Picture::Wide))
     }
 
     /// Whether the user can choose what is beside the network.
     #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
     pub(crate) fn has_side_switch(&self) -> bool {
-        self.is_live() && self.picture() == Picture::Network && (self.picture_title().is_some() || self.has_chart())
+        let has_choice = self.picture_title().is_some() || self.has_chart() || self.has_wide_network();
+        self.is_live() && self.picture() == Picture::Network && has_choice
+    }
+
+    /// Whether this is a playground whose network can take the whole width.
+    pub(crate) fn has_wide_network(&self) -> bool {
+        self.is_live() && self.playground_section().beside == Beside::Nothing
     }
 
     /// The choice that shows a playground's network with whatever is usually beside it.
     pub(crate) fn usual_network(&self) -> Picture {
         match self.playground_section().beside {
             Beside::Chart { .. } if self.has_chart() => Picture::Chart,
+            Beside::Nothing if self.is_live() => Picture::Wide,
             Beside::Picture if self.is_live() && self.picture_title().is_some() => Picture::State,
             _ => Picture::Network,
         }
@@ -66,6 +73,7 @@ impl Shown {
         let chosen = self.pins.picture.filter(|picture| match picture {
             Picture::State => self.picture_title().is_some(),
             Picture::Chart => self.has_chart(),
+            Picture::Wide => self.has_wide_network(),
             Picture::Timeline | Picture::Network => true,
         });
         // Only the diagram has events and cuts to choose from.
@@ -137,10 +145,11 @@ impl Shown {
             _ if let Some(pane) = self.side_pane() => {
                 let has_state_beside = pane == Picture::State;
                 let has_chart_beside = pane == Picture::Chart;
+                let hides_table = options.hides_table || pane == Picture::Wide;
                 network_view(
                     input,
                     outline,
-                    &RunOptions { has_state_beside, has_chart_beside, ..options.clone() },
+                    &RunOptions { has_state_beside, has_chart_beside, hides_table, ..options.clone() },
                     size,
                 )
             }

@@ -77,6 +77,7 @@ fn a_program_can_open_with_its_table_beside_the_network() {
         session.side_pane()
     };
     assert_eq!([side_pane(""), side_pane("    beside table\n")], [Some(Picture::State), None]);
+    assert_eq!(side_pane("    beside nothing\n"), Some(Picture::Wide));
 }
 
 #[test]

@@ -46,6 +46,11 @@ pub fn input_commands() -> Vec<InputCommand> {
             input: Input::Pin(PinMessage::Picture(Picture::Chart)),
         },
         InputCommand {
+            name: "Give the network the whole width",
+            synonyms: &["wide", "hide the table"],
+            input: Input::Pin(PinMessage::Picture(Picture::Wide)),
+        },
+        InputCommand {
             name: "Export the key events as slides",
             synonyms: &["pdf", "slide deck", "powerpoint", "keynote"],
             input: PanelMessage::Show(Panel::Picture).into(),

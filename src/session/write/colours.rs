@@ -26,7 +26,7 @@ pub struct ColouredNames {
 }
 
 /// Keywords that begin a section or a statement. Elsewhere in a line they are not highlighted.
-const KEYWORDS: [&str; 53] = [
+const KEYWORDS: [&str; 54] = [
     "language",
     "role",
     "record",
@@ -38,6 +38,7 @@ const KEYWORDS: [&str; 53] = [
     "gauge",
     "phases",
     "picture",
+    "layout",
     "draw",
     "busy",
     "fsync",

@@ -8,7 +8,7 @@ use std::time::{Duration, SystemTime};
 use crate::root;
 
 /// The files and folders that the page is built from.
-const SOURCES: [&str; 11] = [
+const SOURCES: [&str; 12] = [
     "Cargo.lock",
     "Cargo.toml",
     "Trunk.toml",
@@ -16,6 +16,7 @@ const SOURCES: [&str; 11] = [
     "crates",
     "docs/assignments.md",
     "docs/language.md",
+    "docs/parts.md",
     "examples/programs",
     "index.html",
     "src",

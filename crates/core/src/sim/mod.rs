@@ -69,6 +69,7 @@ mod stack;
 pub(crate) mod spare_ghost;
 pub(crate) mod start;
 mod stack_cards;
+mod stack_state;
 pub(crate) mod state_row;
 pub(crate) mod state_picture;
 mod row_holdings;

@@ -25,6 +25,7 @@ use super::held::{Holdings, LocalEnv};
 use super::narration::Narration;
 use super::parts::HandlerEnv;
 use super::stack_cards::{PERFECT, PERFECT_FIFO, STUBBORN};
+use super::stack_state::{Inbox, LinkState, Outbox, Payload, UnackedMessage};
 use super::state_row::StateRow;
 use super::step::Step;
 use super::telling::{ProcessStep, ProcessStepCause};
@@ -32,8 +33,8 @@ use crate::clocks::Timestamp;
 use crate::links::{LinkAbstraction, LinkStack, process_random_below};
 use crate::model::process_parts::ProcessParts;
 use crate::model::{
-    Badge, Map, MessageFamily, MessageKind, ProcessId, ProcessSummary, ReplyVerdict, Role, StateHasher, Value,
-    Variable, digest_of,
+    Badge, MessageFamily, MessageKind, ProcessId, ProcessSummary, ReplyVerdict, Role, StateHasher, Value, Variable,
+    digest_of,
 };
 
 /// Timer of the link layer. An algorithm's own timers count from 0.
@@ -66,63 +67,6 @@ pub fn with_link_layer(inner: Rc<dyn DynAlgorithm>, stack: LinkStack) -> Rc<dyn 
 struct LayeredState {
     algorithm_state: Rc<dyn DynValue>,
     links: LinkState,
-}
-
-/// State of the link layer of one process.
-#[derive(Clone, Default, PartialEq, Eq, Hash)]
-struct LinkState {
-    /// Number of the session, drawn at every start, so that messages of a process that has lost its memory are not
-    /// taken for old ones.
-    session: u32,
-    /// Whether the timer is set.
-    is_timer_set: bool,
-    outboxes: Map<ProcessId, Outbox>,
-    /// Received messages, by sender and its session.
-    inboxes: Map<(ProcessId, u32), Inbox>,
-}
-
-/// Messages sent to one process.
-#[derive(Clone, Default, PartialEq, Eq, Hash)]
-struct Outbox {
-    next_number: u32,
-    /// Messages that are not acknowledged, by number.
-    unacked: Map<u32, UnackedMessage>,
-}
-
-#[derive(Clone, PartialEq, Eq, Hash)]
-struct UnackedMessage {
-    payload: Payload,
-    kind: u16,
-    verdict: Option<ReplyVerdict>,
-    /// Time of the last sending, on the process's own clock.
-    last_sent_at: crate::model::Time,
-}
-
-/// Messages received from one process in one session.
-#[derive(Clone, Default, PartialEq, Eq, Hash)]
-struct Inbox {
-    /// Lowest number that was not delivered.
-    next_expected: u32,
-    /// Higher numbers that were received: `None` if delivered, else the message that is held back until its turn.
-    out_of_order: Map<u32, Option<Payload>>,
-}
-
-/// Message of the wrapped algorithm, compared and hashed by its digest.
-#[derive(Clone)]
-struct Payload(Rc<dyn DynValue>);
-
-impl PartialEq for Payload {
-    fn eq(&self, other: &Payload) -> bool {
-        self.0.equals(&*other.0)
-    }
-}
-
-impl Eq for Payload {}
-
-impl std::hash::Hash for Payload {
-    fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
-        state.write_u64((*self.0).digest());
-    }
 }
 
 /// Message of the link layer.

@@ -15,6 +15,11 @@ pub(in crate::session) fn update_pins(stage: &mut Stage<'_>, message: PinMessage
     if matches!(message, PinMessage::Picture(Picture::Chart)) && !stage.has_chart() {
         return stage.refuse("This run has no chart beside its network. Open Tools, and then Charts.".to_owned());
     }
+    if matches!(message, PinMessage::Picture(Picture::Wide)) && !stage.has_wide_network() {
+        return stage.refuse(
+            "This run’s network can’t be widened. To see one that can, open the playground of MapReduce.".to_owned(),
+        );
+    }
     let pins = &mut stage.shown.pins;
     match message {
         PinMessage::Column(variable) => pins.toggle_column(variable),

@@ -38,6 +38,8 @@ pub enum Beside {
     #[default]
     Picture,
     Table,
+    /// The network takes the whole width.
+    Nothing,
     /// A chart of these measures.
     Chart {
         measures: Vec<String>,
@@ -131,12 +133,16 @@ impl Beside {
     fn read(text: &str, line: u16) -> Parsed<Beside> {
         match first_word(text) {
             ("picture", "") => Ok(Beside::Picture),
+            ("nothing", "") => Ok(Beside::Nothing),
             ("table", "") => Ok(Beside::Table),
             ("chart", names) if !names.is_empty() && !names.contains('"') => {
                 let measures = split_unquoted(names, ",").into_iter().map(str::to_owned).collect();
                 Ok(Beside::Chart { measures, line })
             }
-            _ => Err(malformed(text, "“picture”, “table”, or a list of measures, as in “chart goodput, queue”")),
+            _ => Err(malformed(
+                text,
+                "“picture”, “table”, “nothing”, or a list of measures, as in “chart goodput, queue”",
+            )),
         }
     }
 }

@@ -2,6 +2,7 @@
 
 mod fuzz;
 mod narration;
+mod parts;
 mod roles;
 mod shortcuts;
 mod traces;

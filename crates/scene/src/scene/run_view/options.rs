@@ -29,10 +29,12 @@ pub enum Picture {
     State,
     /// In a playground, the network beside a chart of its measures.
     Chart,
+    /// In a playground, the network with nothing beside it.
+    Wide,
 }
 
 impl Picture {
-    pub const ALL: [Picture; 4] = [Picture::Timeline, Picture::Network, Picture::State, Picture::Chart];
+    pub const ALL: [Picture; 5] = [Picture::Timeline, Picture::Network, Picture::State, Picture::Chart, Picture::Wide];
 
     /// Its name in an address.
     pub fn id(self) -> &'static str {
@@ -41,6 +43,7 @@ impl Picture {
             Picture::Network => "network",
             Picture::State => "state",
             Picture::Chart => "chart",
+            Picture::Wide => "wide",
         }
     }
 }

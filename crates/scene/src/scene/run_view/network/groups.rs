@@ -6,7 +6,7 @@ use crate::scene::draw::path::{Point, Rect, pt};
 
 /// On a laptop: the room for parts beside and under a disc, for a tray, for a title, and between two groups.
 const CARD: Point = pt(215.0, 108.0);
-const TRAY_WIDTH: f32 = 230.0;
+const TRAY_WIDTH: f32 = 260.0;
 const TITLE_HEIGHT: f32 = 24.0;
 const GAP: Point = pt(140.0, 64.0);
 /// In a row, a process with this much room to itself has its parts at its side.

@@ -34,8 +34,8 @@ const MAX_IN_COLUMN: usize = 5;
 const MAX_IN_GROUP: usize = 10;
 /// Any later groups share the column or row with this index.
 const MAX_GROUP: u32 = 7;
-/// The room that a circle leaves on each side for the parts of its processes, on a laptop.
-const SLOT_WIDTH: f32 = 208.0;
+/// The most room that a circle leaves on each side for the parts of its processes, on a laptop.
+const SLOT_WIDTH: f32 = 365.0;
 
 /// In a chosen layout, any further sides of a partition share the last column.
 const MAX_COLUMNS: usize = 6;

@@ -38,23 +38,23 @@ impl Layout {
             bounds: self.area,
             discs: self.discs().iter().map(|(process, at)| (*at, radius_of(process))).collect(),
             blocked: self.trays.iter().map(|(_, tray)| *tray).chain(titles).collect(),
+            slots: Vec::new(),
             lines: self.likely_links(&named, shape),
             clearance: reach + 7.0,
             unit: sizes.type_scale(),
         };
 
         // A large group with parts has the least choice, so it goes first.
-        let mut slots = Vec::new();
         let kind_of = |(process, _): &(ProcessId, Point)| (part_count(*process) > 0, self.tier(*process));
         loop {
             let size = |member: &(ProcessId, Point)| wanting.iter().filter(|it| kind_of(it) == kind_of(member)).count();
             let Some(kind) = wanting.iter().max_by_key(|it| (kind_of(it).0, size(it))).map(kind_of) else { break };
             let (group, rest) = wanting.iter().partition::<Vec<(ProcessId, Point)>, _>(|it| kind_of(it) == kind);
             let most = group.iter().map(|(process, _)| part_count(*process)).max().unwrap_or(0);
-            slots.extend(surroundings.place_group(&group, most));
+            surroundings.place_group(&group, most);
             wanting = rest;
         }
-        self.slots = slots;
+        self.slots = surroundings.into_grown_slots();
     }
 
     /// The links that messages are likely to use: those of a tree, or else those within and between neighboring groups.

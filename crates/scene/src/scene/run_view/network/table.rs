@@ -108,7 +108,8 @@ pub fn hide(
     geometry.now = if geometry.is_vertical() { geometry.height - geometry.sizes.legend } else { geometry.width };
     (geometry.table, geometry.lanes) = (Rect::default(), Vec::new());
     let past = geometry.past();
-    geometry.plot = Rect::new(6.0, 6.0, (past.w - 12.0).max(1.0), (past.h - 12.0).max(1.0));
+    let top = if options.has_switch { CONTROLS_HEIGHT * geometry.sizes.scale } else { 6.0 };
+    geometry.plot = Rect::new(6.0, top, (past.w - 12.0).max(1.0), (past.h - top - 6.0).max(1.0));
     table
 }
 

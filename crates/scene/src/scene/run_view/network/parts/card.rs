@@ -54,9 +54,10 @@ impl Pen<'_> {
         });
     }
 
-    /// One line of small words, cut to this width.
-    pub fn words(&self, text: &str, width: f32) -> TextBlock {
-        TextBlock::wrapped(&[Span::new(text, self.sizes.label(), Tone::Ink1)], width).cut_to((width, 0.0))
+    /// Small words on one line, or on two if there is room for that.
+    pub fn words(&self, text: &str, room: Point) -> TextBlock {
+        let font = self.sizes.label();
+        TextBlock::wrapped(&[Span::new(text, font, Tone::Ink1)], room.x).cut_to((room.x, room.y.min(2.5 * font.size)))
     }
 }
 
@@ -130,13 +131,13 @@ impl Network<'_> {
 
         // The size of the marks depends on the declared parts, so that it's the same for all members of a group.
         let declared = self.cast.needs(process).part_count.saturating_sub(in_tray).clamp(1, 3).max(parts.len()) as f32;
-        let each = (area.h / scale - 18.0) / declared;
-        let zoom = match (area.w / scale, each) {
+        let each = (slot.least.y / scale - 18.0) / declared;
+        let zoom = match (slot.least.x / scale, each) {
             (340.0.., 110.0..) => 1.7,
             (200.0.., 62.0..) => 1.25,
             _ => 1.0,
         };
-        let is_inline = each < 44.0 && area.w >= 160.0 * scale;
+        let is_inline = (area.h / scale - 20.0) / declared < 46.0 && area.w >= 160.0 * scale;
 
         // Each part may take what the later ones don't need. The heading goes first if there is no room for both.
         let least = |zoom: f32| (ROW_HEIGHT * zoom + GAP + if is_inline { 0.0 } else { 16.0 }) * scale;
@@ -200,7 +201,10 @@ impl Network<'_> {
 
         let separator = if part.label.is_empty() || part.subject.is_empty() { "" } else { " · " };
         let words = format!("{}{separator}{}", part.label, part.subject);
-        let label = sketch_of(&pen.words(&words, if is_inline { 0.4 * room.x } else { room.x }));
+        let spare_height = room.y - ROW_HEIGHT * pen.unit - 2.0;
+        let label_room =
+            if is_inline { pt(0.45 * room.x, ROW_HEIGHT * pen.unit + 6.0) } else { pt(room.x, spare_height) };
+        let label = sketch_of(&pen.words(&words, label_room));
         let taken = match label.width {
             0.0 => pt(0.0, 0.0),
             _ if is_inline => pt(label.width + 6.0, 0.0),
@@ -213,11 +217,13 @@ impl Network<'_> {
         };
 
         // Above a part, its label keeps to the side that the disc is on.
-        let mut list = DisplayList::new(label.width.max(taken.x + body.width), taken.y + body.height);
+        let mut list =
+            DisplayList::new(label.width.max(taken.x + body.width), (taken.y + body.height).max(label.height));
         let width = list.width;
         let indent = |own: f32| if is_inline { 0.0 } else { 0.5 * (1.0 - side.x) * (width - own) };
-        let label_at = pt(indent(label.width), if is_inline { 0.5 * (body.height - label.height) } else { 0.0 });
-        let body_at = taken + pt(indent(body.width), 0.0);
+        let label_at = pt(indent(label.width), if is_inline { 0.5 * (list.height - label.height) } else { 0.0 });
+        let body_at =
+            pt(taken.x + indent(body.width), if is_inline { 0.5 * (list.height - body.height) } else { taken.y });
         list.place(label, label_at);
         list.place(body, body_at);
         list

@@ -68,13 +68,13 @@ pub fn number(item: &PartItem, label: &str, (room, is_new): (Point, bool), pen: 
     }
     number.draw(&mut list, pt(symbol_width, 0.0), Anchor::Start);
 
-    let (whole, after) = (pen.words(label, room.x), room.x - list.width - 6.0);
-    if whole.width() > after && list.height + whole.height() <= room.y + 2.0 {
+    let (whole, after) = (pen.words(label, pt(room.x, room.y - list.height + 2.0)), room.x - list.width - 6.0);
+    if (whole.width() > after || whole.line_count() > 1) && list.height + whole.height() <= room.y + 2.0 {
         whole.draw(&mut list, pt(0.0, number.height()), Anchor::Start);
         list.width = list.width.max(whole.width());
         list.height += whole.height();
     } else if after > 2.0 * least && !label.is_empty() {
-        let words = pen.words(label, after);
+        let words = pen.words(label, pt(after, 0.0));
         let left = pt(list.width + 6.0, 0.57 * list.height);
         words.draw_after(&mut list, left);
         list.width = left.x + words.width();

@@ -4,7 +4,7 @@ use orrery_core::internal::{PartForm, ProcessPart};
 
 use super::card::{Pen, ROW_HEIGHT};
 use super::cells::{draw_cell, width_of};
-use super::look::hue_of;
+use super::look::{hue_of, with_hue};
 use crate::scene::draw::display_list::{Anchor, Dash, DisplayList, DrawItem, Fill, Stroke};
 use crate::scene::draw::path::{Path, PathSegment, Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontWeight};
@@ -158,15 +158,18 @@ fn draw_items(list: &mut DisplayList, part: &ProcessPart, tray: (Rect, bool), pa
     // An item glides from where it was, or else in from the mouth.
     let followed = pen.before.filter(|before| before.len().max(part.items.len()) <= MAX_FOLLOWED);
     let mut expired = Expired::default();
-    for (index, (item, own)) in part.items.iter().zip(&packing.areas).enumerate() {
+    let (middle, skipped) = (packing.areas.len() / 2, part.items.len() - packing.areas.len());
+    for (position, own) in packing.areas.iter().enumerate() {
+        let index = if position < middle { position } else { position + skipped };
+        let item = &part.items[index];
         let earlier = followed.map(|before| earlier_index(before, &part.items, index));
         let from = match earlier {
             Some(None) => Rect { x: (tray.w - 2.0 * PADDING - own.w).min(own.x + 120.0), ..*own },
             Some(Some(earlier)) => packing.areas.get(earlier).copied().unwrap_or(own.moved(pt(own.w, 0.0))),
             None => *own,
         };
-        let middle = from.centre().lerp(own.centre(), pen.progress);
-        let area = Rect::centred(pt(x_at(middle.x), tray.y + PADDING + middle.y), own.w, own.h);
+        let center = from.centre().lerp(own.centre(), pen.progress);
+        let area = Rect::centred(pt(x_at(center.x), tray.y + PADDING + center.y), own.w, own.h);
         if earlier == Some(None) {
             pen.mark(list, area, 3.0);
         }
@@ -180,8 +183,8 @@ fn draw_items(list: &mut DisplayList, part: &ProcessPart, tray: (Rect, bool), pa
     }
     expired.draw(list);
 
-    // A break in the tray stands for the middle of a very long queue.
-    if let Some(area) = packing.areas.get(part.items.len() / 2).filter(|_| part.left_out > 0) {
+    // A break in the tray stands for the middle of a queue that is too long for it.
+    if let Some(area) = packing.areas.get(middle).filter(|_| part.left_out + skipped > 0) {
         let x = x_at(area.x);
         list.line(pt(x - 3.0, tray.y - 3.0), pt(x + 3.0, tray.bottom() + 3.0), Stroke::new(Tone::Canvas, 7.0));
     }
@@ -197,7 +200,7 @@ fn earlier_index(before: &[PartItem], items: &[PartItem], index: usize) -> Optio
 
 fn draw_named(list: &mut DisplayList, item: &PartItem, area: Rect, pen: Pen<'_>) {
     let hue = if item.age == Some(100) { Hue::Red } else { hue_of(item).unwrap_or(Hue::Blue) };
-    let item = super::look::with_hue(item.clone().under(""), hue);
+    let item = with_hue(item.clone().under(""), hue);
     draw_cell(list, &item, area, pen);
     if item.age == Some(100) {
         let inner = area.inflate(-3.0);

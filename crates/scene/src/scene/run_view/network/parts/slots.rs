@@ -29,6 +29,9 @@ const SIZES: [(f32, f32); 21] = [
     (72.0, 36.0),
     (64.0, 18.0),
 ];
+/// How much a slot then grows at a time, and how large it can get.
+const GROWTH_STEP: f32 = 12.0;
+const LARGEST: Point = pt(400.0, 200.0);
 /// The cost of a link through a slot, and of a slot on the inner side of its disc. Half of the wanted height costs 6.
 const CROSSING_COST: f32 = 4.0;
 const INWARD_COST: f32 = 0.8;
@@ -52,6 +55,8 @@ const SIDES: [(f32, f32, f32); 12] = [
 pub struct Slot {
     pub process: ProcessId,
     pub area: Rect,
+    /// The size that every slot of its group has at least. It decides how large the marks are.
+    pub least: Point,
     /// The direction from the disc, along one axis.
     pub side: Point,
 }
@@ -62,6 +67,8 @@ pub struct Surroundings {
     /// The center of each disc, with the room that it takes around that.
     pub discs: Vec<(Point, f32)>,
     pub blocked: Vec<Rect>,
+    /// The slots that have been found so far.
+    pub slots: Vec<Slot>,
     /// The links that are likely to be used.
     pub lines: Vec<(Point, Point)>,
     /// How far a slot is from the center of its own disc.
@@ -73,7 +80,7 @@ pub struct Surroundings {
 impl Surroundings {
     /// Finds slots of one size for a group of processes, so that their parts look alike. If no size fits all of them,
     /// those that have no room are left out.
-    pub fn place_group(&mut self, members: &[(ProcessId, Point)], part_count: usize) -> Vec<Slot> {
+    pub fn place_group(&mut self, members: &[(ProcessId, Point)], part_count: usize) {
         let wanted = if part_count == 0 { pt(110.0, 36.0) } else { pt(250.0, 20.0 + 46.0 * part_count.min(3) as f32) };
         let (mut best, mut lowest) = (Vec::new(), f32::MAX);
         for (width, height) in SIZES.into_iter().filter(|(width, height)| part_count > 0 || width * height < 4_000.0) {
@@ -91,8 +98,50 @@ impl Surroundings {
                 (best, lowest) = (slots, cost);
             }
         }
-        self.blocked.extend(best.iter().map(|slot: &Slot| slot.area.inflate(2.0)));
-        best
+        self.slots.append(&mut best);
+    }
+
+    /// Lets the slots take turns to grow into the room that is left, and returns them.
+    pub fn into_grown_slots(mut self) -> Vec<Slot> {
+        let (step, largest) = (GROWTH_STEP * self.unit, LARGEST * self.unit);
+        let edges = [pt(1.0, 0.0), pt(-1.0, 0.0), pt(0.0, 1.0), pt(0.0, -1.0)];
+        let mut growing: Vec<(usize, Point)> =
+            (0..self.slots.len()).flat_map(|it| edges.map(|edge| (it, edge))).collect();
+        while !growing.is_empty() {
+            growing.retain(|&(index, edge)| {
+                let Slot { area, side, .. } = self.slots[index];
+                let strip = strip_along(area, edge, step);
+                let grown = Rect::new(
+                    area.x.min(strip.x),
+                    area.y.min(strip.y),
+                    area.w + step * edge.x.abs(),
+                    area.h + step * edge.y.abs(),
+                );
+                let can_grow = edge != side * -1.0
+                    && grown.w <= largest.x
+                    && grown.h <= largest.y
+                    && self.is_free(&strip.inflate(-0.01), &[], Some(index))
+                    && self.lines.iter().all(|(from, to)| !strip.is_crossed(*from, *to) || area.is_crossed(*from, *to));
+                if can_grow {
+                    self.slots[index].area = grown;
+                }
+                can_grow
+            });
+        }
+        self.slots
+    }
+
+    /// Whether an area is in the picture and clear of everything, apart from the slot with the index `own`.
+    fn is_free(&self, area: &Rect, more: &[Slot], own: Option<usize>) -> bool {
+        let bounds = self.bounds.inflate(0.5);
+        let slots = self.slots.iter().enumerate().filter(|(index, _)| Some(*index) != own).map(|(_, slot)| slot);
+        area.x >= bounds.x
+            && area.y >= bounds.y
+            && area.right() <= bounds.right()
+            && area.bottom() <= bounds.bottom()
+            && self.discs.iter().all(|(center, radius)| area.distance(*center) >= *radius)
+            && self.blocked.iter().all(|blocked| !blocked.intersects(area))
+            && slots.chain(more).all(|slot| !slot.area.inflate(3.0).intersects(area))
     }
 
     /// The best free slot of this size, with its cost.
@@ -102,10 +151,7 @@ impl Surroundings {
         for (x, y, along) in SIDES {
             let side = pt(x, y);
             let area = self.area_beside(at, size, (side, along));
-            let is_free = self.is_inside(&area)
-                && self.discs.iter().all(|(center, radius)| area.distance(*center) >= *radius)
-                && self.blocked.iter().chain(others.iter().map(|slot| &slot.area)).all(|it| !it.intersects(&area));
-            if !is_free {
+            if !self.is_free(&area, others, None) {
                 continue;
             }
 
@@ -117,7 +163,7 @@ impl Surroundings {
             let inwardness = 1.0 - (side.x * outward.x + 0.6 * side.y * outward.y);
             let cost = CROSSING_COST * crossings + INWARD_COST * inwardness + 0.4 * along.abs();
             if cost < lowest {
-                (best, lowest) = (Some((Slot { process, area, side }, cost)), cost);
+                (best, lowest) = (Some((Slot { process, area, least: size, side }, cost)), cost);
             }
         }
         best
@@ -137,9 +183,11 @@ impl Surroundings {
         }
         area
     }
+}
 
-    fn is_inside(&self, area: &Rect) -> bool {
-        let bounds = self.bounds.inflate(0.5);
-        area.x >= bounds.x && area.y >= bounds.y && area.right() <= bounds.right() && area.bottom() <= bounds.bottom()
-    }
+/// The strip of this depth just outside one edge of an area.
+fn strip_along(area: Rect, edge: Point, depth: f32) -> Rect {
+    let size = if edge.x == 0.0 { pt(area.w, depth) } else { pt(depth, area.h) };
+    let reach = pt(edge.x * (area.w + depth), edge.y * (area.h + depth)) * 0.5;
+    Rect::centred(area.centre() + reach, size.x, size.y)
 }
