@@ -5,6 +5,7 @@ pub mod client;
 mod client_view;
 pub mod craq;
 pub(super) mod indexed_log;
+pub(super) mod parts;
 mod ping_timer;
 pub mod primary_backup;
 pub mod session_guarantees;

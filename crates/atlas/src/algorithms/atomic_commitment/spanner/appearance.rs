@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::sim::StatePicture;
+use crate::sim::{ProcessParts, StatePicture};
 
 impl Appearance for Spanner {
     const TAKEAWAY: &'static str = "Waiting out a bounded clock error makes timestamps follow real-time order.";
@@ -26,6 +26,10 @@ impl Appearance for Spanner {
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
         words::narrate(step)
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+        parts::declare(self, parts, env, options);
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {

@@ -12,6 +12,7 @@ mod appearance;
 mod card;
 mod label;
 mod messages;
+mod parts;
 mod picture;
 mod properties;
 mod reason;

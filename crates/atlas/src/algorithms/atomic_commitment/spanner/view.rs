@@ -2,6 +2,7 @@
 
 use super::shard::ShardRole;
 use super::*;
+use crate::sim::NetworkLayout;
 
 pub const LOCKING: &str = "Lock and prepare";
 pub const WAITING: &str = "Commit wait";
@@ -11,6 +12,7 @@ pub const READING: &str = "Snapshot read";
 pub const VIEW: ViewSpec = ViewSpec::new()
     .picture("TrueTime")
     .settings(include_str!("settings.tsv"))
+    .layout(NetworkLayout::Columns, &["", ""])
     .tiers(&[&["client"], &["shard"]])
     // The shards' clocks differ by more than the time between two requests, so only commit wait keeps them in order.
     .playground(

@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::sim::ProcessParts;
 
 impl Appearance for ThreePhaseCommit {
     const TAKEAWAY: &'static str =
@@ -26,6 +27,10 @@ impl Appearance for ThreePhaseCommit {
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
         words::narrate(step)
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        parts::declare(self, parts);
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {

@@ -3,6 +3,7 @@
 use orrery_core::internal::{Repetition, kept_in_experiments, view_with_instances};
 
 use super::*;
+use crate::sim::NetworkLayout;
 
 pub const VOTING: &str = "Phase 1: Vote";
 pub const PRE_COMMITTING: &str = "Phase 2: Pre-commit";
@@ -14,6 +15,7 @@ const REPETITION: Repetition =
 
 pub const VIEW: ViewSpec = view_with_instances(&REPETITION)
     .settings(include_str!("settings.tsv"))
+    .layout(NetworkLayout::Circle, &["", ""])
     .tiers(&[&["coordinator"], &["participant"]])
     .playground(kept_in_experiments(
         &["transactions"],

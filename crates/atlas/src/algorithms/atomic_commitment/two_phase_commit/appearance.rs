@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::sim::ProcessParts;
 
 impl Appearance for TwoPhaseCommit {
     const TAKEAWAY: &'static str =
@@ -18,6 +19,10 @@ impl Appearance for TwoPhaseCommit {
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
         words::narrate(step)
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts::declare(self, parts, env);
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {

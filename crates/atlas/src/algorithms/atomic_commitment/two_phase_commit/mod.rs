@@ -14,6 +14,7 @@ mod card;
 mod cohort;
 mod coordinator;
 mod label;
+mod parts;
 mod properties;
 mod reason;
 mod view;

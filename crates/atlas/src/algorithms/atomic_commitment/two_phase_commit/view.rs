@@ -1,6 +1,7 @@
 //! The state table, message labels, and phases of two-phase commit.
 
 use super::*;
+use crate::sim::NetworkLayout;
 
 pub const PREPARING: &str = "Phase 1: Prepare";
 pub const DECIDING: &str = "Phase 2: Commit or abort";
@@ -8,6 +9,7 @@ pub const RECOVERING: &str = "Find the outcome";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
+    .layout(NetworkLayout::Circle, &["", ""])
     .tiers(&[&["coordinator"], &["participant"]])
     .playground(PlaygroundSpec::new().manual().opening(&[(1, A, "commit")]))
     .columns(&[

@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::sim::{NetworkLayout, ProcessParts};
 
 impl Appearance for RemoteCall {
     const TAKEAWAY: &'static str = "Retrying a call is safe only if the server can recognize duplicates.";
@@ -9,6 +10,7 @@ impl Appearance for RemoteCall {
 
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::Columns, &["", ""])
         .tiers(&[&["idle"], &["server"]])
         .playground(PlaygroundSpec::new().values(RequestValues::Default).every(5))
         .columns(&[
@@ -31,6 +33,10 @@ impl Appearance for RemoteCall {
             ("answered", "each client’s last call and its result"),
             ("waiting", "the calls that have no result yet"),
         ]);
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
+        parts::declare(self, parts, options);
+    }
 
     fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
         if !self.is_server {

@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::sim::ProcessParts;
 
 impl Appearance for BenOr {
     const TAKEAWAY: &'static str =
@@ -21,6 +22,10 @@ impl Appearance for BenOr {
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
         words::narrate(step)
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+        parts::declare(self, parts, env, options);
     }
 
     fn state_row(&self, env: &LocalEnv, _: &Self::Options) -> StateRow {

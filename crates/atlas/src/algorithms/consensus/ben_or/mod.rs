@@ -12,6 +12,7 @@ mod appearance;
 mod card;
 mod label;
 mod messages;
+mod parts;
 mod properties;
 mod reason;
 mod view;

@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a general.
 
 use super::*;
-use crate::sim::StatePicture;
+use crate::sim::{ProcessParts, StatePicture};
 
 impl Appearance for General {
     const TAKEAWAY: &'static str = "With oral messages, it takes 3m + 1 generals to tolerate m traitors.";
@@ -23,6 +23,10 @@ impl Appearance for General {
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
         words::narrate(step)
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+        parts::declare(self, parts, env, options);
     }
 
     fn state_row(&self, _: &LocalEnv, _: &Self::Options) -> StateRow {

@@ -11,6 +11,7 @@
 mod appearance;
 mod card;
 mod label;
+mod parts;
 mod picture;
 mod properties;
 mod reason;

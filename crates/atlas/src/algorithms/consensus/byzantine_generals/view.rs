@@ -3,6 +3,7 @@
 use orrery_core::internal::{kept_in_experiments, view_with_request};
 
 use super::*;
+use crate::sim::NetworkLayout;
 
 pub const ORDERING: &str = "Commander’s order";
 pub const RELAYING: &str = "Relay";
@@ -11,6 +12,7 @@ pub const DECIDING: &str = "Decide";
 pub const VIEW: ViewSpec = view_with_request::<General>()
     .picture("Votes")
     .settings(include_str!("settings.tsv"))
+    .layout(NetworkLayout::Circle, &["", ""])
     .playground(kept_in_experiments(
         &["repeat"],
         PlaygroundSpec::new().manual().target(COMMANDER).parameters(&[("repeat", 60)]),

@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::sim::ProcessParts;
 
 impl Appearance for ChandraToueg {
     const TAKEAWAY: &'static str = "False suspicions can delay a decision, but overlapping majorities keep it safe.";
@@ -19,6 +20,10 @@ impl Appearance for ChandraToueg {
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
         words::narrate(step)
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts::declare(self, parts, env);
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {

@@ -11,6 +11,7 @@
 mod appearance;
 mod card;
 mod label;
+mod parts;
 mod properties;
 mod reason;
 mod view;

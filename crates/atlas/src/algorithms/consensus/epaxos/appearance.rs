@@ -5,7 +5,7 @@ use std::fmt;
 use orrery_core::internal::listed;
 
 use super::*;
-use crate::sim::StatePicture;
+use crate::sim::{ProcessParts, StatePicture};
 
 impl Appearance for EPaxos {
     const TAKEAWAY: &'static str =
@@ -19,6 +19,10 @@ impl Appearance for EPaxos {
             Some(0) => Role { name: "proposing", style: RoleStyle::Coordinator },
             Some(_) => Role { name: "recovering", style: RoleStyle::Candidate },
         }
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts::declare(self, parts, env);
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {

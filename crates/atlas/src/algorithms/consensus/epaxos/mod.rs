@@ -14,6 +14,7 @@ mod executed;
 mod execution;
 mod label;
 mod messages;
+mod parts;
 mod picture;
 mod properties;
 mod reason;

@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::sim::ProcessParts;
 
 impl Appearance for FloodSet {
     const TAKEAWAY: &'static str =
@@ -19,6 +20,10 @@ impl Appearance for FloodSet {
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
         words::narrate(step)
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
+        parts::declare(self, parts, options);
     }
 
     fn state_row(&self, _: &LocalEnv, _: &Self::Options) -> StateRow {

@@ -7,6 +7,7 @@
 mod appearance;
 mod card;
 mod label;
+mod parts;
 mod properties;
 mod reason;
 mod view;

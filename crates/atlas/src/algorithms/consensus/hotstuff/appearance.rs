@@ -2,7 +2,7 @@
 
 use super::block::Entry;
 use super::*;
-use crate::sim::StatePicture;
+use crate::sim::{ProcessParts, StatePicture};
 
 impl Appearance for HotStuff {
     const TAKEAWAY: &'static str =
@@ -18,6 +18,10 @@ impl Appearance for HotStuff {
             ReplicaRole::Gone => RoleStyle::Retired,
         };
         Role { name: self.part.label(), style }
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        parts::declare(self, parts);
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {

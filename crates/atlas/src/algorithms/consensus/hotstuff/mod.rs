@@ -16,6 +16,7 @@ mod card;
 mod label;
 mod messages;
 mod pacemaker;
+mod parts;
 mod picture;
 mod properties;
 mod reason;

@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::sim::ProcessParts;
 
 impl Appearance for MultiPaxos {
     const TAKEAWAY: &'static str =
@@ -18,6 +19,10 @@ impl Appearance for MultiPaxos {
             Leading::Yes { .. } => ("leader", RoleStyle::Leader),
         };
         Role { name, style }
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts::declare(self, parts, env);
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {

@@ -13,6 +13,7 @@ mod card;
 mod label;
 mod leader;
 mod messages;
+mod parts;
 mod properties;
 mod reason;
 mod view;

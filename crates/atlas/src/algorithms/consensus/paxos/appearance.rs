@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::sim::ProcessParts;
 
 impl Appearance for Paxos {
     const TAKEAWAY: &'static str =
@@ -20,6 +21,10 @@ impl Appearance for Paxos {
             (None, None, None) => ("acceptor", RoleStyle::Plain),
         };
         Role { name, style }
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts::declare(self, parts, env);
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {

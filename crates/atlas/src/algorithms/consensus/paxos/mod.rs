@@ -16,6 +16,7 @@ mod fast_words;
 mod label;
 mod quorums;
 mod messages;
+mod parts;
 mod properties;
 mod reason;
 mod view;

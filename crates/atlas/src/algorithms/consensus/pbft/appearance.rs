@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::sim::ProcessParts;
 
 impl Appearance for Pbft {
     const TAKEAWAY: &'static str = "With 3f + 1 replicas, the correct ones agree on one order even if f are Byzantine.";
@@ -19,6 +20,10 @@ impl Appearance for Pbft {
             Self::Gone => ("gone", RoleStyle::Retired),
         };
         Role { name, style }
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
+        parts::declare(self, parts, options);
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {

@@ -16,6 +16,7 @@ mod client;
 mod label;
 mod messages;
 mod normal_case;
+mod parts;
 mod properties;
 mod reason;
 mod view_change;

@@ -139,7 +139,7 @@ impl Thresholds {
 }
 
 /// The first uncommitted slot of the replica's view, or else the last one.
-fn current_slot(replica: &Replica) -> Option<(&u32, &Slot)> {
+pub(super) fn current_slot(replica: &Replica) -> Option<(&u32, &Slot)> {
     let in_view = || replica.slots.iter().filter(|(_, slot)| slot.view == replica.view);
     in_view().find(|(_, slot)| !slot.is_committed).or_else(|| in_view().next_back())
 }

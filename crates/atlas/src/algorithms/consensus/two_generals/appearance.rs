@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a general.
 
 use super::*;
+use crate::sim::ProcessParts;
 
 impl Appearance for TwoGenerals {
     const TAKEAWAY: &'static str = "If any message can be lost, no number of acknowledgments can guarantee agreement.";
@@ -19,6 +20,10 @@ impl Appearance for TwoGenerals {
 
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
         words::narrate(step)
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
+        parts::declare(self, parts, options);
     }
 
     fn state_row(&self, _: &LocalEnv, _: &Self::Options) -> StateRow {

@@ -10,6 +10,7 @@
 mod appearance;
 mod card;
 mod label;
+mod parts;
 mod properties;
 mod reason;
 mod view;

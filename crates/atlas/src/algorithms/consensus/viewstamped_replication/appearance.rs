@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::sim::ProcessParts;
 
 impl Appearance for ViewstampedReplication {
     const TAKEAWAY: &'static str =
@@ -22,6 +23,10 @@ impl Appearance for ViewstampedReplication {
             Self::Client { .. } => ("client", RoleStyle::Plain),
         };
         Role { name, style }
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        parts::declare(self, parts);
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {

@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::sim::ProcessParts;
 
 impl Appearance for Zab {
     const TAKEAWAY: &'static str =
@@ -21,6 +22,10 @@ impl Appearance for Zab {
             Phase::Leading { established: true, .. } => ("leader", RoleStyle::Leader),
         };
         Role { name, style }
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        parts::declare(self, parts);
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {

@@ -3,7 +3,7 @@
 use orrery_core::internal::versions_value;
 
 use super::*;
-use crate::sim::StatePicture;
+use crate::sim::{ProcessParts, StatePicture};
 
 /// The columns that show the top levels of the tree, starting with the root.
 pub(super) const LEVELS: [&str; 4] = ["root", "Level 1", "Level 2", "Level 3"];
@@ -60,6 +60,10 @@ impl Appearance for Merkle {
 
     fn role(&self) -> Role {
         Role { name: "replica", style: RoleStyle::Plain }
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        parts::declare(self, parts);
     }
 
     fn state_row(&self, _: &LocalEnv, options: &Options) -> StateRow {

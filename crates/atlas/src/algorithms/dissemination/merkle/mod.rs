@@ -9,6 +9,7 @@
 mod appearance;
 mod card;
 mod label;
+mod parts;
 mod picture;
 mod properties;
 mod tree;

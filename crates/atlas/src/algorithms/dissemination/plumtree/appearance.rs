@@ -3,6 +3,7 @@
 use orrery_core::internal::{playground_on_graph, view_with_branch_label};
 
 use super::*;
+use crate::sim::ProcessParts;
 
 /// The network of the playground. On a complete graph, the tree would only be a star.
 const GRID: [(ProcessId, ProcessId); 9] = [(A, B), (A, D), (A, E), (B, C), (B, E), (B, F), (C, F), (D, E), (E, F)];
@@ -41,6 +42,10 @@ impl Appearance for Plumtree {
 
     fn role(&self) -> Role {
         Role { name: "member", style: RoleStyle::Plain }
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts::declare(self, parts, env);
     }
 
     fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {

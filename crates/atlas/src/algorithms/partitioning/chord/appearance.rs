@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::sim::StatePicture;
+use crate::sim::{ProcessParts, StatePicture};
 
 impl Appearance for Chord {
     const TAKEAWAY: &'static str = "Finger tables let any node find the owner of a key in O(log N) hops.";
@@ -55,6 +55,10 @@ impl Appearance for Chord {
         } else {
             Role { name: "not on the ring", style: RoleStyle::Retired }
         }
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+        parts::declare(self, parts, env, options);
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Options) -> StateRow {

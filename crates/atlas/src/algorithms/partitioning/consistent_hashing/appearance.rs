@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a node.
 
 use super::*;
+use crate::sim::ProcessParts;
 
 impl Appearance for ConsistentHashing {
     const TAKEAWAY: &'static str =
@@ -40,6 +41,10 @@ impl Appearance for ConsistentHashing {
         } else {
             Role { name: "not on the ring", style: RoleStyle::Plain }
         }
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
+        parts::declare(self, parts, options);
     }
 
     fn state_row(&self, _: &LocalEnv, options: &Options) -> StateRow {

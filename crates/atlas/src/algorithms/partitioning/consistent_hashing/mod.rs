@@ -12,6 +12,7 @@
 mod appearance;
 mod card;
 mod label;
+mod parts;
 mod properties;
 mod reason;
 pub mod ring;

@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::sim::ProcessParts;
 
 impl Appearance for Abd {
     const TAKEAWAY: &'static str = "Any two majorities overlap, so a read always finds the last completed write.";
@@ -46,6 +47,10 @@ impl Appearance for Abd {
             Some(Operation { request: Request::Write(_), .. }) => RoleStyle::Coordinator,
         };
         Role { name: phase_name(&self.operation), style }
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts::declare(self, parts, env);
     }
 
     fn state_row(&self, env: &LocalEnv, _: &Options) -> StateRow {

@@ -2,6 +2,7 @@
 
 use super::versions::{clock_value, display_value, dot_and_context};
 use super::*;
+use crate::sim::{NetworkLayout, ProcessParts};
 
 impl Appearance for Dynamo {
     const TAKEAWAY: &'static str =
@@ -9,6 +10,7 @@ impl Appearance for Dynamo {
     const NEXT: &'static str = "merkle-anti-entropy";
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::HashRing(parts::RING_SIZE), &[])
         .tiers(&[&["other node"]])
         // A round of 13 lets each of up to 12 nodes read, however many are up. Siblings pile up at one that only writes.
         .playground(
@@ -101,6 +103,10 @@ impl Appearance for Dynamo {
             keys: vec![RingKey { position: 0, owner: Some(A), is_sought: true }],
             ..RingShape::default()
         }))
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+        parts::declare(self, parts, env, options);
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Options) -> StateRow {

@@ -15,6 +15,7 @@ mod card;
 mod hints;
 mod label;
 mod messages;
+mod parts;
 mod properties;
 mod reason;
 mod tombstones;

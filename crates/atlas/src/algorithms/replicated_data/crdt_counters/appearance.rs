@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a replica.
 
 use super::*;
+use crate::sim::ProcessParts;
 
 impl Appearance for CrdtCounters {
     const TAKEAWAY: &'static str =
@@ -33,6 +34,10 @@ impl Appearance for CrdtCounters {
         } else {
             Role { name: "has news", style: RoleStyle::Informed }
         }
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts::declare(self, parts, env);
     }
 
     fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {

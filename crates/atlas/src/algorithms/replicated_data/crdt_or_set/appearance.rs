@@ -3,6 +3,7 @@
 use orrery_core::internal::view_with_value_names;
 
 use super::*;
+use crate::sim::ProcessParts;
 
 impl Appearance for CrdtOrSet {
     const TAKEAWAY: &'static str =
@@ -35,6 +36,10 @@ impl Appearance for CrdtOrSet {
 
     fn role(&self) -> Role {
         Role { name: "replica", style: RoleStyle::Plain }
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts::declare(self, parts, env);
     }
 
     fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {

@@ -12,6 +12,7 @@ mod appearance;
 mod card;
 mod label;
 mod naming;
+mod parts;
 mod properties;
 mod reason;
 mod tombstones;

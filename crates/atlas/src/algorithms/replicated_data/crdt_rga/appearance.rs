@@ -5,7 +5,7 @@ use std::fmt;
 use orrery_core::internal::view_with_request;
 
 use super::*;
-use crate::sim::StatePicture;
+use crate::sim::{ProcessParts, StatePicture};
 
 impl Appearance for CrdtRga {
     const TAKEAWAY: &'static str =
@@ -44,6 +44,10 @@ impl Appearance for CrdtRga {
 
     fn role(&self) -> Role {
         Role { name: "replica", style: RoleStyle::Plain }
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts::declare(self, parts, env);
     }
 
     fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {

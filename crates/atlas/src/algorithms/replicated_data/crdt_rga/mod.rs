@@ -8,6 +8,7 @@ mod appearance;
 mod card;
 mod label;
 mod list;
+mod parts;
 mod picture;
 mod properties;
 mod reason;

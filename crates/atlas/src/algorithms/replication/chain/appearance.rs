@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::sim::ProcessParts;
 use crate::algorithms::replication::client::CommandLog;
 use crate::algorithms::replication::client_view::{client_row, command_item, log_cell};
 
@@ -67,6 +68,10 @@ impl Appearance for Chain {
             Self::Gone => ("gone", RoleStyle::Retired),
         };
         Role { name, style }
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
+        parts::declare(self, parts, options);
     }
 
     fn state_row(&self, _: &LocalEnv, options: &Options) -> StateRow {

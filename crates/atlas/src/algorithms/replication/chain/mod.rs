@@ -13,6 +13,7 @@ mod appearance;
 mod card;
 mod label;
 mod master;
+mod parts;
 mod properties;
 mod reason;
 mod server;

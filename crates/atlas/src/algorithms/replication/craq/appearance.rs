@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::sim::ProcessParts;
 use crate::algorithms::replication::client_view::client_row;
 
 impl Appearance for Craq {
@@ -52,6 +53,10 @@ impl Appearance for Craq {
             Self::Client(_) => ("client", RoleStyle::Plain),
         };
         Role { name, style }
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+        parts::declare(self, parts, env, options);
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Options) -> StateRow {

@@ -3,6 +3,7 @@
 use orrery_core::internal::kept_in_experiments;
 
 use super::*;
+use crate::sim::ProcessParts;
 use crate::algorithms::replication::client_view::{client_row, command_item, log_cell};
 
 impl Appearance for PrimaryBackup {
@@ -64,6 +65,10 @@ impl Appearance for PrimaryBackup {
             Self::Client { .. } => ("client", RoleStyle::Plain),
         };
         Role { name, style }
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        parts::declare(self, parts);
     }
 
     fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {

@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::sim::{NetworkLayout, ProcessParts};
 
 impl Appearance for SessionGuarantees {
     const TAKEAWAY: &'static str =
@@ -8,6 +9,7 @@ impl Appearance for SessionGuarantees {
     const NEXT: &'static str = "cops";
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::Rows, &["", ""])
         .tiers(&[&["client"], &["server"]])
         .playground(PlaygroundSpec::new().requests(&["write", "read", "change the server", "read", "read"]))
         .columns(&[
@@ -38,6 +40,10 @@ impl Appearance for SessionGuarantees {
             Self::Client(_) => ("client", RoleStyle::Plain),
         };
         Role { name, style }
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts::declare(self, parts, env);
     }
 
     fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {

@@ -1,0 +1,38 @@
+//! What Network draws for a process: how far it has come through the three phases, and a coordinator’s replies.
+
+use super::*;
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
+
+pub(super) fn declare(process: &ThreePhaseCommit, parts: &mut ProcessParts) {
+    parts.place(u32::from(process.id != COORDINATOR));
+    let has_taken_over = process.id != COORDINATOR && process.is_coordinator();
+    let state = |name: &str| PartItem::new(if has_taken_over { format!("took over, {name}") } else { name.to_owned() });
+    parts.fill(match process.state {
+        Phase::Initial if process.id == COORDINATOR => PartItem::new("coordinator"),
+        Phase::Initial => PartItem::new(if process.will_vote_no { "will vote no" } else { "participant" }),
+        Phase::Wait if process.id == COORDINATOR => PartItem::new("collects votes").symbol(PartSymbol::Flag),
+        Phase::Wait => state("in doubt").style(PartStyle::Waiting).symbol(PartSymbol::Question),
+        Phase::Prepared => state("prepared").style(PartStyle::Active).symbol(PartSymbol::Lock),
+        Phase::Committed => state("committed").style(PartStyle::Good),
+        Phase::Aborted => state("aborted").color(1).symbol(PartSymbol::Cross),
+        Phase::Recovered => PartItem::new("lost its state"),
+    });
+
+    // Each phase has the color of the state that it leads to.
+    let reached = match process.state {
+        Phase::Wait => 1,
+        Phase::Prepared => 2,
+        Phase::Committed => 3,
+        Phase::Initial | Phase::Aborted | Phase::Recovered => 0,
+    };
+    let phases = [("vote", 3), ("pre", 0), ("commit", 2)].into_iter().enumerate().map(|(index, (name, color))| {
+        let item = PartItem::new(name);
+        if index < reached { item.color(color) } else { item.pending(true).lost(process.state == Phase::Aborted) }
+    });
+    parts.cells("", phases);
+    if process.is_coordinator() {
+        parts.column("replies", "answered");
+    } else {
+        parts.keep_room();
+    }
+}

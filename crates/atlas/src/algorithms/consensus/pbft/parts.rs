@@ -1,0 +1,50 @@
+//! What Network draws: a replica’s phase, log, and quorum, and the replies that a client has.
+
+use super::*;
+use crate::algorithms::replication::parts::{client_fill, entry_item, newest, value_color};
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
+
+pub(super) fn declare(process: &Pbft, parts: &mut ProcessParts, options: &Options) {
+    match process {
+        Pbft::Replica(replica) => replica_parts(replica, parts),
+        Pbft::Client(client) => client_parts(client, parts, options),
+        Pbft::Gone => {}
+    }
+}
+
+fn replica_parts(replica: &Replica, parts: &mut ProcessParts) {
+    let role = if replica.is_primary.0 { "primary" } else { "backup" };
+    let phase = |name: &str, style: PartStyle| PartItem::new(format!("{role}, {name}")).style(style);
+    parts.fill(match view::current_slot(replica) {
+        _ if replica.is_changing_view => PartItem::new(format!("wants view {}", replica.view)).style(PartStyle::Waiting),
+        Some((_, slot)) if slot.is_committed => phase("committed", PartStyle::Good),
+        Some((_, slot)) if slot.is_prepared => phase("prepared", PartStyle::Active).symbol(PartSymbol::Lock),
+        Some(_) => phase("preparing", PartStyle::Plain).symbol(PartSymbol::Question),
+        None => PartItem::new(role),
+    });
+
+    let last = replica.slots.keys().next_back().map_or(0, |last| *last as usize).max(replica.executed.len());
+    let entry = |index: usize| {
+        Some(match (replica.executed.get(index), replica.slots.get(&(index as u32 + 1))) {
+            (Some(request), _) => entry_item(*request),
+            (None, Some(slot)) => entry_item(slot.request).pending(true),
+            (None, None) => PartItem::new("gap").pending(true),
+        })
+    };
+    parts.cells("", newest(last, entry));
+    parts.column("", "Quorum");
+}
+
+/// Only the replies that agree with the most common one are counted.
+fn client_parts(client: &RequestingClient, parts: &mut ProcessParts, options: &Options) {
+    client_fill(parts, &client.client);
+
+    let replies = &client.replies;
+    let common = replies.values().max_by_key(|answer| replies.values().filter(|other| other == answer).count());
+    let (matching, odd): (Vec<&Answer>, Vec<&Answer>) = replies.values().partition(|answer| Some(*answer) == common);
+    let counted = matching.iter().map(|answer| PartItem::new(answer.value).color(value_color(answer.value)));
+    let ignored = odd.iter().map(|answer| PartItem::new(answer.value).pending(true));
+    let missing = (replies.len()..usize::from(options.replicas)).map(|_| PartItem::new("").pending(true));
+    let needs = if options.first_reply { 1 } else { options.max_faulty() as u32 + 1 };
+    parts.tally("replies", counted.chain(ignored).chain(missing), needs);
+}

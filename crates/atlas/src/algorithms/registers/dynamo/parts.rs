@@ -1,0 +1,48 @@
+//! What Network draws for a node: its place on the ring, its versions or hints, and its quorum.
+
+use super::*;
+use crate::algorithms::replication::parts::{SLATE, value_color, write_item};
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
+
+pub(super) const RING_SIZE: u32 = 3600;
+/// The first node is on the left.
+const FIRST_POSITION: u32 = RING_SIZE / 4 * 3;
+
+pub(super) fn declare(node: &Dynamo, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+    // The key is just before the first node, so the replicas are the nodes that follow it.
+    let spacing = RING_SIZE / u32::from(env.process_count.max(1));
+    parts.place((FIRST_POSITION + u32::from(env.me.0) * spacing) % RING_SIZE);
+    parts.key(PartItem::new("key x").color(SLATE), FIRST_POSITION - spacing / 2);
+    if node.is_replica {
+        parts.outline(PartItem::new("replicas of x").color(SLATE), [env.me]);
+    }
+
+    let Stable { store, hints, .. } = &node.stable;
+    let absent = StateCell::list(hints.keys());
+    parts.fill(match store.iter().as_slice() {
+        _ if !hints.is_empty() => {
+            PartItem::new(format!("stands in for {absent}")).style(PartStyle::Waiting).symbol(PartSymbol::Mail)
+        }
+        _ if !node.is_replica => PartItem::new(if options.sloppy { "fallback" } else { "client" }),
+        [] => PartItem::new("empty replica"),
+        [version] if version.is_tombstone() => PartItem::new("replica").color(SLATE).symbol(PartSymbol::Cross),
+        [version] => PartItem::new("replica").color(value_color(version.value)),
+        _ => PartItem::new("keeps siblings").style(PartStyle::Waiting).symbol(PartSymbol::Question),
+    });
+
+    if node.is_replica {
+        parts.cells("", store.iter().map(|version| version_item(version).under(version.dot)));
+        parts.column("quorum", "answered");
+    } else if hints.is_empty() {
+        parts.cells("last read", node.last_read.iter().flat_map(Siblings::iter).map(version_item));
+    } else {
+        let held = hints.iter().flat_map(|(replica, hint)| {
+            hint.versions.iter().map(move |version| version_item(version).under(format!("for {replica}")))
+        });
+        parts.cells("hint", held);
+    }
+}
+
+fn version_item(version: &Version) -> PartItem {
+    if version.is_tombstone() { PartItem::new("deleted").lost(true) } else { write_item(version.value) }
+}
