@@ -1,5 +1,7 @@
 //! The parts of the Network picture that the broadcast algorithms share.
 
+use orrery_core::internal::ranges_of;
+
 use super::reliable::{BroadcastId, broadcast_name};
 use crate::sim::prelude::*;
 use crate::sim::{Claim, PartItem, PartStyle, ProcessParts};
@@ -16,6 +18,12 @@ pub fn message_item(key: BroadcastId) -> PartItem {
 pub fn delivery_order(parts: &mut ProcessParts, delivered: &[BroadcastId]) {
     let latest = delivered.iter().enumerate().skip(delivered.len().saturating_sub(SHOWN_DELIVERIES));
     parts.cells("delivered", latest.map(|(index, key)| message_item(*key).under(format!("#{}", index + 1))));
+}
+
+/// The latest message that has been delivered from each sender.
+pub fn latest_deliveries(parts: &mut ProcessParts, delivered: &RangeSet) {
+    let latest = ranges_of(delivered).chunk_by(|one, next| one.0 == next.0).filter_map(<[_]>::last);
+    parts.cells("delivered", latest.map(|&(sender, _, number)| message_item((sender, number))));
 }
 
 /// An arrow to each process that the failure detector suspects.

@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::broadcast::parts::{message_item, suspicions};
+use crate::algorithms::broadcast::parts::{latest_deliveries, suspicions};
 use crate::algorithms::broadcast::words::{ACK_LABEL, BROADCASTING, DELIVERING, HEARTBEAT_LABEL, PING_LABEL, RELAYING};
 use crate::sim::{PartItem, PartSymbol, ProcessParts};
 
@@ -36,16 +36,14 @@ impl<P: Payload> Appearance for Reliable<P> {
         .scenarios(&[ScenarioView::of(&["lazy-crash", "lazy-forget", "false-suspicion"]).starts_at(40)]);
 
     fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
-        // The cells hold the latest message of each sender.
-        let mut latest = Map::new();
-        for &(sender, _, last) in orrery_core::internal::ranges_of(&self.delivered) {
-            latest.insert(sender, last);
-        }
-        parts.cells("delivered", latest.iter().map(|(sender, number)| message_item((*sender, *number))));
-        if let Some(key) = self.delivered.iter().next().filter(|_| self.delivered.iter().nth(1).is_none()) {
-            parts.fill(PartItem::new("has the message").color_of(key.0).symbol(PartSymbol::Mail));
-        }
+        latest_deliveries(parts, &self.delivered);
         suspicions(parts, &self.crashed);
+
+        // With several messages, no single fill would say which ones it has.
+        let mut delivered = self.delivered.iter();
+        if let (Some((sender, _)), None) = (delivered.next(), delivered.next()) {
+            parts.fill(PartItem::new("has the message").color_of(sender).symbol(PartSymbol::Mail));
+        }
     }
 
     fn role(&self) -> Role {

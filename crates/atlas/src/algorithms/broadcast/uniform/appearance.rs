@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::broadcast::parts::suspicions;
+use crate::algorithms::broadcast::parts::{latest_deliveries, suspicions};
 use crate::algorithms::broadcast::words::{ACK_LABEL, BROADCASTING, DELIVERING, HEARTBEAT_LABEL, PING_LABEL, RELAYING};
 use crate::sim::{PartItem, PartStyle, ProcessParts};
 
@@ -32,10 +32,11 @@ impl Appearance for Uniform {
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
         suspicions(parts, &self.crashed);
+        latest_deliveries(parts, &self.delivered);
         let Some(key) = self.shown_message() else { return parts.keep_room() };
         let name = reliable::broadcast_name(key);
         parts.fill(if self.delivered.contains(&key) {
-            PartItem::new(format!("delivered {name}")).style(PartStyle::Good)
+            PartItem::new("").style(PartStyle::Good)
         } else {
             PartItem::new(format!("holding {name}")).style(PartStyle::Waiting)
         });

@@ -67,23 +67,28 @@ impl Appearance for Echo {
         words::narrate(step)
     }
 
-    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
         let Some((_, wave)) = self.shown_wave() else { return parts.keep_room() };
-        let fill = match (wave.is_over, wave.parent) {
-            (true, None) => {
-                PartItem::new(format!("counted {} nodes", wave.total)).style(PartStyle::Good).symbol(PartSymbol::Flag)
-            }
-            (true, Some(_)) => PartItem::new(format!("echoed {}", wave.total)).style(PartStyle::Good),
-            (false, None) => PartItem::new("initiator").style(PartStyle::Active).symbol(PartSymbol::Waves),
-            (false, Some(_)) => PartItem::new("waiting").style(PartStyle::Waiting),
+        let awaited = match wave.missing.len() {
+            0..=2 => wave.missing.iter().map(ToString::to_string).collect::<Vec<_>>().join(" and "),
+            many => format!("{many} nodes"),
         };
-        if let Some(parent) = wave.parent {
-            parts.belief(parent, PartItem::new("parent").style(fill.style), Claim::Unjudged);
+        let fill = match (wave.is_over, wave.parent) {
+            (true, None) => PartItem::new("wave complete").style(PartStyle::Good).symbol(PartSymbol::Flag),
+            (true, Some(_)) => PartItem::new("echoed").style(PartStyle::Good),
+            (false, None) => {
+                PartItem::new(format!("needs {awaited}")).style(PartStyle::Active).symbol(PartSymbol::Waves)
+            }
+            (false, Some(_)) => PartItem::new(format!("needs {awaited}")).style(PartStyle::Waiting),
+        };
+        match wave.parent {
+            Some(parent) => {
+                let tag = if wave.is_over { format!("echo: {}", wave.total) } else { "parent".to_owned() };
+                parts.belief(parent, PartItem::new(tag).style(fill.style), Claim::Unjudged);
+            }
+            None => parts.gauge("counted", PartItem::new(wave.total), (wave.total.into(), 0), None),
         }
         parts.fill(fill);
-        let neighbors = options.graph.get(env.me.index()).map_or(&[][..], Vec::as_slice);
-        let heard = neighbors.iter().copied().filter(|neighbor| !wave.missing.contains(neighbor));
-        parts.votes("heard from", heard, neighbors.iter().copied(), neighbors.len() as u32);
     }
 
     /// A node can't tell which wave the tree shows, so it has no color while it is busy with several.

@@ -10,7 +10,7 @@ impl Appearance for WorkQueue {
     const CHARTED: &'static [&'static str] = &["open tasks"];
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
-        .layout(NetworkLayout::Columns, &["Supervisor", "Workers", "Storage"])
+        .layout(NetworkLayout::Columns, &["", "Workers", ""])
         .tiers(&[&["supervisor"], &["idle"], &["storage"]])
         .playground(PlaygroundSpec::new().every(3).target(C))
         .columns(&[

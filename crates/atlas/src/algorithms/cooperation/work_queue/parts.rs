@@ -43,7 +43,7 @@ pub(super) fn worker(parts: &mut ProcessParts, worker: &Worker) {
 
 pub(super) fn storage(parts: &mut ProcessParts, storage: &Storage) {
     let latest: Vec<(&TaskId, &Output)> = storage.outputs.iter().rev().take(SHOWN).collect();
-    parts.cells("outputs", latest.into_iter().rev().map(|(id, output)| leased_task(*id, output.token)));
+    parts.cells("stored and paid", latest.into_iter().rev().map(|(id, output)| leased_task(*id, output.token)));
 }
 
 fn leased_task(id: TaskId, token: u32) -> PartItem {

@@ -64,7 +64,7 @@ impl Appearance for Bully {
             parts.belief(leader, PartItem::new(format!("follows {leader}")).style(PartStyle::Good), Claim::Up);
         }
         let rank = i64::from(self.id.0) + 1;
-        parts.gauge("ID", PartItem::new(rank), (rank, env.process_count.into()), None);
+        parts.gauge("", PartItem::new(format!("ID {rank}")), (rank, env.process_count.into()), None);
     }
 
     fn role(&self) -> Role {

@@ -48,19 +48,18 @@ impl Appearance for ChangRoberts {
         words::narrate(step)
     }
 
-    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
         match self.leader {
             Some(leader) if leader == self.id => {
                 parts.fill(PartItem::new("leader").style(PartStyle::Good).symbol(PartSymbol::Flag))
             }
             _ if self.participant => parts
-                .fill(PartItem::new(format!("sent {}", self.sent)).style(PartStyle::Waiting).symbol(PartSymbol::Mail)),
+                .fill(PartItem::new(format!("{} sent", self.sent)).style(PartStyle::Waiting).symbol(PartSymbol::Mail)),
             Some(leader) => parts
                 .fill(PartItem::new(format!("follows ID {leader}")).style(PartStyle::Active).symbol(PartSymbol::Check)),
             None => {}
         }
-        let highest = options.ids.iter().copied().max().unwrap_or(self.id);
-        parts.gauge("ID", PartItem::new(self.id), (self.id.into(), highest.into()), None);
+        parts.gauge("", PartItem::new(format!("ID {}", self.id)), (self.id.into(), 0), None);
     }
 
     fn role(&self) -> Role {

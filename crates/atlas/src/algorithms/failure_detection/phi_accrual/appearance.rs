@@ -82,10 +82,10 @@ impl Appearance for PhiAccrual {
         if let Some((phi, peer)) = self.others.iter().map(level).max() {
             let threshold = i64::from(options.threshold);
             let number = match phi {
-                0 => PartItem::new("< 1"),
-                _ => PartItem::new(format!("{phi} for {peer}")).style(PartStyle::Waiting),
+                0 => PartItem::new("φ < 1"),
+                _ => PartItem::new(format!("φ = {phi} for {peer}")).style(PartStyle::Active),
             };
-            parts.gauge("suspicion φ", number, (phi.into(), threshold), Some(threshold));
+            parts.gauge("", number, (phi.into(), threshold), Some(threshold));
         }
 
         let usual_gap = |(peer, watched): (&ProcessId, &Watched)| {

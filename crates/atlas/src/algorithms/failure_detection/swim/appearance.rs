@@ -101,7 +101,7 @@ impl Appearance for Swim {
             Status::Alive if belief.incarnation > 0 => PartItem::new(id).style(PartStyle::Good).symbol(PartSymbol::Up),
             Status::Alive => PartItem::new(id),
             Status::Suspect => PartItem::new(id).style(PartStyle::Waiting).symbol(PartSymbol::Question),
-            Status::Failed => PartItem::new(id).style(PartStyle::Bad).lost(true),
+            Status::Failed => PartItem::new(id).style(PartStyle::Bad).symbol(PartSymbol::Cross),
         };
         parts.cells("members", self.members.iter().map(member));
     }

@@ -11,8 +11,9 @@ impl Appearance for Percolator {
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Deliver];
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts.place(u32::from(matches!(self, Self::Account(_))));
         match self {
-            Self::Oracle(last) => parts.gauge("timestamp", PartItem::new(last), ((*last).into(), 0), None),
+            Self::Oracle(last) => parts.gauge("", PartItem::new(format!("time {last}")), ((*last).into(), 0), None),
             Self::Account(account) => super::parts::account(parts, account, env.me),
             Self::Client(client) => super::parts::client(parts, client),
         }

@@ -11,7 +11,7 @@ pub const REPAIRING: &str = "Round 2: Repair";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
-    .layout(NetworkLayout::Rows, &["Clients", "Partitions"])
+    .layout(NetworkLayout::Columns, &["Clients", "Partitions"])
     .tiers(&[&["client"], &["partition"]])
     .playground(PlaygroundSpec::new().requests(&["write all", "read all"]).every(4))
     .columns(&[

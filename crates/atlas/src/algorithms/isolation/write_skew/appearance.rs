@@ -9,54 +9,37 @@ impl Appearance for WriteSkew {
     const VIEW: ViewSpec = view::VIEW;
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Abort];
 
-    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts.place(u32::from(matches!(self, Self::Database(_))));
         match self {
             Self::Database(database) => {
-                let row = |(doctor, row): (&ProcessId, &Row)| {
-                    let item = PartItem::new(doctor);
-                    if row.on_call {
-                        item.under("on call").style(PartStyle::Good)
-                    } else {
-                        item.under("off call").style(PartStyle::Faint)
-                    }
+                let row = |(doctor, row): (&ProcessId, &Row)| match row.on_call {
+                    true => PartItem::new(doctor).under("on call").style(PartStyle::Good),
+                    false => PartItem::new(doctor).under("off call"),
                 };
                 parts.cells("rows", database.rows.iter().map(row));
-                let on_call = database.doctors_on_call().len() as i64;
-                let style = if on_call == 0 { PartStyle::Bad } else { PartStyle::Good };
-                parts.gauge(
-                    "doctors on call",
-                    PartItem::new(on_call).style(style),
-                    (on_call, database.rows.len() as i64),
-                    Some(1),
-                );
-                if on_call == 0 {
+                if database.doctors_on_call().is_empty() {
                     parts.fill(PartItem::new("no doctor on call").style(PartStyle::Bad));
                 }
             }
             Self::Doctor(doctor) => {
-                let fill = if doctor.on_call {
-                    PartItem::new("on call").style(PartStyle::Good)
-                } else {
-                    PartItem::new("off call").style(PartStyle::Faint).symbol(PartSymbol::Down)
-                };
-                parts.fill(fill);
-
-                // A doctor goes on with signing off only if the snapshot shows another doctor on call.
-                let (Transaction::Thinking { on_call, snapshot } | Transaction::Committing { on_call, snapshot }) =
-                    doctor.transaction
-                else {
-                    return parts.keep_room();
-                };
-                let read = PartItem::new("covered").under("read").style(PartStyle::Good);
-                let write = PartItem::new(if on_call { "sign on" } else { "sign off" })
-                    .under("write")
-                    .style(PartStyle::Waiting);
-                parts.cells("transaction", (!on_call).then_some(read).into_iter().chain([write.pending(true)]));
-                parts.belief(
-                    DATABASE,
-                    PartItem::new(format!("snapshot {snapshot}")).style(PartStyle::Active),
-                    Claim::Unjudged,
+                let is_leaving = matches!(
+                    doctor.transaction,
+                    Transaction::Thinking { on_call: false, .. } | Transaction::Committing { on_call: false, .. }
                 );
+                parts.fill(match (is_leaving, doctor.on_call) {
+                    (true, _) => PartItem::new("signing off").style(PartStyle::Waiting).symbol(PartSymbol::Down),
+                    (false, true) => PartItem::new("on call").style(PartStyle::Good),
+                    (false, false) => PartItem::new("off call").style(PartStyle::Faint).symbol(PartSymbol::Down),
+                });
+
+                // It signs off only if its snapshot shows another doctor on call. With two doctors, that must be the other one.
+                let mut colleagues =
+                    ProcessId::all(env.process_count).filter(|other| ![DATABASE, env.me].contains(other));
+                if let (true, Some(colleague), None) = (is_leaving, colleagues.next(), colleagues.next()) {
+                    let tag = PartItem::new(format!("saw {colleague} on call")).style(PartStyle::Active);
+                    parts.belief(colleague, tag, Claim::Unjudged);
+                }
             }
         }
     }

@@ -9,7 +9,7 @@ pub const VALIDATING: &str = "Validate and commit";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
-    .layout(NetworkLayout::Rows, &["Database", "Doctors"])
+    .layout(NetworkLayout::Rows, &["Doctors", ""])
     .tiers(&[&["database"], &["on call"]])
     .playground(PlaygroundSpec::new().requests(&["sign off", "sign off", "sign on"]))
     .columns(&[

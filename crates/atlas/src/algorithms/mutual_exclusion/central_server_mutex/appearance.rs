@@ -13,7 +13,7 @@ impl Appearance for CentralServerMutex {
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
-        .layout(NetworkLayout::Columns, &["Clients", "Lock server"])
+        .layout(NetworkLayout::Columns, &["Clients", ""])
         .tiers(&[&["server"], &["released"]])
         .playground(PlaygroundSpec::new().in_turn().every(5))
         .columns(&[

@@ -39,7 +39,7 @@ impl Appearance for LamportMutex {
             parts.fill(fill.color_of(env.me));
         }
         let request = |stamp: &LamportTimestamp| {
-            PartItem::new(stamp.process).under(format!("time {}", stamp.clock)).color_of(stamp.process)
+            PartItem::new(format!("({}, {})", stamp.clock, stamp.process)).color_of(stamp.process)
         };
         parts.cells("request queue", self.queue.iter().map(request));
         answers(parts, "heard from", env, (self.state, &self.awaiting));

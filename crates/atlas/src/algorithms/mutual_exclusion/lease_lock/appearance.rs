@@ -16,7 +16,7 @@ impl Appearance for LeaseLock {
     const VIEW: ViewSpec = view_with_holder_label("thinks it holds the lock")
         .picture("Leases")
         .settings(include_str!("settings.tsv"))
-        .layout(NetworkLayout::Columns, &["Lock service", "Clients", "Storage"])
+        .layout(NetworkLayout::Columns, &["", "Clients", ""])
         .tiers(&[&["lock service"], &["idle"], &["storage"]])
         .playground(PlaygroundSpec::new().in_turn().every(12))
         .columns(&[

@@ -24,9 +24,9 @@ pub(super) fn storage(parts: &mut ProcessParts, storage: &Storage) {
         let highest = of_token(format!("highest token: {}", storage.greatest_token), storage.greatest_token);
         parts.fill(highest.symbol(PartSymbol::Key));
     }
-    parts.gauge("file", PartItem::new(storage.value), (storage.value.into(), 0), None);
+    parts.gauge("in the file", PartItem::new(storage.value), (storage.value.into(), 0), None);
     let writes = storage.write_tokens.iter().rev().take(SHOWN_WRITES).rev();
-    parts.cells("writes by token", writes.map(|token| of_token(token, *token)));
+    parts.cells("tokens that wrote", writes.map(|token| of_token(token, *token)));
 }
 
 pub(super) fn client(parts: &mut ProcessParts, client: &Client) {

@@ -50,7 +50,7 @@ impl Appearance for SuzukiKasami {
         };
         parts.cells("requested", processes().zip(self.request_numbers.iter()).map(request));
         let served = self.token.iter().flat_map(|token| processes().zip(token.last_served.iter()));
-        parts.cells("token: served", served.map(|entry| numbered(entry).style(PartStyle::Active)));
+        parts.cells("served (on token)", served.map(|entry| numbered(entry).style(PartStyle::Active)));
     }
 
     fn role(&self) -> Role {

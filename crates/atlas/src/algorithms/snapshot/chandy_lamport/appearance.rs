@@ -52,7 +52,7 @@ impl Appearance for ChandyLamport {
     }
 
     fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
-        parts.gauge("balance", PartItem::new(self.balance), (self.balance.into(), 0), None);
+        parts.gauge("balance now", PartItem::new(self.balance), (self.balance.into(), 0), None);
         let Some((_, snapshot)) = self.latest_snapshot() else { return parts.keep_room() };
         parts.fill(if snapshot.open.is_empty() {
             PartItem::new("recorded").style(PartStyle::Good)

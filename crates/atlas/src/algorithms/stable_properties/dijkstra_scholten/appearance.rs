@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts};
+use crate::sim::{Claim, NetworkLayout, PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for DijkstraScholten {
     const TAKEAWAY: &'static str =
@@ -12,6 +12,7 @@ impl Appearance for DijkstraScholten {
 
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::Columns, &["Root", "In the tree", "Out of the tree"])
         .playground(PlaygroundSpec::new().manual().opening(&[(1, A, "begin")]).values(RequestValues::Default))
         .columns(&[
             StateColumn::new("deficit").note("signals due"),
@@ -50,7 +51,9 @@ impl Appearance for DijkstraScholten {
         words::narrate(step)
     }
 
-    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        let is_root = env.me == ROOT;
+        parts.place(if is_root { 0 } else { 1 + u32::from(!self.engaged) });
         if !self.tasks.is_empty() {
             parts.fill(PartItem::new("working").style(PartStyle::Active).symbol(PartSymbol::Play));
         } else if self.engaged {
@@ -59,16 +62,10 @@ impl Appearance for DijkstraScholten {
             parts.fill(PartItem::new("job finished").style(PartStyle::Good).symbol(PartSymbol::Flag));
         }
         if let Some(parent) = self.parent {
-            parts.belief(parent, PartItem::new("parent").style(PartStyle::Waiting), Claim::Unjudged);
+            parts.belief(parent, PartItem::new("parent").style(PartStyle::Active), Claim::Unjudged);
         }
-        parts.cells("tasks", self.tasks.iter().map(|size| PartItem::new(size).style(PartStyle::Active)));
-        if self.deficit > 0 {
-            parts.gauge(
-                "signals due",
-                PartItem::new(self.deficit).style(PartStyle::Waiting),
-                (self.deficit.into(), 0),
-                None,
-            );
+        if is_root || self.engaged {
+            parts.gauge("deficit", PartItem::new(self.deficit), (self.deficit.into(), 0), None);
         } else {
             parts.keep_room();
         }

@@ -12,7 +12,7 @@ impl Appearance for Cristian {
 
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
-        .layout(NetworkLayout::Columns, &["Time server", "Clients"])
+        .layout(NetworkLayout::Columns, &[])
         .tiers(&[&["server"], &["client"]])
         .playground(PlaygroundSpec::new().processes(3).manual().clocks(&[
             (0, 0),

@@ -53,14 +53,19 @@ impl Appearance for HybridClock {
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
         parts.clock(env.clock.0 as i64, TURN_MICROS, 0);
-        let is_ahead = self.pt.is_some_and(|pt| pt < self.stamp.l);
+        let Some(physical) = self.pt else {
+            return parts.cells(
+                "timestamp",
+                (self.stamp != Stamp::default()).then(|| PartItem::new(self.stamp).under("from disk")),
+            );
+        };
+        let is_ahead = physical < self.stamp.l;
         if is_ahead {
-            parts.fill(PartItem::new("stamps ahead").style(PartStyle::Waiting).symbol(PartSymbol::Up));
+            parts.fill(PartItem::new("stamp ahead of clock").style(PartStyle::Active).symbol(PartSymbol::Up));
         }
-        let time_style = if is_ahead { PartStyle::Waiting } else { PartStyle::Active };
-        let counter_style = if self.stamp.c > 0 { PartStyle::Waiting } else { PartStyle::Plain };
-        let time = PartItem::new(self.stamp.l).under("time").style(time_style);
-        parts.cells("timestamp", [time, PartItem::new(self.stamp.c).under("counter").style(counter_style)]);
+        let style = |is_raised: bool| if is_raised { PartStyle::Active } else { PartStyle::Plain };
+        let time = PartItem::new(self.stamp.l).under("time").style(style(is_ahead));
+        parts.cells("timestamp", [time, PartItem::new(self.stamp.c).under("counter").style(style(self.stamp.c > 0))]);
     }
 
     /// The role says whether l runs ahead of the physical clock.

@@ -38,15 +38,17 @@ impl Appearance for LamportClock {
         words::narrate(step)
     }
 
-    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
-        let mut reading = PartItem::new(self.clock);
-        if let Some(own_count) = self.overruled {
-            parts.fill(
-                PartItem::new(format!("jumped past {own_count}")).style(PartStyle::Active).symbol(PartSymbol::Up),
-            );
-            reading = reading.style(PartStyle::Active);
-        }
-        parts.gauge("logical clock", reading, (self.clock as i64, 0), None);
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
+        let style = if self.overruled.is_some() { PartStyle::Active } else { PartStyle::Plain };
+        parts.gauge("logical clock", PartItem::new(self.clock).style(style), (self.clock as i64, 0), None);
+        let Some(own_count) = self.overruled else { return parts.keep_room() };
+        parts.fill(PartItem::new("jumped ahead").style(style).symbol(PartSymbol::Up));
+        let received =
+            if options.no_plus_one { self.clock.to_string() } else { format!("{} + 1", self.clock.saturating_sub(1)) };
+        parts.cells(
+            "",
+            [PartItem::new(own_count).under("own").lost(true), PartItem::new(received).under("message").style(style)],
+        );
     }
 
     fn role(&self) -> Role {

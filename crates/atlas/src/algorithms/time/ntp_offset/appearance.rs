@@ -15,7 +15,7 @@ impl Appearance for NtpOffset {
     const VIEW: ViewSpec = ViewSpec::new()
         .picture("Intervals")
         .settings(include_str!("settings.tsv"))
-        .layout(NetworkLayout::Rows, &["Client", "Time servers"])
+        .layout(NetworkLayout::Rows, &[])
         .tiers(&[&["client without the time"], &["server"]])
         .playground(PlaygroundSpec::new().manual().clocks(&[(40_000, 50)]).parameters(&[("period", 200)]))
         .columns(&[
