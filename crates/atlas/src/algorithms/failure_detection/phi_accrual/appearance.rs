@@ -83,6 +83,9 @@ impl Appearance for PhiAccrual {
             let threshold = i64::from(options.threshold);
             let number = match phi {
                 0 => PartItem::new("φ < 1"),
+                _ if phi >= options.threshold => {
+                    PartItem::new(format!("φ ≥ {phi} for {peer}")).style(PartStyle::Active)
+                }
                 _ => PartItem::new(format!("φ = {phi} for {peer}")).style(PartStyle::Active),
             };
             parts.gauge("", number, (phi.into(), threshold), Some(threshold));

@@ -22,7 +22,7 @@ pub(super) fn declare(parts: &mut ProcessParts, node: &Calvin, options: &Options
     let batched = node.batches.iter().flat_map(|batch| &batch.transactions);
     let waiting = node.lock_queue.iter().chain(batched).chain(&node.collected);
     let waiting = waiting.map(|transaction| cell(transaction).style(PartStyle::Waiting).pending(true));
-    parts.cells("agreed order", finished.chain(waiting).take(SHOWN));
+    parts.cells("transaction order", finished.chain(waiting).take(SHOWN));
 
     let blocker = node.lock_queue.first().and_then(|first| first.other_participant(node.placement.partition));
     if let Some(partition) = blocker {

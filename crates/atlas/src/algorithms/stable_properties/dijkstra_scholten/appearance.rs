@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::sim::{Claim, NetworkLayout, PartItem, PartStyle, PartSymbol, ProcessParts};
+use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for DijkstraScholten {
     const TAKEAWAY: &'static str =
@@ -12,7 +12,6 @@ impl Appearance for DijkstraScholten {
 
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
-        .layout(NetworkLayout::Columns, &["Root", "In the tree", "Out of the tree"])
         .playground(PlaygroundSpec::new().manual().opening(&[(1, A, "begin")]).values(RequestValues::Default))
         .columns(&[
             StateColumn::new("deficit").note("signals due"),
@@ -52,19 +51,18 @@ impl Appearance for DijkstraScholten {
     }
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
-        let is_root = env.me == ROOT;
-        parts.place(if is_root { 0 } else { 1 + u32::from(!self.engaged) });
         if !self.tasks.is_empty() {
             parts.fill(PartItem::new("working").style(PartStyle::Active).symbol(PartSymbol::Play));
         } else if self.engaged {
-            parts.fill(PartItem::new("passive").style(PartStyle::Waiting));
+            parts.fill(PartItem::new("needs signals").style(PartStyle::Waiting));
         } else if self.announced {
             parts.fill(PartItem::new("job finished").style(PartStyle::Good).symbol(PartSymbol::Flag));
         }
         if let Some(parent) = self.parent {
-            parts.belief(parent, PartItem::new("parent").style(PartStyle::Active), Claim::Unjudged);
+            parts.belief(parent, PartItem::new("owes a signal").style(PartStyle::Waiting), Claim::Unjudged);
         }
-        if is_root || self.engaged {
+
+        if self.engaged || env.me == ROOT {
             parts.gauge("deficit", PartItem::new(self.deficit), (self.deficit.into(), 0), None);
         } else {
             parts.keep_room();
