@@ -25,11 +25,16 @@ pub(super) fn declare(process: &ThreePhaseCommit, parts: &mut ProcessParts) {
         Phase::Committed => 3,
         Phase::Initial | Phase::Aborted | Phase::Recovered => 0,
     };
-    let phases = [("vote", 3), ("pre", 0), ("commit", 2)].into_iter().enumerate().map(|(index, (name, color))| {
-        let item = PartItem::new(name);
-        if index < reached { item.color(color) } else { item.pending(true).lost(process.state == Phase::Aborted) }
-    });
-    parts.cells("", phases);
+    let phases =
+        [("vote", 3), ("pre-commit", 0), ("commit", 2)].into_iter().enumerate().map(|(index, (name, color))| {
+            let item = PartItem::new(name);
+            if index < reached { item.color(color) } else { item.style(PartStyle::Faint).pending(true) }
+        });
+    if process.state == Phase::Aborted {
+        parts.cells("", [PartItem::new("abort").color(1)]);
+    } else {
+        parts.cells("", phases);
+    }
     if process.is_coordinator() {
         parts.column("replies", "answered");
     } else {

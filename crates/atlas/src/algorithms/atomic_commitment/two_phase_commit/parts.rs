@@ -10,7 +10,9 @@ pub(super) fn declare(process: &TwoPhaseCommit, parts: &mut ProcessParts, env: &
             let Coordinator { log, voting_on, voted_yes, voted_no, .. } = coordinator;
             parts.fill(match log.outcome(log.latest_transaction) {
                 Some(outcome) => outcome_item(outcome),
-                None if voting_on.is_some() => PartItem::new("collects votes").style(PartStyle::Active).symbol(PartSymbol::Flag),
+                None if voting_on.is_some() => {
+                    PartItem::new("collects votes").style(PartStyle::Active).symbol(PartSymbol::Flag)
+                }
                 None => PartItem::new("coordinator"),
             });
 
@@ -25,8 +27,7 @@ pub(super) fn declare(process: &TwoPhaseCommit, parts: &mut ProcessParts, env: &
             };
             parts.tally("votes", participants.map(pip), u32::from(env.process_count) - 1);
             let latest = log.latest_transaction;
-            let record = log.outcome(latest).map_or(PartItem::new("no decision").pending(true), outcome_item);
-            parts.cells("log", (latest > 0).then_some(record));
+            parts.cells("log", log.outcome(latest).map(outcome_item));
         }
         TwoPhaseCommit::Cohort(cohort) => {
             let phase = cohort.shown_phase();

@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::sim::{NetworkLayout, ProcessParts};
+use crate::sim::{NetworkLayout, PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for RemoteCall {
     const TAKEAWAY: &'static str = "Retrying a call is safe only if the server can recognize duplicates.";
@@ -35,7 +35,32 @@ impl Appearance for RemoteCall {
         ]);
 
     fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
-        parts::declare(self, parts, options);
+        let Stable { number, total, answered } = &self.stable;
+        parts.place(u32::from(self.is_server));
+        if self.is_server {
+            let reply = |(client, last): (&ProcessId, &Answered)| {
+                PartItem::new(format!("{client}’s call {}", last.number))
+                    .under(format!("reply: {}", last.result))
+                    .style(PartStyle::Good)
+            };
+            parts.fill(if options.no_memory {
+                PartItem::new("ignores past calls").style(PartStyle::Bad)
+            } else {
+                PartItem::new("server").style(PartStyle::Active).symbol(PartSymbol::Flag)
+            });
+            parts.gauge("coins charged", PartItem::new(total), (i64::from(*total), 0), None);
+            return parts.cells("remembers", answered.iter().filter(|_| !options.no_memory).map(reply));
+        }
+
+        let call = |number: &u32| PartItem::new(format!("call {number}"));
+        if self.waiting.is_empty() {
+            parts.fill(PartItem::new("client"));
+            parts.cells("last call", (*number > 0).then(|| call(number)));
+        } else {
+            let open = self.waiting.iter().map(|(number, amount)| call(number).under(format!("{amount} coins")));
+            parts.fill(PartItem::new("has no answer").style(PartStyle::Waiting).symbol(PartSymbol::Question));
+            parts.cells("", open.map(|item| item.style(PartStyle::Waiting).pending(true)));
+        }
     }
 
     fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {

@@ -1,7 +1,8 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::sim::ProcessParts;
+use crate::algorithms::replication::parts::SLATE;
+use crate::sim::{PartItem, PartSymbol, ProcessParts};
 
 impl Appearance for BenOr {
     const TAKEAWAY: &'static str =
@@ -25,7 +26,34 @@ impl Appearance for BenOr {
     }
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
-        parts::declare(self, parts, env, options);
+        let round = self.round;
+        let proposals = self.proposals.get(&round).filter(|_| self.proposed && !options.no_coin);
+        parts.fill(match self.decided {
+            Some(value) => PartItem::new(format!("decided {value}")).color(value).symbol(PartSymbol::Check),
+            None if proposals.is_some_and(|proposals| proposals.values().all(Option::is_none)) => {
+                PartItem::new(format!("has {}, may flip a coin", self.value))
+                    .color(self.value)
+                    .symbol(PartSymbol::Question)
+            }
+            None => PartItem::new(format!("has {} in round {round}", self.value)).color(self.value),
+        });
+
+        if let Some(value) = self.decided {
+            let decision = PartItem::new(value).under(format!("in round {}", self.decision_round)).color(value);
+            return parts.cells("", [decision]);
+        }
+
+        let needs = u32::from(env.process_count).saturating_sub(options.failures as u32);
+        let mut tally = |label: &'static str, values: Vec<Option<u32>>| {
+            let pip = |value: &Option<u32>| match *value {
+                Some(value) => PartItem::new(value).color(value),
+                None => PartItem::new("?").color(SLATE),
+            };
+            let missing = (values.len()..usize::from(env.process_count)).map(|_| PartItem::new("").pending(true));
+            parts.tally(label, values.iter().map(pip).chain(missing), needs);
+        };
+        tally("reports", self.reports.get(&round).into_iter().flat_map(Map::values).copied().map(Some).collect());
+        tally("proposals", self.proposals.get(&round).into_iter().flat_map(Map::values).copied().collect());
     }
 
     fn state_row(&self, env: &LocalEnv, _: &Self::Options) -> StateRow {

@@ -23,7 +23,12 @@ pub(super) fn declare(general: &General, parts: &mut ProcessParts, env: &LocalEn
     } else {
         vec![general.orders.get(&vec![COMMANDER]).copied()]
     };
-    let pips = [Some(Order::Attack), Some(Order::Retreat), None].into_iter().flat_map(|kind| {
+    let count = |order: Order| votes.iter().filter(|vote| **vote == Some(order)).count();
+    let mut kinds = [Some(Order::Attack), Some(Order::Retreat), None];
+    if count(Order::Retreat) > count(Order::Attack) {
+        kinds.swap(0, 1);
+    }
+    let pips = kinds.into_iter().flat_map(|kind| {
         let pip = kind.map_or(PartItem::new("").pending(true), |order| order_item(order.label(), order));
         votes.iter().filter(move |vote| **vote == kind).map(move |_| pip.clone())
     });
@@ -32,7 +37,7 @@ pub(super) fn declare(general: &General, parts: &mut ProcessParts, env: &LocalEn
 
 fn order_item(text: &str, order: Order) -> PartItem {
     match order {
-        Order::Attack => PartItem::new(text).style(PartStyle::Good).symbol(PartSymbol::Up),
+        Order::Attack => PartItem::new(text).style(PartStyle::Active).symbol(PartSymbol::Up),
         Order::Retreat => PartItem::new(text).style(PartStyle::Waiting).symbol(PartSymbol::Down),
     }
 }

@@ -1,7 +1,8 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::sim::ProcessParts;
+use crate::algorithms::replication::parts::value_color;
+use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for ChandraToueg {
     const TAKEAWAY: &'static str = "False suspicions can delay a decision, but overlapping majorities keep it safe.";
@@ -23,7 +24,34 @@ impl Appearance for ChandraToueg {
     }
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
-        parts::declare(self, parts, env);
+        let round = self.round.max(1);
+        let coordinator = coordinator_of(round, env.process_count);
+        parts.fill(match self.decided {
+            Some(value) => {
+                PartItem::new(format!("decided {value}")).color(value_color(value)).symbol(PartSymbol::Check)
+            }
+            None if coordinator == env.me => {
+                PartItem::new(format!("leads round {round}")).style(PartStyle::Waiting).symbol(PartSymbol::Flag)
+            }
+            None => PartItem::new(format!("in round {round}")),
+        });
+
+        let origin = if self.ts == 0 { "own input".to_owned() } else { format!("from round {}", self.ts) };
+        parts.cells("", [PartItem::new(format!("estimate {}", self.x)).under(origin).color(value_color(self.x))]);
+        if coordinator == env.me {
+            parts.column("", "Quorum");
+        } else {
+            parts.keep_room();
+        }
+
+        let previous = (round > 1).then(|| coordinator_of(round - 1, env.process_count));
+        if let Some(previous) = previous.filter(|previous| *previous != env.me) {
+            parts.belief(
+                previous,
+                PartItem::new(format!("gave up on {previous}")).style(PartStyle::Waiting),
+                Claim::Unjudged,
+            );
+        }
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {

@@ -5,7 +5,8 @@ use std::fmt;
 use orrery_core::internal::listed;
 
 use super::*;
-use crate::sim::{ProcessParts, StatePicture};
+use crate::algorithms::replication::parts::newest;
+use crate::sim::{PartItem, PartSymbol, ProcessParts, StatePicture};
 
 impl Appearance for EPaxos {
     const TAKEAWAY: &'static str =
@@ -22,7 +23,34 @@ impl Appearance for EPaxos {
     }
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
-        parts::declare(self, parts, env);
+        let fill = match self.leading.last() {
+            None => PartItem::new("replica"),
+            Some(attempt) if attempt.ballot.round > 0 => PartItem::new("recovering").symbol(PartSymbol::Question),
+            Some(Attempt { phase: Phase::Accept, .. }) => PartItem::new("on the slow path").symbol(PartSymbol::Pause),
+            Some(_) => PartItem::new("tries the fast path").symbol(PartSymbol::Play),
+        };
+        let has_led = self.vote(Instance { number: 1, leader: env.me }).is_some();
+        parts.fill(if has_led { fill.color_of(env.me) } else { fill });
+
+        // The executed commands come first, in their order, and the others are dashed.
+        let item = |instance: Instance| {
+            let proposal = &self.vote(instance)?.proposal;
+            let dependency = proposal
+                .deps
+                .iter()
+                .next_back()
+                .map(|other| self.vote(*other).map_or(other.to_string(), |vote| vote.proposal.command.to_string()));
+            let note = dependency.map_or("no conflict".to_owned(), |name| format!("needs {name}"));
+            Some(PartItem::new(proposal.command).under(note).color_of(instance.leader))
+        };
+        let waiting: Vec<Instance> = self.unexecuted().collect();
+        let done = self.executed.len();
+        let commands = newest(done + waiting.len(), |index| match index.checked_sub(done) {
+            None => item(*self.executed.get(index)?),
+            Some(index) => Some(item(*waiting.get(index)?)?.pending(true)),
+        });
+        parts.cells("", commands);
+        parts.column("replies", "Replies");
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {

@@ -14,7 +14,6 @@ mod executed;
 mod execution;
 mod label;
 mod messages;
-mod parts;
 mod picture;
 mod properties;
 mod reason;

@@ -1,7 +1,8 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::sim::ProcessParts;
+use crate::algorithms::replication::parts::value_color;
+use crate::sim::{PartItem, PartSymbol, ProcessParts};
 
 impl Appearance for FloodSet {
     const TAKEAWAY: &'static str =
@@ -23,7 +24,25 @@ impl Appearance for FloodSet {
     }
 
     fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
-        parts::declare(self, parts, options);
+        let smallest = self.values.iter().next().copied();
+        let rounds = options.failures + u32::from(!options.one_round_less);
+        match (self.decided, smallest) {
+            (Some(value), _) => {
+                parts.fill(
+                    PartItem::new(format!("decided {value}")).color(value_color(value)).symbol(PartSymbol::Check),
+                );
+            }
+            (None, Some(value)) if self.round > 0 => {
+                parts.fill(PartItem::new(format!("round {} of {rounds}", self.round)).color(value_color(value)));
+            }
+            _ => {}
+        }
+
+        let item = |value: &u32| {
+            let item = PartItem::new(value);
+            if Some(*value) == smallest { item.color(value_color(*value)).under("min") } else { item }
+        };
+        parts.cells("knows", self.values.iter().map(item));
     }
 
     fn state_row(&self, _: &LocalEnv, _: &Self::Options) -> StateRow {

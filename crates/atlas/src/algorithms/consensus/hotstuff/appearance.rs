@@ -20,8 +20,8 @@ impl Appearance for HotStuff {
         Role { name: self.part.label(), style }
     }
 
-    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
-        parts::declare(self, parts);
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+        parts::declare(self, parts, env, options);
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {

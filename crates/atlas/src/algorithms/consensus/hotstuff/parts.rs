@@ -1,18 +1,23 @@
 //! What Network draws for a replica: how far each of its newest blocks has come, and a leader’s votes.
 
 use super::*;
-use crate::algorithms::replication::parts::{newest};
+use crate::algorithms::replication::parts::newest;
 use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
-pub(super) fn declare(replica: &HotStuff, parts: &mut ProcessParts) {
+pub(super) fn declare(replica: &HotStuff, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
     let view = replica.view;
-    match replica.part {
+    let voted = replica.voted.view();
+    let led_view = match replica.part {
         ReplicaRole::Gone => return,
-        ReplicaRole::Replica => parts.fill(PartItem::new(format!("in view {view}"))),
-        ReplicaRole::Collecting | ReplicaRole::Leader => {
-            parts.fill(PartItem::new(format!("leads view {view}")).style(PartStyle::Active).symbol(PartSymbol::Flag));
+        ReplicaRole::Collecting | ReplicaRole::Leader => Some(view),
+        ReplicaRole::Replica => {
+            Some(voted).filter(|_| voted > 0 && voted + 1 == view && options.leader(voted, env.process_count) == env.me)
         }
-    }
+    };
+    parts.fill(match led_view {
+        Some(view) => PartItem::new(format!("leader of view {view}")).color(1).symbol(PartSymbol::Flag),
+        None => PartItem::new(format!("in view {view}")),
+    });
 
     let chain = &replica.tip().chain;
     let [committed, locked, certified] =
@@ -22,15 +27,15 @@ pub(super) fn declare(replica: &HotStuff, parts: &mut ProcessParts) {
         Some(if index < committed {
             item.style(PartStyle::Good).under("final")
         } else if index < locked {
-            item.style(PartStyle::Waiting).symbol(PartSymbol::Lock).under("locked")
+            item.style(PartStyle::Active).symbol(PartSymbol::Lock).under("locked")
         } else if index < certified {
-            item.style(PartStyle::Active).under("QC")
+            item.under("QC")
         } else {
-            item.pending(true).under("new")
+            item.color(3).pending(true).under("new")
         })
     };
     parts.cells("", newest(chain.len(), block));
-    if replica.part == ReplicaRole::Replica {
+    if led_view.is_none() {
         parts.keep_room();
     } else {
         parts.column("votes", "votes");

@@ -1,7 +1,8 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::sim::ProcessParts;
+use crate::algorithms::replication::parts::{entry_item, newest};
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for MultiPaxos {
     const TAKEAWAY: &'static str =
@@ -22,7 +23,32 @@ impl Appearance for MultiPaxos {
     }
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
-        parts::declare(self, parts, env);
+        match self.leadership {
+            Leading::No => parts.fill(PartItem::new("acceptor")),
+            Leading::Preparing { .. } => {
+                parts.fill(PartItem::new("in phase 1").color_of(env.me).symbol(PartSymbol::Question))
+            }
+            Leading::Yes { .. } => parts.fill(PartItem::new("leader in phase 2").color_of(env.me)),
+        }
+        if let Some(ballot) = self.stable.promised {
+            parts.outline(PartItem::new(format!("promised {ballot}")).color_of(ballot.proposer), [env.me]);
+        }
+
+        let log = &self.stable.log;
+        let slot = |index: usize| {
+            let number = index as u32 + 1;
+            let item = match log.get(&number) {
+                Some(slot) => entry_item(slot.command).color_of(slot.ballot.proposer).pending(number > self.committed),
+                None => PartItem::new("gap").style(PartStyle::Bad).pending(true),
+            };
+            Some(item.under(format!("slot {number}")))
+        };
+        parts.cells("", newest(log.keys().next_back().map_or(0, |last| *last as usize), slot));
+        if matches!(self.leadership, Leading::No) {
+            parts.keep_room();
+        } else {
+            parts.column("", "Quorum");
+        }
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {

@@ -31,7 +31,11 @@ pub(super) fn declare(process: &Paxos, parts: &mut ProcessParts, env: &LocalEnv)
         let item = |Vote { ballot, value }| PartItem::new(value).under(ballot).color(value_color(value));
         parts.cells("accepted", accepted.map(item));
     }
-    parts.column("accepts", "votes");
+    if process.attempt.is_some() || has_proposed || process.quorums.fast_votes.is_some() {
+        parts.column("accepts", "votes");
+    } else {
+        parts.keep_room();
+    }
 }
 
 fn fill(process: &Paxos) -> PartItem {

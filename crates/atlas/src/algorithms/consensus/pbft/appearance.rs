@@ -22,8 +22,8 @@ impl Appearance for Pbft {
         Role { name, style }
     }
 
-    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
-        parts::declare(self, parts, options);
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+        parts::declare(self, parts, env, options);
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {

@@ -4,7 +4,8 @@ use super::*;
 use crate::algorithms::replication::parts::{client_fill, entry_item, newest, value_color};
 use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
-pub(super) fn declare(process: &Pbft, parts: &mut ProcessParts, options: &Options) {
+pub(super) fn declare(process: &Pbft, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+    parts.place(u32::from(env.me.0 < options.replicas));
     match process {
         Pbft::Replica(replica) => replica_parts(replica, parts),
         Pbft::Client(client) => client_parts(client, parts, options),
@@ -14,9 +15,13 @@ pub(super) fn declare(process: &Pbft, parts: &mut ProcessParts, options: &Option
 
 fn replica_parts(replica: &Replica, parts: &mut ProcessParts) {
     let role = if replica.is_primary.0 { "primary" } else { "backup" };
-    let phase = |name: &str, style: PartStyle| PartItem::new(format!("{role}, {name}")).style(style);
+    let phase = |name: &'static str, style: PartStyle| {
+        PartItem::new(if replica.is_primary.0 { role } else { name }).style(style)
+    };
     parts.fill(match view::current_slot(replica) {
-        _ if replica.is_changing_view => PartItem::new(format!("wants view {}", replica.view)).style(PartStyle::Waiting),
+        _ if replica.is_changing_view => {
+            PartItem::new(format!("wants view {}", replica.view)).style(PartStyle::Waiting)
+        }
         Some((_, slot)) if slot.is_committed => phase("committed", PartStyle::Good),
         Some((_, slot)) if slot.is_prepared => phase("prepared", PartStyle::Active).symbol(PartSymbol::Lock),
         Some(_) => phase("preparing", PartStyle::Plain).symbol(PartSymbol::Question),

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::algorithms::consensus::narration::{entry_text, fields_with};
+use crate::sim::NetworkLayout;
 
 pub(super) const REQUESTING: &str = "Request";
 pub(super) const PRE_PREPARING: &str = "Pre-prepare";
@@ -14,6 +15,7 @@ pub(super) const CATCHING_UP: &str = "Catching up";
 
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
+    .layout(NetworkLayout::Rows, &["", ""])
     .tiers(&[&["client"]])
     .playground(PlaygroundSpec::new().processes(6).parameters(&[("clients", 2)]).requests(&["write", "read"]).every(12))
     .columns(&[

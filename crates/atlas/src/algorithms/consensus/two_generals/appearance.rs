@@ -1,7 +1,8 @@
 //! How the pictures and the inspector show a general.
 
 use super::*;
-use crate::sim::ProcessParts;
+use crate::algorithms::replication::parts::{SLATE, newest};
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for TwoGenerals {
     const TAKEAWAY: &'static str = "If any message can be lost, no number of acknowledgments can guarantee agreement.";
@@ -23,7 +24,32 @@ impl Appearance for TwoGenerals {
     }
 
     fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
-        parts::declare(self, parts, options);
+        parts.place(u32::from(!self.is_proposer));
+        parts.fill(match (self.decision, self.plan) {
+            (Some(Decision::Attack), _) => PartItem::new("attacks").color(1).symbol(PartSymbol::Up),
+            (Some(Decision::Hold), _) => PartItem::new("stays in camp").color(SLATE).symbol(PartSymbol::Pause),
+            (None, Some(_)) => PartItem::new("knows the plan").style(PartStyle::Active),
+            (None, None) => PartItem::new("has no plan"),
+        });
+
+        // A general learns that its own message arrived only from the next one.
+        let message = |index: usize| {
+            let number = index as u32 + 1;
+            let item = PartItem::new(if number == 1 { "plan" } else { "ACK" });
+            let is_own = (number % 2 == 1) == self.is_proposer;
+            let is_sent = if number == 1 { self.plan.is_some() } else { self.got.contains(&(number - 1)) };
+            Some(if self.got.contains(&number) {
+                item.style(PartStyle::Good).under("received")
+            } else if is_own && self.got.contains(&(number + 1)) {
+                item.style(PartStyle::Good).under("arrived")
+            } else if is_own && is_sent {
+                item.style(PartStyle::Waiting).symbol(PartSymbol::Question).under("sent")
+            } else {
+                item.pending(true).under(if is_own { "not sent" } else { "missing" })
+            })
+        };
+        let reached = self.got.iter().next_back().map_or(0, |last| *last) + 3;
+        parts.cells("handshake", newest(options.length.min(reached) as usize, message));
     }
 
     fn state_row(&self, _: &LocalEnv, _: &Self::Options) -> StateRow {

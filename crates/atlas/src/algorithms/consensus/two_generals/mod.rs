@@ -10,7 +10,6 @@
 mod appearance;
 mod card;
 mod label;
-mod parts;
 mod properties;
 mod reason;
 mod view;

@@ -1,7 +1,9 @@
 //! How the pictures and the inspector show a process.
 
+use super::replica::Status;
 use super::*;
-use crate::sim::ProcessParts;
+use crate::algorithms::replication::parts::{SLATE, client_fill, log_items};
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for ViewstampedReplication {
     const TAKEAWAY: &'static str =
@@ -25,8 +27,30 @@ impl Appearance for ViewstampedReplication {
         Role { name, style }
     }
 
-    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
-        parts::declare(self, parts);
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        let replica = match self {
+            ViewstampedReplication::Replica(replica) => replica,
+            ViewstampedReplication::Client { client, .. } => return client_fill(parts, client),
+        };
+        let view = replica.view;
+        parts.fill(match replica.status {
+            Status::Normal if replica.is_primary() => PartItem::new(format!("primary of view {view}")),
+            Status::Normal => PartItem::new(format!("backup in view {view}")),
+            Status::ViewChange => PartItem::new(format!("changing to view {view}")),
+            Status::Recovering => PartItem::new("recovering").color(SLATE).symbol(PartSymbol::Question),
+        });
+
+        if replica.status == Status::Normal {
+            parts.outline(PartItem::new(format!("view {view}")), [env.me]);
+        }
+
+        let empty = replica.log.0.is_empty().then(|| PartItem::new("empty").style(PartStyle::Faint));
+        parts.cells("memory", log_items(&replica.log.0, replica.commit).chain(empty));
+        if replica.status == Status::Normal && !replica.is_primary() {
+            parts.keep_room();
+        } else {
+            parts.column("", "Quorum");
+        }
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {

@@ -1,7 +1,8 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::sim::ProcessParts;
+use crate::algorithms::replication::parts::{entry_item, newest, value_color};
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for Zab {
     const TAKEAWAY: &'static str =
@@ -25,7 +26,34 @@ impl Appearance for Zab {
     }
 
     fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
-        parts::declare(self, parts);
+        let epoch = self.stable.current_epoch;
+        parts.fill(match self.phase {
+            Phase::Looking => PartItem::new("looking").symbol(PartSymbol::Question),
+            Phase::Following { synced: false, .. } => PartItem::new("not synced"),
+            Phase::Following { synced: true, .. } => {
+                PartItem::new(format!("follows in epoch {epoch}")).color(value_color(epoch))
+            }
+            Phase::Discovering { .. } => {
+                PartItem::new("discovering").style(PartStyle::Waiting).symbol(PartSymbol::Question)
+            }
+            Phase::Leading { established: false, .. } => PartItem::new("synchronizing").style(PartStyle::Waiting),
+            Phase::Leading { established: true, .. } => {
+                PartItem::new(format!("leads epoch {epoch}")).color(value_color(epoch))
+            }
+        });
+
+        let history = &self.stable.history;
+        let entry = |index: usize| {
+            let transaction = history.get(index)?;
+            let item = entry_item(Some(transaction.command)).under(format!("zxid {}", transaction.zxid()));
+            Some(item.color(value_color(transaction.epoch)).pending(index >= self.delivered as usize))
+        };
+        parts.cells("", newest(history.len(), entry));
+        if matches!(self.phase, Phase::Looking | Phase::Following { .. }) {
+            parts.keep_room();
+        } else {
+            parts.column("", "Quorum");
+        }
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {

@@ -13,7 +13,6 @@ mod follower;
 mod label;
 mod leader;
 mod messages;
-mod parts;
 mod properties;
 mod reason;
 mod view;

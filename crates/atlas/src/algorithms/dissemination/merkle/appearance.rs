@@ -3,7 +3,8 @@
 use orrery_core::internal::versions_value;
 
 use super::*;
-use crate::sim::{ProcessParts, StatePicture};
+use crate::algorithms::replication::parts::value_color;
+use crate::sim::{NetworkLayout, PartItem, PartStyle, ProcessParts, StatePicture};
 
 /// The columns that show the top levels of the tree, starting with the root.
 pub(super) const LEVELS: [&str; 4] = ["root", "Level 1", "Level 2", "Level 3"];
@@ -15,6 +16,7 @@ impl Appearance for Merkle {
     const VIEW: ViewSpec = ViewSpec::new()
         .picture("Hash tree")
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::Columns, &["", ""])
         .playground(
             PlaygroundSpec::new()
                 .parameters(&[("keys", KEYS as i64)])
@@ -62,8 +64,14 @@ impl Appearance for Merkle {
         Role { name: "replica", style: RoleStyle::Plain }
     }
 
-    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
-        parts::declare(self, parts);
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts.place(u32::from(env.me.0 % 2));
+        parts.fill(PartItem::new(format!("root hash {}", short_hash(self.hashes.at(tree::ROOT)))));
+        let key_item = |key: u32| match self.store.get(&key) {
+            Some((number, _)) => PartItem::new(format!("{key:02}")).color(value_color(*number)),
+            None => PartItem::new(format!("{key:02}")).style(PartStyle::Faint),
+        };
+        parts.cells("keys, colored by version", (0..KEYS).map(key_item));
     }
 
     fn state_row(&self, _: &LocalEnv, options: &Options) -> StateRow {

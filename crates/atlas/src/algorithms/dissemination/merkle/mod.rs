@@ -9,7 +9,6 @@
 mod appearance;
 mod card;
 mod label;
-mod parts;
 mod picture;
 mod properties;
 mod tree;

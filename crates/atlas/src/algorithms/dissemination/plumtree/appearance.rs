@@ -3,7 +3,8 @@
 use orrery_core::internal::{playground_on_graph, view_with_branch_label};
 
 use super::*;
-use crate::sim::ProcessParts;
+use crate::algorithms::replication::parts::value_color;
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 /// The network of the playground. On a complete graph, the tree would only be a star.
 const GRID: [(ProcessId, ProcessId); 9] = [(A, B), (A, D), (A, E), (B, C), (B, E), (B, F), (C, F), (D, E), (E, F)];
@@ -45,7 +46,18 @@ impl Appearance for Plumtree {
     }
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
-        parts::declare(self, parts, env);
+        let latest_of = |source: ProcessId| self.received.range((source, 0)..=(source, u32::MAX)).next_back();
+        let latest = ProcessId::all(env.process_count).filter_map(latest_of).map(|(id, _)| *id).max_by_key(|id| id.1);
+        parts.fill(match (self.missing.keys().next_back(), latest) {
+            (Some(id), _) => PartItem::new(format!("misses {}", broadcast_name(*id)))
+                .style(PartStyle::Waiting)
+                .symbol(PartSymbol::Question),
+            (None, Some(id)) if id.0 == env.me => {
+                PartItem::new(format!("sent {}", broadcast_name(id))).color(value_color(id.1)).symbol(PartSymbol::Waves)
+            }
+            (None, Some(id)) => PartItem::new(format!("has {}", broadcast_name(id))).color(value_color(id.1)),
+            (None, None) => PartItem::new("has nothing"),
+        });
     }
 
     fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {

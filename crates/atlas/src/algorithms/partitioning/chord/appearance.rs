@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::sim::{ProcessParts, StatePicture};
+use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts, StatePicture};
 
 impl Appearance for Chord {
     const TAKEAWAY: &'static str = "Finger tables let any node find the owner of a key in O(log N) hops.";
@@ -58,7 +58,29 @@ impl Appearance for Chord {
     }
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
-        parts::declare(self, parts, env, options);
+        if !self.is_member {
+            return parts.fill(PartItem::new(if self.join_attempts > 0 { "joining" } else { "" }));
+        }
+        let fill = match (self.lookup_key, self.last_result) {
+            (Some(key), _) => PartItem::new(format!("looks for {key}")).symbol(PartSymbol::Question),
+            (None, Some((key, owner))) => PartItem::new(format!("found {key} at {owner}")).symbol(PartSymbol::Check),
+            (None, None) => PartItem::new(""),
+        };
+        parts.fill(fill.color(u32::from(env.me.0) % 4));
+
+        let fingers: Set<ProcessId> =
+            self.fingers.iter().flatten().filter(|_| self.lookup_key.is_some()).copied().collect();
+        for finger in fingers.iter().filter(|finger| **finger != env.me) {
+            parts.belief(*finger, PartItem::new("").style(PartStyle::Faint), Claim::Unjudged);
+        }
+
+        // The ring itself shows the first successors, so only a changed one gets an arrow.
+        let founders = ProcessId::all(options.members.min(env.process_count)).filter(|other| *other != env.me);
+        let first =
+            founders.min_by_key(|other| options.ring.distance(env.me, *other)).filter(|_| env.me.0 < options.members);
+        if let Some(successor) = self.successors.first().filter(|next| Some(**next) != first && **next != env.me) {
+            parts.belief(*successor, PartItem::new("successor"), Claim::Unjudged);
+        }
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Options) -> StateRow {

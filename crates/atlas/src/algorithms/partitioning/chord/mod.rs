@@ -12,7 +12,6 @@ mod appearance;
 mod card;
 mod label;
 mod messages;
-mod parts;
 mod picture;
 mod properties;
 mod reason;

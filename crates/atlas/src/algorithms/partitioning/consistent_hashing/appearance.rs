@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a node.
 
 use super::*;
-use crate::sim::ProcessParts;
+use crate::sim::{PartItem, ProcessParts};
 
 impl Appearance for ConsistentHashing {
     const TAKEAWAY: &'static str =
@@ -44,7 +44,21 @@ impl Appearance for ConsistentHashing {
     }
 
     fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
-        parts::declare(self, parts, options);
+        // Red is the sixth color, and it would look like a fault.
+        let color = u32::from(self.me.0) % 5;
+        let position =
+            self.ring.tokens().filter(|token| token.node == self.me).map(|token| token.place).collect::<Vec<u32>>();
+        parts.fill(match (self.ring.nodes().iter().position(|other| *other == self.me), &position[..]) {
+            (None, _) => PartItem::new("not a member"),
+            (Some(index), _) if options.modulo => PartItem::new(format!("remainder {index}")).color(color),
+            (_, [position]) => PartItem::new(format!("at {position}")).color(color),
+            (_, positions) => PartItem::new(format!("{} positions", positions.len())).color(color),
+        });
+
+        // A node with several positions is inside the ring, where its keys have no room.
+        if options.tokens <= 1 || options.modulo {
+            parts.cells("keys", self.keys.iter().map(|key| PartItem::new(key).color(color)));
+        }
     }
 
     fn state_row(&self, _: &LocalEnv, options: &Options) -> StateRow {

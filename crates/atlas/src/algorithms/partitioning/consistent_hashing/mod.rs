@@ -12,7 +12,6 @@
 mod appearance;
 mod card;
 mod label;
-mod parts;
 mod properties;
 mod reason;
 pub mod ring;

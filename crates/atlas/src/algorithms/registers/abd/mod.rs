@@ -11,7 +11,6 @@ mod appearance;
 mod card;
 mod label;
 mod messages;
-mod parts;
 mod properties;
 mod reason;
 mod words;

@@ -13,9 +13,6 @@ pub(super) fn declare(node: &Dynamo, parts: &mut ProcessParts, env: &LocalEnv, o
     let spacing = RING_SIZE / u32::from(env.process_count.max(1));
     parts.place((FIRST_POSITION + u32::from(env.me.0) * spacing) % RING_SIZE);
     parts.key(PartItem::new("key x").color(SLATE), FIRST_POSITION - spacing / 2);
-    if node.is_replica {
-        parts.outline(PartItem::new("replicas of x").color(SLATE), [env.me]);
-    }
 
     let Stable { store, hints, .. } = &node.stable;
     let absent = StateCell::list(hints.keys());
@@ -26,13 +23,13 @@ pub(super) fn declare(node: &Dynamo, parts: &mut ProcessParts, env: &LocalEnv, o
         _ if !node.is_replica => PartItem::new(if options.sloppy { "fallback" } else { "client" }),
         [] => PartItem::new("empty replica"),
         [version] if version.is_tombstone() => PartItem::new("replica").color(SLATE).symbol(PartSymbol::Cross),
-        [version] => PartItem::new("replica").color(value_color(version.value)),
+        [version] => PartItem::new("replica of x").color(value_color(version.value)),
         _ => PartItem::new("keeps siblings").style(PartStyle::Waiting).symbol(PartSymbol::Question),
     });
 
     if node.is_replica {
         parts.cells("", store.iter().map(|version| version_item(version).under(version.dot)));
-        parts.column("quorum", "answered");
+        parts.column("", "answered");
     } else if hints.is_empty() {
         parts.cells("last read", node.last_read.iter().flat_map(Siblings::iter).map(version_item));
     } else {

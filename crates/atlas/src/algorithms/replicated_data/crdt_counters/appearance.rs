@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a replica.
 
 use super::*;
-use crate::sim::ProcessParts;
+use crate::sim::{PartItem, PartStyle, ProcessParts};
 
 impl Appearance for CrdtCounters {
     const TAKEAWAY: &'static str =
@@ -37,7 +37,26 @@ impl Appearance for CrdtCounters {
     }
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
-        parts::declare(self, parts, env);
+        let crdt = &self.state.crdt;
+        parts.fill(PartItem::new("replica").color_of(env.me));
+        let value = crdt.value();
+        parts.gauge(
+            "",
+            PartItem::new(value.map_or("none".to_owned(), |value| value.to_string())),
+            (value.unwrap_or(0), 0),
+            None,
+        );
+
+        match crdt {
+            Crdt::GCounter { p } => parts.cells("sum of", entries(p)),
+            Crdt::PnCounter { p, m } => {
+                parts.cells("plus", entries(p));
+                parts.cells("minus", entries(m));
+            }
+            Crdt::LwwRegister { x, t } => {
+                parts.cells("written at", x.map(|_| PartItem::new(t.to_value()).color_of(t.process)));
+            }
+        }
     }
 
     fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
@@ -101,4 +120,11 @@ impl Variables for State {
         let parts = [vec![("value", self.crdt.value().to_value())], self.fields()].concat();
         parts.into_iter().map(|(name, value)| Variable::durable(name, value)).collect()
     }
+}
+
+fn entries(counts: &PerProcess) -> impl Iterator<Item = PartItem> {
+    counts.iter().zip(ProcessId::all(u16::MAX)).map(|(count, owner)| {
+        let item = PartItem::new(count).under(owner);
+        if *count > 0 { item.color_of(owner) } else { item.style(PartStyle::Faint) }
+    })
 }

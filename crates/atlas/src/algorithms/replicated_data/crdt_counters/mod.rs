@@ -15,7 +15,6 @@
 mod appearance;
 mod card;
 mod label;
-mod parts;
 mod properties;
 mod reason;
 mod words;

@@ -3,7 +3,8 @@
 use orrery_core::internal::view_with_value_names;
 
 use super::*;
-use crate::sim::ProcessParts;
+use crate::algorithms::replication::parts::newest;
+use crate::sim::{PartItem, ProcessParts};
 
 impl Appearance for CrdtOrSet {
     const TAKEAWAY: &'static str =
@@ -39,7 +40,21 @@ impl Appearance for CrdtOrSet {
     }
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
-        parts::declare(self, parts, env);
+        let OrSet { present, removed, naming } = &self.state.crdt;
+        parts.fill(PartItem::new(if present.is_empty() { "empty set" } else { "replica" }).color_of(env.me));
+
+        let item = |pair: &Tagged| {
+            PartItem::new(naming.name(pair.element)).under(words::tag_name(pair.tag)).color_of(pair.tag.0)
+        };
+        parts.cells("in the set", present.iter().map(item));
+        if removed.pairs.is_empty() {
+            parts.cells("tombstones", removed.range_names().into_iter().map(|tags| PartItem::new(tags).lost(true)));
+        } else {
+            let tombstones = newest(removed.pairs.len(), |index| {
+                removed.pairs.iter().nth_back(removed.pairs.len() - 1 - index).map(|pair| item(pair).lost(true))
+            });
+            parts.cells("tombstones", tombstones);
+        }
     }
 
     fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {

@@ -12,7 +12,6 @@ mod appearance;
 mod card;
 mod label;
 mod naming;
-mod parts;
 mod properties;
 mod reason;
 mod tombstones;

@@ -7,6 +7,7 @@ use crate::sim::{PartItem, ProcessParts};
 const MAX_LETTERS: usize = 20;
 
 pub(super) fn declare(replica: &CrdtRga, parts: &mut ProcessParts, env: &LocalEnv) {
+    parts.place(u32::from(env.me.0 % 2));
     parts.fill(PartItem::new(format!("{}’s text", env.me)).color_of(env.me));
 
     // In a long list, the tombstones would leave no room for the text.

@@ -1,8 +1,9 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::sim::ProcessParts;
 use crate::algorithms::replication::client_view::client_row;
+use crate::algorithms::replication::parts::{client_fill, newest};
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for Craq {
     const TAKEAWAY: &'static str =
@@ -56,7 +57,31 @@ impl Appearance for Craq {
     }
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
-        parts::declare(self, parts, env, options);
+        let server = match self {
+            Craq::Server(server) => server,
+            Craq::Client(client) => return client_fill(parts, client),
+        };
+        let role = match env.me {
+            HEAD => "head",
+            me if me == options.tail() => "tail",
+            _ => "middle",
+        };
+        parts.fill(if server.newest() == server.clean {
+            PartItem::new(format!("clean {role}")).style(PartStyle::Good)
+        } else {
+            PartItem::new(format!("dirty {role}")).style(PartStyle::Waiting).symbol(PartSymbol::Question)
+        });
+
+        let version = |index: usize| {
+            let version = server.versions.get(index)?;
+            let item = PartItem::new(format!("x={}", version.value));
+            Some(if version.number > server.clean {
+                item.under("dirty").style(PartStyle::Waiting).symbol(PartSymbol::Question).pending(true)
+            } else {
+                item.under("clean").style(PartStyle::Good)
+            })
+        };
+        parts.cells("", newest(server.versions.len(), version));
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Options) -> StateRow {

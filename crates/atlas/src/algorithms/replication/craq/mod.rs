@@ -13,7 +13,6 @@
 mod appearance;
 mod card;
 mod label;
-mod parts;
 mod properties;
 mod reason;
 mod server;

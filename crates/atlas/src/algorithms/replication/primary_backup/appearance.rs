@@ -3,8 +3,9 @@
 use orrery_core::internal::kept_in_experiments;
 
 use super::*;
-use crate::sim::ProcessParts;
 use crate::algorithms::replication::client_view::{client_row, command_item, log_cell};
+use crate::algorithms::replication::parts::{client_fill, log_items};
+use crate::sim::{Claim, NetworkLayout, PartItem, PartStyle, ProcessParts};
 
 impl Appearance for PrimaryBackup {
     const TAKEAWAY: &'static str =
@@ -12,6 +13,7 @@ impl Appearance for PrimaryBackup {
     const NEXT: &'static str = "chain-replication";
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::Rows, &["", ""])
         .tiers(&[&["client", "view service"]])
         .playground(kept_in_experiments(
             &["incremental"],
@@ -68,7 +70,21 @@ impl Appearance for PrimaryBackup {
     }
 
     fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
-        parts::declare(self, parts);
+        parts.place(u32::from(matches!(self, PrimaryBackup::Server(_))));
+        match self {
+            PrimaryBackup::Server(server) => server_parts(server, parts),
+            PrimaryBackup::ViewService(service) => {
+                if let Some(view) = &service.view {
+                    parts.outline(PartItem::new(format!("view {}", view.shown_number())), view.servers());
+                }
+            }
+            PrimaryBackup::Client { client, view } => {
+                client_fill(parts, client);
+                if let Some(view) = view {
+                    parts.belief(view.primary, PartItem::new("").style(PartStyle::Faint), Claim::Unjudged);
+                }
+            }
+        }
     }
 
     fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {
@@ -227,5 +243,23 @@ impl Variables for PrimaryBackup {
                 Variable::volatile("primary", view.as_ref().map(|view| view.primary).to_value()),
             ],
         }
+    }
+}
+
+fn server_parts(server: &Server, parts: &mut ProcessParts) {
+    parts.fill(PartItem::new(match &server.view {
+        None => "idle".to_owned(),
+        Some(view) if server.is_primary => format!("primary of view {}", view.shown_number()),
+        Some(view) => format!("backup in view {}", view.shown_number()),
+    }));
+
+    // Only the primary knows which entries every backup has.
+    let settled = if server.is_primary { server.replicated_len().unwrap_or(0) } else { server.log.len() };
+    let empty = server.log.is_empty().then(|| PartItem::new("empty").style(PartStyle::Faint));
+    parts.cells("log", log_items(&server.log.0, settled).chain(empty));
+    if server.is_primary {
+        parts.column("ACKs", "ACKs");
+    } else {
+        parts.keep_room();
     }
 }

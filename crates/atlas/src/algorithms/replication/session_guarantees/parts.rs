@@ -15,7 +15,8 @@ pub(super) fn declare(process: &SessionGuarantees, parts: &mut ProcessParts, env
                 None => PartItem::new("server").color_of(env.me),
             });
 
-            let is_missing = |(origin, count): &(ProcessId, u32)| server.has.0.get(origin.index()).is_none_or(|has| has < count);
+            let is_missing =
+                |(origin, count): &(ProcessId, u32)| server.has.0.get(origin.index()).is_none_or(|has| has < count);
             let needed = first.into_iter().flat_map(|waiting| latest_writes(&waiting.needs)).filter(is_missing);
             let mut items: Vec<PartItem> = latest_writes(&server.has).map(write_cell).collect();
             items.extend(needed.map(|write| write_cell(write).under("missing").pending(true)));
@@ -26,13 +27,15 @@ pub(super) fn declare(process: &SessionGuarantees, parts: &mut ProcessParts, env
         }
         SessionGuarantees::Client(client) => {
             parts.fill(match client.pending_operation {
-                Some(Operation::Read) => PartItem::new("reading").style(PartStyle::Waiting).symbol(PartSymbol::Question),
+                Some(Operation::Read) => {
+                    PartItem::new("reading").style(PartStyle::Waiting).symbol(PartSymbol::Question)
+                }
                 Some(Operation::Write) => PartItem::new("writing").style(PartStyle::Waiting),
                 None => PartItem::new("client"),
             });
             parts.cells("wrote", latest_writes(&client.written).map(write_cell));
             parts.cells("has read", latest_writes(&client.read).map(write_cell));
-            parts.belief(client.server, PartItem::new(format!("uses {}", client.server)), Claim::Unjudged);
+            parts.belief(client.server, PartItem::new("").style(PartStyle::Faint), Claim::Unjudged);
         }
     }
 }
