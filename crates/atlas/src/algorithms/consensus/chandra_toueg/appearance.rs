@@ -48,7 +48,7 @@ impl Appearance for ChandraToueg {
         if let Some(previous) = previous.filter(|previous| *previous != env.me) {
             parts.belief(
                 previous,
-                PartItem::new(format!("gave up on {previous}")).style(PartStyle::Waiting),
+                PartItem::new(format!("gave up on {previous}")).style(PartStyle::Waiting).symbol(PartSymbol::Question),
                 Claim::Unjudged,
             );
         }

@@ -15,7 +15,9 @@ pub(super) fn declare(replica: &HotStuff, parts: &mut ProcessParts, env: &LocalE
         }
     };
     parts.fill(match led_view {
-        Some(view) => PartItem::new(format!("leader of view {view}")).color(1).symbol(PartSymbol::Flag),
+        Some(led) => PartItem::new(format!("{} view {led}", if led < view { "led" } else { "leads" }))
+            .color(1)
+            .symbol(PartSymbol::Flag),
         None => PartItem::new(format!("in view {view}")),
     });
 
@@ -23,7 +25,7 @@ pub(super) fn declare(replica: &HotStuff, parts: &mut ProcessParts, env: &LocalE
     let [committed, locked, certified] =
         [&replica.committed, &replica.locked, &replica.highest].map(|block| chain.common_len(&block.chain));
     let block = |index: usize| {
-        let item = PartItem::new(chain.get(index)?.command.map_or("–".to_owned(), |value| format!("x={value}")));
+        let item = PartItem::new(chain.get(index)?.command.map_or(String::new(), |value| format!("x={value}")));
         Some(if index < committed {
             item.style(PartStyle::Good).under("final")
         } else if index < locked {

@@ -159,7 +159,7 @@ fn change_tally(replica: &Replica, view: u32, senders: Vec<ProcessId>) -> StateC
     StateCell::quorum(senders, (replica.thresholds.needed, replica.thresholds.total), format!("VIEW-CHANGE {view}"))
 }
 
-fn change_senders(replica: &Replica, view: u32) -> Vec<ProcessId> {
+pub(super) fn change_senders(replica: &Replica, view: u32) -> Vec<ProcessId> {
     replica.view_changes.get(&view).into_iter().flat_map(Map::keys).copied().collect()
 }
 

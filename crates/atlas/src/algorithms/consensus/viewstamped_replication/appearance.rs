@@ -27,7 +27,8 @@ impl Appearance for ViewstampedReplication {
         Role { name, style }
     }
 
-    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        parts.place(u32::from(matches!(self, ViewstampedReplication::Replica(_))));
         let replica = match self {
             ViewstampedReplication::Replica(replica) => replica,
             ViewstampedReplication::Client { client, .. } => return client_fill(parts, client),
@@ -39,10 +40,6 @@ impl Appearance for ViewstampedReplication {
             Status::ViewChange => PartItem::new(format!("changing to view {view}")),
             Status::Recovering => PartItem::new("recovering").color(SLATE).symbol(PartSymbol::Question),
         });
-
-        if replica.status == Status::Normal {
-            parts.outline(PartItem::new(format!("view {view}")), [env.me]);
-        }
 
         let empty = replica.log.0.is_empty().then(|| PartItem::new("empty").style(PartStyle::Faint));
         parts.cells("memory", log_items(&replica.log.0, replica.commit).chain(empty));

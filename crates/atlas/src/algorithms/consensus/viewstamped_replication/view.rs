@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::algorithms::consensus::narration::{entries_value, fields_with};
+use crate::sim::NetworkLayout;
 
 pub(super) const REQUESTING: &str = "Request";
 pub(super) const PREPARING: &str = "Prepare";
@@ -12,6 +13,7 @@ pub(super) const STATE_TRANSFER: &str = "State transfer";
 
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
+    .layout(NetworkLayout::Rows, &["", "replicas without disks"])
     .tiers(&[&["client"]])
     .playground(PlaygroundSpec::new().requests(&["write", "read"]).every(15))
     .columns(&[

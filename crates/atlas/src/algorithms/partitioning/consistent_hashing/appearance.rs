@@ -52,7 +52,7 @@ impl Appearance for ConsistentHashing {
             (None, _) => PartItem::new("not a member"),
             (Some(index), _) if options.modulo => PartItem::new(format!("remainder {index}")).color(color),
             (_, [position]) => PartItem::new(format!("at {position}")).color(color),
-            (_, positions) => PartItem::new(format!("{} positions", positions.len())).color(color),
+            _ => PartItem::new("").color(color),
         });
 
         // A node with several positions is inside the ring, where its keys have no room.

@@ -62,7 +62,8 @@ impl Appearance for Abd {
         };
         parts.fill(if tag.number > 0 { fill.color(value_color(value)) } else { fill });
         if tag.number > 0 {
-            parts.outline(PartItem::new(format!("stored {value}")).color(value_color(value)), [env.me]);
+            let name = PartItem::new(format!("{}’s write of {value}", tag.writer));
+            parts.outline(name.color(value_color(value)), [tag.writer, env.me]);
         }
         parts.cells("", [write_item(value).under(format!("time {}", tag.number))]);
 
@@ -81,7 +82,9 @@ impl Appearance for Abd {
                 Phase::Ask { replies } => replies.keys().copied().collect(),
                 Phase::Spread { acks, .. } => acks.iter().copied().collect(),
             };
-            parts.outline(PartItem::new(format!("answered {}", env.me)).style(PartStyle::Waiting), answered);
+            if answered.len() > 1 {
+                parts.outline(PartItem::new(format!("answered {}", env.me)).style(PartStyle::Waiting), answered);
+            }
         }
     }
 

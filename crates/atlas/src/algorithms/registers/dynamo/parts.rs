@@ -5,14 +5,14 @@ use crate::algorithms::replication::parts::{SLATE, value_color, write_item};
 use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 pub(super) const RING_SIZE: u32 = 3600;
-/// The first node is on the left.
-const FIRST_POSITION: u32 = RING_SIZE / 4 * 3;
 
 pub(super) fn declare(node: &Dynamo, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
-    // The key is just before the first node, so the replicas are the nodes that follow it.
+    // The key is just before the first node, so the replicas are the nodes that follow it. The ring is turned so that
+    // the parts of its nodes have room at the sides.
     let spacing = RING_SIZE / u32::from(env.process_count.max(1));
-    parts.place((FIRST_POSITION + u32::from(env.me.0) * spacing) % RING_SIZE);
-    parts.key(PartItem::new("key x").color(SLATE), FIRST_POSITION - spacing / 2);
+    let first = if env.process_count % 2 == 1 { RING_SIZE / 4 * 3 } else { spacing / 2 };
+    parts.place((first + u32::from(env.me.0) * spacing) % RING_SIZE);
+    parts.key(PartItem::new("key x").color(SLATE), first - spacing / 2);
 
     let Stable { store, hints, .. } = &node.stable;
     let absent = StateCell::list(hints.keys());

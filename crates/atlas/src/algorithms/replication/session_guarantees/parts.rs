@@ -23,7 +23,7 @@ pub(super) fn declare(process: &SessionGuarantees, parts: &mut ProcessParts, env
             if items.is_empty() {
                 items.push(PartItem::new("no writes").style(PartStyle::Faint));
             }
-            parts.cells("has", items);
+            parts.cells("", items);
         }
         SessionGuarantees::Client(client) => {
             parts.fill(match client.pending_operation {
