@@ -194,7 +194,7 @@ impl PartsReader<'_> {
         let kept = self.in_state(world, (process, event), (&*recovered_state(world, process)?, then), true)?;
 
         last.fill = None;
-        last.parts.retain(is_beside);
+        last.parts.retain(|part| is_beside(part) || matches!(part.form, PartForm::Outline(_)) && kept.parts.contains(part));
         for part in &mut last.parts {
             let same = kept.parts.iter().find(|other| other.label == part.label);
             let kept_items = same.map_or(&[][..], |same| &same.items);
@@ -203,6 +203,7 @@ impl PartsReader<'_> {
                 PartForm::Cells | PartForm::Queue { .. } => {
                     part.items.iter_mut().for_each(|item| item.is_lost |= !is_kept(item));
                 }
+                PartForm::Outline(_) => {}
                 PartForm::Gauge { .. } if same == Some(part) => {}
                 _ => part.form = PartForm::Hidden,
             }

@@ -8,7 +8,7 @@ use crate::scene::run_view::rows::Reading;
 use crate::scene::run_view::table::strips::tint_of;
 use crate::sim::{CellItem, ColumnStyle, DynValue, LocalEnv, PartItem, StateCell, World};
 
-/// Replaces each part that names a column by that column's cell. `finished` gives a quorum that the process has forgotten.
+/// Replaces each part that names a column by that column's cell. `finished` gives a quorum or a result that the process has forgotten.
 pub fn fill_in_columns(
     parts: &mut [ProcessPart],
     world: &World,
@@ -19,7 +19,11 @@ pub fn fill_in_columns(
     for part in parts {
         let PartForm::Column(name) = part.form else { continue };
         let reading = reading.get_or_insert_with(|| Reading::of_state(world, env.me, state, env.clock));
-        let cell = Some(cell_named(reading, world, name)).filter(|cell| *cell != StateCell::Blank);
+        let is_empty = |cell: &StateCell| match cell {
+            StateCell::Value(item) => item.value.is_empty(),
+            other => *other == StateCell::Blank,
+        };
+        let cell = Some(cell_named(reading, world, name)).filter(|cell| !is_empty(cell));
         *part = part_of(part.label, &cell.or_else(|| finished(name)).unwrap_or_default(), env.process_count);
     }
 }
