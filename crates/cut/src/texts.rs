@@ -23,7 +23,8 @@ const COPIED: [(&str, &str, &str); 6] = [
 ];
 
 /// The files that `embedded_text!` may name: a folder, and the end of their names.
-const EMBEDDED: [(&str, &str); 4] = [("static", ".css"), ("docs", "assignments.md"), ("docs", "language.md"), ("docs", "parts.md")];
+const EMBEDDED: [(&str, &str); 4] =
+    [("static", ".css"), ("docs", "assignments.md"), ("docs", "language.md"), ("docs", "parts.md")];
 
 /// Writes each text of the project in `source` to its own file in `page`, and returns them all.
 pub fn write(source: &Path, page: &Path) -> Done<Texts> {

@@ -19,6 +19,6 @@ pub(crate) fn spoken_state(session: &Session) -> StateTable {
     let processes: Vec<ProcessId> = processes.iter().copied().collect();
     let (input, outline) = (shown.scene_input(event as f32, None, 1.0), outline(shown));
     let mut table = state_table(&input, &outline, &processes);
-    add_part_columns(&mut table, &input, &outline);
+    add_part_columns(&mut table, &input, &outline, shown.reveal_limit().is_some());
     table
 }

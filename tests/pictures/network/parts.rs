@@ -140,6 +140,16 @@ fn only_the_process_whose_group_changes_moves_and_it_glides() {
     assert!(area_of(&at_end(&run), "Idle").is_some());
 }
 
+#[test]
+fn a_process_in_no_group_stays_outside_the_titled_ones() {
+    let picture = at_end(&recorded(
+        "layout columns \"Idle\": Client when not is_busy, \"Busy\": Client",
+        "1 ms call at Client 1",
+    ));
+    let [busy, idle, server] = [0, 1, 2].map(|process| center_of(&picture, process).x);
+    assert!(idle < busy && busy + 100.0 < server, "{idle} {busy} {server}");
+}
+
 fn center_of(picture: &RunPicture, process: u16) -> Point {
     let hit = picture.list.hits.iter().find(|hit| hit.id == HitTarget::Process(process)).unwrap();
     let HitShape::Circle(center, _) = hit.shape else { panic!("a disc is a circle") };
@@ -171,7 +181,7 @@ show Server:
     let input = SceneInput::at(&run, run.last(), &FontTable);
     let outline = Outline::of(&run, &ColumnChoice::default(), run.last());
     let mut table = state_table(&input, &outline, &[A, B, C]);
-    add_part_columns(&mut table, &input, &outline);
+    add_part_columns(&mut table, &input, &outline, false);
     let spoken = |row: usize| {
         let row = &table.rows[row];
         let cells = row.cells.iter().chain(row.pairs.iter().map(|(_, cell)| cell));

@@ -178,7 +178,9 @@ pub enum PartForm {
     /// The cell of the state table that has this name. The scene turns it into one of the other forms.
     Column(&'static str),
     /// A part whose condition is false. It only keeps its room.
-    Hidden,
+    Hidden {
+        is_queue: bool,
+    },
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -190,13 +192,27 @@ pub struct ProcessPart {
     pub items: Vec<PartItem>,
     /// How many more items there are: in the middle of a queue, before the cells, or after the pips.
     pub left_out: usize,
+    /// How many of all its items have timed out in a queue, or have been counted in a tally.
+    pub marked: usize,
+    /// The name of the table's cell that it was made from, if any.
+    pub column: Option<&'static str>,
 }
 
 impl ProcessPart {
     pub fn new(label: &'static str, form: PartForm, mut items: Vec<PartItem>) -> ProcessPart {
+        let is_marked = |item: &&PartItem| match form {
+            PartForm::Tally { .. } => !item.is_pending,
+            _ => item.age == Some(100),
+        };
+        let marked = items.iter().filter(is_marked).count();
         let excess = form.excess(items.len());
         let left_out = items.drain(excess).count();
-        ProcessPart { label, subject: String::new(), form, items, left_out }
+        ProcessPart { label, subject: String::new(), form, items, left_out, marked, column: None }
+    }
+
+    /// A part that draws nothing, and only keeps its room.
+    pub fn hidden(is_queue: bool) -> ProcessPart {
+        ProcessPart::new("", PartForm::Hidden { is_queue }, Vec::new())
     }
 }
 
@@ -247,6 +263,13 @@ impl ProcessParts {
     /// A document, a log, or a set. If they don't all fit, the last ones stay.
     pub fn cells(&mut self, label: &'static str, items: impl IntoIterator<Item = PartItem>) {
         self.add(label, PartForm::Cells, items.into_iter().collect());
+    }
+
+    /// Cells for a list that can grow long. `item` is only called with the indexes of the entries that are kept.
+    pub fn log(&mut self, label: &'static str, length: usize, item: impl Fn(usize) -> PartItem) {
+        let left_out = length.saturating_sub(MAX_CELLS);
+        let kept = ProcessPart::new(label, PartForm::Cells, (left_out..length).map(item).collect());
+        self.data.parts.push(ProcessPart { left_out, ..kept });
     }
 
     /// A pip for each voter, with a bar after the number that is enough. A pending pip hasn't been counted.
@@ -302,7 +325,7 @@ impl ProcessParts {
 
     /// Keeps room for a part that the process doesn't have right now.
     pub fn keep_room(&mut self) {
-        self.add("", PartForm::Hidden, Vec::new());
+        self.data.parts.push(ProcessPart::hidden(false));
     }
 
     /// Puts the process in the group with this index, or at this position of a hash ring.

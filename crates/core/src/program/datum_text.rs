@@ -11,6 +11,11 @@ const MAX_SHORT_BYTES: usize = 60;
 const MAX_LISTED: usize = 8;
 
 impl Datum {
+    /// What a box with room for one value shows of a record. A text has no such field.
+    pub(crate) fn first_field(&self) -> Option<&Datum> {
+        self.as_record().filter(|(shape, _)| !shape.is_text)?.1.first()
+    }
+
     /// The value in a sentence: “a number (1)”, “a set”.
     // Errors quote values in this notation, so the digests of saved runs depend on it.
     pub fn describe(&self, symbol_names: &[String]) -> String {

@@ -12,7 +12,8 @@ use super::mistake::{ProgramError, SourceLocation};
 use super::parse_parts::{LayoutDeclaration, PartDeclaration};
 use super::picture::PictureDeclaration;
 use super::syntax::{
-    Assumptions, Expr, Handler, Name, ParameterDeclaration, PropertyDeclaration, TextPiece, VariableDeclaration,
+    Assumptions, Expr, ExprKind, Handler, Name, ParameterDeclaration, PropertyDeclaration, Storage, TextPiece,
+    VariableDeclaration,
 };
 use super::warning::ProgramWarning;
 use crate::model::FailureModel;
@@ -113,6 +114,11 @@ impl Definition {
     /// Whether the variable in this slot is annotated as a time, or only gets times.
     pub fn holds_times(&self, role: Owner, slot: u16) -> bool {
         self.variable(role, slot).is_some_and(|it| it.is_time) || self.durations.is_time_variable(slot)
+    }
+
+    /// Whether an expression is just such a variable.
+    pub fn is_time_variable(&self, role: Owner, expr: &Expr) -> bool {
+        matches!(expr.kind, ExprKind::Variable(Storage::Process(slot)) if self.holds_times(role, slot))
     }
 
     /// The variables of a process in this role, in the order of their declaration.

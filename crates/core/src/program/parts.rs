@@ -3,17 +3,22 @@
 use super::datum::Datum;
 use super::interpreter::{EvalResult, Interpreter};
 use super::keywords::KeywordEntry;
+use super::mistake::fail;
 use super::parse_parts::{CLAIMS, PartArgument, PartDeclaration, PartKind, PlaceDeclaration, SYMBOLS};
 use super::picture::STYLES;
-use super::problem::Wanted;
+use super::problem::{Problem, Wanted};
 use super::scope::Scope;
-use super::syntax::{Expr, ExprKind, Storage};
-use crate::model::digest_of;
-use crate::model::process_parts::{Claim, MAX_CELLS, PartForm, PartItem, ProcessPart};
+use super::syntax::Expr;
+use crate::model::process_parts::{Claim, MAX_CELLS, NetworkLayout, PartForm, PartItem, ProcessPart};
+use crate::model::{Set, digest_of};
 
 impl Scope<'_> {
     /// The first local is `it`, which only the arguments about one item can see.
     pub(super) fn resolve_part(&mut self, part: &mut PartDeclaration) {
+        if part.kind == PartKind::Key && !matches!(self.declared.program.layout.layout, NetworkLayout::HashRing(_)) {
+            let message = "a key needs a hash ring; add a line such as “layout ring by position of 64”";
+            self.report_if_err(fail(part.value.location, Problem::Message(message)));
+        }
         self.declare_item();
         for (_, value) in part.arguments.iter_mut().filter(|(argument, _)| *argument <= PartArgument::Claim) {
             self.resolve_expr(value);
@@ -33,7 +38,8 @@ impl<'p> Interpreter<'p, '_> {
             if !this.is_met(declared.condition.as_ref())? {
                 return Ok(None);
             }
-            Ok(u32::try_from(this.eval_number(&declared.place)?).ok())
+            let place = this.eval_number(&declared.place)?;
+            Ok(Some(this.wrapped_around_ring(place)))
         })
     }
 
@@ -65,6 +71,12 @@ impl<'p> Interpreter<'p, '_> {
         })
     }
 
+    /// Any number is a position on a hash ring. The index of a group stays as it is.
+    fn wrapped_around_ring(&self, place: i64) -> u32 {
+        let count = if let NetworkLayout::HashRing(count) = self.program.layout.layout { count } else { u32::MAX };
+        place.rem_euclid(i64::from(count)) as u32
+    }
+
     fn is_met(&mut self, condition: Option<&'p Expr>) -> EvalResult<bool> {
         condition.map_or(Ok(true), |condition| Ok(self.eval(condition)?.is_truthy()))
     }
@@ -89,16 +101,29 @@ impl<'p> Interpreter<'p, '_> {
         Ok(self.eval_argument(part, argument)?.and_then(|index| Some(table.get(usize::try_from(index).ok()?)?.1)))
     }
 
-    /// A part with an item for each element. Those that it would leave out aren't evaluated.
+    /// A part with an item for each element. Of those that it leaves out, only the ages are evaluated.
     fn eval_items(
         &mut self,
         part: &'p PartDeclaration,
         (label, form): (&'static str, PartForm),
         mut elements: Vec<Datum>,
     ) -> EvalResult<ProcessPart> {
-        let left_out = elements.drain(form.excess(elements.len())).count();
+        let (mut left_out, mut marked) = (0, 0);
+        for it in elements.drain(form.excess(elements.len())) {
+            self.locals[self.frame_base] = Some(it);
+            left_out += 1;
+            marked += usize::from(self.eval_age(part)?.is_some_and(|(waited, limit)| waited >= limit));
+        }
         let items = elements.iter().map(|it| self.eval_item(part, it)).collect::<EvalResult<Vec<PartItem>>>()?;
-        Ok(ProcessPart { left_out, ..ProcessPart::new(label, form, items) })
+        let kept = ProcessPart::new(label, form, items);
+        Ok(ProcessPart { left_out, marked: marked + kept.marked, ..kept })
+    }
+
+    /// How long `it` has waited in a queue, and how long it may wait.
+    fn eval_age(&mut self, part: &'p PartDeclaration) -> EvalResult<Option<(u64, u64)>> {
+        let Some(since) = self.eval_argument(part, PartArgument::Since)? else { return Ok(None) };
+        let waited = self.surroundings.now().saturating_sub(since).max(0).unsigned_abs();
+        Ok(self.eval_argument(part, PartArgument::Limit)?.map(|limit| (waited, limit.max(0).unsigned_abs())))
     }
 
     fn eval_item(&mut self, part: &'p PartDeclaration, it: &Datum) -> EvalResult<PartItem> {
@@ -117,29 +142,19 @@ impl<'p> Interpreter<'p, '_> {
                 PartArgument::Pending => item.is_pending = self.eval(expr)?.is_truthy(),
                 PartArgument::Lost => item.is_lost = self.eval(expr)?.is_truthy(),
                 PartArgument::Round => item.is_round = self.eval(expr)?.is_truthy(),
-                PartArgument::Since => {
-                    let waited = self.surroundings.now().saturating_sub(self.eval_number(expr)?);
-                    if let Some(limit) = self.eval_argument(part, PartArgument::Limit)? {
-                        item = item.aged(waited.max(0).unsigned_abs(), limit.max(0).unsigned_abs());
-                    }
-                }
                 _ => {}
             }
         }
-        Ok(item)
+        Ok(match self.eval_age(part)? {
+            Some((waited, limit)) => item.aged(waited, limit),
+            None => item,
+        })
     }
 
-    /// A box has room for one value, so a record shows its first field, unless it's a text.
+    /// A record shows its first field, however deeply that is nested.
     fn default_text(&self, part: &PartDeclaration, it: &Datum) -> String {
-        let mut shown = it;
-        while let Some(first) = shown.as_record().filter(|(shape, _)| !shape.is_text).and_then(|it| it.1.first()) {
-            shown = first;
-        }
-        let is_time = match part.value.kind {
-            ExprKind::Variable(Storage::Process(slot)) => self.program.holds_times(self.role, slot),
-            _ => false,
-        };
-        let text = shown.in_words(&self.program.symbol_names, is_time);
+        let shown = std::iter::successors(Some(it), |value| value.first_field()).last().unwrap_or(it);
+        let text = shown.in_words(&self.program.symbol_names, self.program.is_time_variable(self.role, &part.value));
         if part.kind == PartKind::Belief { format!("{} {text}", part.label.replace('_', " ")) } else { text }
     }
 
@@ -152,7 +167,7 @@ impl<'p> Interpreter<'p, '_> {
                 PartForm::Belief { about: *about, claim: claim.unwrap_or(Claim::Unjudged) }
             }
             (PartKind::Belief, _) => return self.fail_wrong_type(part.value.location, Wanted::Process, it),
-            (_, Datum::Number(position)) => PartForm::Key(*position as u32),
+            (_, Datum::Number(position)) => PartForm::Key(self.wrapped_around_ring(*position)),
             _ => return self.fail_wrong_type(part.value.location, Wanted::Number, it),
         };
         Ok(ProcessPart::new(label, form, vec![item]))
@@ -176,7 +191,7 @@ impl<'p> Interpreter<'p, '_> {
     fn eval_reading(&mut self, part: &'p PartDeclaration, label: &'static str, it: &Datum) -> EvalResult<ProcessPart> {
         let value = match it {
             Datum::Number(value) => *value,
-            Datum::Nothing => return Ok(ProcessPart::new(label, PartForm::Hidden, Vec::new())),
+            Datum::Nothing => return Ok(ProcessPart::hidden(false)),
             _ => return self.fail_wrong_type(part.value.location, Wanted::Number, it),
         };
         if part.kind == PartKind::Clock {
@@ -210,14 +225,16 @@ impl<'p> Interpreter<'p, '_> {
             pips.push(if has_text { pip } else { PartItem { text: String::new(), ..pip } });
         }
 
-        let mut missing = voters.elements().unwrap_or_default();
-        missing.retain(|voter| counted.iter().all(|it| matches!(it, Datum::Process(_))) && !counted.contains(voter));
-        let names = missing.iter().filter(|_| is_named).map(|voter| self.default_text(part, voter));
+        // Only a tally of processes knows who is missing.
+        let are_processes = is_named && counted.iter().all(|it| matches!(it, Datum::Process(_)));
+        let present: Set<&Datum> = counted.iter().filter(|_| are_processes).collect();
+        let voters = voters.elements().filter(|_| are_processes).unwrap_or_default();
+        let names = voters.iter().filter(|voter| !present.contains(voter)).map(|voter| self.default_text(part, voter));
         let names = names.chain(std::iter::repeat(String::new()));
         let room = total.saturating_sub(count).min(MAX_CELLS - pips.len());
         pips.extend(names.take(room).map(|name| PartItem::new(name).pending(true)));
         let left_out = count.max(total) - pips.len();
-        Ok(ProcessPart { left_out, ..ProcessPart::new(label, PartForm::Tally { needs }, pips) })
+        Ok(ProcessPart { left_out, marked: count, ..ProcessPart::new(label, PartForm::Tally { needs }, pips) })
     }
 }
 

@@ -4,8 +4,8 @@ use super::algorithm::ProgramAlgorithm;
 use super::interning::intern_bounded;
 use super::process::{ProcessState, env_at, read_only};
 use crate::model::Time;
-use crate::model::process_parts::{PartForm, PartsData, ProcessPart, ProcessParts};
-use crate::program::ProgramError;
+use crate::model::process_parts::{PartsData, ProcessPart, ProcessParts};
+use crate::program::EvalResult;
 use crate::program::definition::is_visible;
 use crate::program::keywords::CellStyle;
 use crate::program::parse_parts::{PartDeclaration, PartKind};
@@ -21,15 +21,17 @@ impl ProgramAlgorithm {
             read_only(program, &self.setup, &env, state, |interpreter| {
                 interpreter.is_quiet = true;
                 for place in program.layout.places.iter().filter(|it| is_visible(it.owner, role)) {
-                    match interpreter.eval_place(place) {
-                        Ok(found) => parts.data.place = parts.data.place.or(found),
-                        Err(error) => note_failure(&mut parts.data, &error),
+                    if parts.data.place.is_none() {
+                        parts.data.place = or_noted(interpreter.eval_place(place), &mut parts.data);
                     }
                 }
+
+                // Each part has its own fuel, so that an expensive one doesn't take the others with it.
                 for part in &declared {
-                    match interpreter.eval_part(part, intern_bounded(&part.label)) {
-                        Ok(drawn) => add(&mut parts.data, part, drawn),
-                        Err(error) => note_failure(&mut parts.data, &error),
+                    if part.kind != PartKind::Fill || parts.data.fill.is_none() {
+                        interpreter.fuel_used = 0;
+                        let drawn = or_noted(interpreter.eval_part(part, intern_bounded(&part.label)), &mut parts.data);
+                        add(&mut parts.data, part, drawn);
                     }
                 }
             });
@@ -49,17 +51,20 @@ impl ProgramAlgorithm {
     }
 }
 
-/// Adds what one declaration has drawn. The first fill whose condition is true wins.
+/// Adds what one declaration has drawn.
 fn add(data: &mut PartsData, declared: &PartDeclaration, mut drawn: Vec<ProcessPart>) {
     match declared.kind {
-        PartKind::Fill if data.fill.is_some() => {}
         PartKind::Fill => data.fill = drawn.pop().and_then(|mut part| part.items.pop()),
         PartKind::Belief | PartKind::Outline | PartKind::Key => data.parts.append(&mut drawn),
-        _ => data.parts.push(drawn.pop().unwrap_or_else(|| ProcessPart::new("", PartForm::Hidden, Vec::new()))),
+        _ => data.parts.push(drawn.pop().unwrap_or_else(|| ProcessPart::hidden(declared.kind == PartKind::Queue))),
     }
 }
 
-fn note_failure(data: &mut PartsData, error: &ProgramError) {
-    let (line, problem) = (error.location.line, &error.problem);
-    data.failure.get_or_insert_with(|| format!("A part is missing because of an error on line {line}: {problem}"));
+/// The result, or nothing if the code has failed. The legend reports the first failure.
+fn or_noted<T: Default>(result: EvalResult<T>, data: &mut PartsData) -> T {
+    result.unwrap_or_else(|error| {
+        let (line, problem) = (error.location.line, &error.problem);
+        data.failure.get_or_insert_with(|| format!("A part is missing because of an error on line {line}: {problem}"));
+        T::default()
+    })
 }

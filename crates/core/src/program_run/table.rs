@@ -10,7 +10,7 @@ use crate::program::Datum;
 use crate::program::definition::{Column, Definition, Owner, is_visible};
 use crate::program::keywords::CellStyle;
 use crate::program::setup::Setup;
-use crate::program::syntax::{Expr, ExprKind, Storage};
+use crate::program::syntax::Expr;
 use crate::sim::{CellItem, ColumnStyle, StateCell, StateRow};
 
 impl ProgramAlgorithm {
@@ -72,10 +72,7 @@ impl ProgramAlgorithm {
             let values: Vec<_> = value.elements().unwrap_or_default().iter().cloned().map(Some).collect();
             return Some(StateCell::value(filled(program, template, &values)));
         }
-        let is_time = match column.value.kind {
-            ExprKind::Variable(Storage::Process(slot)) => program.holds_times(role, slot),
-            _ => false,
-        };
+        let is_time = program.is_time_variable(role, &column.value);
         Some(self.cell_of(&value, column.style.or(is_time.then_some(CellStyle::Time)), &column.prefix))
     }
 
@@ -103,12 +100,7 @@ impl ProgramAlgorithm {
         let source = |value: &Datum| {
             if self.is_own { value.to_shown_source(symbols, false) } else { value.to_short_source(symbols) }
         };
-        // A box has room for one value, so a record shows its first field, unless it's a text.
-        let item = |item: &Datum| {
-            let first_field =
-                item.as_record().filter(|(shape, _)| !shape.is_text).and_then(|(_, fields)| fields.first());
-            CellItem::new(prefix.to_owned() + &source(first_field.unwrap_or(item)))
-        };
+        let item = |item: &Datum| CellItem::new(prefix.to_owned() + &source(item.first_field().unwrap_or(item)));
         let items = || match datum {
             Datum::Map(map) => map.items.values().map(item).collect(),
             _ => datum.elements().unwrap_or_default().iter().map(item).collect::<Vec<_>>(),

@@ -83,7 +83,7 @@ fn problem_with_section(word: &str) -> Option<AssignmentProblem> {
         "request" | "indication" => "the requests and indications",
         "algorithm" | "assignment" | "task" => "the title and the task",
         "scenario" | "stage" | "graded" => "which runs are graded",
-        "parameters" | "rule" | "gauge" | "picture" | "starter" => {
+        "parameters" | "rule" | "gauge" | "picture" | "layout" | "starter" => {
             return Some(AssignmentProblem::NotInSubmission { word: word.to_owned() });
         }
         _ => return None,

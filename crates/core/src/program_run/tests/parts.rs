@@ -66,19 +66,20 @@ fn a_tally_lists_who_was_counted_and_then_who_is_missing() {
     assert_eq!(named.parts[0].items.iter().map(|pip| pip.is_pending).collect::<Vec<_>>(), [false, false, true]);
 
     let huge = server_parts(r#"    show "n": 70 as tally(of=4000000000)"#);
-    assert_eq!(huge.parts[0].items.len() + huge.parts[0].left_out, 4_000_000_000);
+    assert_eq!((huge.parts[0].marked, huge.parts[0].items.len() + huge.parts[0].left_out), (70, 4_000_000_000));
 }
 
 #[test]
 fn cells_gauges_clocks_beliefs_outlines_and_keys_read_their_arguments() {
     let data = server_parts(
-        r#"show Server:
+        r#"layout ring by 0 of 100
+show Server:
     jobs as cells(under="at {it.sent:time}", style=good if it.id == 1 else waiting, color=it.id)
     "load": len(jobs) as gauge("{it} jobs", limit=4)
     "time": now + 5 ms as clock(turn=1 s, jump=5 ms)
     callers as belief("trusts {it}", claim=up)
     callers as outline
-    "keys": [7] as key("key {it}")
+    "keys": [-93] as key("key {it % 100}")
     word as cells when not jobs"#,
     );
     assert_eq!(texts(&data), ["1", "2", "2 jobs", "trusts Client 1", "trusts Client 3", "callers", "key 7"]);
@@ -92,9 +93,15 @@ fn cells_gauges_clocks_beliefs_outlines_and_keys_read_their_arguments() {
         PartForm::Belief { about: ProcessId(2), claim: Claim::Up },
         PartForm::Outline(vec![ProcessId(0), ProcessId(2)]),
         PartForm::Key(7),
-        PartForm::Hidden,
+        PartForm::Hidden { is_queue: false },
     ];
     assert_eq!(forms, expected);
+}
+
+#[test]
+fn a_long_queue_counts_the_late_items_that_it_leaves_out() {
+    let data = server_parts(r#"    show "q": range(1000) as queue(since=0 if it % 5 == 0 else now, limit=1 ms)"#);
+    assert_eq!((data.parts[0].left_out, data.parts[0].marked), (600, 200));
 }
 
 #[test]
@@ -136,6 +143,7 @@ fn a_mistake_in_a_part_says_what_would_work() {
         ("    show \"a\": Client[1].word as cells", "process"),
         ("layout columns Clients", "did you mean “Client”"),
         ("layout circle\nlayout crowd", "line 12"),
+        ("    show \"k\": [1] as key", "needs a hash ring"),
         ("layout spiral", "columns"),
     ];
     for (lines, advice) in cases {

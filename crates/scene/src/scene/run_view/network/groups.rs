@@ -74,6 +74,7 @@ impl Groups<'_> {
         let needs: Vec<_> = members.map(|process| self.cast.needs(process)).filter(|_| self.has_cards).collect();
         let has_tray = !self.is_rows && rank > 0 && size > 0 && needs.iter().any(|needs| needs.has_queue);
         let has_card = needs.iter().any(|needs| needs.part_count > usize::from(has_tray));
+        let part_count = needs.iter().map(|needs| needs.part_count).max().unwrap_or(0);
         let (is_first, is_last) = (rank == 0 && count > 1, rank + 1 == count);
 
         let (before, after) = if self.is_rows {
@@ -81,7 +82,7 @@ impl Groups<'_> {
             let title = if self.title(group).is_empty() { 0.0 } else { 0.6 * TITLE_HEIGHT };
             match (is_stacked, is_first) {
                 (true, true) => (CARD.y + title, 0.0),
-                (true, false) if count == 1 => (60.0, 1.6 * CARD.y),
+                (true, false) if count == 1 => (70.0, (50.0 + 62.0 * part_count as f32).min(1.7 * CARD.y)),
                 (true, false) => (title, CARD.y),
                 (false, _) if has_card => (title + 12.0, 12.0),
                 (false, _) => (title, 10.0),
@@ -92,6 +93,7 @@ impl Groups<'_> {
                 (true, _) => (side, 0.0),
                 (_, true) => (0.0, if has_tray && has_card { 0.75 * side } else { side }),
                 _ if has_card && size != 1 && size != 2 => (0.0, 0.85 * side),
+                _ if has_card && !has_tray && !self.title(group).is_empty() => (65.0, 65.0),
                 _ if has_card => (if has_tray { 0.0 } else { 40.0 }, 40.0),
                 _ => (0.0, 0.0),
             }
@@ -153,7 +155,13 @@ impl Groups<'_> {
         for (group, band) in shown.into_iter().zip(bands) {
             let members = self.shares_across(group);
             let along = band.start + band.discs_at;
+
+            // A short column spreads out, unless its slots may have to go above and below its discs.
+            let is_roomy = !self.is_rows && !has_titles && band.tray == 0.0 && members.len() <= 3;
+            let outermost = members.iter().map(|(_, share)| (share - 0.5).abs()).fold(0.1, f32::max);
+            let spread = if is_roomy { ((0.5 - (self.rim + 22.0) / area.h) / outermost).clamp(1.0, 1.3) } else { 1.0 };
             for &(process, share) in &members {
+                let share = 0.5 + (share - 0.5) * spread;
                 let at = if self.is_rows {
                     pt(area.x + share * area.w, along)
                 } else {

@@ -9,7 +9,7 @@ use crate::scene::draw::theme::Tone;
 use crate::scene::run_view::rich_text::TextBlock;
 
 /// The directions in which a label is tried, in eighths of a turn from the preferred one.
-pub const DIRECTIONS: [f32; 8] = [0.0, 2.0, -2.0, 1.0, -1.0, 3.0, -3.0, 4.0];
+const DIRECTIONS: [f32; 8] = [0.0, 2.0, -2.0, 1.0, -1.0, 3.0, -3.0, 4.0];
 
 /// A line through a label counts this many times as much as one that passes close by.
 const CROSSING_COST: usize = 2;

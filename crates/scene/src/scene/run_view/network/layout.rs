@@ -83,6 +83,7 @@ impl Layout {
         let radius = largest.min(room / if has_captions { 12.5 } else { 18.0 });
         let has_cards = has_captions && cast.needs_room();
         let has_clocks = has_cards && cast.needs.iter().any(|needs| needs.clock_offset.is_some());
+        let radius = if has_cards { radius.min(area.w / 21.0) } else { radius };
         let radius = if has_clocks { 1.35 * radius } else { radius };
         let declared = declared_layout(input.recording.algorithm().view_spec()).0;
         let tiers = tiers(input, &|process| cast.place(process));
@@ -103,7 +104,11 @@ impl Layout {
         };
         let is_narrow = area.w < 3.7 * caption;
         let rim = 1.4 * radius + 6.0;
-        let side = if has_cards { (0.25 * area.w).min(SLOT_WIDTH * sizes.type_scale()) } else { 0.0 };
+        let side = if has_cards {
+            (if count > 5 { 0.21 } else { 0.25 } * area.w).min(SLOT_WIDTH * sizes.type_scale())
+        } else {
+            0.0
+        };
         let margin = if is_narrow {
             pt(rim + side.max(10.0), rim + sizes.label().size)
         } else {
@@ -198,7 +203,8 @@ impl Layout {
     ) {
         let titles = declared_layout(input.recording.algorithm().view_spec()).1;
         let tiers_at_start = self::tiers(input, &|process| cast.needs(process).place);
-        let others = tiers_at_start.iter().flatten().max().map_or(0, |last| last.saturating_add(1));
+        let others =
+            tiers_at_start.iter().flatten().max().map_or(0, |last| last.saturating_add(1)).max(titles.len() as u8);
         let numbered = |tiers: &[Option<u8>]| -> Vec<u8> {
             let group = |process: ProcessId| tiers.get(process.index()).copied().flatten().unwrap_or(others);
             ProcessId::all(input.process_count()).map(group).collect()
@@ -396,7 +402,7 @@ fn grouping(input: &SceneInput<'_>, tiers: &[Option<u8>], has_cards: bool) -> Op
         _ if largest > MAX_IN_GROUP => None,
         NetworkLayout::Columns => Some(false),
         NetworkLayout::Rows => Some(true),
-        NetworkLayout::Automatic if has_cards && view.is_chain => Some(true),
+        NetworkLayout::Automatic if has_cards && (view.is_chain || tiers.is_empty() && largest == 2) => Some(true),
         NetworkLayout::Automatic if has_cards && !tiers.is_empty() && !tiers.contains(&None) => Some(false),
         _ => None,
     }

@@ -49,7 +49,7 @@ impl Network<'_> {
                 self.explain(Symbol::ThisStep);
             }
             if at == self.layout.place(process) {
-                mark_if_told(list, self.options, process, (at, outer));
+                mark_if_told(list, self.options, process, (at, outer - 3.5));
             }
             if self.is_pointed_at(target) {
                 list.faded(0.2, |list| list.circle(at, outer + 8.0, Some(Fill::Solid(Tone::Focus)), None));
@@ -210,7 +210,9 @@ impl Network<'_> {
         let fact = match of_shape.filter(|label| !role.ends_with(label) && !role.starts_with(label)) {
             _ if is_faulty => row.role_note.clone(),
             Some(label) => label.to_owned(),
-            None if self.cast.fill(process).is_some_and(|fill| !fill.text.is_empty()) => String::new(),
+            None if self.cast.is_declared() || self.cast.fill(process).is_some_and(|fill| !fill.text.is_empty()) => {
+                String::new()
+            }
             None if is_left_to_table || self.layout.tray(process).is_some() => row.role_note.clone(),
             None => first_value(row, table).unwrap_or_else(|| row.role_note.clone()),
         };
@@ -257,6 +259,7 @@ impl Network<'_> {
             None if host.is_some_and(|host| host.is_byzantine()) => "Byzantine".to_owned(),
             _ => self.off_ring_note(process).unwrap_or_default(),
         };
+        let role = if host.is_some_and(|host| host.paused) { String::new() } else { role };
         let plain = if name.is_some() { Tone::Ink1 } else { Tone::Ink0 };
         let note_tone = if self.is_known(process) { Tone::TextHue(Hue::Red) } else { Tone::Ink1 };
         let words =

@@ -19,7 +19,7 @@ use crate::scene::run_view::legend::Symbol;
 use crate::scene::run_view::network::flight_path::FlightPath;
 use crate::scene::run_view::rich_text::{Span, TextBlock};
 use crate::scene::run_view::sizes::Sizes;
-use crate::sim::{NetworkLayout, PartItem, RingNode, RingShape, Shape};
+use crate::sim::{NetworkLayout, PartItem, RingKey, RingNode, RingShape, Shape};
 
 /// The number of rounds in which nodes that are too close are pushed apart.
 const RELAXATION_ROUNDS: usize = 60;
@@ -224,7 +224,9 @@ impl Network<'_> {
             PartForm::Key(position) => Some((position.checked_rem(shape.position_count)?, part.items.first()?.clone())),
             _ => None,
         });
-        let of_shape = shape.keys.iter().map(|key| {
+        let is_first =
+            |(index, key): &(usize, &RingKey)| shape.keys[..*index].iter().all(|it| it.position != key.position);
+        let of_shape = shape.keys.iter().enumerate().filter(is_first).map(|(_, key)| {
             let owners = shape.keys.iter().filter(|other| other.position == key.position).filter_map(|key| key.owner);
             let owners: Vec<String> = owners.map(|owner| owner.to_string()).collect();
             let text = if key.is_sought {
@@ -238,9 +240,11 @@ impl Network<'_> {
         });
 
         let mut keys: Vec<(u32, PartItem)> = Vec::new();
-        for key in declared.chain(of_shape) {
-            if keys.iter().all(|(position, _)| *position != key.0) {
-                keys.push(key);
+        for (position, name) in declared.chain(of_shape) {
+            match keys.iter_mut().find(|(known, _)| *known == position) {
+                Some((_, known)) if known.text.contains(&name.text) => {}
+                Some((_, known)) => known.text = format!("{}, {}", known.text, name.text),
+                None => keys.push((position, name)),
             }
         }
         keys

@@ -38,6 +38,7 @@ impl Layout {
             bounds: self.area,
             discs: self.discs().iter().map(|(process, at)| (*at, radius_of(process))).collect(),
             blocked: self.trays.iter().map(|(_, tray)| *tray).chain(titles).collect(),
+            panels: self.panels.iter().map(|(panel, _)| *panel).collect(),
             slots: Vec::new(),
             lines: self.likely_links(&named, shape),
             clearance: reach + 7.0,

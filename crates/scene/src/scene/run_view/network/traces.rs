@@ -87,7 +87,7 @@ impl Network<'_> {
             if traces.len() == most || age >= OPACITIES.len() {
                 break;
             }
-            if newer < per_link && !is_routine {
+            if newer < per_link && !is_routine && (has_two_ways || !self.has_belief_between(row.id.from, row.id.to)) {
                 let link = layout.link(row.id.from, row.id.to);
                 let is_along_ring = layout.ring.as_ref().is_some_and(|it| it.arc(row.id.from, row.id.to).is_some());
                 let bend = (0.05 * link.from.distance(link.to)).min(16.0) + 34.0 * newer as f32;

@@ -19,6 +19,8 @@ use crate::sim::{PartItem, PartStyle};
 /// With more beliefs than these, the arrows or the tags would hide everything else.
 const MAX_ARROWS: usize = 60;
 const MAX_TAGS: usize = 10;
+/// The legend lists this many of the tags of one color that have no room.
+const MAX_IN_LEGEND: usize = 3;
 /// Where a tag is tried along its arrow. It starts near the believer, so that arrows to one process keep their tags apart.
 const TAG_SHARES: [f32; 7] = [0.42, 0.3, 0.55, 0.2, 0.68, 0.12, 0.8];
 
@@ -32,6 +34,7 @@ impl Network<'_> {
     /// The beliefs of all processes, with the false ones first.
     fn beliefs(&self) -> Vec<(ProcessId, ProcessId, PartItem)> {
         let (count, mut beliefs) = (self.input.process_count(), Vec::new());
+        let mut wrong = Vec::new();
         for believer in ProcessId::all(count) {
             for part in self.cast.parts(believer) {
                 let (PartForm::Belief { about, claim }, Some(tag)) = (&part.form, part.items.first()) else { continue };
@@ -40,24 +43,25 @@ impl Network<'_> {
                 }
                 if is_wrong(self.input, *about, *claim) && self.options.open_question().is_none() {
                     let text = if tag.text.is_empty() { "wrong".to_owned() } else { format!("{} · wrong", tag.text) };
-                    beliefs.insert(0, (believer, *about, PartItem::new(text).style(PartStyle::Bad)));
+                    wrong.push((believer, *about, PartItem::new(text).style(PartStyle::Bad)));
                 } else {
                     beliefs.push((believer, *about, tag.clone()));
                 }
             }
         }
-        beliefs
+        wrong.append(&mut beliefs);
+        wrong
     }
 
     /// Draws the arrows, and returns them for their tags.
     pub(in crate::scene::run_view::network) fn draw_beliefs(&mut self, list: &mut DisplayList) -> Vec<Belief> {
         let (beliefs, scale, mut drawn) = (self.beliefs(), self.layout.scale(), Vec::new());
         if beliefs.len() > MAX_ARROWS {
-            self.explain(Symbol::Note(format!("Only {MAX_ARROWS} of {} beliefs are shown.", beliefs.len())));
+            self.explain(Symbol::Note(format!("Only {MAX_ARROWS} of the beliefs are shown.")));
         }
         for (index, (believer, about, tag)) in beliefs.iter().enumerate().take(MAX_ARROWS) {
             // Arrows between the same two processes bend away from each other.
-            let is_mutual = beliefs.iter().any(|(one, other, _)| (one, other) == (about, believer));
+            let is_mutual = beliefs.iter().take(MAX_ARROWS).any(|(one, other, _)| (one, other) == (about, believer));
             let earlier = beliefs[..index].iter().filter(|(one, other, _)| (one, other) == (believer, about)).count();
             let bend = 30.0 * earlier as f32 + if is_mutual { 24.0 } else { 0.0 };
             let way = self.layout.link(*believer, *about).aside(-bend * scale).inset(self.layout.outer_radius() + 2.0);
@@ -79,7 +83,7 @@ impl Network<'_> {
     pub(in crate::scene::run_view::network) fn tag_beliefs(&mut self, list: &mut DisplayList, beliefs: Vec<Belief>) {
         let unit = 0.93 * self.sizes.type_scale();
         let pen = Pen { sizes: self.sizes, unit, before: None, progress: 1.0, glow: 0.0 };
-        let mut untagged: Vec<Hue> = Vec::new();
+        let mut untagged: Vec<(Hue, Vec<String>)> = Vec::new();
         for (index, Belief { way, tag, hue }) in beliefs.into_iter().enumerate() {
             if tag.text.is_empty() || !self.is_whole {
                 continue;
@@ -93,12 +97,26 @@ impl Network<'_> {
                     draw_cell(list, &tag.pending(false), area, pen);
                     self.labels.block(area.inflate(2.0));
                 }
-                None if !untagged.contains(&hue) => {
-                    untagged.push(hue);
-                    self.explain(Symbol::Messages(hue, vec![tag.text]));
-                }
-                None => {}
+                None => match untagged.iter_mut().find(|(known, _)| *known == hue) {
+                    Some((_, texts)) if texts.contains(&tag.text) || texts.len() > MAX_IN_LEGEND => {}
+                    Some((_, texts)) => {
+                        texts.push(if texts.len() < MAX_IN_LEGEND { tag.text } else { "and others".to_owned() })
+                    }
+                    None => untagged.push((hue, vec![tag.text])),
+                },
             }
         }
+        untagged.into_iter().for_each(|(hue, texts)| self.explain(Symbol::Messages(hue, texts)));
+    }
+
+    /// Whether an arrow joins these two processes, in either direction.
+    pub(in crate::scene::run_view::network) fn has_belief_between(&self, one: ProcessId, other: ProcessId) -> bool {
+        let believes = |believer: ProcessId, target: ProcessId| {
+            self.cast
+                .parts(believer)
+                .iter()
+                .any(|part| matches!(part.form, PartForm::Belief { about, .. } if about == target))
+        };
+        believes(one, other) || believes(other, one)
     }
 }

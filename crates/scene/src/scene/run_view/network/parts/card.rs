@@ -6,7 +6,7 @@ use super::cast::is_beside;
 use super::slots::Slot;
 use super::{cells, gauge, queue, tally};
 use crate::model::ProcessId;
-use crate::scene::draw::display_list::{Anchor, DisplayList, Fill};
+use crate::scene::draw::display_list::{Anchor, DisplayList, Fill, Stroke};
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontWeight};
 use crate::scene::draw::theme::Tone;
@@ -20,6 +20,8 @@ use crate::sim::PartItem;
 /// The height of one row of cells, and the gap between two parts, on a laptop.
 pub const ROW_HEIGHT: f32 = 26.0;
 const GAP: f32 = 5.0;
+/// The opacity of the parts of a crashed process.
+const DOWN_OPACITY: f32 = 0.7;
 const LEFT_OUT_NOTE: &str = "Some values don’t fit beside their processes.";
 
 /// What drawing one part needs besides the part itself.
@@ -73,9 +75,14 @@ impl Network<'_> {
     pub(in crate::scene::run_view::network) fn draw_parts(&mut self, list: &mut DisplayList, table: &StateTable) {
         let cast = self.cast;
         for (process, area) in self.layout.trays.clone() {
-            if let Some(part) = cast.parts(process).iter().find(|part| is_beside(part)) {
+            let first = cast.parts(process).iter().find(|part| is_beside(part));
+            if let Some(part) = first.filter(|part| matches!(part.form, PartForm::Queue { .. })) {
                 let drawn = queue::draw_tray(list, part, area, self.pen(process, part, 1.0));
                 self.labels.block(drawn);
+            } else {
+                // The links end at the mouth, so a line has to lead on from there.
+                let middle = area.centre().y;
+                list.line(pt(area.x, middle), pt(area.right(), middle), Stroke::new(Tone::Hairline, 1.4));
             }
         }
         for slot in self.layout.slots.clone() {
@@ -88,7 +95,7 @@ impl Network<'_> {
             for part in cast.parts(process).iter().filter(|part| is_beside(part) && !part.items.is_empty()) {
                 if is_drawn {
                     self.explain_part(part);
-                } else if self.is_whole && !self.layout.is_crowd {
+                } else if self.is_whole {
                     self.explain(Symbol::Note(LEFT_OUT_NOTE.to_owned()));
                 }
             }
@@ -101,10 +108,13 @@ impl Network<'_> {
     fn explain_part(&mut self, part: &ProcessPart) {
         match part.form {
             PartForm::Tally { needs: 1.. } => self.explain(Symbol::Threshold),
-            PartForm::Queue { .. } if part.items.iter().any(|item| item.age == Some(100)) => {
+            PartForm::Queue { .. } if part.marked > 0 => {
                 self.explain(Symbol::Queued(PartItem::new("timed out").aged(1, 1)));
             }
             _ => {}
+        }
+        if matches!(part.form, PartForm::Queue { capacity: Some(_) }) {
+            self.explain(Symbol::Line(queue::CAPACITY_LINE, "queue limit"));
         }
         if part.items.iter().any(|item| item.is_round) {
             self.explain(Symbol::Queued(PartItem::new("retry").round(true)));
@@ -114,7 +124,12 @@ impl Network<'_> {
     fn pen<'p>(&'p self, process: ProcessId, part: &ProcessPart, zoom: f32) -> Pen<'p> {
         let change = self.cast.change(process);
         let before = change.map(|change| {
-            let same = change.before.parts.iter().find(|other| other.label == part.label && is_beside(other));
+            // Several parts can have one label.
+            let is_namesake = |other: &&ProcessPart| {
+                other.label == part.label && is_beside(other) && !matches!(other.form, PartForm::Hidden { .. })
+            };
+            let rank = self.cast.parts(process).iter().filter(is_namesake).position(|it| std::ptr::eq(it, part));
+            let same = rank.and_then(|rank| change.before.parts.iter().filter(is_namesake).nth(rank));
             same.map_or(&[][..], |same| &same.items)
         });
         let (progress, glow) = change.map_or((1.0, 0.0), |change| (change.progress, change.glow));
@@ -124,7 +139,8 @@ impl Network<'_> {
     fn draw_card(&mut self, list: &mut DisplayList, slot: Slot, table: &StateTable) {
         let (process, area, scale) = (slot.process, slot.area, self.sizes.type_scale());
         let in_tray = usize::from(self.layout.tray(process).is_some());
-        let beside = self.cast.parts(process).iter().filter(|part| is_beside(part)).skip(in_tray);
+        let mut beside = self.cast.parts(process).iter().filter(|part| is_beside(part)).peekable();
+        beside.next_if(|first| in_tray > 0 && matches!(first.form, PartForm::Queue { .. }));
         let parts: Vec<&ProcessPart> = beside.filter(|part| is_visible(part)).collect();
         let heading =
             self.heading(process, table, (area.w, (area.h - 44.0 * scale * parts.len() as f32).min(54.0 * scale)));
@@ -143,6 +159,7 @@ impl Network<'_> {
         let least = |zoom: f32| (ROW_HEIGHT * zoom + GAP + if is_inline { 0.0 } else { 16.0 }) * scale;
         let has_heading = parts.is_empty() || heading.height() + least(zoom) <= area.h + GAP * scale;
         let mut sketches: Vec<DisplayList> = has_heading.then(|| sketch_of(&heading)).into_iter().collect();
+        let is_down = self.input.world.host(process).is_some_and(|host| host.state.is_none());
         let mut left = area.h - sketches.first().map_or(0.0, |heading| heading.height + 2.0);
         for (index, part) in parts.iter().enumerate() {
             let later = least(zoom) * (parts.len() - index - 1) as f32;
@@ -153,7 +170,7 @@ impl Network<'_> {
                 break;
             }
             left -= sketch.height + GAP * scale;
-            sketches.push(sketch);
+            sketches.push(if is_down { faded(sketch) } else { sketch });
         }
         sketches.retain(|sketch| sketch.height > 0.0);
         self.stack(list, slot, sketches);
@@ -230,11 +247,17 @@ impl Network<'_> {
     }
 }
 
+fn faded(sketch: DisplayList) -> DisplayList {
+    let mut list = DisplayList::new(sketch.width, sketch.height);
+    list.faded(DOWN_OPACITY, |list| list.items.extend(sketch.items));
+    list
+}
+
 /// An empty queue still has its tray, but other empty parts draw nothing.
 fn is_visible(part: &ProcessPart) -> bool {
     match part.form {
         PartForm::Queue { .. } | PartForm::Clock { .. } => true,
-        PartForm::Hidden | PartForm::Column(_) => false,
+        PartForm::Hidden { .. } | PartForm::Column(_) => false,
         _ => !part.items.is_empty(),
     }
 }

@@ -1,5 +1,6 @@
 //! Reads the parts of all processes at one moment, and finds out which of them have just changed.
 
+use std::mem::discriminant;
 use std::rc::Rc;
 
 use orrery_core::internal::{PartForm, PartsData, ProcessPart, parts_of};
@@ -30,6 +31,7 @@ pub struct Needs {
     pub part_count: usize,
     /// Whether the first of those is a queue.
     pub has_queue: bool,
+    pub has_fill: bool,
     /// If it has a clock, how far that is from the true time, in microseconds.
     pub clock_offset: Option<u64>,
     pub place: Option<u32>,
@@ -68,24 +70,15 @@ impl Cast {
             |needs: &Needs| has_cards && needs.part_count > 0 || input.process_count() as usize <= MAX_CARDS;
         let now = live_true_time(input, options);
         let read = |(process, needs): (ProcessId, &Needs)| {
-            let parts = reader.shown(process, now, is_detailed(needs));
-            parts.unwrap_or_else(|| PartsData { place: needs.place, ..PartsData::default() })
+            let shown = reader.shown(process, now, is_detailed(needs));
+            let mut data = shown.unwrap_or_else(|| PartsData {
+                place: needs.place.and_then(|at_start| reader.last_place(process).or(Some(at_start))),
+                ..PartsData::default()
+            });
+            data.fill = fill_to_draw(input, process, data.fill);
+            data
         };
-        let mut all: Vec<PartsData> = ProcessId::all(input.process_count()).zip(needs.iter()).map(read).collect();
-        for (process, parts) in ProcessId::all(input.process_count()).zip(&mut all) {
-            // A fill that has only words keeps the look of the role.
-            let declared = parts.fill.take();
-            let has_look =
-                |fill: &PartItem| fill.style != PartStyle::Plain || fill.color.is_some() || fill.symbol.is_some();
-            parts.fill =
-                match role_fill(input.world.style(process)).filter(|_| !declared.as_ref().is_some_and(has_look)) {
-                    Some(mut of_role) => {
-                        of_role.text = declared.map(|fill| fill.text).unwrap_or_default();
-                        Some(of_role)
-                    }
-                    None => declared,
-                };
-        }
+        let all = ProcessId::all(input.process_count()).zip(needs.iter()).map(read).collect();
         let changes = if has_cards { reader.changes(options, now) } else { Vec::new() };
         Cast { needs, all, changes, has_cards }
     }
@@ -93,6 +86,11 @@ impl Cast {
     /// Whether some processes have parts beside them.
     pub fn needs_room(&self) -> bool {
         self.has_cards && self.needs.iter().any(|needs| needs.part_count > 0)
+    }
+
+    /// Whether the algorithm says what to draw, so that no caption has to borrow a value from the table.
+    pub fn is_declared(&self) -> bool {
+        self.needs.iter().any(|needs| needs.part_count > 0 || needs.has_fill)
     }
 
     pub fn parts(&self, process: ProcessId) -> &[ProcessPart] {
@@ -121,6 +119,19 @@ impl Cast {
     }
 }
 
+/// A process without a fill, or whose fill has only words, gets the look of its role. A liar is red.
+fn fill_to_draw(input: &SceneInput<'_>, process: ProcessId, declared: Option<PartItem>) -> Option<PartItem> {
+    let has_look = |fill: &PartItem| fill.style != PartStyle::Plain || fill.color.is_some() || fill.symbol.is_some();
+    let look = if input.viewpoint().is_none() && input.world.host(process).is_some_and(|host| host.is_byzantine()) {
+        Some(PartItem::new("").style(PartStyle::Bad))
+    } else {
+        role_fill(input.world.style(process)).filter(|_| !declared.as_ref().is_some_and(has_look))
+    };
+    let Some(mut look) = look else { return declared };
+    look.text = declared.map(|fill| fill.text).unwrap_or_default();
+    Some(look)
+}
+
 /// The true time, which in a playground goes on between events.
 pub fn live_true_time(input: &SceneInput<'_>, options: &RunOptions) -> Time {
     let waited = options.clock.map_or(0, |clock| clock.now.since(input.world.now()));
@@ -144,7 +155,10 @@ impl PartsReader<'_> {
                     PartForm::Clock { reading, .. } => Some(reading.unsigned_abs().abs_diff(start.true_time().0)),
                     _ => None,
                 }),
-                has_queue: beside.next().is_some_and(|part| matches!(part.form, PartForm::Queue { .. })),
+                has_queue: beside.next().is_some_and(|part| {
+                    matches!(part.form, PartForm::Queue { .. } | PartForm::Hidden { is_queue: true })
+                }),
+                has_fill: data.fill.is_some(),
                 place: data.place,
             }
         };
@@ -159,6 +173,16 @@ impl PartsReader<'_> {
         }
         let live = self.in_world(&input.world, (process, input.event), now, is_detailed);
         live.or_else(|| is_detailed.then(|| self.after_crash(process)).flatten())
+    }
+
+    /// The group or position of a process that is down or unknown, as it was last seen.
+    fn last_place(&self, process: ProcessId) -> Option<u32> {
+        let input = self.input;
+        let is_up = input.world.host(process)?.state.is_some();
+        let crash = self.outline.crash_of(input.recording, process, input.event).filter(|_| !is_up);
+        let event = crash.map_or(input.event, |crash| crash.saturating_sub(1));
+        let world = input.recording.world_at(event);
+        self.in_world(&world, (process, event), world.true_time(), false)?.place
     }
 
     fn in_world(&self, world: &World, at: (ProcessId, u32), now: Time, is_detailed: bool) -> Option<PartsData> {
@@ -194,18 +218,23 @@ impl PartsReader<'_> {
         let kept = self.in_state(world, (process, event), (&*recovered_state(world, process)?, then), true)?;
 
         last.fill = None;
-        last.parts.retain(|part| is_beside(part) || matches!(part.form, PartForm::Outline(_)) && kept.parts.contains(part));
+        last.parts
+            .retain(|part| is_beside(part) || matches!(part.form, PartForm::Outline(_)) && kept.parts.contains(part));
+        let has_disk = world.algorithm().uses_storage(process);
         for part in &mut last.parts {
-            let same = kept.parts.iter().find(|other| other.label == part.label);
+            let is_same = |other: &&ProcessPart| {
+                other.label == part.label && discriminant(&other.form) == discriminant(&part.form)
+            };
+            let same = kept.parts.iter().find(is_same);
             let kept_items = same.map_or(&[][..], |same| &same.items);
             let is_kept = |item: &PartItem| kept_items.iter().any(|it| it.text == item.text && it.under == item.under);
             match part.form {
                 PartForm::Cells | PartForm::Queue { .. } => {
-                    part.items.iter_mut().for_each(|item| item.is_lost |= !is_kept(item));
+                    part.items.iter_mut().for_each(|item| item.is_lost |= !has_disk || !is_kept(item));
                 }
                 PartForm::Outline(_) => {}
                 PartForm::Gauge { .. } if same == Some(part) => {}
-                _ => part.form = PartForm::Hidden,
+                _ => *part = ProcessPart::hidden(false),
             }
         }
         Some(last)

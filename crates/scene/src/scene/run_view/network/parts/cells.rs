@@ -30,7 +30,18 @@ pub fn sketch(part: &ProcessPart, room: Point, pen: Pen<'_>) -> DisplayList {
     let height = ROW_HEIGHT * pen.unit + if has_under { under_height } else { 0.0 };
     let row_count = (((room.y + GAP) / (height + GAP)) as usize).clamp(1, MAX_ROWS);
     let plain = |item: &PartItem| if has_under { item.clone() } else { item.clone().under("") };
-    let widths: Vec<f32> = part.items.iter().map(|item| width_of(&plain(item), pen).min(room.x)).collect();
+    let mut widths: Vec<f32> = part.items.iter().map(|item| width_of(&plain(item), pen).min(room.x)).collect();
+
+    // Cells of about one width form a grid, whose rows have a round length if that takes no more of them.
+    let widest = widths.iter().copied().fold(0.0, f32::max);
+    let mut room = room;
+    if widths.iter().all(|width| widest - width < 7.0 * pen.unit) {
+        widths.fill(widest);
+        let round = ((room.x + GAP) / (widest + GAP)) as usize / 8 * 8;
+        if part.left_out == 0 && widths.len().is_multiple_of(8) && round * row_count >= widths.len() {
+            room.x = round as f32 * (widest + GAP);
+        }
+    }
 
     // Leave out one cell after another until the rest fit behind the count.
     let count_text = |first: usize| match first + part.left_out {

@@ -25,6 +25,7 @@ pub fn fill_in_columns(
         };
         let cell = Some(cell_named(reading, world, name)).filter(|cell| !is_empty(cell));
         *part = part_of(part.label, &cell.or_else(|| finished(name)).unwrap_or_default(), env.process_count);
+        part.column = Some(name);
     }
 }
 
@@ -71,7 +72,7 @@ fn part_of(label: &'static str, cell: &StateCell, process_count: u16) -> Process
         StateCell::Gauge(item, percent) => {
             part(PartForm::Gauge { value: i64::from(*percent), mark: None, max: 100 }, vec![item_of(item)])
         }
-        _ => part(PartForm::Hidden, Vec::new()),
+        _ => ProcessPart::hidden(false),
     }
 }
 

@@ -4,17 +4,18 @@ use orrery_core::internal::{PartForm, compact_sort};
 
 use super::look::{hue_of, with_hue};
 use crate::model::ProcessId;
-use crate::scene::draw::display_list::{DisplayList, Stroke};
-use crate::scene::draw::path::{Path, PathSegment, Point, pt, segment_distance};
+use crate::scene::draw::display_list::{DisplayList, Fill};
+use crate::scene::draw::path::{Path, Point, Rect, pt, segment_distance};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::run_view::legend::Symbol;
 use crate::scene::run_view::network::Network;
-use crate::scene::run_view::network::labels::Beside;
 use crate::scene::run_view::rich_text::{Span, TextBlock};
 use crate::sim::PartItem;
 
 /// More bands than this can't be told apart.
 const MAX_OUTLINES: usize = 4;
+/// The members of a larger outline only get a ring each.
+const MAX_JOINED: usize = 16;
 
 pub struct Band {
     tag: PartItem,
@@ -52,23 +53,30 @@ impl Network<'_> {
             self.explain(Symbol::Note(format!("Only {MAX_OUTLINES} of {} outlines are shown.", bands.len())));
             bands.truncate(MAX_OUTLINES);
         }
-        let (layout, scale) = (&self.layout, self.layout.scale());
+
+        // Each band is narrower than the one before, so that all of them show where they overlap.
         for (index, band) in bands.iter().enumerate() {
-            // A process that is in several bands gets a ring from each, so that they all show.
-            let tone = Tone::Hue(band.hue);
-            for member in &band.members {
-                let depth = bands[..index].iter().filter(|other| other.members.contains(member)).count() as f32;
-                let radius = layout.outer_radius() + (2.5 + 4.5 * depth) * scale;
-                list.circle(layout.place(*member), radius, None, Some(Stroke::new(tone, 3.0 * scale)));
+            let nesting = (bands.len() - 1 - index) as f32;
+            let radius = self.layout.outer_radius() + (4.0 + 5.0 * nesting) * self.layout.scale();
+            let spine = self.spine(&band.members);
+            for (tone, radius) in [(Tone::Hue(band.hue), radius + 1.75), (Tone::Wash(band.hue), radius)] {
+                for &(from, to) in &spine {
+                    list.circle(to, radius, Some(Fill::Solid(tone)), None);
+                    if from != to {
+                        let side = (to - from).unit().perp() * radius;
+                        list.fill_path(
+                            Path::polygon(&[from + side, to + side, to - side, from - side]),
+                            Fill::Solid(tone),
+                        );
+                    }
+                }
             }
-            let stroke = Stroke::new(tone, 2.0 * layout.outer_radius() + 4.0 * scale).round();
-            list.faded(0.15, |list| list.stroke_path(self.spine(&band.members), stroke));
         }
         bands
     }
 
     /// The middle line of a band. It joins each member to the nearest ones before it, unless that would run over another disc.
-    fn spine(&self, members: &[ProcessId]) -> Path {
+    fn spine(&self, members: &[ProcessId]) -> Vec<(Point, Point)> {
         let (layout, mut segments) = (&self.layout, Vec::new());
         let outsiders = ProcessId::all(self.input.process_count()).filter(|process| !members.contains(process));
         let outsiders: Vec<Point> = outsiders.map(|process| layout.place(process)).collect();
@@ -80,38 +88,48 @@ impl Network<'_> {
             };
             let pairs = (0..left.len()).flat_map(|index| joined.iter().map(move |from| (index, *from)));
             let length = |(index, from): &(usize, Point)| from.distance(left[*index]);
-            let clear = pairs.filter(|(index, from)| members.len() <= 16 && is_clear(*from, left[*index]));
-            let (index, from) =
-                clear.min_by(|a, b| length(a).total_cmp(&length(b))).unwrap_or((0, left[0] + pt(0.1, 0.0)));
-            segments.extend([PathSegment::Move(from), PathSegment::Line(left[index])]);
+            let clear = pairs.filter(|(index, from)| members.len() <= MAX_JOINED && is_clear(*from, left[*index]));
+            let (index, from) = clear.min_by(|a, b| length(a).total_cmp(&length(b))).unwrap_or((0, left[0]));
+            segments.push((from, left[index]));
             joined.push(left.remove(index));
-            joined.truncate(16);
+            joined.truncate(MAX_JOINED);
         }
-        Path(segments)
+        segments
     }
 
-    /// Names each band between two of its members, or else beside one, or else in the legend.
+    /// Puts each band's tag on its outer edge, or else into the legend.
     pub(in crate::scene::run_view::network) fn tag_outlines(&mut self, list: &mut DisplayList, bands: Vec<Band>) {
+        let (font, middle, reach) = (self.sizes.heading(), self.layout.area.centre(), self.layout.outer_radius() + 6.0);
         for Band { tag, members, hue } in bands.into_iter().filter(|band| !band.tag.text.is_empty()) {
-            let span = Span::new(&tag.text, self.sizes.heading(), Tone::TextHue(hue));
-            let label = TextBlock::wrapped(&[span], 9.0 * self.sizes.heading().size);
-            let spine = self.spine(&members).0;
-            let middles = spine.chunks(2).filter_map(|piece| match piece {
-                [PathSegment::Move(from), PathSegment::Line(to)] if from.distance(*to) > 1.0 => {
-                    Some(from.lerp(*to, 0.5))
+            let label = TextBlock::line([Span::new(&tag.text, font, Tone::Canvas)]);
+            let size = pt(label.width() + font.size, label.height() + 4.0);
+
+            // A tag goes between two members if it can, and otherwise around one.
+            let mut places = Vec::new();
+            for (from, to) in self.spine(&members).into_iter().filter(|(from, to)| from != to) {
+                let side = (to - from).unit().perp() * reach;
+                let outward =
+                    if (from + side).distance(middle) > (from - side).distance(middle) { side } else { side * -1.0 };
+                for offset in [outward, outward * -1.0] {
+                    places.extend([0.5, 0.35, 0.65].map(|share| from.lerp(to, share) + offset));
                 }
-                _ => None,
-            });
-            let reach = self.layout.outer_radius() + 12.0;
-            let mut places =
-                middles.map(|at| (at, 4.0)).chain(members.iter().map(|it| (self.layout.place(*it), reach)));
-            let (center, labels) = (self.layout.area.centre(), &mut self.labels);
-            let is_drawn = places.any(|(at, gap)| {
-                let toward = at - center + pt(0.0, -0.1);
-                labels.draw(list, &label, Beside { center: at, clearance: pt(gap, gap), toward, may_cross: true })
-            });
-            if !is_drawn {
-                self.explain(Symbol::Fill(with_hue(PartItem::new(tag.text), hue)));
+            }
+            for at in members.iter().take(MAX_JOINED).map(|member| self.layout.place(*member)) {
+                let (x, y) = (reach + 0.5 * size.x, reach + 0.5 * size.y);
+                places.extend(
+                    [pt(0.0, y), pt(0.0, -y), pt(x, 0.0), pt(-x, 0.0), pt(x, y) * 0.8, pt(-x, -y) * 0.8]
+                        .map(|it| at + it),
+                );
+            }
+
+            let mut areas = places.into_iter().map(|at| Rect::centred(at, size.x, size.y));
+            match areas.find(|area| self.labels.is_free(area, 0.0)) {
+                Some(area) => {
+                    list.rect(area, 3.0, Some(Fill::Solid(Tone::TextHue(hue))), None);
+                    label.draw_centered(list, area.centre());
+                    self.labels.block(area.inflate(2.0));
+                }
+                None => self.explain(Symbol::Fill(with_hue(PartItem::new(tag.text), hue))),
             }
         }
     }

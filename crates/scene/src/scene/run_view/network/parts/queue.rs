@@ -22,6 +22,8 @@ const HEADER_HEIGHT: f32 = 46.0;
 /// In a longer queue, single items don't glide.
 const MAX_FOLLOWED: usize = 40;
 
+pub const CAPACITY_LINE: Stroke = Stroke::new(Tone::Hue(Hue::Red), 2.0).dash(Dash::Candidate);
+
 /// Where the items are, measured from the head of the queue.
 struct Packing {
     /// The area of each item that fits.
@@ -41,7 +43,8 @@ impl Packing {
         let wanted = part.items.len().max(capacity.unwrap_or(0));
 
         // A short queue shows its texts.
-        if part.items.len() <= MAX_FOLLOWED && row_height >= 1.3 * pen.font().size {
+        let has_texts = part.items.iter().any(|item| !item.text.is_empty() || item.symbol.is_some());
+        if has_texts && part.items.len() <= MAX_FOLLOWED && row_height >= 1.3 * pen.font().size {
             let width = part.items.iter().map(|item| width_of(item, pen)).fold(0.92 * row_height, f32::max);
             if wanted as f32 * (width + 3.0) <= room.x {
                 let area = |index: usize| Rect::new(index as f32 * (width + 3.0), 0.0, width, row_height);
@@ -106,9 +109,7 @@ pub fn draw_tray(list: &mut DisplayList, part: &ProcessPart, area: Rect, pen: Pe
 
     // The oldest items are at the head, so the number of those that have timed out goes there.
     let total = part.items.len() + part.left_out;
-    let expired = part.items.iter().filter(|item| item.age == Some(100)).count();
-    let is_middle_known = part.left_out == 0 || part.items[part.items.len() / 2].age == Some(100);
-    let expired = if is_middle_known && expired > 0 { expired + part.left_out } else { 0 };
+    let expired = part.marked;
     let number = |count: usize, words: &str, tone: Tone| {
         let large = Font::new(2.0 * pen.sizes.label().size).weight(FontWeight::Id);
         let words = TextBlock::wrapped(&[Span::new(words, pen.sizes.heading(), tone)], 0.5 * tray.w - 6.0);
@@ -152,7 +153,7 @@ fn draw_items(list: &mut DisplayList, part: &ProcessPart, tray: (Rect, bool), pa
     let rim = vec![pt(mouth, tray.y), pt(head, tray.y), pt(head, tray.bottom()), pt(mouth, tray.bottom())];
     list.polyline(rim, Stroke::new(Tone::Ink2, 1.75).round());
     if let Some(x) = packing.full_at.map(x_at) {
-        list.line(pt(x, tray.y), pt(x, tray.bottom()), Stroke::new(Tone::Hue(Hue::Red), 2.0).dash(Dash::Candidate));
+        list.line(pt(x, tray.y), pt(x, tray.bottom()), CAPACITY_LINE);
     }
 
     // An item glides from where it was, or else in from the mouth.

@@ -6,7 +6,7 @@ use crate::model::ProcessId;
 use crate::scene::draw::path::{Point, Rect, pt};
 
 /// The sizes that are tried, on a laptop, from the best down.
-const SIZES: [(f32, f32); 21] = [
+const SIZES: [(f32, f32); 23] = [
     (360.0, 170.0),
     (280.0, 150.0),
     (210.0, 150.0),
@@ -24,6 +24,8 @@ const SIZES: [(f32, f32); 21] = [
     (100.0, 100.0),
     (170.0, 44.0),
     (110.0, 62.0),
+    (88.0, 120.0),
+    (72.0, 96.0),
     (72.0, 62.0),
     (110.0, 36.0),
     (72.0, 36.0),
@@ -35,6 +37,8 @@ const LARGEST: Point = pt(400.0, 200.0);
 /// The cost of a link through a slot, and of a slot on the inner side of its disc. Half of the wanted height costs 6.
 const CROSSING_COST: f32 = 4.0;
 const INWARD_COST: f32 = 0.8;
+/// The cost of a slot that lies outside the panel of its group.
+const PANEL_COST: f32 = 8.0;
 /// The directions from a disc in which its slot may lie, and where the slot's middle is along that side, from -1 to 1.
 const SIDES: [(f32, f32, f32); 12] = [
     (1.0, 0.0, 0.0),
@@ -67,6 +71,7 @@ pub struct Surroundings {
     /// The center of each disc, with the room that it takes around that.
     pub discs: Vec<(Point, f32)>,
     pub blocked: Vec<Rect>,
+    pub panels: Vec<Rect>,
     /// The slots that have been found so far.
     pub slots: Vec<Slot>,
     /// The links that are likely to be used.
@@ -83,19 +88,25 @@ impl Surroundings {
     pub fn place_group(&mut self, members: &[(ProcessId, Point)], part_count: usize) {
         let wanted = if part_count == 0 { pt(110.0, 36.0) } else { pt(250.0, 20.0 + 46.0 * part_count.min(3) as f32) };
         let (mut best, mut lowest) = (Vec::new(), f32::MAX);
+
+        // The members of a row look untidy unless all have their slots on one side.
+        let is_row = members.len() > 1 && members.iter().all(|(_, at)| at.y == members[0].1.y);
+        let choices: &[(Option<f32>, f32)] =
+            if is_row { &[(Some(1.0), 0.0), (Some(-1.0), 0.1), (None, 1.5)] } else { &[(None, 0.0)] };
         for (width, height) in SIZES.into_iter().filter(|(width, height)| part_count > 0 || width * height < 4_000.0) {
             let shortfall = 12.0 * (1.0 - height / wanted.y).max(0.0) + 6.0 * (1.0 - width / wanted.x).max(0.0);
-            let (mut slots, mut cost) = (Vec::new(), shortfall - width * height / 80_000.0);
-            if cost >= lowest {
-                continue;
-            }
-            for member in members {
-                let found = self.place_one(*member, pt(width, height) * self.unit, &slots);
-                cost += found.map_or(100.0, |(_, cost)| cost / members.len() as f32);
-                slots.extend(found.map(|(slot, _)| slot));
-            }
-            if cost < lowest {
-                (best, lowest) = (slots, cost);
+            for &(direction, penalty) in choices {
+                let (mut slots, mut cost) = (Vec::new(), shortfall + penalty - width * height / 80_000.0);
+                for member in members {
+                    if cost < lowest {
+                        let found = self.place_one(*member, (pt(width, height) * self.unit, direction), &slots);
+                        cost += found.map_or(100.0, |(_, cost)| cost / members.len() as f32);
+                        slots.extend(found.map(|(slot, _)| slot));
+                    }
+                }
+                if cost < lowest {
+                    (best, lowest) = (slots, cost);
+                }
             }
         }
         self.slots.append(&mut best);
@@ -144,11 +155,16 @@ impl Surroundings {
             && slots.chain(more).all(|slot| !slot.area.inflate(3.0).intersects(area))
     }
 
-    /// The best free slot of this size, with its cost.
-    fn place_one(&self, (process, at): (ProcessId, Point), size: Point, others: &[Slot]) -> Option<(Slot, f32)> {
+    /// The best free slot of this size, with its cost. A direction allows only slots below or above the disc.
+    fn place_one(
+        &self,
+        (process, at): (ProcessId, Point),
+        (size, direction): (Point, Option<f32>),
+        others: &[Slot],
+    ) -> Option<(Slot, f32)> {
         let (mut best, mut lowest) = (None, f32::MAX);
         let outward = (at - self.bounds.centre()).unit();
-        for (x, y, along) in SIDES {
+        for (x, y, along) in SIDES.into_iter().filter(|(_, y, _)| direction.is_none_or(|direction| direction == *y)) {
             let side = pt(x, y);
             let area = self.area_beside(at, size, (side, along));
             if !self.is_free(&area, others, None) {
@@ -161,12 +177,23 @@ impl Surroundings {
                 |area: &Rect| self.lines.iter().filter(|(from, to)| area.is_crossed(*from, *to)).count() as f32;
             let crossings = (0.35 * crosses(&area) + crosses(&near)).min(2.5);
             let inwardness = 1.0 - (side.x * outward.x + 0.6 * side.y * outward.y);
-            let cost = CROSSING_COST * crossings + INWARD_COST * inwardness + 0.4 * along.abs();
+            let cost = CROSSING_COST * crossings
+                + INWARD_COST * inwardness
+                + 0.4 * along.abs()
+                + PANEL_COST * self.share_outside_panel(at, &area);
             if cost < lowest {
                 (best, lowest) = (Some((Slot { process, area, least: size, side }, cost)), cost);
             }
         }
         best
+    }
+
+    /// How much of an area lies outside the panel that a disc is on, from 0 to 1.
+    fn share_outside_panel(&self, at: Point, area: &Rect) -> f32 {
+        let Some(panel) = self.panels.iter().find(|panel| panel.distance(at) == 0.0) else { return 0.0 };
+        let width = (area.right().min(panel.right()) - area.x.max(panel.x)).max(0.0);
+        let height = (area.bottom().min(panel.bottom()) - area.y.max(panel.y)).max(0.0);
+        1.0 - width * height / (area.w * area.h)
     }
 
     /// The area on one side of a disc. It slides along that side to stay in the picture.

@@ -17,15 +17,14 @@ const BAR_GAP: f32 = 7.0;
 const MIN_PITCH: f32 = 8.0;
 
 pub fn sketch(part: &ProcessPart, needs: u32, room: Point, pen: Pen<'_>) -> DisplayList {
-    let counted = part.items.iter().filter(|pip| !pip.is_pending).count();
+    let counted = part.marked;
     let is_complete = needs > 0 && counted >= needs as usize;
     let hue = if is_complete { Hue::Green } else { Hue::Blue };
     let bar_after = Some(needs as usize).filter(|needs| (1..=part.items.len()).contains(needs));
     let bar_gap = bar_after.map_or(0.0, |_| BAR_GAP);
     let pitch = ((room.x - bar_gap) / part.items.len() as f32).min((ROW_HEIGHT + 1.0) * pen.unit);
     if pitch < MIN_PITCH || part.left_out > 0 {
-        let least = if counted == part.items.len() && part.left_out > 0 { "+" } else { "" };
-        let text = format!("{counted}{least} of {}", part.items.len() + part.left_out);
+        let text = format!("{counted} of {}", part.items.len() + part.left_out);
         return sketch_of(&TextBlock::wrapped(&[Span::new(text, pen.font(), Tone::TextHue(hue))], room.x));
     }
 
@@ -60,7 +59,7 @@ fn draw_pip(list: &mut DisplayList, pip: &PartItem, (at, radius): (Point, f32), 
     // A long name, such as “Server 2,” is known by its number.
     let font = Font::new((1.1 * radius).round().max(least_size)).weight(FontWeight::Id);
     let fits = |text: &&str| !text.is_empty() && text_width(text, font) <= 1.75 * radius && font.size <= 1.7 * radius;
-    let initial = pip.text.get(..pip.text.chars().next().map_or(0, char::len_utf8));
+    let initial = pip.text.get(..pip.text.chars().next().filter(|it| it.is_alphabetic()).map_or(0, char::len_utf8));
     let text = [Some(&*pip.text), pip.text.rsplit(' ').next(), initial].into_iter().flatten().find(fits);
     match (pip.symbol.or(symbol_of(pip).filter(|_| text.is_none())), text) {
         (Some(symbol), _) => draw_symbol(list, symbol, (at, 1.05 * radius), ink),

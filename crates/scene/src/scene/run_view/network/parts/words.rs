@@ -12,19 +12,29 @@ use crate::sim::{Claim, PartItem, StateCell, StateColumn};
 
 /// A longer list is cut short, and says how many items it has.
 const MAX_SPOKEN_ITEMS: usize = 12;
-/// The heading of the column for fills.
+/// The headings of the columns for fills, and for parts that have no label.
 const FILL_HEADING: &str = "status";
+const UNLABELED_HEADING: &str = "contents";
 
-/// Adds a column for each part that the table doesn't have yet.
-pub fn add_part_columns(table: &mut StateTable, input: &SceneInput<'_>, outline: &Outline) {
+/// Adds a column for each part that the table doesn't have yet. While a question is open, no belief is called wrong.
+pub fn add_part_columns(table: &mut StateTable, input: &SceneInput<'_>, outline: &Outline, is_question_open: bool) {
     let own_count = table.columns.len();
     let reader = PartsReader { input, outline };
     for index in 0..table.rows.len() {
         let process = table.rows[index].process;
+        let is_in_table = |name: &str| {
+            let pairs = &table.rows[index].pairs;
+            let in_columns = table.columns[..own_count].iter().any(|known| known.column.name == name);
+            if pairs.is_empty() { in_columns } else { pairs.iter().any(|(known, _)| *known == name) }
+        };
         let texts = with_process_names(input.recording.process_names(), || {
             let data = reader.shown(process, input.world.true_time(), true).unwrap_or_default();
             let fill = data.fill.map(|fill| (FILL_HEADING, fill.text));
-            fill.into_iter().chain(data.parts.iter().map(|it| (it.label, part_text(it, input)))).collect::<Vec<_>>()
+            let label = |part: &ProcessPart| if part.label.is_empty() { UNLABELED_HEADING } else { part.label };
+            let missing = data.parts.iter().filter(|part| !part.column.is_some_and(is_in_table));
+            fill.into_iter()
+                .chain(missing.map(|it| (label(it), part_text(it, input, is_question_open))))
+                .collect::<Vec<_>>()
         });
         for (label, text) in texts.into_iter().filter(|(_, text)| !text.is_empty()) {
             add_cell(table, (index, own_count), label, text);
@@ -56,7 +66,7 @@ pub fn is_wrong(input: &SceneInput<'_>, about: ProcessId, claim: Claim) -> bool 
     input.viewpoint().is_none() && (claim == Claim::Crashed && is_up || claim == Claim::Up && !is_up)
 }
 
-fn part_text(part: &ProcessPart, input: &SceneInput<'_>) -> String {
+fn part_text(part: &ProcessPart, input: &SceneInput<'_>, is_question_open: bool) -> String {
     let first = part.items.first().map_or("", |item| &item.text);
     match part.form {
         PartForm::Queue { .. } | PartForm::Cells => list_text(part),
@@ -66,18 +76,21 @@ fn part_text(part: &ProcessPart, input: &SceneInput<'_>) -> String {
             let names = if names.is_empty() { String::new() } else { format!(" ({})", names.join(", ")) };
             let needs = if needs == 0 { String::new() } else { format!(", needs {needs}") };
             let total = part.items.len() + part.left_out;
-            format!("{} {} of {total}{names}{needs}", part.subject, counted.len()).trim_start().to_owned()
+            format!("{} {} of {total}{names}{needs}", part.subject, part.marked).trim_start().to_owned()
         }
         PartForm::Gauge { value, mark: Some(mark), .. } if value > mark => format!("{first}, past its limit"),
         PartForm::Gauge { .. } => first.to_owned(),
         PartForm::Clock { reading, .. } => time_text(reading),
         PartForm::Belief { about, claim } => {
-            format!("{first} (about {about}{})", if is_wrong(input, about, claim) { ", wrong" } else { "" })
+            format!(
+                "{first} (about {about}{})",
+                if !is_question_open && is_wrong(input, about, claim) { ", wrong" } else { "" }
+            )
         }
         PartForm::Outline(ref members) if members.is_empty() => String::new(),
         PartForm::Outline(ref members) => format!("{first}: {}", StateCell::list(members)),
         PartForm::Key(position) => format!("{first} at {position}"),
-        PartForm::Column(_) | PartForm::Hidden => String::new(),
+        PartForm::Column(_) | PartForm::Hidden { .. } => String::new(),
     }
 }
 
