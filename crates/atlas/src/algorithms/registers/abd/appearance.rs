@@ -62,8 +62,7 @@ impl Appearance for Abd {
         };
         parts.fill(if tag.number > 0 { fill.color(value_color(value)) } else { fill });
         if tag.number > 0 {
-            let name = PartItem::new(format!("{}’s write of {value}", tag.writer));
-            parts.outline(name.color(value_color(value)), [tag.writer, env.me]);
+            parts.outline(PartItem::new(format!("stored {value}")).color(value_color(value)), [env.me]);
         }
         parts.cells("", [write_item(value).under(format!("time {}", tag.number))]);
 
