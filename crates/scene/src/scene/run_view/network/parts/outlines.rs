@@ -54,9 +54,10 @@ impl Network<'_> {
             bands.truncate(MAX_OUTLINES);
         }
 
-        // Each band is narrower than the one before, so that all of them show where they overlap.
+        // A band is wider than the later ones that it overlaps, so that all of them show.
         for (index, band) in bands.iter().enumerate() {
-            let nesting = (bands.len() - 1 - index) as f32;
+            let overlaps = |later: &&Band| later.members.iter().any(|member| band.members.contains(member));
+            let nesting = bands[index + 1..].iter().filter(overlaps).count() as f32;
             let radius = self.layout.outer_radius() + (4.0 + 5.0 * nesting) * self.layout.scale();
             let spine = self.spine(&band.members);
             for (tone, radius) in [(Tone::Hue(band.hue), radius + 1.75), (Tone::Wash(band.hue), radius)] {
@@ -84,7 +85,7 @@ impl Network<'_> {
         let mut joined: Vec<Point> = Vec::new();
         while !left.is_empty() {
             let is_clear = |from: Point, to: Point| {
-                outsiders.iter().all(|other| segment_distance(*other, from, to) > 1.6 * layout.outer_radius())
+                outsiders.iter().all(|other| segment_distance(*other, from, to) > 2.0 * layout.outer_radius())
             };
             let pairs = (0..left.len()).flat_map(|index| joined.iter().map(move |from| (index, *from)));
             let length = |(index, from): &(usize, Point)| from.distance(left[*index]);
