@@ -33,7 +33,7 @@ use super::write;
 use crate::document::read_plain_link;
 use crate::embedded::embedded_text;
 use crate::scene::draw::display_list::HitTarget;
-use crate::scene::draw::theme::Theme;
+use crate::scene::draw::theme::{Hue, Theme};
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::session;
@@ -64,6 +64,7 @@ pub struct Watching {
     pub live_clock: fn(&Shown) -> LiveClock,
     /// Finds the glossary's terms in a text.
     pub glossary_terms: fn(&Shown, &str, &Callback<Input>) -> Terms,
+    pub colored_words: fn(&Shown) -> Vec<(String, Hue)>,
     /// Placeholder while the files of a run are fetched.
     pub loading_page: fn(&Shown, &LoadingView, bool, &Callback<Input>) -> Html,
     pub write_address: fn(&mut Address, &Session, HistoryEntry) -> String,
@@ -186,6 +187,7 @@ const PLAIN_WATCHING: Watching = Watching {
     advance_playground: playground::advance,
     live_clock,
     glossary_terms: terms::glossary_terms,
+    colored_words: Shown::colored_words,
     loading_page: super::run_page::loading::loading_page,
     write_address: Address::write,
     is_plain_link: |fragment| read_plain_link(fragment).is_ok(),

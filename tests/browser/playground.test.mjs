@@ -47,6 +47,9 @@ test("the first experiment plays by itself and ends on its outcome, and the butt
   await untilHeadline(page, /^Client 2 receives a DIE/);
   assert.equal(await page.locator("h1 .is-told").textContent(), "Client 2");
   assert.match(await page.locator("#state-picture").textContent(), /shared/);
+  const color = (selector) => page.locator(selector).first().evaluate((element) => getComputedStyle(element).color);
+  assert.equal(await page.locator("h1 .hue-magenta").first().textContent(), "DIE");
+  assert.notEqual(await color("h1 .hue-magenta"), await color("h1"), "a rejection has the color of its capsule");
   await untilHeadline(page, /^The result is x = 2 and y = 1/);
   assert.match(await page.locator("[role=status][aria-live]").first().textContent(), /^The result is x = 2 and y = 1/);
 

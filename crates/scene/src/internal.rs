@@ -10,6 +10,7 @@ pub use crate::scene::measures::{
     sentence_case, time_picture,
 };
 pub use crate::scene::overview::landmarks::landmarks_of;
+pub use crate::scene::run_view::colored_words::colored_words;
 pub use crate::scene::run_view::diagram::message_text::{message_fields, message_summary};
 pub use crate::scene::run_view::figure::{Figure, FigurePictures, FigureStep};
 pub use crate::scene::run_view::geometry::{Geometry, VisibleSpan};

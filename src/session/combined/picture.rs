@@ -2,19 +2,20 @@
 
 use orrery_core::internal::Beside;
 use orrery_scene::internal::{
-    Cut, CutKind, Landmarks, MAX_CAPTIONED, Outline, QuestionMarks, RunOptions, RunPicture, Screen, network_view,
-    run_view, state_view,
+    Cut, CutKind, Landmarks, MAX_CAPTIONED, Outline, QuestionMarks, RunOptions, RunPicture, Screen, colored_words,
+    network_view, run_view, state_view,
 };
 
 use crate::faults::Fault;
 use crate::question::AnswerTarget;
 use crate::scene::draw::display_list::HitTarget;
+use crate::scene::draw::theme::Hue;
 use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::session::questions::exercise;
 use crate::session::run_page::footer::stops::{shown_story, story_milestones};
 use crate::session::run_page::heading::changed::change_up_to;
 use crate::session::run_page::heading::narration::{WatchView, build_watch_view, commentary, is_violated_at};
-use crate::session::run_page::picture::outline::last_planned_event;
+use crate::session::run_page::picture::outline::{last_planned_event, outline};
 use crate::session::run_page::picture::side_chart;
 use crate::session::run_page::playground::clock::motion;
 use crate::session::run_page::playground::headline::told;
@@ -115,6 +116,13 @@ impl Shown {
         let has_two_sides = (1..usize::from(self.recording().plan().processes)).contains(&group.len());
         // More faults keeps the processes that collude in the same group.
         (has_two_sides && self.view.panel != Panel::Interfere).then_some(Fault::Isolate { group })
+    }
+
+    /// The words that the headline colors as the picture does. Only Network has fills.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+    pub(crate) fn colored_words(&self) -> Vec<(String, Hue)> {
+        let input = self.scene_input(self.playback.event as f32, None, 1.0);
+        colored_words(&input, &outline(self), self.picture() == Picture::Network)
     }
 
     /// Draws the picture in effect.

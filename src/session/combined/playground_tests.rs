@@ -67,6 +67,21 @@ fn a_state_picture_is_beside_the_network_and_the_table_is_one_click_away() {
 }
 
 #[test]
+fn the_headline_colors_a_fill_only_while_network_shows_it() {
+    let mut session = playground("retry-storm");
+    session.handle(Input::Play(PlayMessage::Try(Some(0))));
+    while session.playback.event < 500 {
+        session.run_clock(250_000);
+    }
+    let color = |session: &Session, word: &str| {
+        session.colored_words().into_iter().find(|it| it.0 == word).map(|it| it.1.name())
+    };
+    assert_eq!([color(&session, "REQUEST"), color(&session, "overloaded")], [Some("blue"), Some("red")]);
+    session.handle(Input::Pin(PinMessage::Picture(Picture::Timeline)));
+    assert_eq!([color(&session, "REQUEST"), color(&session, "overloaded")], [Some("blue"), None]);
+}
+
+#[test]
 fn a_program_can_open_with_its_table_beside_the_network() {
     let program = orrery_atlas::internal::listing("two-phase-locking").unwrap().current_text();
     let side_pane = |more: &str| {

@@ -12,6 +12,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::model::ProcessId;
+use crate::scene::draw::theme::Hue;
 use crate::session::combined::heading::Heading;
 use crate::session::{Input, Panel, PanelMessage, Shown};
 use crate::ui::tools;
@@ -51,6 +52,11 @@ pub fn heading_under(title: Html, shown: &Shown, heading: &Heading, dispatch: &C
     let told_name = live.and_then(|live| Some(live.told.as_ref()?.process?.to_string()));
     let is_resting = live.is_some_and(|live| live.told.is_none() && live.countdown.is_none() && live.holds.left == 0);
     let names = process_names(shown);
+
+    // A sentence about a step shares the picture's colors. A playground's question isn't about one.
+    let is_about_step = shown.reveal_limit().is_none() && live.is_none_or(|live| live.told.is_some());
+    let colors =
+        tools::watching().filter(|_| is_about_step).map(|tools| (tools.colored_words)(shown)).unwrap_or_default();
     html! {
         <div id={HEADING_ID} class="ask">
             { title }
@@ -58,11 +64,21 @@ pub fn heading_under(title: Html, shown: &Shown, heading: &Heading, dispatch: &C
                 if let Some(is_correct) = heading.verdict {
                     <span class={if is_correct { "verdict is-correct" } else { "verdict" }}>{ heading.verdict_text() }</span>{ " " }
                 }
-                { marked(&names, &heading.headline, &Terms::new(), told_name.as_deref()) }
+                { colored(&colors, &heading.headline, &|text| marked(&names, text, &Terms::new(), told_name.as_deref())) }
             </h1>
             <p class="second-line">{ marked(&names, &heading.detail, &terms, None) }</p>
         </div>
     }
+}
+
+/// A text in which these words have their colors. `write` turns each piece into HTML.
+fn colored(colors: &[(String, Hue)], text: &str, write: &dyn Fn(&str) -> Html) -> Html {
+    let words: Vec<String> = colors.iter().map(|(word, _)| word.clone()).collect();
+    let piece = |(piece, is_word): (&str, bool)| match colors.iter().find(|(word, _)| is_word && word == piece) {
+        Some((_, hue)) => html! { <span class={format!("hue-{}", hue.name())}>{ write(piece) }</span> },
+        None => write(piece),
+    };
+    split_names(text, &words).into_iter().map(piece).collect()
 }
 
 /// A text with the names of processes in bold.

@@ -42,6 +42,8 @@ pub(crate) mod legend;
 
 pub mod heading;
 
+pub mod colored_words;
+
 pub mod moments;
 
 pub mod tools;

@@ -1,0 +1,45 @@
+//! The words that have a color in the picture, so that a sentence can give them the same one.
+
+use orrery_core::internal::with_process_names;
+
+use super::network::parts::cast::{MAX_CARDS, PartsReader};
+use super::network::parts::look::hue_of;
+use super::outline::Outline;
+use crate::model::ProcessId;
+use crate::scene::draw::theme::Hue;
+use crate::scene::input::palette::Palette;
+use crate::scene::input::scene_input::SceneInput;
+use crate::scene::words::generic::message_name;
+
+/// The names come from this many of the newest messages.
+const MAX_MESSAGES_READ: u32 = 100;
+/// A shorter text, such as a value, would be found in sentences that aren't about it.
+const MIN_CHARS: usize = 3;
+
+/// The names of recent messages, and with `has_fills` also the words of the fills, each with its color.
+pub fn colored_words(input: &SceneInput<'_>, outline: &Outline, has_fills: bool) -> Vec<(String, Hue)> {
+    let (recording, palette, sent) = (input.recording, Palette::of(input), input.world.serials());
+    let mut words: Vec<(String, Hue)> = Vec::new();
+
+    // A reply has the color of its request, so the newest message of each kind decides.
+    for row in (sent.saturating_sub(MAX_MESSAGES_READ)..sent).rev().filter_map(|serial| recording.message(serial)) {
+        let name = message_name(&**recording.algorithm(), row.kind);
+        if words.iter().all(|(known, _)| known != name) {
+            words.push((name.to_owned(), palette.hue(row)));
+        }
+    }
+
+    // The acting process comes first, because the sentence is about it.
+    let reader = PartsReader { input, outline };
+    let processes = input.acting_process().into_iter().chain(ProcessId::all(input.process_count()).take(MAX_CARDS));
+    for process in processes.filter(|_| has_fills) {
+        let fill =
+            with_process_names(recording.process_names(), || reader.shown(process, input.world.true_time(), false));
+        let Some(fill) = fill.and_then(|data| data.fill) else { continue };
+        if let Some(hue) = hue_of(&fill).filter(|_| words.iter().all(|(known, _)| *known != fill.text)) {
+            words.push((fill.text, hue));
+        }
+    }
+    words.retain(|(word, hue)| *hue != Hue::Slate && word.chars().count() >= MIN_CHARS);
+    words
+}
