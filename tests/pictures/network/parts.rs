@@ -192,7 +192,8 @@ show Server:
 }
 
 #[test]
-fn a_delivered_message_leaves_its_path_and_its_name() {
+fn a_message_leaves_its_path_and_its_name_until_a_step_has_another_cause() {
     let run = recorded("show messages: JOB \"\"", "1 ms call at Client 1; 900 ms doubt at Client 2");
-    assert!(area_of(&held(&run, run.last(), 0), "JOB").is_some_and(|area| area.bottom() < WIDE.1 - 28.0));
+    let is_traced = |event| area_of(&held(&run, event, 0), "JOB").is_some_and(|area| area.bottom() < WIDE.1 - 28.0);
+    assert_eq!([is_traced(2), is_traced(3)], [true, false]);
 }

@@ -128,6 +128,8 @@ pub struct PartDeclaration {
     pub arguments: Vec<(PartArgument, Expr)>,
     pub condition: Option<Expr>,
     pub local_count: u16,
+    /// Whether it reads other processes or the observer, so that a process's own view can't have it.
+    pub reads_others: bool,
 }
 
 impl PartDeclaration {
@@ -188,7 +190,8 @@ pub fn parse_part(
     }
 
     let condition = parse_condition(cursor)?;
-    let part = PartDeclaration { owner, label, kind, value, style, arguments, condition, local_count: 0 };
+    let part =
+        PartDeclaration { owner, label, kind, value, style, arguments, condition, local_count: 0, reads_others: false };
     let has = |argument: PartArgument| part.argument(argument).is_some();
     match kind {
         PartKind::Queue if has(PartArgument::Since) != has(PartArgument::Limit) => {

@@ -100,6 +100,8 @@ struct Resolved {
     local_count: u16,
     variables_read: Vec<u16>,
     reads_inbox: bool,
+    /// Whether it reads other processes or the observer, directly or through a function.
+    reads_others: bool,
 }
 
 impl Resolver<'_> {
@@ -109,13 +111,15 @@ impl Resolver<'_> {
         resolve(&mut scope);
         scope.warn_unread();
         let Scope { calls, slot_count, needs, variables_read, reads_inbox, .. } = scope;
-        self.reads_clock |= needs.clock && !region.sees_all_processes() && region != CodeRegion::Display;
+        self.reads_clock |= needs.clock && !region.reads_all_processes() && region != CodeRegion::Display;
+        let needs_of = |(function, _): &(u16, _)| self.function_needs.get(usize::from(*function)).map(|it| it.0);
+        let reads_others = needs.all_processes || calls.iter().filter_map(needs_of).any(|needs| needs.all_processes);
         if region == CodeRegion::Function {
             self.function_needs.push((needs, calls.iter().map(|(function, _)| *function).collect()));
         } else {
             self.found.calls.extend(calls.into_iter().map(|(function, location)| (region, function, location)));
         }
-        Resolved { local_count: slot_count, variables_read, reads_inbox }
+        Resolved { local_count: slot_count, variables_read, reads_inbox, reads_others }
     }
 
     fn resolve_expr(&mut self, region: CodeRegion, role: Owner, expr: &mut Expr) -> Resolved {
@@ -233,7 +237,8 @@ impl Resolver<'_> {
     fn resolve_parts(&mut self, program: &mut Definition) {
         for part in &mut program.parts {
             let owner = part.owner;
-            part.local_count = self.resolve_region(CodeRegion::Display, owner, |it| it.resolve_part(part)).local_count;
+            let resolved = self.resolve_region(CodeRegion::Part, owner, |it| it.resolve_part(part));
+            (part.local_count, part.reads_others) = (resolved.local_count, resolved.reads_others);
         }
         for place in &mut program.layout.places {
             let exprs = place.condition.iter_mut().chain([&mut place.place]);
@@ -252,7 +257,7 @@ impl Resolver<'_> {
                 ErrorKind::EffectNotAllowed { what: format!("{name}()") }
             } else if needs.clock && region == CodeRegion::Condition {
                 ErrorKind::ClockInCondition
-            } else if needs.all_processes && !region.sees_all_processes() {
+            } else if needs.all_processes && !region.reads_all_processes() {
                 ErrorKind::RemoteVariable
             } else if needs.own_process && (region.sees_all_processes() || matches!(region, CodeRegion::Constant(_))) {
                 ErrorKind::FunctionNeedsProcess { name: name.to_owned() }

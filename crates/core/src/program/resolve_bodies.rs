@@ -262,7 +262,7 @@ impl Scope<'_> {
         let program = &self.declared.program;
         let is_process = matches!(object.kind, ExprKind::Role(_) | ExprKind::Constant(Datum::Process(_)));
         let is_field = !is_process && self.declared.field_names.contains(&name.name);
-        let sees_processes = self.region.sees_all_processes() || self.region == CodeRegion::Function;
+        let sees_processes = self.region.reads_all_processes() || self.region == CodeRegion::Function;
         let slot = index_of(program.variable_names.iter().map(String::as_str), &name.name).filter(|_| sees_processes);
         if let (ExprKind::Role(role), true) = (&object.kind, sees_processes) {
             if let Some(group) = program.role(Some(*role)).filter(|role| role.count.is_some()) {
@@ -291,7 +291,7 @@ impl Scope<'_> {
         if variables.contains(name) {
             return fail(*location, ErrorKind::RemoteVariable);
         }
-        let sees_processes = self.region.sees_all_processes() || self.region == CodeRegion::Function;
+        let sees_processes = self.region.reads_all_processes() || self.region == CodeRegion::Function;
         let known = variables.iter().filter(|_| sees_processes).chain(fields).map(String::as_str);
         if fields.is_empty() && !sees_processes {
             let message = format!("unknown field “{name}”; declare it in a record, as in “record Item({name})”");

@@ -53,12 +53,19 @@ pub enum CodeRegion {
     Observer,
     /// The section `picture`.
     Picture,
+    /// A part for Network. It reads its own process, and it may also read the others and the observer.
+    Part,
 }
 
 impl CodeRegion {
     /// Whether it is about all processes instead of one.
     pub fn sees_all_processes(self) -> bool {
         matches!(self, CodeRegion::Property | CodeRegion::Observer | CodeRegion::Picture)
+    }
+
+    /// Whether it may read the variables of any process, and those of the observer.
+    pub fn reads_all_processes(self) -> bool {
+        self.sees_all_processes() || self == CodeRegion::Part
     }
 }
 
@@ -275,9 +282,10 @@ impl<'d> Scope<'d> {
                     _ => {}
                 }
             }
-            ExprKind::Variable(Storage::Observer(_)) if !self.region.sees_all_processes() => {
+            ExprKind::Variable(Storage::Observer(_)) if !self.region.reads_all_processes() => {
                 return fail(location, ErrorKind::ObserverOnly { name });
             }
+            ExprKind::Variable(Storage::Observer(_)) => self.needs.all_processes = true,
             ExprKind::BuiltinName(BuiltinName::Me | BuiltinName::Others) | ExprKind::Inbox | ExprKind::Timers(_) => {
                 self.needs.own_process = true;
                 if self.region.sees_all_processes() {

@@ -406,7 +406,17 @@ impl DynAlgorithm for ProgramAlgorithm {
     }
 
     fn parts(&self, state: &dyn DynValue, env: &LocalEnv) -> ProcessParts {
-        ProcessState::downcast(state).map(|state| self.parts_of(state, env.clock)).unwrap_or_default()
+        ProcessState::downcast(state).map(|state| self.parts_of(state, env.clock, None)).unwrap_or_default()
+    }
+
+    /// The order of a program's lines matters, so all of its parts are worked out again.
+    fn observed_parts(&self, global: &DynGlobalState<'_>, env: &LocalEnv, parts: &mut ProcessParts) {
+        let role = self.setup.role_of(env.me);
+        let state = global.hosts().get(env.me.index()).and_then(|host| ProcessState::of_host(host));
+        let reads_others = self.program().parts.iter().any(|part| part.reads_others && is_visible(part.owner, role));
+        if let Some(state) = state.filter(|_| reads_others) {
+            *parts = self.parts_of(state, env.clock, Some(global));
+        }
     }
 
     fn declared_role(&self, process: ProcessId) -> Option<u8> {

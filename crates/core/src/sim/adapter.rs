@@ -437,6 +437,10 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
         parts
     }
 
+    fn observed_parts(&self, global: &DynGlobalState<'_>, env: &LocalEnv, parts: &mut ProcessParts) {
+        A::observed_parts(&self.typed_global_state(global), env.me, parts);
+    }
+
     fn shown_fields(&self, message: &dyn DynValue) -> Vec<(&'static str, Value)> {
         A::shown_fields(downcast(message))
     }

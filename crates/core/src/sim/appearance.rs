@@ -57,6 +57,12 @@ pub trait Appearance: Algorithm {
         add_default_parts(parts, &Self::VIEW);
     }
 
+    /// Adds to the parts of a process that is up what it can't know itself, such as that its value is stale. A fill
+    /// replaces the process's own. None of this is drawn in the view of a single process.
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        let _ = (all, process, parts);
+    }
+
     /// What happened in a step of this process, and why. With `None`, the view only says what was received and sent.
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
         Self::tell(step).map(|headline| Narration::new(headline, ""))
@@ -155,9 +161,19 @@ fn add_default_parts(parts: &mut ProcessParts, view: &ViewSpec) {
     }
 }
 
-/// What Network draws for a process in this state.
-pub fn parts_of(algorithm: &dyn DynAlgorithm, state: &dyn DynValue, env: &LocalEnv) -> PartsData {
-    algorithm.parts(state, env).data
+/// What Network draws for a process in this state. `observed` is the world that it's in, unless the picture may only
+/// show what the process knows.
+pub fn parts_of(
+    algorithm: &dyn DynAlgorithm,
+    state: &dyn DynValue,
+    env: &LocalEnv,
+    observed: Option<&World>,
+) -> PartsData {
+    let mut parts = algorithm.parts(state, env);
+    if let Some(world) = observed {
+        algorithm.observed_parts(&world.global_state(None), env, &mut parts);
+    }
+    parts.data
 }
 
 /// Ring or tree in which an algorithm arranges its processes.

@@ -273,6 +273,13 @@ pub trait DynAlgorithm {
         let _ = (state, env);
         ProcessParts::default()
     }
+    /// Adds the parts of a process that take a look at the other processes or the observer.
+    #[doc(hidden)]
+    fn observed_parts(&self, global: &DynGlobalState<'_>, env: &LocalEnv, parts: &mut ProcessParts) {
+        if let Some(inner) = self.wrapped() {
+            inner.observed_parts(global, env, parts);
+        }
+    }
     /// What happened in a step of a process, and why.
     fn narrate(&self, step: &ProcessStep<'_>) -> Option<Narration> {
         self.tell(step).map(|headline| Narration::new(headline, ""))

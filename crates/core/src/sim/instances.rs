@@ -380,6 +380,10 @@ impl DynAlgorithm for InstanceLayer {
         self.inner.parts(shown_state(state), env)
     }
 
+    fn observed_parts(&self, global: &DynGlobalState<'_>, env: &LocalEnv, parts: &mut ProcessParts) {
+        self.inner.observed_parts(&Projection::new(global).of(known_count(global) - 1), env, parts);
+    }
+
     fn counts_for(&self, state: &dyn DynValue, from: ProcessId, message: &dyn DynValue) -> Option<u8> {
         if downcast::<Numbered>(message).index + 1 != downcast::<Instances>(state).count() {
             return None;

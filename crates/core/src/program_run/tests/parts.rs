@@ -32,7 +32,7 @@ fn server_parts(lines: &str) -> PartsData {
 
 fn parts_at(run: &Run, process: u16) -> PartsData {
     let state = run.world.host(ProcessId(process)).unwrap().state.as_deref().unwrap();
-    parts_of(&**run.world.algorithm(), state, &LocalEnv { clock: Time(101_000), ..run.env(process) })
+    parts_of(&**run.world.algorithm(), state, &LocalEnv { clock: Time(101_000), ..run.env(process) }, Some(&run.world))
 }
 
 fn texts(data: &PartsData) -> Vec<&str> {
@@ -105,6 +105,15 @@ fn a_long_queue_counts_the_late_items_that_it_leaves_out() {
 }
 
 #[test]
+fn a_part_can_read_other_processes_except_in_a_view_of_its_own() {
+    let run = run("show Client:\n    me as good \"served\" when me in Server.callers\n    me as faint \"unsure\"");
+    let state = run.world.host(ProcessId(0)).unwrap().state.as_deref().unwrap();
+    let own_view = parts_of(&**run.world.algorithm(), state, &run.env(0), None);
+    let fills = [parts_at(&run, 0), parts_at(&run, 1), own_view].map(|data| data.fill.unwrap().text);
+    assert_eq!(fills, ["served", "unsure", "unsure"]);
+}
+
+#[test]
 fn a_part_that_fails_is_reported_and_the_others_are_drawn() {
     let data = server_parts("    show \"third\": jobs[2] as cells\n    show word as cells");
     assert!(data.failure.as_ref().is_some_and(|failure| failure.contains("line 12")), "{data:?}");
@@ -140,7 +149,6 @@ fn a_mistake_in_a_part_says_what_would_work() {
         ("    show jobs as tally(needs=it)", "“it”"),
         ("    show \"t\": now as clock", "turn=100 ms"),
         ("    show jobs as pile", "tally"),
-        ("    show \"a\": Client[1].word as cells", "process"),
         ("layout columns Clients", "did you mean “Client”"),
         ("layout circle\nlayout crowd", "line 12"),
         ("    show \"k\": [1] as key", "needs a hash ring"),

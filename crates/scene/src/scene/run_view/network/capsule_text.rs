@@ -10,6 +10,9 @@ use crate::trace::MessageRow;
 
 /// A capsule has at most this many characters, unless it has only the message's name.
 const MAX_CAPSULE_CHARS: usize = 11;
+/// On a long link of a network that is at least this wide, it can have more.
+const MAX_LONG_LINK_CHARS: usize = 18;
+const WIDE_NETWORK: f32 = 1_000.0;
 const MAX_NAME_CHARS: usize = 13;
 /// If there is only one kind of message, even a longer field says more than its name.
 const MAX_ONLY_KIND_CHARS: usize = 15;
@@ -71,8 +74,15 @@ impl Network<'_> {
         let link = self.layout.place(row.id.to) - self.layout.place(row.id.from);
         let has_room = link.y.abs() >= self.layout.radius
             || link.x.abs() >= 2.0 * self.layout.outer_radius() + 1.3 * text_width(&both, self.sizes.heading());
+        let is_long =
+            link.length() >= 3.0 * text_width(&both, self.sizes.heading()) && self.layout.area.w >= WIDE_NETWORK;
         let text = match () {
-            () if needs_name && has_room && fits(&both, MAX_CAPSULE_CHARS) => both.trim_end(),
+            () if needs_name
+                && has_room
+                && fits(&both, if is_long { MAX_LONG_LINK_CHARS } else { MAX_CAPSULE_CHARS }) =>
+            {
+                both.trim_end()
+            }
             () if algorithm.kinds().len() == 1 && fits(&detail, MAX_ONLY_KIND_CHARS) => &detail,
             () if (!needs_name || !field.is_empty()) && fits(&detail, MAX_CAPSULE_CHARS) => &detail,
             () if fits(name, MAX_NAME_CHARS) => name,

@@ -65,7 +65,10 @@ impl Network<'_> {
             if self.shape.is_some() && kind != TreeLinkKind::Unused {
                 self.labels.avoid_strongly(&line);
             }
-            list.polyline(line.clone(), stroke);
+            let is_idle = kind == TreeLinkKind::Unused && cuts == (false, false) && change.is_empty();
+            let width =
+                if is_idle && self.cast.is_declared() && self.input.process_count() > 3 { 0.7 } else { stroke.width };
+            list.polyline(line.clone(), Stroke { width, ..stroke });
             if kind == TreeLinkKind::Parent {
                 draw_arrowhead(list, (&path, 1.0), Tone::Ink1, 11.0 * self.sizes.scale);
             }

@@ -206,7 +206,7 @@ impl<'a> Network<'a> {
         let bands = self.draw_outlines(list);
         self.draw_ring(list, &flights);
         self.draw_links(list, &flights);
-        let traces = self.draw_traces(list, &flights);
+        let traces = self.draw_traces(list);
         let beliefs = self.draw_beliefs(list);
         self.draw_trails(list, &flights);
         if self.layout.is_crowd {

@@ -135,6 +135,10 @@ impl Network<'_> {
     /// Draws the time that is left on the main timer, in the color of the message that such a timer first sent.
     fn draw_timer(&mut self, list: &mut DisplayList, process: ProcessId, at: Point) {
         let Some((timer, is_in_table)) = self.main_timer(process) else { return };
+        // An algorithm that chooses its parts has put the timers that matter in its table.
+        if !is_in_table && self.cast.is_declared() {
+            return;
+        }
         let (recording, algorithm) = (self.input.recording, self.input.world.algorithm());
         let name = algorithm.timer_name(timer.timer);
         let mut rows = recording.rows(0, self.input.event.min(MAX_EVENTS_READ)).map(|(_, row)| row);

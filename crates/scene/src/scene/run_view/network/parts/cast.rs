@@ -199,7 +199,9 @@ impl PartsReader<'_> {
     ) -> Option<PartsData> {
         let clock = world.host(process)?.clock(now);
         let env = LocalEnv { me: process, process_count: world.plan().processes, clock };
-        let mut data = parts_of(&**world.algorithm(), state, &env);
+        let observed = Some(world).filter(|_| self.input.viewpoint().is_none());
+        let observed = observed.filter(|world| world.host(process).is_some_and(|host| host.state.is_some()));
+        let mut data = parts_of(&**world.algorithm(), state, &env, observed);
         if is_detailed {
             let finished =
                 |name: &str| self.outline.finished_quorum(event, process, name).map(|(_, cell)| cell.clone());
