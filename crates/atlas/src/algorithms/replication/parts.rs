@@ -5,8 +5,6 @@ use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 /// The color of whatever has no value yet.
 pub const SLATE: u32 = 4;
-/// The most entries of a log that are drawn.
-const MAX_ENTRIES: usize = 5;
 
 /// Values take blue, magenta, and green in turn, which leaves amber for waiting and red for what is wrong.
 pub fn value_color(value: u32) -> u32 {
@@ -26,16 +24,22 @@ pub fn entry_item(command: Option<Command>) -> PartItem {
     }
 }
 
-/// The newest entries of a log of this length, after an ellipsis if there are more. `entry` gets an index from 0.
-pub fn newest(length: usize, entry: impl FnMut(usize) -> Option<PartItem>) -> impl Iterator<Item = PartItem> {
-    let first = length.saturating_sub(MAX_ENTRIES);
-    let earlier = (first > 0).then(|| PartItem::new("…").style(PartStyle::Faint));
-    earlier.into_iter().chain((first..length).filter_map(entry))
+/// A log of commands, in which those after the first `settled` are dashed.
+pub fn command_log(parts: &mut ProcessParts, label: &'static str, log: &[Command], settled: u32) {
+    if log.is_empty() {
+        return parts.cells(label, [PartItem::new("empty").style(PartStyle::Faint)]);
+    }
+    parts.log(label, log.len(), |index| entry_item(log.get(index).copied()).pending(index >= settled as usize));
 }
 
-/// The newest commands of a log. Those after the first `settled` are dashed.
-pub fn log_items(log: &[Command], settled: u32) -> impl Iterator<Item = PartItem> {
-    newest(log.len(), move |index| Some(entry_item(Some(*log.get(index)?)).pending(index >= settled as usize)))
+/// What a client is waiting for, or else its last result.
+pub fn client_parts(parts: &mut ProcessParts, client: &Client) {
+    client_fill(parts, client);
+    if client.open.is_none() && client.number > 0 {
+        parts.column("", "");
+    } else {
+        parts.keep_room();
+    }
 }
 
 pub fn client_fill(parts: &mut ProcessParts, client: &Client) {

@@ -2,7 +2,7 @@
 
 use super::shard::ShardRole;
 use super::*;
-use crate::algorithms::replication::parts::newest;
+
 use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts, StatePicture};
 
 impl Appearance for Spanner {
@@ -56,9 +56,18 @@ impl Appearance for Spanner {
             PartItem::new(format!("{key}={value}")).under(timestamp).color_of(env.me)
         };
         let versions = &shard.versions.0;
-        let committed = newest(versions.len(), |index| versions.get(index).map(|&(at, value)| item(at, value)));
-        let locked = shard.lock.as_ref().map(|write| item(write.timestamp, write.value).pending(true));
-        parts.cells("", committed.chain(locked));
+        let locked = shard.lock.as_ref().map(|write| (write.timestamp, write.value));
+        parts.log("", versions.len() + usize::from(locked.is_some()), |index| {
+            let (at, value) = versions.get(index).copied().or(locked).unwrap_or_default();
+            item(at, value).pending(index >= versions.len())
+        });
+    }
+
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        if let Some((_, one, other)) = all.ghost().inversion.filter(|(client, ..)| *client == process) {
+            let [earlier, later] = [one.min(other), one.max(other)].map(|at| at / MILLISECOND);
+            parts.fill(PartItem::new(format!("got {earlier} after {later}")).style(PartStyle::Bad));
+        }
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {

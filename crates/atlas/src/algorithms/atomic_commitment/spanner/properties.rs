@@ -11,7 +11,7 @@ pub struct Ghost {
     /// For each client with a transaction under way: `max_timestamps` when it began.
     max_at_begin: Map<ProcessId, (u64, u64)>,
     /// First transaction with too small a timestamp: its client, its timestamp, and that of one that had ended before.
-    inversion: Option<(ProcessId, u64, u64)>,
+    pub(super) inversion: Option<(ProcessId, u64, u64)>,
 }
 
 impl Ghost {

@@ -4,7 +4,7 @@ use super::*;
 use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 pub(super) fn declare(process: &ThreePhaseCommit, parts: &mut ProcessParts) {
-    parts.place(u32::from(process.id != COORDINATOR));
+    parts.place(u32::from(process.id != COORDINATOR && !process.is_coordinator()));
     let has_taken_over = process.id != COORDINATOR && process.is_coordinator();
     let state = |name: &str| PartItem::new(if has_taken_over { format!("took over, {name}") } else { name.to_owned() });
     parts.fill(match process.state {
@@ -31,7 +31,7 @@ pub(super) fn declare(process: &ThreePhaseCommit, parts: &mut ProcessParts) {
             if index < reached { item.color(color) } else { item.style(PartStyle::Faint).pending(true) }
         });
     if process.state == Phase::Aborted {
-        parts.cells("", [PartItem::new("abort").color(1)]);
+        parts.cells("", [PartItem::new("abort").color(1)].into_iter().chain(phases.skip(1)));
     } else {
         parts.cells("", phases);
     }

@@ -25,6 +25,10 @@ impl Appearance for TwoPhaseCommit {
         parts::declare(self, parts, env);
     }
 
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        parts::declare_vote(all, process, parts);
+    }
+
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {
         view::state_row(self, env, options)
     }

@@ -1,6 +1,7 @@
 //! What Network draws: the coordinator’s votes, and each process’s state and log.
 
 use super::*;
+use crate::algorithms::replication::parts::SLATE;
 use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 pub(super) fn declare(process: &TwoPhaseCommit, parts: &mut ProcessParts, env: &LocalEnv) {
@@ -20,14 +21,20 @@ pub(super) fn declare(process: &TwoPhaseCommit, parts: &mut ProcessParts, env: &
             let pip = |voter: ProcessId| {
                 let pip = PartItem::new(voter);
                 if voted_no.contains(&voter) {
-                    pip.color(ABORT_COLOR).symbol(PartSymbol::Cross)
+                    pip.color(NO_COLOR).symbol(PartSymbol::Cross).pending(true)
                 } else {
                     pip.style(PartStyle::Good).pending(!voted_yes.contains(&voter))
                 }
             };
-            parts.tally("votes", participants.map(pip), u32::from(env.process_count) - 1);
-            let latest = log.latest_transaction;
-            parts.cells("log", log.outcome(latest).map(outcome_item));
+            let outcome = log.outcome(log.latest_transaction);
+
+            // The votes don't survive a crash.
+            if voting_on.is_none() && voted_yes.is_empty() && voted_no.is_empty() && outcome.is_some() {
+                parts.keep_room();
+            } else {
+                parts.tally("votes", participants.map(pip), u32::from(env.process_count) - 1);
+            }
+            parts.cells("log", outcome.map(outcome_item));
         }
         TwoPhaseCommit::Cohort(cohort) => {
             let phase = cohort.shown_phase();
@@ -39,17 +46,32 @@ pub(super) fn declare(process: &TwoPhaseCommit, parts: &mut ProcessParts, env: &
             });
 
             let open = ["commit?", "abort?"].into_iter().filter(|_| phase == Phase::Prepared);
-            parts.cells("voted yes", open.map(|name| PartItem::new(name).pending(true)));
+            parts.cells("", open.map(|name| PartItem::new(name).pending(true)));
         }
     }
 }
 
-/// Magenta, because an abort isn't an error.
-const ABORT_COLOR: u32 = 1;
+/// A participant's vote on its latest transaction, which its log no longer shows once it has decided.
+pub(super) fn declare_vote(all: &GlobalState<'_, TwoPhaseCommit>, process: ProcessId, parts: &mut ProcessParts) {
+    let Some(TwoPhaseCommit::Cohort(cohort)) = all.process(process) else { return };
+    let transaction = cohort.latest_transaction();
+    let has_refused = matches!(all.process(COORDINATOR), Some(TwoPhaseCommit::Coordinator(coordinator))
+    if coordinator.log.latest_transaction == transaction && coordinator.voted_no.contains(&process));
+    let has_agreed = all.ghost().voted_yes.get(&transaction).is_some_and(|voters| voters.contains(&process));
+    if has_refused {
+        parts.fill(PartItem::new("aborted").color(NO_COLOR).symbol(PartSymbol::Cross));
+        parts.cells("", [PartItem::new("voted no").color(NO_COLOR)]);
+    } else {
+        parts.cells("", has_agreed.then(|| PartItem::new("voted yes").color(2)));
+    }
+}
+
+/// Magenta, because a no vote isn't an error.
+const NO_COLOR: u32 = 1;
 
 fn outcome_item(outcome: Outcome) -> PartItem {
     match outcome {
         Outcome::Commit => PartItem::new("committed").style(PartStyle::Good),
-        Outcome::Abort => PartItem::new("aborted").color(ABORT_COLOR).symbol(PartSymbol::Cross),
+        Outcome::Abort => PartItem::new("aborted").color(SLATE).symbol(PartSymbol::Cross),
     }
 }

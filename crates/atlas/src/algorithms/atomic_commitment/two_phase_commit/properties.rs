@@ -6,7 +6,7 @@ use crate::sim::prelude::*;
 /// What the observer remembers of every transaction, also of processes that have crashed since.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
-    voted_yes: Map<Transaction, Set<ProcessId>>,
+    pub(super) voted_yes: Map<Transaction, Set<ProcessId>>,
     decided: Map<(Transaction, ProcessId), Outcome>,
     /// The first process that decided otherwise than another on a transaction.
     conflict: Option<(Transaction, ProcessId)>,

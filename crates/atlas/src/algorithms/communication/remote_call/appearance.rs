@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::sim::{NetworkLayout, PartItem, PartStyle, PartSymbol, ProcessParts};
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for RemoteCall {
     const TAKEAWAY: &'static str = "Retrying a call is safe only if the server can recognize duplicates.";
@@ -10,7 +10,6 @@ impl Appearance for RemoteCall {
 
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
-        .layout(NetworkLayout::Columns, &["", ""])
         .tiers(&[&["idle"], &["server"]])
         .playground(PlaygroundSpec::new().values(RequestValues::Default).every(5))
         .columns(&[
@@ -36,7 +35,7 @@ impl Appearance for RemoteCall {
 
     fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
         let Stable { number, total, answered } = &self.stable;
-        parts.place(u32::from(self.is_server));
+
         if self.is_server {
             let reply = |(client, last): (&ProcessId, &Answered)| {
                 PartItem::new(format!("{client}’s call {}", last.number))
@@ -44,7 +43,7 @@ impl Appearance for RemoteCall {
                     .style(PartStyle::Good)
             };
             parts.fill(if options.no_memory {
-                PartItem::new("ignores past calls").style(PartStyle::Bad)
+                PartItem::new("forgetful").style(PartStyle::Active).symbol(PartSymbol::Question)
             } else {
                 PartItem::new("server").style(PartStyle::Active).symbol(PartSymbol::Flag)
             });
@@ -61,6 +60,29 @@ impl Appearance for RemoteCall {
             parts.fill(PartItem::new("has no answer").style(PartStyle::Waiting).symbol(PartSymbol::Question));
             parts.cells("", open.map(|item| item.style(PartStyle::Waiting).pending(true)));
         }
+    }
+
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        if !all.process(process).is_some_and(|state| state.is_server) {
+            return;
+        }
+        let ghost = all.ghost();
+        if ghost.executed_twice.is_some() {
+            parts.fill(PartItem::new("charged twice").style(PartStyle::Bad));
+        }
+
+        let calls = &ghost.execution_counts;
+        parts.log("executed", calls.len(), |index| {
+            let Some((&(client, number), &count)) = calls.iter().nth_back(calls.len() - 1 - index) else {
+                return PartItem::new("");
+            };
+            let item = PartItem::new(format!("{client}’s call {number}"));
+            if count > 1 {
+                item.under(format!("{count} times")).style(PartStyle::Bad)
+            } else {
+                item.under("once").style(PartStyle::Active)
+            }
+        });
     }
 
     fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {

@@ -7,9 +7,9 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     /// How often each call was executed since the client made it.
-    execution_counts: Map<(ProcessId, u32), u32>,
+    pub(super) execution_counts: Map<(ProcessId, u32), u32>,
     /// The first call that was executed again.
-    executed_twice: Option<(ProcessId, u32)>,
+    pub(super) executed_twice: Option<(ProcessId, u32)>,
     /// The first call that had an answer without being executed.
     false_answer: Option<(ProcessId, u32)>,
 }

@@ -26,21 +26,21 @@ impl Appearance for BenOr {
     }
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+        if self.halted && self.decided.is_none() {
+            return parts.fill(PartItem::new("halted").color(SLATE));
+        }
         let round = self.round;
         let proposals = self.proposals.get(&round).filter(|_| self.proposed && !options.no_coin);
         parts.fill(match self.decided {
             Some(value) => PartItem::new(format!("decided {value}")).color(value).symbol(PartSymbol::Check),
             None if proposals.is_some_and(|proposals| proposals.values().all(Option::is_none)) => {
-                PartItem::new(format!("has {}, may flip a coin", self.value))
-                    .color(self.value)
-                    .symbol(PartSymbol::Question)
+                PartItem::new(format!("has {}, may toss", self.value)).color(self.value).symbol(PartSymbol::Question)
             }
-            None => PartItem::new(format!("has {} in round {round}", self.value)).color(self.value),
+            None => PartItem::new(format!("has {}", self.value)).color(self.value),
         });
 
-        if let Some(value) = self.decided {
-            let decision = PartItem::new(value).under(format!("in round {}", self.decision_round)).color(value);
-            return parts.cells("", [decision]);
+        if self.decided.is_some() {
+            return;
         }
 
         let needs = u32::from(env.process_count).saturating_sub(options.failures as u32);
@@ -52,8 +52,26 @@ impl Appearance for BenOr {
             let missing = (values.len()..usize::from(env.process_count)).map(|_| PartItem::new("").pending(true));
             parts.tally(label, values.iter().map(pip).chain(missing), needs);
         };
-        tally("reports", self.reports.get(&round).into_iter().flat_map(Map::values).copied().map(Some).collect());
-        tally("proposals", self.proposals.get(&round).into_iter().flat_map(Map::values).copied().collect());
+        if self.proposed {
+            tally("proposals", self.proposals.get(&round).into_iter().flat_map(Map::values).copied().collect());
+        } else {
+            tally("reports", self.reports.get(&round).into_iter().flat_map(Map::values).copied().map(Some).collect());
+        }
+    }
+
+    /// Each finished round had a majority for one value, or else left everything to the coins.
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        let Some(state) = all.process(process) else { return };
+        let finished = if state.decided.is_some() { state.decision_round } else { state.round.saturating_sub(1) };
+        parts.log("", finished as usize, |index| {
+            let round = index as u32 + 1;
+            let item = match all.ghost().proposed.get(&round) {
+                Some(value) => PartItem::new(value).color(*value),
+                None if all.options().no_coin => PartItem::new("split").color(SLATE),
+                None => PartItem::new("coin").color(3),
+            };
+            item.under(format!("round {round}"))
+        });
     }
 
     fn state_row(&self, env: &LocalEnv, _: &Self::Options) -> StateRow {

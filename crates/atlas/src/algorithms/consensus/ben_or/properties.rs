@@ -8,7 +8,7 @@ use crate::sim::prelude::*;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     /// The value that was first proposed in each round.
-    proposed: Map<u32, u32>,
+    pub(super) proposed: Map<u32, u32>,
     /// First process that proposed a second value in a round, with that round.
     proposal_conflict: Option<(ProcessId, u32)>,
     decisions: AgreementMonitor,

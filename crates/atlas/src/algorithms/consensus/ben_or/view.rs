@@ -16,8 +16,8 @@ pub const VIEW: ViewSpec = ViewSpec::new()
         StateColumn::new("k").shown_as("round"),
     ])
     .messages(&[
-        MessageLabel::new("REPORT", "value {x} · round {k}").phase(REPORTING),
-        MessageLabel::new("PROPOSAL", "{v} · round {k}").phase(PROPOSING),
+        MessageLabel::new("REPORT", "value {x} · round {k}").capsule("x").phase(REPORTING),
+        MessageLabel::new("PROPOSAL", "{v} · round {k}").capsule("v").phase(PROPOSING),
     ])
     .phases(&[&[REPORTING, PROPOSING, ENDING]])
     .meanings(&[

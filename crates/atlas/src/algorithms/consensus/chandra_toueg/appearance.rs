@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::algorithms::replication::parts::value_color;
-use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts};
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for ChandraToueg {
     const TAKEAWAY: &'static str = "False suspicions can delay a decision, but overlapping majorities keep it safe.";
@@ -36,22 +36,22 @@ impl Appearance for ChandraToueg {
             None => PartItem::new(format!("in round {round}")),
         });
 
-        let origin = if self.ts == 0 { "own input".to_owned() } else { format!("from round {}", self.ts) };
-        parts.cells("", [PartItem::new(format!("estimate {}", self.x)).under(origin).color(value_color(self.x))]);
-        if coordinator == env.me {
-            parts.column("", "Quorum");
-        } else {
-            parts.keep_room();
-        }
+        let origin = match self.ts {
+            _ if self.decided.is_some() => "decided".to_owned(),
+            0 => "own input".to_owned(),
+            adopted => format!("from round {adopted}"),
+        };
+        parts.cells("", [PartItem::new(self.x).under(origin).color(value_color(self.x))]);
 
-        let previous = (round > 1).then(|| coordinator_of(round - 1, env.process_count));
-        if let Some(previous) = previous.filter(|previous| *previous != env.me) {
-            parts.belief(
-                previous,
-                PartItem::new(format!("gave up on {previous}")).style(PartStyle::Waiting).symbol(PartSymbol::Question),
-                Claim::Unjudged,
-            );
+        // A coordinator counts replies. The others show how the coordinator has rotated.
+        if coordinator == env.me && self.decided.is_none() {
+            return parts.column("", "Quorum");
         }
+        parts.log("coordinators", round as usize, |index| {
+            let number = index as u32 + 1;
+            let item = PartItem::new(coordinator_of(number, env.process_count)).under(format!("round {number}"));
+            if number < round { item.lost(true) } else { item.color(3) }
+        });
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {

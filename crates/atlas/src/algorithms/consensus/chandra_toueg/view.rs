@@ -18,10 +18,10 @@ pub const VIEW: ViewSpec = ViewSpec::new()
         StateColumn::new("Timeout").shown_as("timeout").timer(&["patience"]).note("time left"),
     ])
     .messages(&[
-        MessageLabel::new("ESTIMATE", "value {x} · timestamp {ts} · round {r}").phase(ESTIMATING),
-        MessageLabel::new("PROPOSE", "value {v} · round {r}").phase(PROPOSING),
+        MessageLabel::new("ESTIMATE", "value {x} · timestamp {ts} · round {r}").capsule("x").phase(ESTIMATING),
+        MessageLabel::new("PROPOSE", "value {v} · round {r}").capsule("v").phase(PROPOSING),
         MessageLabel::new("REPLY", "{taken} · round {r}").phase(ACKNOWLEDGING).reply().like("PROPOSE"),
-        MessageLabel::new("DECIDE", "value {v}").phase(DECIDING),
+        MessageLabel::new("DECIDE", "value {v}").capsule("v").phase(DECIDING),
     ])
     .phases(&[&[ESTIMATING, PROPOSING, ACKNOWLEDGING, DECIDING]])
     .meanings(&[

@@ -5,7 +5,7 @@ use std::fmt;
 use orrery_core::internal::listed;
 
 use super::*;
-use crate::algorithms::replication::parts::newest;
+
 use crate::sim::{PartItem, PartSymbol, ProcessParts, StatePicture};
 
 impl Appearance for EPaxos {
@@ -26,31 +26,29 @@ impl Appearance for EPaxos {
         let fill = match self.leading.last() {
             None => PartItem::new("replica"),
             Some(attempt) if attempt.ballot.round > 0 => PartItem::new("recovering").symbol(PartSymbol::Question),
-            Some(Attempt { phase: Phase::Accept, .. }) => PartItem::new("on the slow path").symbol(PartSymbol::Pause),
-            Some(_) => PartItem::new("tries the fast path").symbol(PartSymbol::Play),
+            Some(Attempt { phase: Phase::Accept, .. }) => PartItem::new("slow path").symbol(PartSymbol::Pause),
+            Some(_) => PartItem::new("fast path").symbol(PartSymbol::Play),
         };
         let has_led = self.vote(Instance { number: 1, leader: env.me }).is_some();
         parts.fill(if has_led { fill.color_of(env.me) } else { fill });
 
         // The executed commands come first, in their order, and the others are dashed.
         let item = |instance: Instance| {
-            let proposal = &self.vote(instance)?.proposal;
-            let dependency = proposal
-                .deps
-                .iter()
-                .next_back()
-                .map(|other| self.vote(*other).map_or(other.to_string(), |vote| vote.proposal.command.to_string()));
-            let note = dependency.map_or("no conflict".to_owned(), |name| format!("needs {name}"));
-            Some(PartItem::new(proposal.command).under(note).color_of(instance.leader))
+            let Some(Vote { proposal, .. }) = self.vote(instance) else { return PartItem::new(instance) };
+            let note = match proposal.deps.iter().as_slice() {
+                [] => format!("{instance}"),
+                [other] => format!("{instance} → {other}"),
+                several => format!("{instance} needs {}", several.len()),
+            };
+            PartItem::new(proposal.command).under(note).color_of(instance.leader)
         };
         let waiting: Vec<Instance> = self.unexecuted().collect();
         let done = self.executed.len();
-        let commands = newest(done + waiting.len(), |index| match index.checked_sub(done) {
-            None => item(*self.executed.get(index)?),
-            Some(index) => Some(item(*waiting.get(index)?)?.pending(true)),
+        parts.log("", done + waiting.len(), |index| {
+            let instance = self.executed.get(index).or_else(|| waiting.get(index - done));
+            instance.map_or(PartItem::new(""), |instance| item(*instance)).pending(index >= done)
         });
-        parts.cells("", commands);
-        parts.column("replies", "Replies");
+        parts.column("", "Replies");
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {

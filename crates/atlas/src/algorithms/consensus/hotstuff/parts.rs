@@ -1,7 +1,7 @@
 //! What Network draws for a replica: how far each of its newest blocks has come, and a leader’s votes.
 
 use super::*;
-use crate::algorithms::replication::parts::newest;
+
 use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 pub(super) fn declare(replica: &HotStuff, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
@@ -15,9 +15,8 @@ pub(super) fn declare(replica: &HotStuff, parts: &mut ProcessParts, env: &LocalE
         }
     };
     parts.fill(match led_view {
-        Some(led) => PartItem::new(format!("{} view {led}", if led < view { "led" } else { "leads" }))
-            .color(1)
-            .symbol(PartSymbol::Flag),
+        Some(led) if led < view => PartItem::new(format!("led view {led}")),
+        Some(led) => PartItem::new(format!("leads view {led}")).color(1).symbol(PartSymbol::Flag),
         None => PartItem::new(format!("in view {view}")),
     });
 
@@ -25,8 +24,10 @@ pub(super) fn declare(replica: &HotStuff, parts: &mut ProcessParts, env: &LocalE
     let [committed, locked, certified] =
         [&replica.committed, &replica.locked, &replica.highest].map(|block| chain.common_len(&block.chain));
     let block = |index: usize| {
-        let item = PartItem::new(chain.get(index)?.command.map_or(String::new(), |value| format!("x={value}")));
-        Some(if index < committed {
+        let name =
+            |entry: &block::Entry| entry.command.map_or(format!("#{}", entry.view), |value| format!("x={value}"));
+        let item = PartItem::new(chain.get(index).map(name).unwrap_or_default());
+        if index < committed {
             item.style(PartStyle::Good).under("final")
         } else if index < locked {
             item.style(PartStyle::Active).symbol(PartSymbol::Lock).under("locked")
@@ -34,9 +35,9 @@ pub(super) fn declare(replica: &HotStuff, parts: &mut ProcessParts, env: &LocalE
             item.under("QC")
         } else {
             item.color(3).pending(true).under("new")
-        })
+        }
     };
-    parts.cells("", newest(chain.len(), block));
+    parts.log("", chain.len(), block);
     if led_view.is_none() {
         parts.keep_room();
     } else {

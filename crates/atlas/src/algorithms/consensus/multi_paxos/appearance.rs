@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::replication::parts::{entry_item, newest};
+use crate::algorithms::replication::parts::entry_item;
 use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for MultiPaxos {
@@ -23,15 +23,16 @@ impl Appearance for MultiPaxos {
     }
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts.place(u32::from(matches!(self.leadership, Leading::No)));
         match self.leadership {
-            Leading::No => parts.fill(PartItem::new("acceptor")),
+            Leading::No => parts.fill(match self.stable.promised {
+                Some(ballot) => PartItem::new(format!("promised {ballot}")),
+                None => PartItem::new("acceptor"),
+            }),
             Leading::Preparing { .. } => {
                 parts.fill(PartItem::new("in phase 1").color_of(env.me).symbol(PartSymbol::Question))
             }
-            Leading::Yes { .. } => parts.fill(PartItem::new("leader in phase 2").color_of(env.me)),
-        }
-        if let Some(ballot) = self.stable.promised {
-            parts.outline(PartItem::new(format!("promised {ballot}")).color_of(ballot.proposer), [env.me]);
+            Leading::Yes { .. } => parts.fill(PartItem::new("in phase 2").color_of(env.me)),
         }
 
         let log = &self.stable.log;
@@ -41,9 +42,9 @@ impl Appearance for MultiPaxos {
                 Some(slot) => entry_item(slot.command).color_of(slot.ballot.proposer).pending(number > self.committed),
                 None => PartItem::new("gap").style(PartStyle::Bad).pending(true),
             };
-            Some(item.under(format!("slot {number}")))
+            item.under(format!("slot {number}"))
         };
-        parts.cells("", newest(log.keys().next_back().map_or(0, |last| *last as usize), slot));
+        parts.log("", log.keys().next_back().map_or(0, |last| *last as usize), slot);
         if matches!(self.leadership, Leading::No) {
             parts.keep_room();
         } else {

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::algorithms::consensus::narration::{entry_text, fields_with};
+use crate::sim::NetworkLayout;
 
 pub(super) const PREPARING: &str = "Phase 1: Prepare";
 pub(super) const ACCEPTING: &str = "Phase 2: Accept";
@@ -9,6 +10,7 @@ pub(super) const COMMITTING: &str = "Commit";
 
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
+    .layout(NetworkLayout::Rows, &["leader", "acceptors"])
     .playground(PlaygroundSpec::new().requests(&["write", "read"]).processes(5).every(15))
     .columns(&[
         StateColumn::new("promised").note("highest ballot"),
@@ -26,7 +28,7 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
         MessageLabel::new("REQUEST", "{command}"),
         MessageLabel::new("PREPARE", "ballot {b} · from slot {from}").phase(PREPARING),
         MessageLabel::new("PROMISE", "{b} · accepted {accepted}").phase(PREPARING).reply(),
-        MessageLabel::new("ACCEPT", "slot {slot} · {command} · ballot {b}").phase(ACCEPTING),
+        MessageLabel::new("ACCEPT", "slot {slot} · {command} · ballot {b}").capsule("command").phase(ACCEPTING),
         MessageLabel::new("ACCEPTED", "slot {slot}").phase(ACCEPTING).reply(),
         MessageLabel::new("NACK", "promised {promised}").reply(),
         MessageLabel::new("COMMIT", "up to slot {committed} · {purpose}").heartbeat(),

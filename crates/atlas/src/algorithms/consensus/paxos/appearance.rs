@@ -27,6 +27,10 @@ impl Appearance for Paxos {
         parts::declare(self, parts, env);
     }
 
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        parts::declare_quorums(all, process, parts);
+    }
+
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {
         view::state_row(self, env, options)
     }

@@ -1,40 +1,90 @@
 //! What Network draws for a process: the majorities that it belongs to, its value, and its tallies.
 
 use super::*;
-use crate::algorithms::replication::parts::{SLATE, value_color};
+use crate::algorithms::replication::parts::value_color;
 use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
+
+/// How many ballots are searched for a chosen value.
+const RECENT_BALLOTS: usize = 64;
 
 pub(super) fn declare(process: &Paxos, parts: &mut ProcessParts, env: &LocalEnv) {
     parts.fill(fill(process));
 
-    // A value can't get lost, because these two sets overlap once both are majorities.
+    // An acceptor's card holds its latest vote, and its promise if that is for a later ballot.
     let Stable { promised, accepted, .. } = process.stable;
-    if let Some(Vote { value, .. }) = accepted {
-        parts.outline(PartItem::new(format!("accepted {value}")).color(value_color(value)), [env.me]);
+    let vote = accepted.map(|Vote { ballot, value }| {
+        PartItem::new(format!("accepted {value}")).under(format!("in {ballot}")).color(value_color(value))
+    });
+    let promise = promised.filter(|ballot| accepted.is_none_or(|vote| vote.ballot < *ballot));
+    let promise = promise.map(|ballot| PartItem::new("promised").under(ballot).style(PartStyle::Waiting));
+    parts.cells("", vote.into_iter().chain(promise));
+
+    // In phase 1, each pip is the value that a promise reported.
+    let has_proposed = (*process.learned).as_ref().is_some_and(|learned| learned.ballot.proposer == env.me);
+    match &process.attempt {
+        Some(attempt) if attempt.value.is_none() => {
+            let pip = |vote: &Option<Vote>| match vote {
+                Some(vote) => PartItem::new(vote.value).color(value_color(vote.value)),
+                None => PartItem::new("–").style(PartStyle::Waiting),
+            };
+            let silent =
+                (attempt.promises.len()..usize::from(env.process_count)).map(|_| PartItem::new("").pending(true));
+            parts.tally(
+                "promises",
+                attempt.promises.values().map(pip).chain(silent),
+                u32::from(process.quorums.promises),
+            );
+        }
+        Some(_) => parts.column("", "votes"),
+        None if has_proposed || process.quorums.fast_votes.is_some() => parts.column("", "votes"),
+        None => parts.keep_room(),
     }
-    if let Some(ballot) = promised {
-        parts.outline(PartItem::new(format!("promised {ballot}")).style(PartStyle::Waiting), [env.me]);
+}
+
+/// Outlines the quorum that chose a value, and the quorum of a later ballot, which has to overlap it.
+pub(super) fn declare_quorums(all: &GlobalState<'_, Paxos>, process: ProcessId, parts: &mut ProcessParts) {
+    if all.live().next().is_none_or(|(first, _)| first != process) {
+        return;
     }
 
-    // A proposer shows its promises, each in the color of the value that it reported.
-    let has_proposed = (*process.learned).as_ref().is_some_and(|learned| learned.ballot.proposer == env.me);
-    if let Some(attempt) = &process.attempt {
-        let pip = |(acceptor, vote): (&ProcessId, &Option<Vote>)| {
-            PartItem::new(acceptor).color(vote.map_or(SLATE, |vote| value_color(vote.value)))
-        };
-        let silent = ProcessId::all(env.process_count).filter(|acceptor| !attempt.promises.contains_key(acceptor));
-        let pips = attempt.promises.iter().map(pip).chain(silent.map(|acceptor| PartItem::new(acceptor).pending(true)));
-        parts.tally("promises", pips, u32::from(process.quorums.promises));
-    } else if has_proposed {
-        parts.column("promises", "promises");
-    } else {
-        let item = |Vote { ballot, value }| PartItem::new(value).under(ballot).color(value_color(value));
-        parts.cells("accepted", accepted.map(item));
+    // The recent ballots in which a quorum has accepted a value, from the lowest up.
+    let ghost = all.ghost();
+    let quorums = Quorums::for_properties(all.options(), all.count());
+    let fast = ghost
+        .accepted_fast
+        .iter()
+        .filter(|(_, voters)| quorums.fast_votes.is_some_and(|size| voters.len() >= usize::from(size)));
+    let classic = ghost.votes.iter().skip(ghost.votes.len().saturating_sub(RECENT_BALLOTS));
+    let classic = classic.filter(|(_, voters)| voters.len() >= usize::from(quorums.votes));
+    let chosen: Vec<_> = fast
+        .map(|(value, voters)| ((fast::FAST_BALLOT, *value), voters))
+        .chain(classic.map(|(vote, voters)| (*vote, voters)))
+        .collect();
+
+    let first = chosen.first();
+    if let Some(&((ballot, value), voters)) = first {
+        parts.outline(
+            PartItem::new(format!("chose {value} in {ballot}")).color(value_color(value)),
+            voters.iter().copied(),
+        );
+        if let Some(((_, other), voters)) = chosen.iter().find(|((_, other), _)| *other != value) {
+            return parts
+                .outline(PartItem::new(format!("also chose {other}")).style(PartStyle::Bad), voters.iter().copied());
+        }
     }
-    if process.attempt.is_some() || has_proposed || process.quorums.fast_votes.is_some() {
-        parts.column("accepts", "votes");
-    } else {
-        parts.keep_room();
+
+    // The later quorum is that of the highest open ballot, or else of the last one that succeeded.
+    let attempts = all.live().filter_map(|(_, proposer)| proposer.attempt.as_ref());
+    let later = attempts
+        .filter(|attempt| attempt.promises.len() > 1 && first.is_none_or(|((ballot, _), _)| *ballot < attempt.ballot));
+    if let Some(attempt) = later.max_by_key(|attempt| attempt.ballot) {
+        let tag = PartItem::new(format!("promised {}", attempt.ballot)).style(PartStyle::Waiting);
+        parts.outline(tag, attempt.promises.keys().copied());
+    } else if let [_, .., ((ballot, value), voters)] = chosen[..] {
+        parts.outline(
+            PartItem::new(format!("kept {value} in {ballot}")).style(PartStyle::Waiting),
+            voters.iter().copied(),
+        );
     }
 }
 

@@ -17,9 +17,9 @@ pub struct Ghost {
     /// The first who learned another value.
     conflict: Option<(ProcessId, u32)>,
     /// All acceptors of each value in the fast ballot.
-    accepted_fast: Added<Tally>,
+    pub(super) accepted_fast: Added<Tally>,
     /// Acceptors by classic ballot and value. A proposer that has lost its disk may use one ballot for two values.
-    votes: Undigested<Map<(Ballot, u32), Set<ProcessId>>>,
+    pub(super) votes: Undigested<Map<(Ballot, u32), Set<ProcessId>>>,
 }
 
 impl Ghost {

@@ -50,11 +50,11 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .messages(&[
         MessageLabel::new("PREPARE", "{b}").phase(PREPARING),
         MessageLabel::new("PROMISE", "{b} · accepted {accepted}").phase(PREPARING).reply(),
-        MessageLabel::new("ACCEPT", "{b} · value {v}").phase(ACCEPTING),
-        MessageLabel::new("ACCEPTED", "{b} · value {v}").like("ACCEPTED").reply(),
+        MessageLabel::new("ACCEPT", "{b} · value {v}").capsule("v").phase(ACCEPTING),
+        MessageLabel::new("ACCEPTED", "{b} · value {v}").capsule("v").like("ACCEPTED").reply(),
         MessageLabel::new("NACK", "{b} · promised {promised}").reply(),
         MessageLabel::new("ANY", "{b}").phase(OPENING),
-        MessageLabel::new("PROPOSAL", "value {v}").phase(FAST_ACCEPTING).like("ACCEPT"),
+        MessageLabel::new("PROPOSAL", "value {v}").capsule("v").phase(FAST_ACCEPTING).like("ACCEPT"),
     ])
     .phases(&[&[PREPARING, ACCEPTING, LEARNING], &[OPENING, FAST_ACCEPTING, LEARNING]])
     .unsaved(&[("volatile-acceptor", "promised"), ("volatile-acceptor", "accepted")])

@@ -1,11 +1,12 @@
 //! What Network draws: a replica’s phase, log, and quorum, and the replies that a client has.
 
 use super::*;
-use crate::algorithms::replication::parts::{client_fill, entry_item, newest, value_color};
+use crate::algorithms::replication::parts::{client_fill, entry_item, value_color};
 use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 pub(super) fn declare(process: &Pbft, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
-    parts.place(u32::from(env.me.0 < options.replicas));
+    // Every replica talks to every other, so no process goes in the middle.
+    parts.place(1);
     match process {
         Pbft::Replica(replica) => replica_parts(replica, parts, options),
         Pbft::Client(client) => client_parts(client, parts, env, options),
@@ -29,14 +30,12 @@ fn replica_parts(replica: &Replica, parts: &mut ProcessParts, options: &Options)
     });
 
     let last = replica.slots.keys().next_back().map_or(0, |last| *last as usize).max(replica.executed.len());
-    let entry = |index: usize| {
-        Some(match (replica.executed.get(index), replica.slots.get(&(index as u32 + 1))) {
-            (Some(request), _) => entry_item(*request),
-            (None, Some(slot)) => entry_item(slot.request).pending(true),
-            (None, None) => PartItem::new("gap").pending(true),
-        })
+    let entry = |index: usize| match (replica.executed.get(index), replica.slots.get(&(index as u32 + 1))) {
+        (Some(request), _) => entry_item(*request),
+        (None, Some(slot)) => entry_item(slot.request).pending(true),
+        (None, None) => PartItem::new("gap").pending(true),
     };
-    parts.cells("", newest(last, entry));
+    parts.log("", last, entry);
     quorum_parts(replica, parts, options);
 }
 

@@ -15,7 +15,7 @@ pub(super) const CATCHING_UP: &str = "Catching up";
 
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
-    .layout(NetworkLayout::Rows, &["", ""])
+    .layout(NetworkLayout::Circle, &["", ""])
     .tiers(&[&["client"]])
     .playground(PlaygroundSpec::new().processes(6).parameters(&[("clients", 2)]).requests(&["write", "read"]).every(12))
     .columns(&[
@@ -33,10 +33,12 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
     ])
     .messages(&[
         MessageLabel::new("REQUEST", "{command}").phase(REQUESTING),
-        MessageLabel::new("PRE-PREPARE", "seq {number} · {request} · view {view}").phase(PRE_PREPARING),
+        MessageLabel::new("PRE-PREPARE", "seq {number} · {request} · view {view}")
+            .capsule("request")
+            .phase(PRE_PREPARING),
         MessageLabel::new("PREPARE", "seq {number} · {request}").phase(PREPARING),
         MessageLabel::new("COMMIT", "seq {number} · {request}").phase(COMMITTING),
-        MessageLabel::new("REPLY", "value {value}").phase(REPLYING).reply().like("REQUEST"),
+        MessageLabel::new("REPLY", "value {value}").capsule("value").phase(REPLYING).reply().like("REQUEST"),
         MessageLabel::new("CHECKPOINT", "seq {number}"),
         MessageLabel::new("VIEW-CHANGE", "view {view} · prepared {prepared}").phase(VIEW_CHANGE),
         MessageLabel::new("NEW-VIEW", "view {view} · {requests}").phase(VIEW_CHANGE).like("VIEW-CHANGE"),

@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a general.
 
 use super::*;
-use crate::algorithms::replication::parts::{SLATE, newest};
+use crate::algorithms::replication::parts::SLATE;
 use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for TwoGenerals {
@@ -24,7 +24,6 @@ impl Appearance for TwoGenerals {
     }
 
     fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
-        parts.place(u32::from(!self.is_proposer));
         parts.fill(match (self.decision, self.plan) {
             (Some(Decision::Attack), _) => PartItem::new("attacks").color(1).symbol(PartSymbol::Up),
             (Some(Decision::Hold), _) => PartItem::new("stays in camp").color(SLATE).symbol(PartSymbol::Pause),
@@ -38,7 +37,7 @@ impl Appearance for TwoGenerals {
             let item = PartItem::new(if number == 1 { "plan" } else { "ACK" });
             let is_own = (number % 2 == 1) == self.is_proposer;
             let is_sent = if number == 1 { self.plan.is_some() } else { self.got.contains(&(number - 1)) };
-            Some(if self.got.contains(&number) {
+            if self.got.contains(&number) {
                 item.style(PartStyle::Good).under("received")
             } else if is_own && self.got.contains(&(number + 1)) {
                 item.style(PartStyle::Good).under("arrived")
@@ -46,10 +45,18 @@ impl Appearance for TwoGenerals {
                 item.style(PartStyle::Waiting).symbol(PartSymbol::Question).under("sent")
             } else {
                 item.pending(true).under(if is_own { "not sent" } else { "missing" })
-            })
+            }
         };
         let reached = self.got.iter().next_back().map_or(0, |last| *last) + 3;
-        parts.cells("handshake", newest(options.length.min(reached) as usize, message));
+        parts.log("handshake", options.length.min(reached) as usize, message);
+    }
+
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        let has_decided = |general: &Self, decision| general.decision == Some(decision);
+        let attacks = all.process(process).is_some_and(|general| has_decided(general, Decision::Attack));
+        if attacks && all.live().any(|(_, other)| has_decided(other, Decision::Hold)) {
+            parts.fill(PartItem::new("attacks alone").style(PartStyle::Bad).symbol(PartSymbol::Up));
+        }
     }
 
     fn state_row(&self, _: &LocalEnv, _: &Self::Options) -> StateRow {

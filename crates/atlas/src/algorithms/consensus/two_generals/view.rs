@@ -1,7 +1,6 @@
 //! The state table, message labels, and phases of the two generals.
 
 use super::*;
-use crate::sim::NetworkLayout;
 
 pub const PROPOSING: &str = "Propose";
 pub const ACKNOWLEDGING: &str = "Acknowledge";
@@ -9,7 +8,6 @@ pub const DECIDING: &str = "Decide";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
-    .layout(NetworkLayout::Columns, &["", ""])
     .playground(PlaygroundSpec::new().manual().opening(&[(1, A, "propose")]).values(RequestValues::Default))
     .columns(&[
         StateColumn::new("got").shown_as("messages received").short("received"),

@@ -2,7 +2,7 @@
 
 use super::replica::Status;
 use super::*;
-use crate::algorithms::replication::parts::{SLATE, client_fill, log_items};
+use crate::algorithms::replication::parts::{SLATE, client_parts, command_log, entry_item};
 use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for ViewstampedReplication {
@@ -31,7 +31,7 @@ impl Appearance for ViewstampedReplication {
         parts.place(u32::from(matches!(self, ViewstampedReplication::Replica(_))));
         let replica = match self {
             ViewstampedReplication::Replica(replica) => replica,
-            ViewstampedReplication::Client { client, .. } => return client_fill(parts, client),
+            ViewstampedReplication::Client { client, .. } => return client_parts(parts, client),
         };
         let view = replica.view;
         parts.fill(match replica.status {
@@ -41,12 +41,22 @@ impl Appearance for ViewstampedReplication {
             Status::Recovering => PartItem::new("recovering").color(SLATE).symbol(PartSymbol::Question),
         });
 
-        let empty = replica.log.0.is_empty().then(|| PartItem::new("empty").style(PartStyle::Faint));
-        parts.cells("memory", log_items(&replica.log.0, replica.commit).chain(empty));
+        command_log(parts, "memory", &replica.log.0, replica.commit);
         if replica.status == Status::Normal && !replica.is_primary() {
             parts.keep_room();
         } else {
             parts.column("", "Quorum");
+        }
+    }
+
+    /// A primary must have whatever was committed up to its view.
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        let Some(ViewstampedReplication::Replica(replica)) = all.process(process) else { return };
+        let committed = &all.ghost().committed;
+        let Some(&(command, view)) = committed.last() else { return };
+        let is_in_charge = replica.status == Status::Normal && replica.is_primary() && replica.view >= view;
+        if is_in_charge && replica.log.0.get(committed.len() - 1) != Some(&command) {
+            parts.fill(PartItem::new(format!("lost {}", entry_item(Some(command)).text)).style(PartStyle::Bad));
         }
     }
 

@@ -8,7 +8,7 @@ use crate::algorithms::replication::{client::AtomicityMonitor, words::command_te
 pub struct Ghost {
     atomicity: AtomicityMonitor,
     /// The command that was first executed at each op-number, and in which view.
-    committed: Vec<(Command, u32)>,
+    pub(super) committed: Vec<(Command, u32)>,
     /// For each view in `committed`, its last op-number.
     last_ops: Unhashed<Map<u32, usize>>,
     /// First replica that executed a different command at an op-number, and that op-number.

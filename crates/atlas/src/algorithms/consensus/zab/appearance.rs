@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::replication::parts::{entry_item, newest, value_color};
+use crate::algorithms::replication::parts::{entry_item, value_color};
 use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for Zab {
@@ -26,12 +26,13 @@ impl Appearance for Zab {
     }
 
     fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        parts.place(u32::from(matches!(self.phase, Phase::Looking | Phase::Following { .. })));
         let epoch = self.stable.current_epoch;
         parts.fill(match self.phase {
             Phase::Looking => PartItem::new("looking").symbol(PartSymbol::Question),
             Phase::Following { synced: false, .. } => PartItem::new("not synced"),
             Phase::Following { synced: true, .. } => {
-                PartItem::new(format!("follows in epoch {epoch}")).color(value_color(epoch))
+                PartItem::new(format!("in epoch {epoch}")).color(value_color(epoch))
             }
             Phase::Discovering { .. } => {
                 PartItem::new("discovering").style(PartStyle::Waiting).symbol(PartSymbol::Question)
@@ -44,11 +45,11 @@ impl Appearance for Zab {
 
         let history = &self.stable.history;
         let entry = |index: usize| {
-            let transaction = history.get(index)?;
+            let transaction = &history[index];
             let item = entry_item(Some(transaction.command)).under(format!("zxid {}", transaction.zxid()));
-            Some(item.color(value_color(transaction.epoch)).pending(index >= self.delivered as usize))
+            item.color(value_color(transaction.epoch)).pending(index >= self.delivered as usize)
         };
-        parts.cells("", newest(history.len(), entry));
+        parts.log("", history.len(), entry);
         if matches!(self.phase, Phase::Looking | Phase::Following { .. }) {
             parts.keep_room();
         } else {

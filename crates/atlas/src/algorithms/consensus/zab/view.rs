@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::algorithms::consensus::narration::{entries_value, fields_with};
+use crate::sim::NetworkLayout;
 
 pub(super) const DISCOVERY: &str = "Discovery";
 pub(super) const SYNCHRONIZATION: &str = "Synchronization";
@@ -10,6 +11,7 @@ const PROSPECTIVE_LEADER: &str = "prospective leader";
 
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
+    .layout(NetworkLayout::Rows, &["leader", "followers"])
     // A follower ignores INVITE until it has timed out itself, so an election is quickest if they all time out together.
     .playground(PlaygroundSpec::new().requests(&["write", "read"]).parameters(&[("spread", 0)]).every(15))
     .columns(&[

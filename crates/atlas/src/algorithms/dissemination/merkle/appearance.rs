@@ -3,8 +3,8 @@
 use orrery_core::internal::versions_value;
 
 use super::*;
-use crate::algorithms::replication::parts::value_color;
-use crate::sim::{NetworkLayout, PartItem, PartStyle, ProcessParts, StatePicture};
+
+use crate::sim::{PartItem, PartStyle, ProcessParts, StatePicture};
 
 /// The columns that show the top levels of the tree, starting with the root.
 pub(super) const LEVELS: [&str; 4] = ["root", "Level 1", "Level 2", "Level 3"];
@@ -16,7 +16,6 @@ impl Appearance for Merkle {
     const VIEW: ViewSpec = ViewSpec::new()
         .picture("Hash tree")
         .settings(include_str!("settings.tsv"))
-        .layout(NetworkLayout::Columns, &["", ""])
         .playground(
             PlaygroundSpec::new()
                 .parameters(&[("keys", KEYS as i64)])
@@ -64,14 +63,33 @@ impl Appearance for Merkle {
         Role { name: "replica", style: RoleStyle::Plain }
     }
 
-    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
-        parts.place(u32::from(env.me.0 % 2));
-        parts.fill(PartItem::new(format!("root hash {}", short_hash(self.hashes.at(tree::ROOT)))));
-        let key_item = |key: u32| match self.store.get(&key) {
-            Some((number, _)) => PartItem::new(format!("{key:02}")).color(value_color(*number)),
-            None => PartItem::new(format!("{key:02}")).style(PartStyle::Faint),
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        parts.fill(PartItem::new(format!("root {}", short_hash(self.hashes.at(tree::ROOT)))));
+    }
+
+    /// A key is green if the replicas agree on it, red if this copy is out of date, and blue if it is the newer one.
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        let Some(replica) = all.process(process) else { return };
+        let root = replica.hashes.at(tree::ROOT);
+        let is_in_sync = all.live().all(|(_, other)| other.hashes.at(tree::ROOT) == root);
+        let fill = PartItem::new(format!("root {}", short_hash(root)));
+        parts.fill(if is_in_sync { fill.style(PartStyle::Good) } else { fill });
+
+        let key_item = |key: u32| {
+            let item = PartItem::new(format!("{key:02}"));
+            let own = replica.store.get(&key);
+            let others = || all.live().map(|(_, other)| other.store.get(&key));
+            if others().any(|version| version > own) {
+                item.color(5).pending(true)
+            } else if others().any(|version| version < own) {
+                item.style(PartStyle::Active)
+            } else if own.is_some() {
+                item.color(2)
+            } else {
+                item.style(PartStyle::Faint)
+            }
         };
-        parts.cells("keys, colored by version", (0..KEYS).map(key_item));
+        parts.cells("", (0..KEYS).map(key_item));
     }
 
     fn state_row(&self, _: &LocalEnv, options: &Options) -> StateRow {

@@ -47,11 +47,17 @@ impl Appearance for Plumtree {
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
         let latest_of = |source: ProcessId| self.received.range((source, 0)..=(source, u32::MAX)).next_back();
-        let latest = ProcessId::all(env.process_count).filter_map(latest_of).map(|(id, _)| *id).max_by_key(|id| id.1);
+        let newest: Vec<BroadcastId> =
+            ProcessId::all(env.process_count).filter_map(latest_of).map(|(id, _)| *id).collect();
+        let latest = newest.first().copied();
         parts.fill(match (self.missing.keys().next_back(), latest) {
             (Some(id), _) => PartItem::new(format!("misses {}", broadcast_name(*id)))
                 .style(PartStyle::Waiting)
                 .symbol(PartSymbol::Question),
+            (None, Some(_)) if newest.len() > 1 => {
+                let count = self.received.len() as u32;
+                PartItem::new(format!("has {count} messages")).color(value_color(count))
+            }
             (None, Some(id)) if id.0 == env.me => {
                 PartItem::new(format!("sent {}", broadcast_name(id))).color(value_color(id.1)).symbol(PartSymbol::Waves)
             }

@@ -61,18 +61,23 @@ impl Appearance for Abd {
             Some(_) => PartItem::new("writing back").symbol(PartSymbol::Flag),
         };
         parts.fill(if tag.number > 0 { fill.color(value_color(value)) } else { fill });
-        if tag.number > 0 {
-            parts.outline(PartItem::new(format!("stored {value}")).color(value_color(value)), [env.me]);
+
+        // A reader joins the band once its read is over, so that the two quorums stay apart until then.
+        let is_reading = self.operation.as_ref().is_some_and(|operation| operation.request == Request::Read);
+        if tag.number > 0 && !is_reading {
+            parts.outline(
+                PartItem::new(format!("stored {value} at ({}, {})", tag.number, tag.writer)).color(value_color(value)),
+                [env.me],
+            );
         }
         parts.cells("", [write_item(value).under(format!("time {}", tag.number))]);
 
-        // In phase 1, each pip has the color of the value that the replica reported.
+        // In phase 1, each pip is the value that the replica reported.
         match &self.operation {
             Some(Operation { phase: Phase::Ask { replies }, quorum_size, .. }) => {
-                let pip = |(from, pair): (&ProcessId, &TaggedValue)| PartItem::new(from).color(value_color(pair.value));
-                let silent = ProcessId::all(env.process_count).filter(|other| !replies.contains_key(other));
-                let pips = replies.iter().map(pip).chain(silent.map(|other| PartItem::new(other).pending(true)));
-                parts.tally("replies", pips, u32::from(*quorum_size));
+                let pip = |pair: &TaggedValue| PartItem::new(pair.value).color(value_color(pair.value));
+                let silent = (replies.len()..usize::from(env.process_count)).map(|_| PartItem::new("").pending(true));
+                parts.tally("replies", replies.values().map(pip).chain(silent), u32::from(*quorum_size));
             }
             _ => parts.column("ACKs", "acks"),
         }
@@ -84,6 +89,20 @@ impl Appearance for Abd {
             if answered.len() > 1 {
                 parts.outline(PartItem::new(format!("answered {}", env.me)).style(PartStyle::Waiting), answered);
             }
+        }
+    }
+
+    /// If just enough replicas are up, they are the only quorum that a read can get.
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        let is_tight = all.live().count() == usize::from(all.options().read_quorum);
+        let is_busy = all.live().any(|(_, replica)| matches!(&replica.operation, Some(Operation { phase: Phase::Spread { acks, .. }, .. }) if acks.len() > 1));
+        if is_tight && !is_busy {
+            parts.outline(PartItem::new("read quorum").style(PartStyle::Waiting), [process]);
+        }
+        if all.ghost().stale_read.is_some_and(|(reader, ..)| reader == process)
+            || all.ghost().inversion.is_some_and(|(reader, ..)| reader == process)
+        {
+            parts.fill(PartItem::new("out of order").style(PartStyle::Bad));
         }
     }
 

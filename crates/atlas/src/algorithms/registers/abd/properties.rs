@@ -14,9 +14,9 @@ pub struct Ghost {
     /// The greatest tag of an operation that has ended.
     greatest_tag: Tag,
     /// The first read of an overwritten value, and the tag of a write that came after it and before the read.
-    stale_read: Option<(ProcessId, TaggedValue, Tag)>,
+    pub(super) stale_read: Option<(ProcessId, TaggedValue, Tag)>,
     /// The first operation whose tag contradicts one that had ended before it began.
-    inversion: Option<(ProcessId, Tag, Tag)>,
+    pub(super) inversion: Option<(ProcessId, Tag, Tag)>,
 }
 
 impl Ghost {

@@ -16,7 +16,9 @@ impl Appearance for CrdtCounters {
             StateColumn::new("value"),
             StateColumn::new("t").shown_as("timestamp").short("time").note("ms, writer"),
         ])
-        .messages(&[MessageLabel::new("STATE", "increments {P} · decrements {M} · value {x} · timestamp {t}")])
+        .messages(&[
+            MessageLabel::new("STATE", "increments {P} · decrements {M} · value {x} · timestamp {t}").capsule("P")
+        ])
         .phases(&[&[words::UPDATING, words::SENDING, words::MERGING]])
         .meanings(&[
             ("P", "the increments made by each replica"),

@@ -3,7 +3,7 @@
 use orrery_core::internal::view_with_value_names;
 
 use super::*;
-use crate::algorithms::replication::parts::newest;
+
 use crate::sim::{PartItem, ProcessParts};
 
 impl Appearance for CrdtOrSet {
@@ -50,10 +50,10 @@ impl Appearance for CrdtOrSet {
         if removed.pairs.is_empty() {
             parts.cells("tombstones", removed.range_names().into_iter().map(|tags| PartItem::new(tags).lost(true)));
         } else {
-            let tombstones = newest(removed.pairs.len(), |index| {
-                removed.pairs.iter().nth_back(removed.pairs.len() - 1 - index).map(|pair| item(pair).lost(true))
+            parts.log("tombstones", removed.pairs.len(), |index| {
+                let pair = removed.pairs.iter().nth_back(removed.pairs.len() - 1 - index);
+                pair.map_or(PartItem::new(""), item).lost(true)
             });
-            parts.cells("tombstones", tombstones);
         }
     }
 

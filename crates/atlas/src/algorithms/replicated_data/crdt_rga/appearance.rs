@@ -5,7 +5,7 @@ use std::fmt;
 use orrery_core::internal::view_with_request;
 
 use super::*;
-use crate::sim::{NetworkLayout, ProcessParts, StatePicture};
+use crate::sim::{ProcessParts, StatePicture};
 
 impl Appearance for CrdtRga {
     const TAKEAWAY: &'static str =
@@ -14,7 +14,6 @@ impl Appearance for CrdtRga {
     const VIEW: ViewSpec = view_with_request::<Self>()
         .picture("Insertion tree")
         .settings(include_str!("settings.tsv"))
-        .layout(NetworkLayout::Columns, &["", ""])
         .playground(
             PlaygroundSpec::new()
                 .requests(&["insert at", "insert at", "delete at"])

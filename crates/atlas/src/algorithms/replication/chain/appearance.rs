@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::replication::client::CommandLog;
 use crate::algorithms::replication::client_view::{client_row, command_item, log_cell};
-use crate::algorithms::replication::parts::{client_fill, log_items, value_color, write_item};
+use crate::algorithms::replication::parts::{client_parts, command_log, value_color, write_item};
 use crate::sim::{PartItem, ProcessParts};
 
 impl Appearance for Chain {
@@ -83,16 +83,17 @@ impl Appearance for Chain {
                 let history = &server.history.0;
                 let value = history.iter().rev().find_map(|command| command.what.written());
                 parts.fill(PartItem::new(role).color(value_color(value.unwrap_or(0))));
-                parts.cells(
-                    "",
-                    history.is_empty().then(|| write_item(0)).into_iter().chain(log_items(history, server.acked)),
-                );
+                if history.is_empty() {
+                    parts.cells("", [write_item(0)]);
+                } else {
+                    command_log(parts, "", history, server.acked);
+                }
             }
             Chain::Master(master) => {
                 let member = |server: ProcessId| PartItem::new(server).lost(!master.chain.contains(&server));
                 parts.cells("chain", options.parts.servers().map(member));
             }
-            Chain::Client { client, .. } => client_fill(parts, client),
+            Chain::Client { client, .. } => client_parts(parts, client),
             Chain::Gone => {}
         }
     }

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::algorithms::replication::client_view::client_row;
-use crate::algorithms::replication::parts::{client_fill, newest};
+use crate::algorithms::replication::parts::client_parts;
 use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for Craq {
@@ -27,7 +27,7 @@ impl Appearance for Craq {
         ])
         .messages(&[
             MessageLabel::new("REQUEST", "{command}"),
-            MessageLabel::new("REPLY", "{value}").reply().like("REQUEST"),
+            MessageLabel::new("REPLY", "{value}").capsule("value").reply().like("REQUEST"),
             MessageLabel::new("UPDATE", "v{version} · {command}").phase(words::PROPAGATING),
             MessageLabel::new("ACK", "v{version}").phase(words::ACKNOWLEDGING).reply().like("UPDATE"),
             MessageLabel::new("WHICH", "").shown_as("VERSION-QUERY").phase(words::QUERYING),
@@ -59,7 +59,7 @@ impl Appearance for Craq {
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
         let server = match self {
             Craq::Server(server) => server,
-            Craq::Client(client) => return client_fill(parts, client),
+            Craq::Client(client) => return client_parts(parts, client),
         };
         let role = match env.me {
             HEAD => "head",
@@ -73,15 +73,15 @@ impl Appearance for Craq {
         });
 
         let version = |index: usize| {
-            let version = server.versions.get(index)?;
+            let version = &server.versions[index];
             let item = PartItem::new(format!("x={}", version.value));
-            Some(if version.number > server.clean {
+            if version.number > server.clean {
                 item.under("dirty").style(PartStyle::Waiting).symbol(PartSymbol::Question).pending(true)
             } else {
                 item.under("clean").style(PartStyle::Good)
-            })
+            }
         };
-        parts.cells("", newest(server.versions.len(), version));
+        parts.log("", server.versions.len(), version);
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Options) -> StateRow {

@@ -4,7 +4,7 @@ use orrery_core::internal::kept_in_experiments;
 
 use super::*;
 use crate::algorithms::replication::client_view::{client_row, command_item, log_cell};
-use crate::algorithms::replication::parts::{client_fill, log_items};
+use crate::algorithms::replication::parts::{client_parts, command_log};
 use crate::sim::{Claim, NetworkLayout, PartItem, PartStyle, ProcessParts};
 
 impl Appearance for PrimaryBackup {
@@ -79,9 +79,9 @@ impl Appearance for PrimaryBackup {
                 }
             }
             PrimaryBackup::Client { client, view } => {
-                client_fill(parts, client);
+                client_parts(parts, client);
                 if let Some(view) = view {
-                    parts.belief(view.primary, PartItem::new("").style(PartStyle::Faint), Claim::Unjudged);
+                    parts.belief(view.primary, PartItem::new("primary").style(PartStyle::Faint), Claim::Unjudged);
                 }
             }
         }
@@ -255,8 +255,7 @@ fn server_parts(server: &Server, parts: &mut ProcessParts) {
 
     // Only the primary knows which entries every backup has.
     let settled = if server.is_primary { server.replicated_len().unwrap_or(0) } else { server.log.len() };
-    let empty = server.log.is_empty().then(|| PartItem::new("empty").style(PartStyle::Faint));
-    parts.cells("log", log_items(&server.log.0, settled).chain(empty));
+    command_log(parts, "log", &server.log.0, settled);
     if server.is_primary {
         parts.column("ACKs", "ACKs");
     } else {

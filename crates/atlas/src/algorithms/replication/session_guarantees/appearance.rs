@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::sim::{NetworkLayout, ProcessParts};
+use crate::sim::{NetworkLayout, PartItem, PartStyle, ProcessParts};
 
 impl Appearance for SessionGuarantees {
     const TAKEAWAY: &'static str =
@@ -21,7 +21,7 @@ impl Appearance for SessionGuarantees {
             MessageLabel::new("VALUE", "vector {writes}").phase(words::REPLYING).reply().like("READ"),
             MessageLabel::new("WRITE", "needs {needs}").phase(words::REQUESTING),
             MessageLabel::new("DONE", "").phase(words::REPLYING).reply().like("WRITE"),
-            MessageLabel::new("SYNC", "vector {writes}"),
+            MessageLabel::new("SYNC", "vector {writes}").capsule("writes"),
         ])
         .phases(&[&[words::REQUESTING, words::WAITING, words::REPLYING], &[words::SYNCING]])
         .meanings(&[
@@ -44,6 +44,13 @@ impl Appearance for SessionGuarantees {
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
         parts::declare(self, parts, env);
+    }
+
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        let is_client = matches!(all.process(process), Some(SessionGuarantees::Client(_)));
+        if is_client && all.ghost().violations.values().any(|(one, other)| [*one, *other].contains(&process)) {
+            parts.fill(PartItem::new("guarantee broken").style(PartStyle::Bad));
+        }
     }
 
     fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {

@@ -1,7 +1,7 @@
 //! What Network draws: the writes that each server has or lacks, and those that each client remembers.
 
 use super::*;
-use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts};
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 pub(super) fn declare(process: &SessionGuarantees, parts: &mut ProcessParts, env: &LocalEnv) {
     parts.place(u32::from(matches!(process, SessionGuarantees::Server(_))));
@@ -24,6 +24,12 @@ pub(super) fn declare(process: &SessionGuarantees, parts: &mut ProcessParts, env
                 items.push(PartItem::new("no writes").style(PartStyle::Faint));
             }
             parts.cells("", items);
+            let held = server.waiting.iter().map(|waiting| PartItem::new(waiting.client).style(PartStyle::Waiting));
+            if first.is_some() {
+                parts.queue("held back", held, None);
+            } else {
+                parts.keep_room();
+            }
         }
         SessionGuarantees::Client(client) => {
             parts.fill(match client.pending_operation {
@@ -31,11 +37,10 @@ pub(super) fn declare(process: &SessionGuarantees, parts: &mut ProcessParts, env
                     PartItem::new("reading").style(PartStyle::Waiting).symbol(PartSymbol::Question)
                 }
                 Some(Operation::Write) => PartItem::new("writing").style(PartStyle::Waiting),
-                None => PartItem::new("client"),
+                None => PartItem::new(format!("uses {}", client.server)).color_of(client.server),
             });
             parts.cells("wrote", latest_writes(&client.written).map(write_cell));
             parts.cells("has read", latest_writes(&client.read).map(write_cell));
-            parts.belief(client.server, PartItem::new("").style(PartStyle::Faint), Claim::Unjudged);
         }
     }
 }

@@ -9,11 +9,11 @@ pub struct Ghost {
     read: Map<ProcessId, Writes>,
     written: Map<ProcessId, Writes>,
     /// For each guarantee, the first client to which it was not kept, and at which server.
-    violations: Map<Guarantee, (ProcessId, ProcessId)>,
+    pub(super) violations: Map<Guarantee, (ProcessId, ProcessId)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
-enum Guarantee {
+pub(super) enum Guarantee {
     ReadYourWrites,
     MonotonicReads,
     WritesFollowReads,
