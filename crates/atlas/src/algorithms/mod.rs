@@ -17,6 +17,7 @@ pub mod failure_detection;
 pub mod isolation;
 pub mod mutual_exclusion;
 pub mod partitioning;
+mod parts;
 pub mod registers;
 pub mod replicated_data;
 pub mod replication;

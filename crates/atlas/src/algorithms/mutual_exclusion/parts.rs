@@ -16,7 +16,7 @@ pub(super) fn lock_fill(state: State) -> Option<PartItem> {
 /// Fills a process of an algorithm that passes a token.
 pub(super) fn fill_with_token(parts: &mut ProcessParts, state: State, has_token: bool) {
     let fill = match state {
-        State::Released if !has_token => return,
+        State::Released if !has_token => PartItem::new("idle"),
         State::Released => PartItem::new("has the token").style(PartStyle::Active).symbol(PartSymbol::Key),
         State::Wanted => waiter("wants the token"),
         State::Held if has_token => holder("using the token").symbol(PartSymbol::Key),
@@ -45,4 +45,18 @@ pub(super) fn answers(
     }
     let others = || ProcessId::all(env.process_count).filter(|other| *other != env.me);
     parts.votes(label, others().filter(|other| !awaiting.contains(other)), others(), u32::from(env.process_count) - 1);
+}
+
+/// Turns a process red if it's in the critical section together with another one.
+pub(super) fn flag_shared_lock<A: Algorithm>(
+    all: &GlobalState<'_, A>,
+    process: ProcessId,
+    parts: &mut ProcessParts,
+    is_inside: impl Fn(&A) -> bool,
+) {
+    if all.process(process).is_some_and(&is_inside)
+        && let Some((other, _)) = all.live().find(|(id, state)| *id != process && is_inside(state))
+    {
+        parts.fill(PartItem::new(format!("inside with {other}")).style(PartStyle::Bad).symbol(PartSymbol::Lock));
+    }
 }

@@ -129,6 +129,21 @@ impl<S: Clone> ClockHistory<S> {
         (1..number).filter_map(move |number| self.event_at(process, number))
     }
 
+    /// How many events a process has had.
+    pub fn count_at(&self, process: ProcessId) -> u32 {
+        self.events_by_process.get(process.index()).map_or(0, |events| events.len() as u32)
+    }
+
+    /// For each process, its last event that happened before the n-th event of this one.
+    pub fn predecessors_of(&self, process: ProcessId, number: u32) -> impl Iterator<Item = StampedEvent<'_, S>> {
+        let events = self.events_by_process.get(process.index());
+        let event = events.and_then(|events| events.get((number as usize).checked_sub(1)?));
+        let counts = ProcessId::all(self.events_by_process.len() as u16)
+            .zip(event.into_iter().flat_map(|event| event.causal_past.0.iter()));
+        counts
+            .filter_map(move |(other, &known)| self.event_at(other, if other == process { number - 1 } else { known }))
+    }
+
     /// Number of each process's events that happened before the latest one.
     fn past_counts(&self) -> impl Iterator<Item = (ProcessId, u32)> + '_ {
         let latest =
@@ -142,7 +157,7 @@ impl<S: Clone> ClockHistory<S> {
         })
     }
 
-    fn event_at(&self, process: ProcessId, number: u32) -> Option<StampedEvent<'_, S>> {
+    pub fn event_at(&self, process: ProcessId, number: u32) -> Option<StampedEvent<'_, S>> {
         let index = (number as usize).checked_sub(1)?;
         let event = self.events_by_process.get(process.index())?.get(index)?;
         Some(StampedEvent { process, number, stamp: &event.stamp })

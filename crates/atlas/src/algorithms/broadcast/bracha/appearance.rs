@@ -4,6 +4,7 @@ use orrery_core::internal::{Repetition, kept_in_experiments, view_with_instances
 
 use super::*;
 use crate::algorithms::broadcast::words::DELIVERING;
+use crate::algorithms::replication::parts::value_color;
 use crate::sim::{PartItem, PartSymbol, ProcessParts};
 use words::{ECHOING, READYING, SENDING};
 
@@ -42,8 +43,7 @@ impl Appearance for Bracha {
         .scenarios(&[ScenarioView::of(&["no-ready"]).columns(&["echoes", "delivered"])]);
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
-        // Each value has its own color, which is never red.
-        let colored = |text: String, value: Content| PartItem::new(text).color(value % 5);
+        let colored = |text: String, value: Content| PartItem::new(text).color(value_color(value));
         if let Some(value) = self.delivered {
             parts.fill(colored(format!("delivered {value}"), value).symbol(PartSymbol::Check));
         } else if let Some(value) = self.sent_ready {

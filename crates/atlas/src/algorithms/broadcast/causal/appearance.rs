@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::broadcast::parts::delivery_order;
+use crate::algorithms::broadcast::parts::{delivery_order, flag_wrong_order};
 use crate::algorithms::broadcast::words::{ACK_LABEL, BROADCASTING, DELIVERING, HEARTBEAT_LABEL, PING_LABEL};
 use crate::sim::{PartItem, PartStyle, ProcessParts};
 
@@ -35,7 +35,7 @@ impl Appearance for Causal {
         ]);
 
     fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
-        delivery_order(parts, &self.delivered);
+        delivery_order(parts, "delivered", &self.delivered, &[]);
         let held = |(sender, message): &(ProcessId, Stamped)| {
             let cause = self.first_missing(*sender, message).map(reliable::broadcast_name);
             let item = PartItem::new(message.name(*sender)).color_of(*sender).pending(true);
@@ -45,6 +45,10 @@ impl Appearance for Causal {
         if !self.buffer.is_empty() {
             parts.fill(PartItem::new("missing a cause").style(PartStyle::Waiting));
         }
+    }
+
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        flag_wrong_order(parts, process, all.ghost().causal_violation);
     }
 
     fn role(&self) -> Role {

@@ -16,7 +16,7 @@ pub struct Ghost {
     /// Violation of a sender's order: a process, the message that it delivered, and the one that was due before.
     fifo_violation: Option<(ProcessId, BroadcastId, BroadcastId)>,
     /// Violation of causal order, in the same form.
-    causal_violation: Option<(ProcessId, BroadcastId, BroadcastId)>,
+    pub(super) causal_violation: Option<(ProcessId, BroadcastId, BroadcastId)>,
 }
 
 impl Ghost {

@@ -1,9 +1,9 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::broadcast::parts::{delivery_order, message_item};
+use crate::algorithms::broadcast::parts::{delivery_order, flag_wrong_order, message_item};
 use crate::algorithms::broadcast::words::DELIVERING;
-use crate::sim::{Claim, PartItem, PartStyle, ProcessParts};
+use crate::sim::{PartItem, PartStyle, ProcessParts};
 use words::{AGREEING, MULTICASTING, PROPOSING};
 
 impl Appearance for Isis {
@@ -22,8 +22,12 @@ impl Appearance for Isis {
         ])
         .messages(&[
             MessageLabel::new("DATA", "{message}").phase(MULTICASTING),
-            MessageLabel::new("PROPOSE", "{message} · number {number}").phase(PROPOSING).reply().like("PROPOSE"),
-            MessageLabel::new("FINAL", "{message} · {number}").phase(AGREEING),
+            MessageLabel::new("PROPOSE", "{message} · number {number}")
+                .capsule("number")
+                .phase(PROPOSING)
+                .reply()
+                .like("PROPOSE"),
+            MessageLabel::new("FINAL", "{message} · {number}").capsule("number").phase(AGREEING),
         ])
         .phases(&[&[MULTICASTING, PROPOSING, AGREEING, DELIVERING]])
         .meanings(&[
@@ -36,30 +40,29 @@ impl Appearance for Isis {
         ]);
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
-        if let Some((_, proposals)) = self.proposals.iter().next() {
-            let mut missing = ProcessId::all(env.process_count).filter(|member| !proposals.contains_key(member));
-            parts.fill(
-                PartItem::new(format!("{} of {} proposals", proposals.len(), env.process_count))
-                    .style(PartStyle::Waiting),
-            );
-            if let (Some(last), None) = (missing.next(), missing.next()) {
-                parts.belief(
-                    last,
-                    PartItem::new(format!("waits for {last}")).style(PartStyle::Waiting),
-                    Claim::Unjudged,
-                );
-            }
-        }
-
-        // A proposed number is dashed and has a question mark until it's final.
+        // A message is dashed until it's delivered, and its number has a question mark until it's final.
         let mut queue: Vec<(&BroadcastId, &Queued)> = self.queue.iter().collect();
         queue.sort_by_key(|(_, queued)| queued.stamp);
         let held = |(key, queued): (&BroadcastId, &Queued)| {
             let number = format!("{}{}", queued.stamp.0, if queued.is_final { " final" } else { "?" });
-            message_item(*key).under(number).pending(!queued.is_final)
+            message_item(*key).under(number).pending(true)
         };
-        parts.cells("queue", queue.into_iter().map(held));
-        delivery_order(parts, &self.delivered);
+        delivery_order(parts, "order", &self.delivered, &Vec::from_iter(queue.into_iter().map(held)));
+
+        // The highest proposal so far has the color of the message.
+        let Some((key, proposals)) = self.proposals.iter().next() else { return parts.keep_room() };
+        parts.fill(PartItem::new(format!("numbering {}", broadcast_name(*key))).style(PartStyle::Waiting));
+        let highest = proposals.iter().map(|(member, number)| (*number, *member)).max();
+        let proposal = |member: ProcessId| match proposals.get(&member) {
+            Some(number) if highest == Some((*number, member)) => PartItem::new(number).under(member).color_of(key.0),
+            Some(number) => PartItem::new(number).under(member),
+            None => PartItem::new("?").under(member).pending(true),
+        };
+        parts.cells("proposals", ProcessId::all(env.process_count).map(proposal));
+    }
+
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        flag_wrong_order(parts, process, all.ghost().divergence);
     }
 
     fn role(&self) -> Role {

@@ -1,8 +1,9 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::broadcast::parts::{latest_deliveries, suspicions};
+use crate::algorithms::broadcast::parts::{flag_missing, latest_deliveries};
 use crate::algorithms::broadcast::words::{ACK_LABEL, BROADCASTING, DELIVERING, HEARTBEAT_LABEL, PING_LABEL, RELAYING};
+use crate::algorithms::parts::suspicions;
 use crate::sim::{PartItem, PartSymbol, ProcessParts};
 
 impl<P: Payload> Appearance for Reliable<P> {
@@ -37,12 +38,23 @@ impl<P: Payload> Appearance for Reliable<P> {
 
     fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
         latest_deliveries(parts, &self.delivered);
-        suspicions(parts, &self.crashed);
+        suspicions(parts, self.crashed.iter().copied());
 
         // With several messages, no single fill would say which ones it has.
         let mut delivered = self.delivered.iter();
         if let (Some((sender, _)), None) = (delivered.next(), delivered.next()) {
-            parts.fill(PartItem::new("has the message").color_of(sender).symbol(PartSymbol::Mail));
+            parts.fill(PartItem::new("").color_of(sender).symbol(PartSymbol::Mail));
+        }
+    }
+
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        if let Some(key) = all.ghost().missing_at(process) {
+            let has_relays = all.options().relays != RelayMode::BestEffort && !all.options().no_relay;
+            let can_spread =
+                all.is_up(key.0) || (has_relays && all.live().any(|(_, other)| other.delivered.contains(&key)));
+            if !can_spread {
+                flag_missing(parts, key);
+            }
         }
     }
 

@@ -4,6 +4,7 @@ use orrery_core::internal::SharedMap;
 
 use super::{BroadcastId, RelayMode, Reliable, broadcast_name};
 use crate::sim::prelude::*;
+use orrery_core::internal::MAX_CELLS;
 
 /// What the observer remembers: who has delivered what, and the first delivery that should not have been.
 ///
@@ -34,6 +35,12 @@ impl Deliveries {
         if !delivered_by.insert(process) {
             self.first_duplicate = self.first_duplicate.or(Some((process, key)));
         }
+    }
+
+    /// One of the newest messages that another process has delivered, and this one hasn't.
+    pub(crate) fn missing_at(&self, process: ProcessId) -> Option<BroadcastId> {
+        let mut newest = self.messages.iter().rev().take(MAX_CELLS);
+        newest.find(|(_, (_, by))| !by.is_empty() && !by.contains(&process)).map(|(key, _)| *key)
     }
 
     /// Whether no message was delivered twice or made up.

@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::broadcast::parts::{SHOWN_DELIVERIES, delivery_order, message_item};
+use crate::algorithms::broadcast::parts::{delivery_order, flag_wrong_order, message_item};
 use crate::algorithms::broadcast::words::DELIVERING;
 use crate::sim::{NetworkLayout, PartItem, PartStyle, PartSymbol, ProcessParts};
 use words::{NUMBERING, SUBMITTING};
@@ -22,9 +22,9 @@ impl Appearance for TotalOrder {
         ])
         .messages(&[
             MessageLabel::new("SUBMIT", "{message}").phase(SUBMITTING),
-            MessageLabel::new("SEQUENCED", "{message} · number {number}").phase(NUMBERING),
+            MessageLabel::new("SEQUENCED", "{message} · number {number}").capsule("number").phase(NUMBERING),
             MessageLabel::new("DATA", "{message}").phase(SUBMITTING).like("SUBMIT"),
-            MessageLabel::new("ORDER", "{message} · number {number}").phase(NUMBERING),
+            MessageLabel::new("ORDER", "{message} · number {number}").capsule("number").phase(NUMBERING),
         ])
         .phases(&[&[SUBMITTING, NUMBERING, DELIVERING]])
         .meanings(&[
@@ -37,20 +37,28 @@ impl Appearance for TotalOrder {
             ("order", "the sequence numbers of undelivered messages"),
         ]);
 
-    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
-        parts.place(u32::from(self.id != SEQUENCER));
-        if self.id == SEQUENCER {
-            let counter = PartItem::new(format!("next number: {}", self.last_number + 1));
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
+        let is_sequencer = self.is_sequencer(options);
+        parts.place(u32::from(!is_sequencer));
+        if is_sequencer {
+            let counter = PartItem::new(format!("next: #{}", self.last_number + 1));
             parts.fill(counter.style(PartStyle::Active).symbol(PartSymbol::Flag));
         } else if !self.order.is_empty() {
             parts.fill(PartItem::new(format!("missing #{}", self.next)).style(PartStyle::Waiting));
         }
-        delivery_order(parts, &self.delivered);
-        let held = |key: &BroadcastId| {
-            let number = self.order.iter().find(|(_, numbered)| *numbered == key);
-            message_item(*key).under(number.map_or("#?".to_owned(), |(number, _)| format!("#{number}"))).pending(true)
-        };
-        parts.cells("held back", self.received.keys().take(SHOWN_DELIVERIES).map(held));
+        delivery_order(parts, "delivered", &self.delivered, &[]);
+
+        // Messages with a number come first, in its order.
+        let numbered = self.order.iter().filter(|(_, key)| self.received.contains_key(key));
+        let numbered = numbered.map(|(number, key)| message_item(*key).under(format!("#{number}")));
+        let ordered: Set<BroadcastId> = self.order.values().copied().collect();
+        let unnumbered =
+            self.received.keys().filter(|key| !ordered.contains(key)).map(|key| message_item(*key).under("#?"));
+        parts.cells("held back", numbered.chain(unnumbered).map(|item| item.pending(true)));
+    }
+
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        flag_wrong_order(parts, process, all.ghost().divergence);
     }
 
     fn role(&self) -> Role {
@@ -61,7 +69,7 @@ impl Appearance for TotalOrder {
     }
 
     fn state_row(&self, _: &LocalEnv, options: &Options) -> StateRow {
-        let is_sequencer = self.id == SEQUENCER || options.two_sequencers && self.id.0 == SEQUENCER.0 + 1;
+        let is_sequencer = self.is_sequencer(options);
         // A message is dashed until both its payload and its number have arrived.
         let numbered = self.order.iter().map(|(number, key)| {
             CellItem::new(broadcast_name(*key)).note(format!("no. {number}")).pending(!self.received.contains_key(key))
@@ -115,4 +123,10 @@ pub(super) fn received_value(received: &Map<BroadcastId, u32>) -> Value {
 
 pub(super) fn order_value(order: &Map<u32, BroadcastId>) -> Value {
     order.iter().map(|(number, &key)| format!("{number}: {}", broadcast_name(key))).collect::<Vec<String>>().to_value()
+}
+
+impl TotalOrder {
+    fn is_sequencer(&self, options: &Options) -> bool {
+        self.id == SEQUENCER || options.two_sequencers && self.id.0 == SEQUENCER.0 + 1
+    }
 }

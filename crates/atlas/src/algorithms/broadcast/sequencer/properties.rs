@@ -10,7 +10,7 @@ pub struct Ghost {
     deliveries: Deliveries,
     sequence: Vec<BroadcastId>,
     /// A process, the message that it delivered, and the one that another process has at that index.
-    divergence: Option<(ProcessId, BroadcastId, BroadcastId)>,
+    pub(in crate::algorithms::broadcast) divergence: Option<(ProcessId, BroadcastId, BroadcastId)>,
     /// The number of deliveries at each process. Unless one is repeated, that is the index of its next one.
     counts: Unhashed<Map<ProcessId, usize>>,
 }

@@ -1,9 +1,11 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::broadcast::parts::{latest_deliveries, suspicions};
+use crate::algorithms::broadcast::parts::{flag_missing, latest_deliveries};
 use crate::algorithms::broadcast::words::{ACK_LABEL, BROADCASTING, DELIVERING, HEARTBEAT_LABEL, PING_LABEL, RELAYING};
+use crate::algorithms::parts::suspicions;
 use crate::sim::{PartItem, PartStyle, ProcessParts};
+use orrery_core::internal::MAX_CELLS;
 
 impl Appearance for Uniform {
     const TAKEAWAY: &'static str =
@@ -31,7 +33,7 @@ impl Appearance for Uniform {
         ]);
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
-        suspicions(parts, &self.crashed);
+        suspicions(parts, self.crashed.iter().copied());
         latest_deliveries(parts, &self.delivered);
         let Some(key) = self.shown_message() else { return parts.keep_room() };
         let name = reliable::broadcast_name(key);
@@ -48,6 +50,14 @@ impl Appearance for Uniform {
         let quorum = u32::from(env.process_count / 2) + u32::from(!options.quorum_minus_one);
         let needs = if options.all_ack { voters.len() as u32 } else { quorum };
         parts.votes("known copies", holders.iter().copied(), voters, needs);
+    }
+
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        if let Some(key) = all.ghost().missing_at(process)
+            && all.live().all(|(_, other)| !other.pending.contains_key(&key) && !other.delivered.contains(&key))
+        {
+            flag_missing(parts, key);
+        }
     }
 
     fn role(&self) -> Role {

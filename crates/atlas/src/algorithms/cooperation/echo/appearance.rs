@@ -4,6 +4,7 @@ use orrery_core::internal::playground_on_graph;
 
 use super::*;
 use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts};
+use orrery_core::internal::listed;
 
 impl Appearance for Echo {
     const TAKEAWAY: &'static str =
@@ -70,12 +71,12 @@ impl Appearance for Echo {
     fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
         let Some((_, wave)) = self.shown_wave() else { return parts.keep_room() };
         let awaited = match wave.missing.len() {
-            0..=2 => wave.missing.iter().map(ToString::to_string).collect::<Vec<_>>().join(" and "),
+            0..=2 => listed(&Vec::from_iter(wave.missing.iter().map(ToString::to_string))),
             many => format!("{many} nodes"),
         };
         let fill = match (wave.is_over, wave.parent) {
             (true, None) => PartItem::new("wave complete").style(PartStyle::Good).symbol(PartSymbol::Flag),
-            (true, Some(_)) => PartItem::new("echoed").style(PartStyle::Good),
+            (true, Some(_)) => PartItem::new("").style(PartStyle::Good),
             (false, None) => {
                 PartItem::new(format!("needs {awaited}")).style(PartStyle::Active).symbol(PartSymbol::Waves)
             }

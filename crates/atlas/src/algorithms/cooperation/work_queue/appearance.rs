@@ -50,6 +50,10 @@ impl Appearance for WorkQueue {
         }
     }
 
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        super::parts::observed(all, process, parts);
+    }
+
     fn role(&self) -> Role {
         let (name, style) = match self {
             Self::Supervisor(_) => ("supervisor", RoleStyle::Coordinator),

@@ -1,56 +1,79 @@
 //! What the Network picture draws for each role.
 
 use super::storage::Output;
-use super::supervisor::{Task, TaskState};
+use super::supervisor::TaskState;
 use super::worker::WorkerState;
 use super::*;
+use crate::algorithms::parts::of_token;
 use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts};
-
-/// The most tasks or outputs that are drawn beside a process.
-const SHOWN: usize = 3;
+use orrery_core::internal::MAX_CELLS;
 
 pub(super) fn supervisor(parts: &mut ProcessParts, supervisor: &Supervisor) {
-    let cell = |id: TaskId, task: &Task| match task.state {
-        TaskState::Ready => PartItem::new(format!("task {id}")).under("queued").style(PartStyle::Waiting).pending(true),
-        TaskState::Leased(worker) => {
-            of_token(format!("task {id}"), task.token).under(format!("at {worker}")).pending(true)
+    parts.log("tasks", supervisor.tasks.len(), |index| {
+        let id = index as TaskId + 1;
+        let name = format!("task {id}");
+        match supervisor.tasks.get(&id).map(|task| (task.state, task.token)) {
+            Some((TaskState::Leased(worker), token)) => {
+                of_token(name, token).under(format!("at {worker}")).pending(true)
+            }
+            Some((TaskState::Done(worker, token), _)) => of_token(name, token).under(format!("done by {worker}")),
+            _ => PartItem::new(name).under("queued").style(PartStyle::Waiting).pending(true),
         }
-        TaskState::Done(worker, token) => of_token(format!("task {id}"), token).under(format!("done by {worker}")),
-    };
+    });
 
-    // The cells start at the oldest unfinished task, unless that would leave some of them empty.
-    let last_window = supervisor.tasks.len().saturating_sub(SHOWN) as TaskId + 1;
-    let first = supervisor.first_unfinished_task().map_or(last_window, |oldest| oldest.min(last_window));
-    let shown = (first..).take(SHOWN).filter_map(|id| Some((id, supervisor.tasks.get(&id)?)));
-    parts.cells("tasks", shown.clone().map(|(id, task)| cell(id, task)));
-    for (_, task) in shown {
+    // The leases of the oldest unfinished task, or else of the last one. They appear once it has been reassigned.
+    let id = supervisor.first_unfinished_task().unwrap_or(supervisor.tasks.len() as TaskId);
+    let count = supervisor.tasks.get(&id).map(|task| task.token).filter(|count| *count > 1).unwrap_or(0);
+    parts.log("attempts", count as usize, |index| {
+        let token = index as u32 + 1;
+        of_token(format!("token {token}"), token).under(format!("task {id}")).lost(token < count)
+    });
+
+    for task in supervisor.leased.iter().filter_map(|id| supervisor.tasks.get(id)) {
         if let TaskState::Leased(worker) = task.state {
-            parts.belief(worker, of_token("lease".to_owned(), task.token).symbol(PartSymbol::Lock), Claim::Unjudged);
+            parts.belief(worker, of_token("lease", task.token).symbol(PartSymbol::Lock), Claim::Unjudged);
         }
     }
 }
 
+/// The cell says how far the worker has come, because it stays after a crash.
 pub(super) fn worker(parts: &mut ProcessParts, worker: &Worker) {
-    let (text, symbol, lease) = match worker.state {
+    let (progress, symbol, lease) = match worker.state {
         WorkerState::Idle => return parts.keep_room(),
-        WorkerState::Working(lease) => ("working", PartSymbol::Play, lease),
-        WorkerState::Storing(lease) => ("storing", PartSymbol::Mail, lease),
+        WorkerState::Working(lease) => ("running", PartSymbol::Play, lease),
+        WorkerState::Storing(lease) => ("output sent", PartSymbol::Mail, lease),
         WorkerState::Reporting(lease) => ("reporting", PartSymbol::Check, lease),
     };
-    parts.fill(of_token(text.to_owned(), lease.token).symbol(symbol));
-    parts.cells("", [leased_task(lease.task, lease.token)]);
+    parts.fill(of_token(format!("token {}", lease.token), lease.token).symbol(symbol));
+    parts.cells("", [of_token(format!("task {}", lease.task), lease.token).under(progress)]);
 }
 
 pub(super) fn storage(parts: &mut ProcessParts, storage: &Storage) {
-    let latest: Vec<(&TaskId, &Output)> = storage.outputs.iter().rev().take(SHOWN).collect();
-    parts.cells("stored and paid", latest.into_iter().rev().map(|(id, output)| leased_task(*id, output.token)));
+    let count = storage.outputs.len();
+    let newest: Vec<(&TaskId, &Output)> = storage.outputs.iter().rev().take(MAX_CELLS).collect();
+    parts.log("outputs", count, |index| match newest.get(count - 1 - index) {
+        Some((id, output)) => of_token(format!("task {id}"), output.token).under(format!("from {}", output.by)),
+        None => PartItem::new(""),
+    });
 }
 
-fn leased_task(id: TaskId, token: u32) -> PartItem {
-    of_token(format!("task {id}"), token).under(format!("token {token}"))
-}
-
-/// Each attempt at a task has the next of three colors.
-fn of_token(text: String, token: u32) -> PartItem {
-    PartItem::new(text).color(token.saturating_sub(1) % 3)
+/// Counts the tasks that have been paid for, and marks a stale lease, a stale output, and a double payment.
+pub(super) fn observed(all: &GlobalState<'_, WorkQueue>, process: ProcessId, parts: &mut ProcessParts) {
+    let ghost = all.ghost();
+    let fault = match (all.process(process), all.process(SUPERVISOR)) {
+        (Some(WorkQueue::Storage(_)), _) => {
+            parts.gauge("paid for", PartItem::new(ghost.paid.len()), (ghost.paid.len() as i64, 0), None);
+            ghost.paid_twice.map(|_| "paid twice").or(ghost.stale_output.map(|_| "took stale output"))
+        }
+        (Some(WorkQueue::Worker(worker)), Some(WorkQueue::Supervisor(supervisor))) => match worker.state {
+            WorkerState::Idle => None,
+            WorkerState::Working(lease) | WorkerState::Storing(lease) | WorkerState::Reporting(lease) => {
+                supervisor.tasks.get(&lease.task).filter(|task| task.token > lease.token).map(|_| "stale lease")
+            }
+        },
+        _ => None,
+    };
+    if let Some(fault) = fault {
+        parts.fill(PartItem::new(fault).style(PartStyle::Bad));
+    }
 }

@@ -13,10 +13,10 @@ pub struct Ghost {
     /// The greatest token with which an output was stored.
     max_tokens: Map<TaskId, u32>,
     /// First output that replaced a newer one, with the token of the newer one.
-    stale_output: Option<(Lease, u32)>,
-    paid: Set<TaskId>,
+    pub(super) stale_output: Option<(Lease, u32)>,
+    pub(super) paid: Set<TaskId>,
     /// The first task that was paid for twice.
-    paid_twice: Option<TaskId>,
+    pub(super) paid_twice: Option<TaskId>,
 }
 
 impl Ghost {

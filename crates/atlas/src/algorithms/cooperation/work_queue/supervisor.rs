@@ -12,7 +12,7 @@ pub struct Supervisor {
     pub(super) tasks: SharedMap<TaskId, Task>,
     /// The tasks in each of these two states.
     ready: Unhashed<Set<TaskId>>,
-    leased: Unhashed<Set<TaskId>>,
+    pub(super) leased: Unhashed<Set<TaskId>>,
     /// The workers that wait for a task, in the order in which they asked.
     pub(super) idle: Vec<ProcessId>,
 }

@@ -5,7 +5,7 @@ use std::any::Any;
 use orrery_core::internal::view_with_gauges;
 
 use super::*;
-use crate::sim::{NetworkLayout, PartItem, PartSymbol, ProcessParts};
+use crate::sim::{NetworkLayout, PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for RumorMongering {
     const TAKEAWAY: &'static str = "Gossip reaches most processes in O(log N) rounds, but it can miss a few of them.";
@@ -59,10 +59,20 @@ impl Appearance for RumorMongering {
 
     fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
         parts.fill(match self.role().style {
-            RoleStyle::Informed => PartItem::new("spreading").color(1).symbol(PartSymbol::Waves),
-            RoleStyle::Retired => PartItem::new("heard, but stopped").color(4).symbol(PartSymbol::Check),
-            _ => PartItem::new("not told yet"),
+            RoleStyle::Informed => PartItem::new("infective").color(1).symbol(PartSymbol::Waves),
+            RoleStyle::Retired => PartItem::new("removed").color(4),
+            _ => PartItem::new("susceptible"),
         });
+    }
+
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        // Once the spreading has stopped, the processes that it missed stand out.
+        if all.process(process).is_some_and(|own| own.known.is_empty())
+            && all.live().all(|(_, other)| other.role().style != RoleStyle::Informed)
+            && all.live().any(|(_, other)| !other.known.is_empty())
+        {
+            parts.fill(PartItem::new("still susceptible").style(PartStyle::Waiting).symbol(PartSymbol::Alert));
+        }
     }
 
     fn shown_fields(message: &Message) -> Vec<(&'static str, Value)> {

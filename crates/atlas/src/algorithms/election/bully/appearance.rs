@@ -49,7 +49,7 @@ impl Appearance for Bully {
         words::narrate(step)
     }
 
-    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
         match self.state {
             State::Normal if self.is_leader() => {
                 parts.fill(PartItem::new("coordinator").style(PartStyle::Good).symbol(PartSymbol::Flag))
@@ -64,7 +64,15 @@ impl Appearance for Bully {
             parts.belief(leader, PartItem::new(format!("follows {leader}")).style(PartStyle::Good), Claim::Up);
         }
         let rank = i64::from(self.id.0) + 1;
-        parts.gauge("", PartItem::new(format!("ID {rank}")), (rank, env.process_count.into()), None);
+        parts.gauge("", PartItem::new(format!("ID {rank}")), (rank, 0), None);
+    }
+
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        let leads = |state: &Self| state.state == State::Normal && state.is_leader();
+        if all.process(process).is_some_and(leads) && all.live().any(|(other, state)| other != process && leads(state))
+        {
+            parts.fill(PartItem::new("rival coordinator").style(PartStyle::Bad).symbol(PartSymbol::Flag));
+        }
     }
 
     fn role(&self) -> Role {

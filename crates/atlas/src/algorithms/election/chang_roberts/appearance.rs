@@ -53,13 +53,13 @@ impl Appearance for ChangRoberts {
             Some(leader) if leader == self.id => {
                 parts.fill(PartItem::new("leader").style(PartStyle::Good).symbol(PartSymbol::Flag))
             }
-            _ if self.participant => parts
-                .fill(PartItem::new(format!("{} sent", self.sent)).style(PartStyle::Waiting).symbol(PartSymbol::Mail)),
+            _ if self.participant => parts.fill(PartItem::new("")),
             Some(leader) => parts
                 .fill(PartItem::new(format!("follows ID {leader}")).style(PartStyle::Active).symbol(PartSymbol::Check)),
             None => {}
         }
         parts.gauge("", PartItem::new(format!("ID {}", self.id)), (self.id.into(), 0), None);
+        parts.log("sent", self.sent as usize, |_| PartItem::new("").style(PartStyle::Active).symbol(PartSymbol::Mail));
     }
 
     fn role(&self) -> Role {

@@ -1,7 +1,8 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts};
+use crate::algorithms::parts::suspicions;
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for Heartbeat {
     const TAKEAWAY: &'static str = "No timeout can tell a crashed process from a slow one.";
@@ -44,19 +45,24 @@ impl Appearance for Heartbeat {
         StateRow::new("process").cell("T", StateCell::noted(Time(longest), note))
     }
 
-    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
-        let others = ProcessId::all(env.process_count).filter(|other| *other != env.me);
-        if !options.push {
-            parts.votes("ACKs this round", self.alive.iter().copied().filter(|other| *other != env.me), others, 0);
-        }
-        for suspect in self.suspected.keys() {
-            let tag = PartItem::new(format!("suspects {suspect}")).style(PartStyle::Waiting);
-            parts.belief(*suspect, tag.symbol(PartSymbol::Question), Claim::Crashed);
-        }
-    }
-
     fn narrate(step: &StepView<'_, Self>) -> Option<Narration> {
         words::narrate(step)
+    }
+
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+        // A cell is dashed while the process is waiting for this round's ACK.
+        let last_heard = |other: ProcessId| {
+            let round = self.last.get(&other).map_or_else(|| "none".to_owned(), |round| format!("#{round}"));
+            let style = if self.suspected.contains_key(&other) { PartStyle::Waiting } else { PartStyle::Good };
+            PartItem::new(other).under(round).style(style).pending(!options.push && !self.alive.contains(&other))
+        };
+        let others = ProcessId::all(env.process_count).filter(|other| *other != env.me);
+        parts.cells(if options.push { "last beat" } else { "last ACK" }, others.map(last_heard));
+        if self.longest_timeout() > options.timeout {
+            let timeout = PartItem::new(format!("now waits {}", Time(self.longest_timeout())));
+            parts.fill(timeout.style(PartStyle::Active).symbol(PartSymbol::Up));
+        }
+        suspicions(parts, self.suspected.keys().copied());
     }
 
     fn role(&self) -> Role {

@@ -1,8 +1,9 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::parts::suspicions;
 use crate::sim::StatePicture;
-use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts};
+use crate::sim::{PartItem, PartStyle, ProcessParts};
 
 impl Appearance for PhiAccrual {
     const TAKEAWAY: &'static str =
@@ -97,10 +98,7 @@ impl Appearance for PhiAccrual {
             Some(PartItem::new(format!("{mean} ± {deviation}")).under(peer))
         };
         parts.cells("usual gap (ms)", self.others.iter().filter_map(usual_gap));
-        for suspect in self.suspected(options) {
-            let tag = PartItem::new(format!("suspects {suspect}")).style(PartStyle::Waiting);
-            parts.belief(suspect, tag.symbol(PartSymbol::Question), Claim::Crashed);
-        }
+        suspicions(parts, self.suspected(options));
     }
 
     fn role(&self) -> Role {

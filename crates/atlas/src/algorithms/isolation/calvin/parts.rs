@@ -4,10 +4,6 @@ use super::transaction::account_name;
 use super::*;
 use crate::sim::{PartItem, PartStyle, ProcessParts};
 
-/// The most transactions that are drawn, and how many of them may be finished ones.
-const SHOWN: usize = 4;
-const SHOWN_FINISHED: usize = 2;
-
 pub(super) fn declare(parts: &mut ProcessParts, node: &Calvin, options: &Options) {
     parts.place(node.placement.replica.into());
     if node.placement.is_spare() {
@@ -17,12 +13,15 @@ pub(super) fn declare(parts: &mut ProcessParts, node: &Calvin, options: &Options
     parts.gauge("", balance, (node.balance.into(), 0), None);
 
     // The log continues with the transactions that are waiting for the lock, for their epoch, or for their batch.
-    let first_shown = node.finished.len().saturating_sub(SHOWN_FINISHED);
-    let finished = (first_shown..node.finished.len()).filter_map(|index| finished_cell(node, index, options));
     let batched = node.batches.iter().flat_map(|batch| &batch.transactions);
-    let waiting = node.lock_queue.iter().chain(batched).chain(&node.collected);
-    let waiting = waiting.map(|transaction| cell(transaction).style(PartStyle::Waiting).pending(true));
-    parts.cells("transaction order", finished.chain(waiting).take(SHOWN));
+    let waiting: Vec<&Transaction> = node.lock_queue.iter().chain(batched).chain(&node.collected).collect();
+    parts.log("log", node.finished.len() + waiting.len(), |index| {
+        let item = match index.checked_sub(node.finished.len()) {
+            Some(place) => waiting.get(place).map(|next| cell(next).style(PartStyle::Waiting).pending(true)),
+            None => finished_cell(node, index, options),
+        };
+        item.unwrap_or_else(|| PartItem::new(""))
+    });
 
     let blocker = node.lock_queue.first().and_then(|first| first.other_participant(node.placement.partition));
     if let Some(partition) = blocker {

@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::sim::{PartItem, ProcessParts};
+use crate::sim::{PartItem, PartStyle, ProcessParts};
 
 impl Appearance for Percolator {
     const TAKEAWAY: &'static str =
@@ -16,6 +16,12 @@ impl Appearance for Percolator {
             Self::Oracle(last) => parts.gauge("", PartItem::new(format!("time {last}")), ((*last).into(), 0), None),
             Self::Account(account) => super::parts::account(parts, account, env.me),
             Self::Client(client) => super::parts::client(parts, client),
+        }
+    }
+
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        if let Some((_, primary, secondary)) = all.ghost().inconsistent_read.filter(|(reader, ..)| *reader == process) {
+            parts.fill(PartItem::new(format!("wrong sum: {primary} + {secondary}")).style(PartStyle::Bad));
         }
     }
 

@@ -3,18 +3,23 @@
 use super::client::Phase;
 use super::*;
 use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts};
+use orrery_core::internal::MAX_CELLS;
 
 pub(super) fn account(parts: &mut ProcessParts, account: &Account, me: ProcessId) {
-    // The last two committed balances come first, followed by the one that is waiting behind the lock.
-    let committed = |(age, (commit, start)): (usize, (&Timestamp, &Timestamp))| {
+    // The committed balances come first, followed by the one that is waiting behind the lock.
+    let count = account.write.len();
+    let newest: Vec<(&Timestamp, &Timestamp)> = account.write.iter().rev().take(MAX_CELLS).collect();
+    let locked = account.lock.and_then(|start| account.data.get(&start));
+    let cell = |index: usize| {
+        let Some(age) = count.checked_sub(index + 1) else {
+            return Some(PartItem::new(locked?).under("locked").style(PartStyle::Waiting).pending(true));
+        };
+        let (commit, start) = newest.get(age)?;
         let style = if age == 0 { PartStyle::Good } else { PartStyle::Faint };
         Some(PartItem::new(account.data.get(start)?).under(format!("time {commit}")).style(style))
     };
-    let mut balances: Vec<PartItem> = account.write.iter().rev().take(2).enumerate().filter_map(committed).collect();
-    balances.reverse();
-    let locked = account.lock.and_then(|start| account.data.get(&start));
-    balances.extend(locked.map(|value| PartItem::new(value).under("locked").style(PartStyle::Waiting).pending(true)));
-    parts.cells(if me == PRIMARY { "primary balance" } else { "secondary balance" }, balances);
+    let label = if me == PRIMARY { "primary" } else { "secondary" };
+    parts.log(label, count + usize::from(locked.is_some()), |index| cell(index).unwrap_or_else(|| PartItem::new("")));
 
     if account.lock.is_some() {
         parts.fill(PartItem::new("locked").style(PartStyle::Waiting).symbol(PartSymbol::Lock));
@@ -25,6 +30,11 @@ pub(super) fn account(parts: &mut ProcessParts, account: &Account, me: ProcessId
 }
 
 pub(super) fn client(parts: &mut ProcessParts, client: &Client) {
+    if client.phase == Phase::Idle {
+        parts.column("", "");
+    } else {
+        parts.cells("read", client.balances.iter().map(|(account, balance)| PartItem::new(balance).under(account)));
+    }
     let active = |text: String| PartItem::new(text).style(PartStyle::Active).symbol(PartSymbol::Play);
     let fill = match client.phase {
         Phase::Idle => return,

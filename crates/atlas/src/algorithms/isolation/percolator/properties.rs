@@ -9,7 +9,7 @@ use orrery_core::internal::Undigested;
 pub struct Ghost {
     total_transferred: u32,
     /// The first client that read a wrong sum, with the two balances that it read.
-    inconsistent_read: Option<(ProcessId, u32, u32)>,
+    pub(super) inconsistent_read: Option<(ProcessId, u32, u32)>,
     /// The same for a transfer that was refused because of what it read.
     inconsistent_refusal: Undigested<Option<(ProcessId, u32, u32)>>,
 }

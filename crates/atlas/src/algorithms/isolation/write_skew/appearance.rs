@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts};
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for WriteSkew {
     const TAKEAWAY: &'static str = "Transactions that write different rows can still invalidate each other’s reads.";
@@ -9,7 +9,7 @@ impl Appearance for WriteSkew {
     const VIEW: ViewSpec = view::VIEW;
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Abort];
 
-    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
         parts.place(u32::from(matches!(self, Self::Database(_))));
         match self {
             Self::Database(database) => {
@@ -17,31 +17,33 @@ impl Appearance for WriteSkew {
                     true => PartItem::new(doctor).under("on call").style(PartStyle::Good),
                     false => PartItem::new(doctor).under("off call"),
                 };
-                parts.cells("rows", database.rows.iter().map(row));
+                parts.cells("roster", database.rows.iter().map(row));
                 if database.doctors_on_call().is_empty() {
                     parts.fill(PartItem::new("no doctor on call").style(PartStyle::Bad));
                 }
             }
             Self::Doctor(doctor) => {
-                let is_leaving = matches!(
-                    doctor.transaction,
-                    Transaction::Thinking { on_call: false, .. } | Transaction::Committing { on_call: false, .. }
-                );
-                parts.fill(match (is_leaving, doctor.on_call) {
+                parts.fill(match (doctor.is_leaving(), doctor.on_call) {
                     (true, _) => PartItem::new("signing off").style(PartStyle::Waiting).symbol(PartSymbol::Down),
                     (false, true) => PartItem::new("on call").style(PartStyle::Good),
                     (false, false) => PartItem::new("off call").style(PartStyle::Faint).symbol(PartSymbol::Down),
                 });
-
-                // It signs off only if its snapshot shows another doctor on call. With two doctors, that must be the other one.
-                let mut colleagues =
-                    ProcessId::all(env.process_count).filter(|other| ![DATABASE, env.me].contains(other));
-                if let (true, Some(colleague), None) = (is_leaving, colleagues.next(), colleagues.next()) {
-                    let tag = PartItem::new(format!("saw {colleague} on call")).style(PartStyle::Active);
-                    parts.belief(colleague, tag, Claim::Unjudged);
-                }
             }
         }
+    }
+
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        let Some(Self::Doctor(doctor)) = all.process(process) else { return };
+
+        // It signs off only if its snapshot shows another doctor on call. With two doctors, that must be the other one.
+        let mut colleagues = ProcessId::all(all.count()).filter(|other| ![DATABASE, process].contains(other));
+        let (true, Some(colleague), None) = (doctor.is_leaving(), colleagues.next(), colleagues.next()) else {
+            return parts.keep_room();
+        };
+        let is_stale = matches!(all.process(DATABASE), Some(Self::Database(database)) if !database.doctors_on_call().contains(&colleague));
+        let seen =
+            PartItem::new(colleague).under("on call").style(if is_stale { PartStyle::Bad } else { PartStyle::Good });
+        parts.cells(if is_stale { "stale snapshot" } else { "snapshot" }, [seen]);
     }
 
     fn role(&self) -> Role {
@@ -123,5 +125,14 @@ impl Variables for WriteSkew {
                 Variable::volatile("read after commit", doctor.snapshot().to_value()),
             ],
         }
+    }
+}
+
+impl Doctor {
+    fn is_leaving(&self) -> bool {
+        matches!(
+            self.transaction,
+            Transaction::Thinking { on_call: false, .. } | Transaction::Committing { on_call: false, .. }
+        )
     }
 }

@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::parts::{holder, lock_fill, waiter};
+use crate::algorithms::mutual_exclusion::parts::{flag_shared_lock, holder, lock_fill, waiter};
 use crate::algorithms::mutual_exclusion::words::{CRITICAL_SECTION, RELEASING, REQUESTING};
 use crate::sim::{Claim, NetworkLayout, ProcessParts};
 
@@ -49,6 +49,10 @@ impl Appearance for CentralServerMutex {
                 }
             }
         }
+    }
+
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        flag_shared_lock(all, process, parts, |it| matches!(it, Self::Client(State::Held)));
     }
 
     fn role(&self) -> Role {

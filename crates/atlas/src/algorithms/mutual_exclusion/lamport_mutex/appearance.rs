@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::parts::{answers, lock_fill};
+use crate::algorithms::mutual_exclusion::parts::{answers, flag_shared_lock, lock_fill};
 use crate::algorithms::mutual_exclusion::words::{CRITICAL_SECTION, RELEASING, REQUESTING, everyone_row, heard_from};
 use crate::sim::{PartItem, ProcessParts};
 
@@ -43,6 +43,10 @@ impl Appearance for LamportMutex {
         };
         parts.cells("request queue", self.queue.iter().map(request));
         answers(parts, "heard from", env, (self.state, &self.awaiting));
+    }
+
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        flag_shared_lock(all, process, parts, |it| it.state == State::Held);
     }
 
     fn role(&self) -> Role {

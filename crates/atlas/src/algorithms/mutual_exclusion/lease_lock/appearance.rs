@@ -51,12 +51,16 @@ impl Appearance for LeaseLock {
             ("lease until", "when the lease expires, by the client’s clock"),
         ]);
 
-    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
         match self {
             Self::Service(service) => super::parts::service(parts, service),
-            Self::Storage(storage) => super::parts::storage(parts, storage),
+            Self::Storage(storage) => super::parts::storage(parts, storage, options),
             Self::Client(client) => super::parts::client(parts, client),
         }
+    }
+
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        super::parts::faults(all, process, parts);
     }
 
     fn role(&self) -> Role {

@@ -3,10 +3,8 @@
 use super::client::ClientState;
 use super::service::Lease;
 use super::*;
+use crate::algorithms::parts::of_token;
 use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts};
-
-/// The latest writes whose tokens are drawn.
-const SHOWN_WRITES: usize = 3;
 
 pub(super) fn service(parts: &mut ProcessParts, service: &Service) {
     match service.lease {
@@ -19,14 +17,36 @@ pub(super) fn service(parts: &mut ProcessParts, service: &Service) {
     }
 }
 
-pub(super) fn storage(parts: &mut ProcessParts, storage: &Storage) {
-    if storage.greatest_token > 0 {
-        let highest = of_token(format!("highest token: {}", storage.greatest_token), storage.greatest_token);
-        parts.fill(highest.symbol(PartSymbol::Key));
-    }
+pub(super) fn storage(parts: &mut ProcessParts, storage: &Storage, options: &Options) {
     parts.gauge("in the file", PartItem::new(storage.value), (storage.value.into(), 0), None);
-    let writes = storage.write_tokens.iter().rev().take(SHOWN_WRITES).rev();
-    parts.cells("tokens that wrote", writes.map(|token| of_token(token, *token)));
+    parts.log("tokens", storage.greatest_token as usize, |index| {
+        let token = index as Token + 1;
+        if storage.write_tokens.contains(&token) {
+            of_token(token, token).under("wrote")
+        } else if token < storage.greatest_token && !options.no_fencing {
+            PartItem::new(token).under("fenced off").style(PartStyle::Bad).symbol(PartSymbol::Cross)
+        } else {
+            of_token(token, token).under("may write").pending(true)
+        }
+    });
+}
+
+/// Marks a client whose token is no longer the latest, and a file that has lost an update.
+pub(super) fn faults(all: &GlobalState<'_, LeaseLock>, process: ProcessId, parts: &mut ProcessParts) {
+    match (all.process(process), all.process(SERVICE)) {
+        (Some(LeaseLock::Storage(_)), _) if all.ghost().repeated_value.is_some() => {
+            parts.fill(PartItem::new("lost an update").style(PartStyle::Bad))
+        }
+        (Some(LeaseLock::Client(client)), Some(LeaseLock::Service(service))) => {
+            if let ClientState::Reading(token) | ClientState::Working(token, _) | ClientState::Writing(token, _) =
+                client.state
+                && token < service.token
+            {
+                parts.fill(PartItem::new(format!("stale token {token}")).style(PartStyle::Bad).symbol(PartSymbol::Key));
+            }
+        }
+        _ => {}
+    }
 }
 
 pub(super) fn client(parts: &mut ProcessParts, client: &Client) {
@@ -43,9 +63,4 @@ pub(super) fn client(parts: &mut ProcessParts, client: &Client) {
         ClientState::Idle | ClientState::Asking | ClientState::Reading(_) => ("read", None),
     };
     parts.cells(label, value);
-}
-
-/// Tokens take turns with the first three colors, because amber means waiting and red means wrong.
-fn of_token(text: impl std::fmt::Display, token: Token) -> PartItem {
-    PartItem::new(text).color(token.saturating_sub(1) % 3)
 }

@@ -16,7 +16,7 @@ pub struct Ghost {
     /// The values that those updates wrote.
     confirmed_values: Undigested<Set<u32>>,
     /// The first value that two of them wrote.
-    repeated_value: Undigested<Option<u32>>,
+    pub(super) repeated_value: Undigested<Option<u32>>,
 }
 
 impl Ghost {

@@ -1,10 +1,10 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::parts::lock_fill;
+use crate::algorithms::mutual_exclusion::parts::{flag_shared_lock, lock_fill};
 use crate::algorithms::mutual_exclusion::words::{CRITICAL_SECTION, RELEASING, REQUESTING, permission_row, rejection};
 use crate::sim::StatePicture;
-use crate::sim::{Claim, PartItem, ProcessParts};
+use crate::sim::{Claim, PartItem, PartSymbol, ProcessParts};
 
 impl Appearance for Maekawa {
     const TAKEAWAY: &'static str = "Any two voting sets intersect, so about √N votes are enough for mutual exclusion.";
@@ -45,20 +45,28 @@ impl Appearance for Maekawa {
         .scenarios(&[ScenarioView::of(&["displaced", "no-second-failed"])
             .columns(&["lock", "locked", "queue", "failed", "quorum"])]);
 
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        flag_shared_lock(all, process, parts, |it| it.state == State::Held);
+    }
+
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
-        // A requester, its voting set, and the votes that it holds all have the same color.
+        // A requester, its voting set, and the voters that it has won all have the same color.
+        let vote = self.lock.map(|stamp| stamp.process).filter(|requester| *requester != env.me);
         if let Some(fill) = lock_fill(self.state) {
             parts.fill(fill.color_of(env.me));
             parts.outline(PartItem::new(format!("{}’s voters", env.me)).color_of(env.me), self.quorum.iter().copied());
             parts.votes("votes", self.locked.iter().copied(), self.quorum.iter().copied(), self.quorum.len() as u32);
+            if let Some(rival) = vote {
+                parts.belief(rival, PartItem::new("vote").color_of(rival), Claim::Unjudged);
+            }
         } else {
+            parts.fill(vote.map_or_else(
+                || PartItem::new(""),
+                |to| PartItem::new(format!("votes for {to}")).color_of(to).symbol(PartSymbol::Check),
+            ));
             parts.keep_room();
         }
 
-        // As a voter, it has one vote, and the other requests wait for it.
-        if let Some(vote) = self.lock.filter(|vote| vote.process != env.me) {
-            parts.belief(vote.process, PartItem::new("vote").color_of(vote.process), Claim::Unjudged);
-        }
         let request = |stamp: &LamportTimestamp| PartItem::new(stamp.process).color_of(stamp.process).pending(true);
         parts.cells("next in line", self.queue.iter().map(request));
     }

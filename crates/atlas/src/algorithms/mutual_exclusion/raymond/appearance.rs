@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::parts::{fill_with_token, waiter};
+use crate::algorithms::mutual_exclusion::parts::{fill_with_token, flag_shared_lock, waiter};
 use crate::algorithms::mutual_exclusion::words::{
     AWAITING_TOKEN, CRITICAL_SECTION, KEEPING_TOKEN, PASSING_TOKEN, REQUESTING, token_row,
 };
@@ -42,6 +42,10 @@ impl Appearance for Raymond {
             parts.belief(self.holder, pointer, Claim::Unjudged);
         }
         parts.cells("queue", self.queue.iter().map(waiter));
+    }
+
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        flag_shared_lock(all, process, parts, |it| it.state == State::Held);
     }
 
     fn role(&self) -> Role {

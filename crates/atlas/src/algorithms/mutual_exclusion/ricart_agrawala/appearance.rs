@@ -1,9 +1,9 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::parts::{answers, lock_fill, waiter};
+use crate::algorithms::mutual_exclusion::parts::{answers, flag_shared_lock, lock_fill, waiter};
 use crate::algorithms::mutual_exclusion::words::{CRITICAL_SECTION, REQUESTING, everyone_row, heard_from};
-use crate::sim::{Claim, PartSymbol, ProcessParts};
+use crate::sim::{Claim, NetworkLayout, PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for RicartAgrawala {
     const TAKEAWAY: &'static str =
@@ -12,6 +12,7 @@ impl Appearance for RicartAgrawala {
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::Columns, &["Idle", "Waiting", "Critical section"])
         .playground(PlaygroundSpec::new().in_turn().every(5))
         .columns(&[
             StateColumn::new("state"),
@@ -21,7 +22,7 @@ impl Appearance for RicartAgrawala {
             StateColumn::new("clock"),
         ])
         .messages(&[
-            MessageLabel::new("REQUEST", "{stamp}").phase(REQUESTING),
+            MessageLabel::new("REQUEST", "{stamp}").capsule("stamp").phase(REQUESTING),
             MessageLabel::new("REPLY", "").phase(words::COLLECTING).reply(),
         ])
         .phases(&[&[REQUESTING, words::COLLECTING, CRITICAL_SECTION, words::REPLYING]])
@@ -33,14 +34,25 @@ impl Appearance for RicartAgrawala {
             ("deferred", "processes that get a REPLY when this one leaves"),
         ]);
 
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        flag_shared_lock(all, process, parts, |it| it.state == State::Held);
+    }
+
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
-        if let (Some(mut fill), Some(stamp)) = (lock_fill(self.state), self.stamp) {
-            fill.text = format!("{} (time {})", fill.text, stamp.clock);
-            parts.fill(fill);
+        parts.fill(lock_fill(self.state).unwrap_or_else(|| PartItem::new("")));
+        let (column, label, style) = match self.state {
+            State::Released => (0, "last request", PartStyle::Faint),
+            State::Wanted => (1, "timestamp", PartStyle::Waiting),
+            State::Held => (2, "timestamp", PartStyle::Good),
+        };
+        parts.place(column);
+        match self.stamp {
+            Some(stamp) => parts.gauge(label, PartItem::new(stamp.clock).style(style), (stamp.clock as i64, 0), None),
+            None => parts.keep_room(),
         }
         answers(parts, "replies", env, (self.state, &self.awaiting));
         for &requester in &self.deferred {
-            parts.belief(requester, waiter(format!("defers {requester}")).symbol(PartSymbol::Pause), Claim::Unjudged);
+            parts.belief(requester, waiter("defers REPLY").symbol(PartSymbol::Pause), Claim::Unjudged);
         }
     }
 

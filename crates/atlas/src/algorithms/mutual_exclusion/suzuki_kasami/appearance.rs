@@ -1,11 +1,11 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::parts::fill_with_token;
+use crate::algorithms::mutual_exclusion::parts::{fill_with_token, flag_shared_lock};
 use crate::algorithms::mutual_exclusion::words::{
     AWAITING_TOKEN, CRITICAL_SECTION, KEEPING_TOKEN, PASSING_TOKEN, REQUESTING, token_row,
 };
-use crate::sim::{PartItem, PartStyle, ProcessParts};
+use crate::sim::{NetworkLayout, PartItem, PartStyle, ProcessParts};
 
 impl Appearance for SuzukiKasami {
     const TAKEAWAY: &'static str = "An entry costs N messages, or none at all if the process already has the token.";
@@ -14,6 +14,7 @@ impl Appearance for SuzukiKasami {
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::Columns, &["", "Token holder"])
         .playground(PlaygroundSpec::new().in_turn().every(5))
         .columns(&[
             StateColumn::new("RN").shown_as("requested (RN)").short("RN").slots(),
@@ -33,24 +34,28 @@ impl Appearance for SuzukiKasami {
             ("Q", "the processes that get the token next"),
         ]);
 
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        flag_shared_lock(all, process, parts, |it| it.state == State::Held);
+    }
+
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
         fill_with_token(parts, self.state, self.token.is_some());
-        let numbered = |(process, number): (ProcessId, &u32)| PartItem::new(number).under(process);
-        let processes = || ProcessId::all(env.process_count);
+        parts.place(u32::from(self.token.is_some()));
 
-        // Only the token holder can tell which requests are still pending.
+        // Only the token holder can tell which requests have been served.
         let request = |(process, number): (ProcessId, &u32)| {
-            let served = self.token.as_ref().and_then(|token| token.last_served.get(process.index()));
-            let style = match served {
-                Some(served) if number > served => PartStyle::Waiting,
-                _ if *number == 0 => PartStyle::Faint,
-                _ => PartStyle::Plain,
+            let item = PartItem::new(format!("{process} #{number}"));
+            let item = match self.token.as_ref().and_then(|token| token.last_served.get(process.index())) {
+                Some(served) if number <= served => item.under("served").style(PartStyle::Active),
+                Some(_) if process == env.me => item.under("its turn").style(PartStyle::Good),
+                Some(_) => item.under("waiting").style(PartStyle::Waiting),
+                None => item,
             };
-            numbered((process, number)).style(style)
+            (*number > 0).then_some(item)
         };
-        parts.cells("requested", processes().zip(self.request_numbers.iter()).map(request));
-        let served = self.token.iter().flat_map(|token| processes().zip(token.last_served.iter()));
-        parts.cells("served (on token)", served.map(|entry| numbered(entry).style(PartStyle::Active)));
+        parts.cells("requests", ProcessId::all(env.process_count).zip(self.request_numbers.iter()).filter_map(request));
+        let queue = self.token.iter().flat_map(|token| &token.queue);
+        parts.cells("token queue", queue.map(|process| PartItem::new(process).style(PartStyle::Waiting)));
     }
 
     fn role(&self) -> Role {

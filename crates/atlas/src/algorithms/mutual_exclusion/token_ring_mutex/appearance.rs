@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::parts::fill_with_token;
+use crate::algorithms::mutual_exclusion::parts::{fill_with_token, flag_shared_lock};
 use crate::algorithms::mutual_exclusion::words::{
     AWAITING_TOKEN, CRITICAL_SECTION, KEEPING_TOKEN, PASSING_TOKEN, token_row,
 };
@@ -28,6 +28,10 @@ impl Appearance for TokenRingMutex {
 
     fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
         fill_with_token(parts, self.state, self.token);
+    }
+
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        flag_shared_lock(all, process, parts, |it| it.state == State::Held);
     }
 
     fn role(&self) -> Role {

@@ -71,6 +71,22 @@ impl Appearance for ChandyLamport {
         parts.cells("snapshot", [own].into_iter().chain(self.incoming.iter().filter_map(channel)));
     }
 
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        let Some((number, _)) = all.process(process).and_then(Self::latest_snapshot) else { return };
+        let Some(&(_, total)) = all.ghost().completed_parts.get(&number).filter(|(count, _)| *count == all.count())
+        else {
+            return;
+        };
+        let money = u64::from(all.options().money) * u64::from(all.options().holders);
+        let tag = if total == money {
+            PartItem::new(format!("snapshot total: {total} of {money}")).style(PartStyle::Good)
+        } else {
+            parts.fill(PartItem::new("recorded").style(PartStyle::Bad));
+            PartItem::new(format!("snapshot total: {total}, not {money}")).style(PartStyle::Bad)
+        };
+        parts.outline(tag, [process]);
+    }
+
     fn role(&self) -> Role {
         let (name, style) = match self.latest_snapshot() {
             None => ("running", RoleStyle::Plain),

@@ -14,7 +14,7 @@ pub struct Ghost {
     /// By snapshot, receiver and sender: what was paid before the sender's cut and came after the receiver's.
     in_transit: Map<(u32, ProcessId, ProcessId), Vec<u32>>,
     /// By snapshot: how many parts are complete, and the money in them.
-    completed_parts: Map<u32, (u16, u64)>,
+    pub(super) completed_parts: Map<u32, (u16, u64)>,
     last_completed: Option<u32>,
     /// The first payment that was received before the cut and paid after it: snapshot, payer, receiver.
     orphan_payment: Option<(u32, ProcessId, ProcessId)>,

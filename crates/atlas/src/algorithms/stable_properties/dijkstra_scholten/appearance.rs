@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts};
+use crate::sim::{Claim, NetworkLayout, PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for DijkstraScholten {
     const TAKEAWAY: &'static str =
@@ -12,6 +12,7 @@ impl Appearance for DijkstraScholten {
 
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::Columns, &["Root", "Children", "Deeper", "Outside"])
         .playground(PlaygroundSpec::new().manual().opening(&[(1, A, "begin")]).values(RequestValues::Default))
         .columns(&[
             StateColumn::new("deficit").note("signals due"),
@@ -57,15 +58,31 @@ impl Appearance for DijkstraScholten {
             parts.fill(PartItem::new("needs signals").style(PartStyle::Waiting));
         } else if self.announced {
             parts.fill(PartItem::new("job finished").style(PartStyle::Good).symbol(PartSymbol::Flag));
+        } else if *self.received_count > 0 {
+            parts.fill(PartItem::new("signaled").style(PartStyle::Good));
         }
+        parts.place(match self.parent {
+            _ if env.me == ROOT => 0,
+            Some(ROOT) => 1,
+            Some(_) => 2,
+            None => 3,
+        });
         if let Some(parent) = self.parent {
-            parts.belief(parent, PartItem::new("owes a signal").style(PartStyle::Waiting), Claim::Unjudged);
+            parts.belief(parent, PartItem::new("parent").style(PartStyle::Waiting), Claim::Unjudged);
         }
 
         if self.engaged || env.me == ROOT {
             parts.gauge("deficit", PartItem::new(self.deficit), (self.deficit.into(), 0), None);
         } else {
             parts.keep_room();
+        }
+    }
+
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        if all.process(process).is_some_and(|root| root.announced)
+            && all.live().any(|(_, other)| !other.tasks.is_empty())
+        {
+            parts.fill(PartItem::new("announced too early").style(PartStyle::Bad));
         }
     }
 

@@ -75,8 +75,6 @@ impl Appearance for Cristian {
             parts.fill(PartItem::new("slowing down").style(PartStyle::Waiting).symbol(PartSymbol::Down));
         } else if self.t0.is_some() {
             parts.fill(PartItem::new("asking").style(PartStyle::Active).symbol(PartSymbol::Question));
-        } else if let Some(reading) = self.reading {
-            parts.fill(PartItem::new(format!("moved by {}", signed_text(reading.gap()))).style(PartStyle::Good));
         }
         let estimate = |reading: &Reading| {
             let added = if options.use_server_time { 0 } else { reading.rtt / 2 };
@@ -86,6 +84,21 @@ impl Appearance for Cristian {
             ]
         };
         parts.cells("", self.reading.iter().flat_map(estimate));
+    }
+
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        let is_set = all
+            .process(process)
+            .is_some_and(|client| client.reading.is_some() && client.t0.is_none() && !client.slewing);
+        if is_set && all.is_up(SERVER) {
+            let error = all.clock(process).0.cast_signed() - all.clock(SERVER).0.cast_signed();
+            parts.fill(if error.unsigned_abs() < MILLISECOND / 2 {
+                PartItem::new("matches server").style(PartStyle::Good)
+            } else {
+                let direction = if error < 0 { "behind" } else { "ahead of" };
+                PartItem::new(format!("{direction} server")).style(PartStyle::Bad)
+            });
+        }
     }
 
     fn role(&self) -> Role {

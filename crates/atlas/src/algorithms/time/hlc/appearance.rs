@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::time::parts::TURN_MICROS;
+use crate::algorithms::time::parts::{TURN_MICROS, timestamps};
 use crate::algorithms::time::signed_duration_text;
 use crate::algorithms::time::words::{EVENT_PHASES, SEND};
 use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
@@ -53,19 +53,13 @@ impl Appearance for HybridClock {
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
         parts.clock(env.clock.0 as i64, TURN_MICROS, 0);
-        let Some(physical) = self.pt else {
-            return parts.cells(
-                "timestamp",
-                (self.stamp != Stamp::default()).then(|| PartItem::new(self.stamp).under("from disk")),
-            );
-        };
-        let is_ahead = physical < self.stamp.l;
-        if is_ahead {
-            parts.fill(PartItem::new("stamp ahead of clock").style(PartStyle::Active).symbol(PartSymbol::Up));
+        if self.pt.is_some_and(|physical| physical < self.stamp.l) {
+            parts.fill(PartItem::new("stamp is ahead").style(PartStyle::Active).symbol(PartSymbol::Up));
         }
-        let style = |is_raised: bool| if is_raised { PartStyle::Active } else { PartStyle::Plain };
-        let time = PartItem::new(self.stamp.l).under("time").style(style(is_ahead));
-        parts.cells("timestamp", [time, PartItem::new(self.stamp.c).under("counter").style(style(self.stamp.c > 0))]);
+    }
+
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        timestamps(parts, all.ghost(), process);
     }
 
     /// The role says whether l runs ahead of the physical clock.

@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
+use crate::algorithms::time::parts::timestamps;
 use crate::algorithms::time::words::{EVENT_PHASES, SEND};
 use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
@@ -38,17 +39,18 @@ impl Appearance for LamportClock {
         words::narrate(step)
     }
 
-    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
-        let style = if self.overruled.is_some() { PartStyle::Active } else { PartStyle::Plain };
-        parts.gauge("logical clock", PartItem::new(self.clock).style(style), (self.clock as i64, 0), None);
-        let Some(own_count) = self.overruled else { return parts.keep_room() };
-        parts.fill(PartItem::new("jumped ahead").style(style).symbol(PartSymbol::Up));
-        let received =
-            if options.no_plus_one { self.clock.to_string() } else { format!("{} + 1", self.clock.saturating_sub(1)) };
-        parts.cells(
-            "",
-            [PartItem::new(own_count).under("own").lost(true), PartItem::new(received).under("message").style(style)],
-        );
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        if self.overruled.is_some() {
+            parts.fill(PartItem::new("jumped ahead").style(PartStyle::Active).symbol(PartSymbol::Up));
+        }
+    }
+
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        // All bars have the same scale, so a clock that is behind has a shorter one.
+        let highest = all.live().map(|(_, other)| other.clock).max().unwrap_or(0);
+        let clock = all.process(process).map_or(0, |own| own.clock);
+        parts.gauge("clock", PartItem::new(clock), (clock as i64, highest.max(1) as i64), None);
+        timestamps(parts, all.ghost(), process);
     }
 
     fn role(&self) -> Role {

@@ -42,6 +42,22 @@ impl Appearance for VectorClocks {
         parts.fill(PartItem::new("").color_of(env.me));
     }
 
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        // Each process compares its last event with the latest one of the run.
+        let history = all.ghost();
+        let (Some(own), Some(latest)) = (history.event_at(process, history.count_at(process)), history.latest()) else {
+            return;
+        };
+        let (text, symbol) = if latest.process == process {
+            ("latest event".to_owned(), PartSymbol::Flag)
+        } else if own.stamp.happened_before(latest.stamp) {
+            (format!("before {}", latest.process), PartSymbol::Check)
+        } else {
+            (format!("concurrent with {}", latest.process), PartSymbol::Question)
+        };
+        parts.fill(PartItem::new(text).color_of(process).symbol(symbol));
+    }
+
     fn role(&self) -> Role {
         if self.raised_entries.is_empty() {
             Role { name: "nothing new", style: RoleStyle::Plain }
