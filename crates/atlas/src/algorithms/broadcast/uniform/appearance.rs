@@ -35,7 +35,11 @@ impl Appearance for Uniform {
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
         suspicions(parts, self.crashed.iter().copied());
         latest_deliveries(parts, &self.delivered);
-        let Some(key) = self.shown_message() else { return parts.keep_room() };
+
+        // It draws the first undelivered message among the newest ones, or else the last.
+        let newest = || self.pending.keys().rev().take(MAX_CELLS).copied();
+        let undelivered = newest().filter(|key| !self.delivered.contains(key)).min();
+        let Some(key) = undelivered.or_else(|| newest().next()) else { return parts.keep_room() };
         let name = reliable::broadcast_name(key);
         parts.fill(if self.delivered.contains(&key) {
             PartItem::new("").style(PartStyle::Good)

@@ -71,7 +71,7 @@ impl Appearance for Bully {
         let leads = |state: &Self| state.state == State::Normal && state.is_leader();
         if all.process(process).is_some_and(leads) && all.live().any(|(other, state)| other != process && leads(state))
         {
-            parts.fill(PartItem::new("rival coordinator").style(PartStyle::Bad).symbol(PartSymbol::Flag));
+            parts.fill(PartItem::new("rival").style(PartStyle::Bad).symbol(PartSymbol::Flag));
         }
     }
 

@@ -97,7 +97,7 @@ impl Appearance for PhiAccrual {
             let deviation = watched.window.variance().isqrt().max(options.deviation) / MILLISECOND;
             Some(PartItem::new(format!("{mean} ± {deviation}")).under(peer))
         };
-        parts.cells("usual gap (ms)", self.others.iter().filter_map(usual_gap));
+        parts.cells("gap (ms)", self.others.iter().filter_map(usual_gap));
         suspicions(parts, self.suspected(options));
     }
 

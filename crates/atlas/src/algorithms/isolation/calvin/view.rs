@@ -23,7 +23,7 @@ pub const VIEW: ViewSpec = ViewSpec::new()
     .messages(&[
         MessageLabel::new("REPLICATE", "{batch}").phase(SEQUENCING),
         MessageLabel::new("BATCH", "{batch}").phase(SEQUENCING),
-        MessageLabel::new("READS", "my balance {balance} · for {transaction}").phase(READING),
+        MessageLabel::new("READS", "my balance {balance} · for {transaction}").capsule("balance").phase(READING),
         MessageLabel::new("RECOVER", "").phase(RECOVERING),
     ])
     .phases(&[&[SEQUENCING, SCHEDULING, READING, EXECUTING], &[RECOVERING]])

@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::mutual_exclusion::parts::{flag_shared_lock, holder, lock_fill, waiter};
 use crate::algorithms::mutual_exclusion::words::{CRITICAL_SECTION, RELEASING, REQUESTING};
-use crate::sim::{Claim, NetworkLayout, ProcessParts};
+use crate::sim::{Claim, NetworkLayout, PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for CentralServerMutex {
     const TAKEAWAY: &'static str =
@@ -13,7 +13,7 @@ impl Appearance for CentralServerMutex {
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
-        .layout(NetworkLayout::Columns, &["Clients", ""])
+        .layout(NetworkLayout::Columns, &["Clients", "", "Critical section"])
         .tiers(&[&["server"], &["released"]])
         .playground(PlaygroundSpec::new().in_turn().every(5))
         .columns(&[
@@ -37,13 +37,14 @@ impl Appearance for CentralServerMutex {
         match self {
             Self::Server(server) => {
                 parts.place(1);
-                parts.queue("waiting", server.queue.iter().map(waiter), None);
+                let queued = |(index, client): (usize, &ProcessId)| waiter(client).under(format!("#{}", index + 1));
+                parts.cells("queue", server.queue.iter().enumerate().map(queued));
                 if let Some(client) = server.holder {
                     parts.belief(client, holder(format!("granted to {client}")), Claim::Unjudged);
                 }
             }
             Self::Client(state) => {
-                parts.place(0);
+                parts.place(if *state == State::Held { 2 } else { 0 });
                 if let Some(fill) = lock_fill(*state) {
                     parts.fill(fill);
                 }
@@ -53,6 +54,11 @@ impl Appearance for CentralServerMutex {
 
     fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
         flag_shared_lock(all, process, parts, |it| matches!(it, Self::Client(State::Held)));
+        if let Some(Self::Server(Server { holder: Some(client), .. })) = all.process(process)
+            && !all.is_up(*client)
+        {
+            parts.fill(PartItem::new("holder crashed").style(PartStyle::Bad).symbol(PartSymbol::Lock));
+        }
     }
 
     fn role(&self) -> Role {

@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::mutual_exclusion::parts::{answers, flag_shared_lock, lock_fill};
 use crate::algorithms::mutual_exclusion::words::{CRITICAL_SECTION, RELEASING, REQUESTING, everyone_row, heard_from};
-use crate::sim::{PartItem, ProcessParts};
+use crate::sim::{PartItem, PartSymbol, ProcessParts};
 
 impl Appearance for LamportMutex {
     const TAKEAWAY: &'static str =
@@ -39,7 +39,8 @@ impl Appearance for LamportMutex {
             parts.fill(fill.color_of(env.me));
         }
         let request = |stamp: &LamportTimestamp| {
-            PartItem::new(format!("({}, {})", stamp.clock, stamp.process)).color_of(stamp.process)
+            let item = PartItem::new(format!("({}, {})", stamp.clock, stamp.process)).color_of(stamp.process);
+            if self.queue.first() == Some(stamp) { item.symbol(PartSymbol::Flag) } else { item }
         };
         parts.cells("request queue", self.queue.iter().map(request));
         answers(parts, "heard from", env, (self.state, &self.awaiting));

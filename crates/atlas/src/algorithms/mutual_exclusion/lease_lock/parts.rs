@@ -18,7 +18,7 @@ pub(super) fn service(parts: &mut ProcessParts, service: &Service) {
 }
 
 pub(super) fn storage(parts: &mut ProcessParts, storage: &Storage, options: &Options) {
-    parts.gauge("in the file", PartItem::new(storage.value), (storage.value.into(), 0), None);
+    parts.gauge("file", PartItem::new(storage.value), (storage.value.into(), 0), None);
     parts.log("tokens", storage.greatest_token as usize, |index| {
         let token = index as Token + 1;
         if storage.write_tokens.contains(&token) {
@@ -35,7 +35,7 @@ pub(super) fn storage(parts: &mut ProcessParts, storage: &Storage, options: &Opt
 pub(super) fn faults(all: &GlobalState<'_, LeaseLock>, process: ProcessId, parts: &mut ProcessParts) {
     match (all.process(process), all.process(SERVICE)) {
         (Some(LeaseLock::Storage(_)), _) if all.ghost().repeated_value.is_some() => {
-            parts.fill(PartItem::new("lost an update").style(PartStyle::Bad))
+            parts.fill(PartItem::new("lost update").style(PartStyle::Bad))
         }
         (Some(LeaseLock::Client(client)), Some(LeaseLock::Service(service))) => {
             if let ClientState::Reading(token) | ClientState::Working(token, _) | ClientState::Writing(token, _) =

@@ -68,7 +68,7 @@ impl Appearance for DijkstraScholten {
             None => 3,
         });
         if let Some(parent) = self.parent {
-            parts.belief(parent, PartItem::new("parent").style(PartStyle::Waiting), Claim::Unjudged);
+            parts.belief(parent, PartItem::new(""), Claim::Unjudged);
         }
 
         if self.engaged || env.me == ROOT {
