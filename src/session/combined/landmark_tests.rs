@@ -1,6 +1,6 @@
 //! Tests that Network can be read wherever an experiment holds its clock.
 
-use orrery_scene::internal::{RunOptions, RunPicture, Screen};
+use orrery_scene::internal::{Motion, RunOptions, RunPicture, Screen};
 
 use super::picture::run_options;
 use super::playground_tests::playground;
@@ -46,9 +46,11 @@ fn labels(picture: &RunPicture) -> Vec<(&str, Rect)> {
 }
 
 fn faults_in_picture(session: &Session, (screen, size): (Screen, (f32, f32))) -> Vec<String> {
-    let options = RunOptions { clock: Some(live_clock(session)), has_switch: true, ..run_options(session, screen) };
+    let motion = Some(Motion { held_event: session.playback.event, held_micros: 1_200_000 });
+    let options =
+        RunOptions { clock: Some(live_clock(session)), motion, has_switch: true, ..run_options(session, screen) };
     let input = session.scene_input(session.playback.event as f32, None, 1.0);
-    let picture = session.draw_without_chart(&input, &outline(session), &RunOptions { motion: None, ..options }, size);
+    let picture = session.draw_without_chart(&input, &outline(session), &options, size);
     let (labels, mut faults) = (labels(&picture), Vec::new());
     let bounds = picture.geometry.past().inflate(0.5);
     for (index, (text, area)) in labels.iter().enumerate() {

@@ -47,11 +47,6 @@ impl Shown {
         self.is_live() && self.picture() == Picture::Network && has_choice
     }
 
-    /// Whether this is a playground whose network can take the whole width.
-    pub(crate) fn has_wide_network(&self) -> bool {
-        self.is_live() && self.playground_section().beside == Beside::Nothing
-    }
-
     /// The choice that shows a playground's network with whatever is usually beside it.
     pub(crate) fn usual_network(&self) -> Picture {
         match self.playground_section().beside {

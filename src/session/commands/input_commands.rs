@@ -46,11 +46,6 @@ pub fn input_commands() -> Vec<InputCommand> {
             input: Input::Pin(PinMessage::Picture(Picture::Chart)),
         },
         InputCommand {
-            name: "Give the network the whole width",
-            synonyms: &["wide", "hide the table"],
-            input: Input::Pin(PinMessage::Picture(Picture::Wide)),
-        },
-        InputCommand {
             name: "Export the key events as slides",
             synonyms: &["pdf", "slide deck", "powerpoint", "keynote"],
             input: PanelMessage::Show(Panel::Picture).into(),
@@ -130,7 +125,7 @@ pub fn input_commands() -> Vec<InputCommand> {
     .collect()
 }
 
-fn playground_commands() -> [InputCommand; 9] {
+fn playground_commands() -> [InputCommand; 10] {
     use crate::session::message::{PlayButton, PlayMessage};
     let command = |name, synonyms, message| InputCommand { name, synonyms, input: Input::Play(message) };
     let press = PlayMessage::Press;
@@ -148,6 +143,11 @@ fn playground_commands() -> [InputCommand; 9] {
             &["workload", "load generator"],
             press(PlayButton::AutomaticRequests),
         ),
+        InputCommand {
+            name: "Give the network the whole width",
+            synonyms: &["wide", "hide the table"],
+            input: Input::Pin(PinMessage::Picture(Picture::Wide)),
+        },
     ]
 }
 

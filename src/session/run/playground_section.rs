@@ -16,7 +16,12 @@ impl Shown {
             && matches!(&self.playground_section().beside, Beside::Chart { measures, .. } if measures.iter().all(is_declared))
     }
 
-    /// Whether that chart has asked for another frame since the last call.
+    /// Whether this is a playground whose network can take the whole width.
+    pub(crate) fn has_wide_network(&self) -> bool {
+        self.is_live() && self.playground_section().beside == Beside::Nothing
+    }
+
+    /// Whether the chart has asked for another frame since the last call.
     #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
     pub(crate) fn take_chart_request(&self) -> bool {
         self.caches.is_chart_behind.take()

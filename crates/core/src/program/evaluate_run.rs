@@ -57,10 +57,10 @@ impl<'p> Interpreter<'p, '_> {
         slot: Option<u16>,
     ) -> EvalResult<Datum> {
         match (self.eval(object)?, symbol, slot) {
-            (Datum::Process(process), _, Some(slot)) if self.surroundings.me().is_none() => {
+            (Datum::Process(process), _, Some(slot)) if self.surroundings.has_other_processes() => {
                 self.read_process_variable(process, name, slot)
             }
-            (Datum::Process(_), _, _) if self.surroundings.me().is_some() => {
+            (Datum::Process(_), _, _) if !self.surroundings.has_other_processes() => {
                 fail(name.location, ErrorKind::RemoteVariable)
             }
             (value @ Datum::Map(_), Some(symbol), _) => self.get_item(&value, &Datum::Symbol(symbol), name.location),

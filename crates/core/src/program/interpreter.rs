@@ -31,6 +31,10 @@ pub trait Surroundings {
     fn note_choice(&self, _position: u32, _text: &dyn Fn() -> String) {}
     /// The variables of a process, for properties. Returns `None` while it is down.
     fn variables(&self, process: ProcessId) -> Option<&[Datum]>;
+    /// Whether the code may ask for them, which that of a single process usually may not.
+    fn has_other_processes(&self) -> bool {
+        self.me().is_none()
+    }
     /// Learns that the code depends on this variable of some process.
     fn note_read(&mut self, _slot: u16) {}
     /// Whether a loop over processes may ask for their variables in any order: see `scan.rs`.

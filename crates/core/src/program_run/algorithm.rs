@@ -414,7 +414,8 @@ impl DynAlgorithm for ProgramAlgorithm {
         let role = self.setup.role_of(env.me);
         let state = global.hosts().get(env.me.index()).and_then(|host| ProcessState::of_host(host));
         let reads_others = self.program().parts.iter().any(|part| part.reads_others && is_visible(part.owner, role));
-        if let Some(state) = state.filter(|_| reads_others) {
+        // If a record has a field of the same name, only a failure shows that a part reads another process.
+        if let Some(state) = state.filter(|_| reads_others || parts.data.failure.is_some()) {
             *parts = self.parts_of(state, env.clock, Some(global));
         }
     }

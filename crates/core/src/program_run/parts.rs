@@ -109,6 +109,10 @@ impl Surroundings for PartSurroundings<'_> {
         self.others.as_ref()?.variables(process)
     }
 
+    fn has_other_processes(&self) -> bool {
+        self.others.is_some()
+    }
+
     fn surviving_value(&mut self, process: ProcessId, slot: u16) -> Option<Datum> {
         self.others.as_mut()?.surviving_value(process, slot)
     }

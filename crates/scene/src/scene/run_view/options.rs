@@ -187,7 +187,8 @@ impl RunOptions {
 
     /// Whether a playground's clock stands on the event that its headline is about.
     pub(super) fn is_held(&self, input: &SceneInput<'_>) -> bool {
-        self.clock.is_some_and(|clock| clock.now == input.world.now()) && self.told_process.is_some()
+        self.clock.is_some_and(|clock| clock.now == input.world.now())
+            && (self.told_process.is_some() || self.motion.is_some_and(|motion| motion.held_event == input.event))
     }
 
     pub(super) fn open_question(&self) -> Option<&QuestionMarks> {

@@ -10,7 +10,7 @@ const TRAY_WIDTH: f32 = 260.0;
 const TITLE_HEIGHT: f32 = 24.0;
 const GAP: Point = pt(140.0, 64.0);
 /// In a row, a process with this much room to itself has its parts at its side.
-const WIDE_PITCH: f32 = 440.0;
+const WIDE_PITCH: f32 = 700.0;
 const MAX_TRAY: Point = pt(540.0, 280.0);
 
 /// What the places of the groups depend on.

@@ -78,21 +78,12 @@ impl Layout {
         (area, sizes): (Rect, &Sizes),
         has_captions: bool,
     ) -> Layout {
-        let (count, room) = (input.process_count(), area.w.min(area.h).max(1.0));
-        let largest = if count > MAX_CAPTIONED || !has_captions { 0.75 } else { 1.2 } * FULL_RADIUS * sizes.scale;
-        let radius = largest.min(room / if has_captions { 12.5 } else { 18.0 });
+        let count = input.process_count();
         let has_cards = has_captions && cast.needs_room();
-        let has_clocks = has_cards && cast.needs.iter().any(|needs| needs.clock_offset.is_some());
-        let radius = if has_cards { radius.min(area.w / 21.0) } else { radius };
-        let radius = if has_clocks { 1.35 * radius } else { radius };
+        let radius = largest_radius(cast, (area, sizes), (count, has_captions));
         let declared = declared_layout(input.recording.algorithm().view_spec()).0;
         let tiers = tiers(input, &|process| cast.place(process));
-        let mut tier_sizes = [0_usize; 257];
-        let slot = |tier: &Option<u8>| tier.map_or(256, usize::from);
-        tiers.iter().for_each(|tier| tier_sizes[slot(tier)] += 1);
-        let is_small = |tier: &Option<u8>| tier_sizes[slot(tier)] <= MAX_HUBS_IN_TIER;
-        let is_hub = |process: &ProcessId| count > MAX_CAPTIONED && tiers.get(process.index()).is_some_and(is_small);
-        let hubs: Vec<ProcessId> = ProcessId::all(count).filter(is_hub).collect();
+        let hubs = hubs(&tiers);
         let sides = if input.viewpoint().is_some() { Vec::new() } else { partition_sides(&input.world) };
         let is_crowd = count > if declared == NetworkLayout::Crowd { MAX_CAPTIONED } else { MAX_DISCS };
         let mut layout = Layout { area, radius, hubs, sides, is_crowd, ..Layout::default() };
@@ -380,6 +371,28 @@ impl Layout {
         let others = self.places.iter().copied().filter(|at| *at != self.place(from) && *at != self.place(to));
         FlightPath::around(start, end, others, self.outer_radius() + 6.0)
     }
+}
+
+/// The radius of a disc, unless the discs turn out to be too close for it.
+fn largest_radius(cast: &Cast, (area, sizes): (Rect, &Sizes), (count, has_captions): (u16, bool)) -> f32 {
+    let room = area.w.min(area.h).max(1.0);
+    let usual = if count > MAX_CAPTIONED || !has_captions { 0.75 } else { 1.2 } * FULL_RADIUS * sizes.scale;
+    let radius = usual.min(room / if has_captions { 12.5 } else { 18.0 });
+    if !has_captions || !cast.needs_room() {
+        return radius;
+    }
+    let has_clocks = cast.needs.iter().any(|needs| needs.clock_offset.is_some());
+    radius.min(area.w / 21.0) * if has_clocks { 1.35 } else { 1.0 }
+}
+
+/// In a large run, the processes whose tier has very few members.
+fn hubs(tiers: &[Option<u8>]) -> Vec<ProcessId> {
+    let mut tier_sizes = [0_usize; 257];
+    let slot = |tier: &Option<u8>| tier.map_or(256, usize::from);
+    tiers.iter().for_each(|tier| tier_sizes[slot(tier)] += 1);
+    let is_hub =
+        |tier: &Option<u8>| tiers.len() > usize::from(MAX_CAPTIONED) && tier_sizes[slot(tier)] <= MAX_HUBS_IN_TIER;
+    (0..).map(ProcessId).zip(tiers).filter(|(_, tier)| is_hub(tier)).map(|(process, _)| process).collect()
 }
 
 /// The places after the moves that a link has saved, each at least `rim` inside the area.

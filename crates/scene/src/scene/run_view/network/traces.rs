@@ -158,6 +158,8 @@ impl Network<'_> {
             });
             if is_lie {
                 self.explain(Symbol::Zigzag("a lie"));
+            } else if self.options.clock.is_none() {
+                self.explain(Symbol::Line(Stroke::new(Tone::Ink2, 2.0), "earlier hops"));
             }
         }
 

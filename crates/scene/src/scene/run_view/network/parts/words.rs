@@ -51,7 +51,7 @@ fn add_cell(table: &mut StateTable, (index, own_count): (usize, usize), label: &
     let known = table.columns[own_count..].iter().position(|known| known.column.heading == label);
     let column = own_count + known.unwrap_or(table.columns.len() - own_count);
     if known.is_none() {
-        table.columns.push(TableColumn { column: StateColumn::new(label), note: "as drawn".to_owned() });
+        table.columns.push(TableColumn { column: StateColumn::new("").shown_as(label), note: "as drawn".to_owned() });
         table.rows.iter_mut().for_each(|row| row.cells.push(TableCell::default()));
     }
 
