@@ -1,4 +1,5 @@
 //! What the project's other crates use. It isn't part of the public API, and it can change in any release.
 
+pub use crate::lesson::practice::sample::{ProblemSample, SampleFigure, problem_samples};
 pub use crate::link_check::check_link;
 pub use crate::session::route::{PLACES, hub_tabs};

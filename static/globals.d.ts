@@ -55,11 +55,13 @@ declare var orreryFigures: {
 };
 declare var orreryVerbatim: { mark(page: HTMLElement): void };
 declare var orreryRoute: { setUp(route: Element): void; mark(section: string, isDone: boolean): void };
+declare var orreryGallery: { setUp(gallery: Element): void };
 declare var orreryGuidePage: { start(): void };
 declare var orreryGuides: {
   load(name: string): Promise<{ page: HTMLElement; title: string; styles: CSSStyleSheet }>;
   followLink(): void;
   showOpening(element: HTMLElement): Promise<void>;
+  showPreview(element: HTMLElement): Promise<void>;
 };
 /** Whether the query of the address leads to the home page. */
 declare var orreryHasHomeQuery: () => boolean;

@@ -30,6 +30,7 @@ globalThis.orreryGuidePage = (() => {
     addEventListener("keydown", (event) => {
       if (event.key === "Escape") closeMenu(page);
       const search = page.querySelector(".top-search");
+      if (event.target instanceof HTMLInputElement && event.target.type === "search") return;
       if (event.key !== "/" || event.ctrlKey || event.metaKey || !(search instanceof HTMLElement)) return;
       event.preventDefault();
       search.click();
@@ -87,7 +88,8 @@ globalThis.orreryGuidePage = (() => {
     folds.forEach((fold, index) => history.state?.folds?.[index] && fold.setAttribute("open", ""));
     page.addEventListener("click", ({ target }) => {
       if (!(target instanceof Element) || !target.closest("a")) return;
-      history.replaceState({ steps: figures.map(orreryFigures.currentStep), folds: folds.map((fold) => fold.hasAttribute("open")), top: scrollY }, "");
+      const unfolded = folds.map((fold) => fold.hasAttribute("open"));
+      history.replaceState({ ...history.state, steps: figures.map(orreryFigures.currentStep), folds: unfolded, top: scrollY }, "");
     });
   }
 
@@ -110,6 +112,7 @@ globalThis.orreryGuidePage = (() => {
     orreryVerbatim.mark(page);
     orreryFigures.setUp(page);
     page.querySelectorAll(".route").forEach(orreryRoute.setUp);
+    page.querySelectorAll(".gallery").forEach(orreryGallery.setUp);
     setUpHeader(page);
     followReader(page);
     keepPlace(page);

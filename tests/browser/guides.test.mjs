@@ -241,12 +241,13 @@ test("Algorithms lists every algorithm, where to start, the book's route, and th
   const page = await visit(t, "/guides/", { height: 657 });
   assert.deepEqual(await axe(page), []);
   const introduction = await page.locator("main > header").innerText();
-  assert.match(introduction, /start with Raft, Paxos, vector clocks, or Dynamo/);
+  const suggested = page.getByRole("list", { name: "Algorithms to start with" });
+  assert.deepEqual(await suggested.locator("b").allTextContents(), ["Raft", "Paxos", "Vector clocks", "Dynamo"]);
   assert.match(await page.getByRole("link", { name: /Database Internals/ }).getAttribute("href"), /guides\/route\/$/);
-  const links = await page.locator(".chapters ul a").evaluateAll((links) =>
+  const links = await page.locator(".tiles a").evaluateAll((links) =>
     links.map((link) => ({ path: link.pathname, isInView: link.getBoundingClientRect().bottom < innerHeight })),
   );
-  assert.ok(links.filter((link) => link.isInView).length >= 30, "the first screen shows many algorithms");
+  assert.ok(links.filter((link) => link.isInView).length >= 10, "the first screen shows two chapters");
   await page.getByRole("link", { name: "Classic Paxos and Fast Paxos" }).click();
   await page.waitForURL(/compare=classic-and-fast-paxos/);
   const ids = jsonLines(command()("list", "--json")).map((algorithm) => algorithm.id);

@@ -1,9 +1,9 @@
 //! Checks the guides in the source tree, and writes them as static pages.
 //!
 //! `library` finds the guides. `text` turns one into HTML and collects its mistakes, with `figure`, `measure`, and
-//! `links` for the parts that come from runs. `pages` puts the result into whole pages. `about` checks the costs
-//! under About, `model` the summary card, and `scenarios` the algorithm's scenarios. `app_links` opens the
-//! finished pages' links.
+//! `links` for the parts that come from runs. `pages` puts the result into whole pages, and `thumbnail` draws the
+//! small pictures. `about` checks the costs under About, `model` the summary card, and `scenarios` the algorithm's
+//! scenarios. `app_links` opens the finished pages' links.
 //! `docs/writing-a-guide.md` describes the format.
 
 mod from_folders;
@@ -25,6 +25,7 @@ mod measured;
 mod about;
 mod icon;
 mod figure;
+mod thumbnail;
 mod text;
 mod pages;
 #[cfg(test)]
@@ -47,6 +48,9 @@ use orrery_gather::guide::{fields, mistake};
 use library::{Library, Page};
 use mistake::Mistake;
 use text::Article;
+use thumbnail::previews::Previews;
+
+const PROBLEM_SAMPLES: &str = "src/lesson/practice/sample.rs";
 
 type Done<T = ()> = Result<T, Box<dyn Error>>;
 
@@ -132,7 +136,8 @@ fn run(arguments: &Arguments) -> Done<usize> {
     }
     count += open_links(&library, &addresses.into_iter().collect::<Vec<_>>());
     files.push(("route/index.html".to_owned(), route.html));
-    files.push(("index.html".to_owned(), pages::contents(&library, &assets)));
+    count += add_gallery(&library, &assets, &mut files);
+    count += add_previews(&library, &chosen, &mut files);
     if let Some(out) = &arguments.out {
         files.iter().try_for_each(|(name, text)| write(&out.join("guides").join(name), text.as_bytes()))?;
         for listing in chosen.iter().filter_map(|page| listing(&page.id)) {
@@ -140,6 +145,36 @@ fn run(arguments: &Arguments) -> Done<usize> {
         }
     }
     Ok(count)
+}
+
+/// Adds the page Algorithms, and returns the number of its thumbnails that can't be drawn.
+fn add_gallery(library: &Library, assets: &pages::Assets, files: &mut Vec<(String, String)>) -> usize {
+    let guides: Vec<&Page> = library.pages.iter().filter(|page| !page.is_overview).collect();
+    let mut thumbnails = pages::Thumbnails::new();
+    let mut count = 0;
+    for (page, drawn) in guides.iter().zip(in_parallel(&guides, |page| thumbnail::of_page(page))) {
+        match drawn {
+            Ok(picture) => _ = thumbnails.insert(&page.id, thumbnail::svg(&picture)),
+            Err(error) => count += report(&page.file, &[Mistake { line: 1, problem: error.to_string() }]),
+        }
+    }
+    files.push(("index.html".to_owned(), pages::contents(library, assets, &thumbnails)));
+    count
+}
+
+/// Adds the previews of the problems and of these guides' scenarios, and returns the number that can't be drawn.
+fn add_previews(library: &Library, chosen: &[&Page], files: &mut Vec<(String, String)>) -> usize {
+    let of_scenarios = in_parallel(chosen, |page| {
+        let algorithm = library.atlas.algorithms().find(|algorithm| algorithm.id == page.id)?;
+        Some((Previews::of_scenarios(listing(&page.id)?), page.file.with_file_name(algorithm.file.file_name()?)))
+    });
+    let of_problems = (Previews::of_problems(), PathBuf::from(PROBLEM_SAMPLES));
+    let mut count = 0;
+    for (previews, source) in of_scenarios.into_iter().flatten().chain([of_problems]) {
+        count += report(&source, &previews.mistakes);
+        files.push((previews.path.clone(), previews.json()));
+    }
+    count
 }
 
 /// Opens each address in the app, and returns the number of those that fail.

@@ -14,6 +14,8 @@ mod marking;
 mod mastery;
 mod problem;
 mod reference;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod sample;
 #[cfg(test)]
 mod testing;
 

@@ -9,6 +9,7 @@ use super::hidden;
 use crate::fields::{Field, Fields};
 use crate::mistake::{Mistakes, unknown};
 use crate::runs::Run;
+use crate::text::block_lines;
 
 const KEYS: [&str; 12] =
     ["algorithm", "scenario", "from", "to", "state", "hide", "lanes", "break", "view", "axis", "violates", "caption"];
@@ -101,6 +102,16 @@ impl<'a> FigureBlock<'a> {
             is_to_scale,
         })
     }
+}
+
+/// The run of a guide's first figure, and the event of that figure's last step.
+pub fn first_figure_moment(guide: &str) -> Option<(Run, u32)> {
+    let lines = block_lines(guide, "run");
+    let first = lines.chunk_by(|(_, one), (_, next)| one + 1 == *next).next()?;
+    let text: String = first.iter().map(|(text, _)| format!("{text}\n")).collect();
+    // The figure itself reports its mistakes.
+    let block = FigureBlock::read(&text, 1, &mut Mistakes::default())?;
+    Some((block.run, *block.events.last()?))
 }
 
 fn view(name: &str) -> Result<View, String> {

@@ -10,6 +10,8 @@ mod html;
 mod card;
 mod chart;
 
-pub use card::card_picture;
+pub use block::first_figure_moment;
+pub use card::{bare_network, card_moment, card_picture};
 pub use chart::chart;
 pub use html::figure;
+pub use svg::shapes;

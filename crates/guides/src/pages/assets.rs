@@ -19,10 +19,20 @@ const FILES: [(&str, &[&str]); 4] = [
             "guides/fold.css",
             "guides/figure.css",
             "guides/route.css",
-            "guides/catalog.css",
+            "guides/gallery.css",
         ],
     ),
-    ("guides.js", &["theme.js", "guides/verbatim.js", "guides/figure.js", "guides/route.js", "guides/page.js"]),
+    (
+        "guides.js",
+        &[
+            "theme.js",
+            "guides/verbatim.js",
+            "guides/figure.js",
+            "guides/route.js",
+            "guides/gallery.js",
+            "guides/page.js",
+        ],
+    ),
     ("in-app.js", &["guides/verbatim.js", "guides/figure.js", "guides/route.js", "guides/in-app.js"]),
     ("icon.svg", &["icon.svg"]),
 ];

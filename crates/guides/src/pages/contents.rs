@@ -1,52 +1,96 @@
-//! The page Algorithms, which lists every guide by chapter, and the side-by-side comparisons.
+//! The page Algorithms: a gallery of every guide by chapter, and the side-by-side comparisons.
+
+use std::collections::BTreeMap;
 
 use orrery::paint::svg::escape;
+use orrery::scene::draw::glyph::GlyphKind;
 
 use super::Assets;
 use super::frame::Frame;
+use crate::icon::icon;
 use crate::library::{Comparison, Library, Page};
 
 const DESCRIPTION: &str = "A short textbook on distributed algorithms. Every figure is a real run that you can step \
                            through and break, and the costs are measured from those runs.";
 
-/// The guides to start with, each with the text of its link.
-const SUGGESTED: [(&str, &str); 4] =
-    [("raft", "Raft"), ("paxos", "Paxos"), ("vector-clock", "vector clocks"), ("dynamo-quorum", "Dynamo")];
+/// The guides to start with, each with a short name and a question that its thumbnail is about.
+const SUGGESTED: [(&str, &str, &str); 4] = [
+    ("raft", "Raft", "What if the leader crashes?"),
+    ("paxos", "Paxos", "Can two values both win?"),
+    ("vector-clock", "Vector clocks", "Which came first?"),
+    ("dynamo-quorum", "Dynamo", "What if a replica is down?"),
+];
 
-pub fn contents(library: &Library, assets: &Assets) -> String {
+/// The SVG of each thumbnail, by the id of its guide.
+pub type Thumbnails<'a> = BTreeMap<&'a str, String>;
+
+pub fn contents(library: &Library, assets: &Assets, thumbnails: &Thumbnails<'_>) -> String {
     let count = library.pages.iter().filter(|page| page.algorithm.as_ref() == Some(&page.id)).count();
-    let [suggested @ .., last] = SUGGESTED.map(|(id, name)| format!("<a href=\"../guides/{id}/\">{name}</a>"));
+    let chapters = library.pages.chunk_by(|one, next| one.chapter == next.chapter);
     Frame { assets, root: "../", title: "Algorithms", description: DESCRIPTION }.page(&format!(
-        "<main id=\"content\" class=\"catalog\"><header><h1>Algorithms</h1>\
-         <p>Each of these {count} algorithms has a guide, a playground, and scenarios to watch. \
-         If you’re new here, start with {}, or {last}.</p>\
-         <p>You can also <a href=\"../guides/route/\">follow Part II of <cite>Database Internals</cite></a> section by \
-         section, or <a href=\"#comparisons\">compare two designs side by side</a>.</p></header>\
-         <ol class=\"chapters\">{}</ol><h2 id=\"comparisons\">Compare side by side</h2>\
-         <p>Watch two designs handle the same events on one clock.</p><ul class=\"comparisons\">{}</ul></main>",
-        suggested.join(", "),
-        library.pages.chunk_by(|one, next| one.chapter == next.chapter).map(chapter).collect::<String>(),
+        "<main id=\"content\" class=\"gallery\"><header><h1>Algorithms</h1>\
+         <p>Each of these {count} algorithms has a guide and a playground. You can also \
+         <a href=\"../guides/route/\">follow Part II of <cite>Database Internals</cite></a> or \
+         <a href=\"#comparisons\">compare two designs</a>.</p></header>{}\
+         <div class=\"shelves\"><p class=\"matches\" role=\"status\"></p>\
+         <p class=\"no-match\" hidden>Try a shorter word, or <a href=\"../?open=search\">search all of Orrery</a>.</p>\
+         <ul id=\"start\" class=\"suggested\" aria-label=\"Algorithms to start with\">{}</ul>\n{}\
+         <section><header><h2 id=\"comparisons\">Compare side by side</h2>\
+         <p>Watch two designs handle the same events on one clock.</p></header>\
+         <ul class=\"comparisons\">{}</ul></section></div></main>",
+        sidebar(library),
+        SUGGESTED.map(|suggested| suggestion(suggested, thumbnails)).concat(),
+        chapters.map(|pages| chapter(pages, thumbnails)).collect::<String>(),
         library.comparisons.iter().map(comparison).collect::<String>(),
     ))
 }
 
-fn chapter(pages: &[Page]) -> String {
+/// The filter, which `static/guides/gallery.js` brings to life, and the links to the chapters.
+fn sidebar(library: &Library) -> String {
+    let link = |number: &str, anchor: &str, title: &str| {
+        format!("<li><a href=\"#{anchor}\"><span>{number}</span> {}</a></li>", escape(title))
+    };
+    let chapters = (1..).zip(&library.chapters).map(|(number, it)| link(&format!("{number}"), &it.slug, &it.title));
+    format!(
+        "<div class=\"finder\"><label class=\"filter\">{}<input type=\"search\" aria-label=\"Filter by name or topic\" \
+         placeholder=\"Filter by name or topic\" autocomplete=\"off\" spellcheck=\"false\"></label>\
+         <nav class=\"sidebar\" aria-label=\"Chapters\"><ul>{}{}{}</ul></nav></div>",
+        icon(GlyphKind::IconSearch),
+        link("", "start", "Start here"),
+        chapters.collect::<String>(),
+        link("", "comparisons", "Compare side by side"),
+    )
+}
+
+fn suggestion((id, name, question): (&str, &str, &str), thumbnails: &Thumbnails<'_>) -> String {
+    let picture = thumbnails.get(id).map_or("", String::as_str);
+    format!("<li><a href=\"../guides/{id}/\">{picture}<b>{name}</b> <span>{question}</span></a></li>")
+}
+
+fn chapter(pages: &[Page], thumbnails: &Thumbnails<'_>) -> String {
     let [overview, guides @ ..] = pages else { return String::new() };
     format!(
-        "<li><h2 id=\"{}\"><a href=\"../{}\">{}</a></h2><p>{}</p><ul>{}</ul></li>\n",
+        "<section><header><h2 id=\"{}\"><span>{}</span> <a href=\"../{}\">{}</a></h2><p>{}</p></header>\
+         <ul class=\"tiles\">{}</ul></section>\n",
         overview.id,
+        overview.chapter + 1,
         overview.address(),
         escape(&overview.summary.title),
         escape(&overview.summary.sentence),
-        guides.iter().map(entry).collect::<String>(),
+        guides.iter().map(|guide| tile(guide, thumbnails)).collect::<String>(),
     )
 }
 
 /// An algorithm whose guide isn't written yet leads to its run.
-fn entry(page: &Page) -> String {
+fn tile(page: &Page, thumbnails: &Thumbnails<'_>) -> String {
     let address = if page.text.is_some() { page.address() } else { format!("?algorithm={}", page.id) };
-    let (title, sentence) = (escape(&page.summary.title), escape(&page.summary.sentence));
-    format!("<li><a href=\"../{address}\" title=\"{sentence}\">{title}</a></li>")
+    format!(
+        "<li data-id=\"{}\"><a href=\"../{address}\" title=\"{}\">{}{}</a></li>\n",
+        page.id,
+        escape(&page.summary.sentence),
+        thumbnails.get(page.id.as_str()).map_or("", String::as_str),
+        escape(&page.summary.title),
+    )
 }
 
 fn comparison(Comparison { id, title, .. }: &Comparison) -> String {

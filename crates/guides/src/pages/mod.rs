@@ -1,4 +1,4 @@
-//! Whole pages: a guide, an overview, the list of all guides, and the route through the book.
+//! Whole pages: a guide, an overview, the gallery of all guides, and the route through the book.
 
 mod assets;
 mod header;
@@ -10,5 +10,5 @@ mod route;
 
 pub use article::of_article;
 pub use assets::Assets;
-pub use contents::contents;
+pub use contents::{Thumbnails, contents};
 pub use route::{ROUTE_FILE, route};

@@ -20,7 +20,7 @@ use crate::library::{Library, Page};
 use crate::links::{self, Target};
 use crate::measure::Measurement;
 use crate::mistake::Mistake;
-use crate::{about, model, read_first};
+use crate::{about, model, read_first, thumbnail};
 use parse::Parsed;
 pub use parse::{Summary, block_lines, summarize};
 use rules::{Form, WordCount};
@@ -145,7 +145,7 @@ fn check_front_matter(writer: &mut Writer<'_>, fields: &Fields<'_>) {
         keys.extend(Algorithm::keys(listing.program.is_some()));
     }
     if !page.is_overview {
-        keys.extend([read_first::KEY, "depth"]);
+        keys.extend([read_first::KEY, thumbnail::KEY, "depth"]);
     }
     if let Some(field) = fields.get("depth").filter(|field| field.value != "core") {
         mistakes.add(field.line, "expected \"depth: core\"");

@@ -1,0 +1,55 @@
+//! The files from which the app fills its `<orrery-preview>` elements. Each is a JSON object of markup by name.
+
+use orrery::internal::problem_samples;
+use orrery::paint::svg::escape;
+use orrery_atlas::internal::Listing;
+use serde_json::{Map, Value};
+
+use super::problems::of_problem;
+use super::subjects::of_scenario;
+use super::{ThumbnailError, svg};
+use crate::mistake::Mistake;
+
+/// A file, by its path in `guides/`, and the previews that couldn't be drawn for it.
+pub struct Previews {
+    pub path: String,
+    markup: Map<String, Value>,
+    pub mistakes: Vec<Mistake>,
+}
+
+impl Previews {
+    /// The thumbnail of each scenario, by the scenario's id.
+    pub fn of_scenarios(listing: &'static Listing) -> Previews {
+        let mut previews = Previews::new(format!("{}/scenarios.json", listing.entry.card.id));
+        for scenario in &listing.scenarios().all {
+            let picture = of_scenario(listing, scenario).map(|picture| svg(&picture));
+            previews.add(&scenario.declared.id, usize::from(scenario.declared.line), picture);
+        }
+        previews
+    }
+
+    /// For each type of problem, a sample's figure as `ID` and its question as `ID/question`.
+    pub fn of_problems() -> Previews {
+        let mut previews = Previews::new("problems.json".to_owned());
+        for sample in problem_samples() {
+            previews.add(sample.id, 1, of_problem(&sample.figure).map(|picture| svg(&picture)));
+            previews.add(&format!("{}/question", sample.id), 1, Ok(escape(&sample.question)));
+        }
+        previews
+    }
+
+    pub fn json(&self) -> String {
+        Value::from(self.markup.clone()).to_string()
+    }
+
+    fn new(path: String) -> Previews {
+        Previews { path, markup: Map::new(), mistakes: Vec::new() }
+    }
+
+    fn add(&mut self, name: &str, line: usize, markup: Result<String, ThumbnailError>) {
+        match markup {
+            Ok(markup) => _ = self.markup.insert(name.to_owned(), markup.into()),
+            Err(error) => self.mistakes.push(Mistake { line, problem: format!("{name}: {error}") }),
+        }
+    }
+}

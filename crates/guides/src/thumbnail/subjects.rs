@@ -1,0 +1,74 @@
+//! Chooses the run, the moment, and the view for the thumbnail of a guide or of a scenario.
+
+use std::rc::Rc;
+
+use orrery::scene::draw::display_list::DisplayList;
+use orrery::trace::Recording;
+use orrery_atlas::internal::{Listing, listed_scenario, listing};
+use orrery_core::internal::{ListedScenario, PlaygroundSection};
+use orrery_gather::guide::parse::front_matter;
+
+use super::ThumbnailError;
+use super::views::{Moment, View, first_chart};
+use crate::fields::Fields;
+use crate::figure::{card_moment, first_figure_moment};
+use crate::library::Page;
+use crate::mistake::Mistakes;
+
+/// The key in a guide's front matter that names the view.
+pub const KEY: &str = "thumbnail";
+
+/// A scenario without landmarks is drawn up to its ending, but no further than this.
+const MAX_TIMELINE_EVENTS: u32 = 400;
+
+/// An algorithm shows its first experiment, a variant the picture on its card, and a concept its first figure.
+pub fn of_page(page: &Page) -> Result<DisplayList, ThumbnailError> {
+    let text = page.text.as_deref().unwrap_or_default();
+    // The check of the guide itself reports the mistakes in its front matter.
+    let fields = Fields::read(front_matter(text), 1, &mut Mistakes::default());
+    let named = fields.get(KEY).map(|field| view_named(field.value)).transpose()?;
+    let Some(algorithm) = &page.algorithm else {
+        let moment = Moment::of_run(first_figure_moment(text).ok_or(ThumbnailError::NoRun)?);
+        return moment.draw(named.unwrap_or(View::Timeline));
+    };
+
+    let listing = listing(algorithm).ok_or(ThumbnailError::NoRun)?;
+    let section = PlaygroundSection::read(listing.current_text());
+    let moment = if page.id == *algorithm && !section.experiments.is_empty() {
+        first_experiment(listing, &section)?
+    } else {
+        let picture = fields.get("picture").and_then(|field| card_moment(algorithm, field.value).ok());
+        Moment::of_run(picture.ok_or(ThumbnailError::NoRun)?)
+    };
+    moment.draw(named.unwrap_or(if section.opens_on_timeline { View::Timeline } else { View::Network }))
+}
+
+/// A scenario's Timeline up to its last landmark, or its first chart if it opens as charts.
+pub fn of_scenario(listing: &Listing, scenario: &'static ListedScenario) -> Result<DisplayList, ThumbnailError> {
+    let declared = &scenario.declared;
+    if declared.opens_as_charts {
+        return first_chart(listing, declared);
+    }
+    let mut recording = Recording::new(listing.entry.algorithm(&declared.plan), Rc::new(declared.plan.clone()), vec![]);
+    let last_landmark = declared.landmarks.iter().map(|landmark| landmark.event).max();
+    let end = last_landmark.unwrap_or_else(|| scenario.ends_at().min(MAX_TIMELINE_EVENTS));
+    recording.record_to(end.saturating_add(1));
+    Moment::of_scenario(declared, recording).draw(View::Timeline)
+}
+
+fn view_named(name: &str) -> Result<View, ThumbnailError> {
+    match name {
+        "network" => Ok(View::Network),
+        "timeline" => Ok(View::Timeline),
+        "picture" => Ok(View::State),
+        _ => Err(ThumbnailError::UnknownView(name.to_owned())),
+    }
+}
+
+/// The first experiment at its last landmark, or at its ending if it has no landmarks.
+pub(super) fn first_experiment(listing: &Listing, section: &PlaygroundSection) -> Result<Moment, ThumbnailError> {
+    let experiment = section.experiments.first().ok_or(ThumbnailError::NoRun)?;
+    let scenario = &listed_scenario(listing.entry.card.id, &experiment.scenario).ok_or(ThumbnailError::NoRun)?.declared;
+    let recording = experiment.rehearse(scenario, listing.entry.algorithm(&scenario.plan))?;
+    Ok(Moment::of_scenario(scenario, recording))
+}

@@ -1,0 +1,90 @@
+//! Draws a run as a thumbnail, with the code of the run view and of the charts.
+
+use orrery::model::name_processes;
+use orrery::scene::draw::display_list::DisplayList;
+use orrery::scene::draw::text::FontTable;
+use orrery::scene::input::scene_input::SceneInput;
+use orrery::trace::Recording;
+use orrery_atlas::internal::{Listing, program_of};
+use orrery_core::internal::{Beside, MeasuredRun, PlaygroundSection, ProgramScenario};
+use orrery_scene::internal::{
+    ChartChoices, Landmarks, Outline, RunOptions, Screen, Split, TimeCharts, run_view, state_figure, time_picture,
+};
+
+use super::fit::fit;
+use super::{ThumbnailError, simplify};
+use crate::figure::bare_network;
+use crate::runs::Run;
+
+/// The sizes at which the pictures are laid out. They are small, so that the marks are large in proportion.
+const NETWORK_SIZE: (f32, f32) = (520.0, 300.0);
+const TIMELINE_SIZE: (f32, f32) = (280.0, 112.0);
+const CHART_SIZE: (f32, f32) = (400.0, 240.0);
+const STATE_WIDTH: f32 = 420.0;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum View {
+    Network,
+    Timeline,
+    State,
+}
+
+/// A run, just after one of its events.
+pub struct Moment {
+    pub recording: Recording,
+    /// The id of the run's scenario.
+    pub scenario: Option<String>,
+    pub event: u32,
+    /// The events that the Timeline keeps in view.
+    pub landmarks: Vec<u32>,
+}
+
+impl Moment {
+    pub fn of_run((run, event): (Run, u32)) -> Moment {
+        Moment { recording: run.recording, scenario: run.document.origin, event, landmarks: Vec::new() }
+    }
+
+    /// A scenario at its last landmark, or at the end of this recording if it has none.
+    pub fn of_scenario(scenario: &ProgramScenario, recording: Recording) -> Moment {
+        name_processes(recording.process_names());
+        let events = scenario.landmarks.iter().map(|landmark| landmark.event);
+        let landmarks: Vec<u32> = events.filter(|event| *event <= recording.last()).collect();
+        let event = landmarks.iter().copied().max().unwrap_or(recording.last());
+        Moment { recording, scenario: Some(scenario.id.clone()), event, landmarks }
+    }
+
+    pub fn draw(&self, view: View) -> Result<DisplayList, ThumbnailError> {
+        let input = SceneInput::at(&self.recording, self.event, &FontTable);
+        let marks = match view {
+            View::Network => simplify::network(&bare_network(&input, self.scenario.clone(), NETWORK_SIZE)),
+            View::Timeline => {
+                let all = self.landmarks.iter().map(|event| (*event, "")).collect();
+                let landmarks = Landmarks { all, ending: self.event };
+                let options = RunOptions { screen: Screen::Card, landmarks, ..RunOptions::default() };
+                simplify::diagram(&run_view(&input, &Outline::default(), &options, TIMELINE_SIZE).list)
+            }
+            View::State => {
+                simplify::state(&state_figure(&input, STATE_WIDTH).ok_or(ThumbnailError::NoStatePicture)?.list)
+            }
+        };
+        fit(&marks).ok_or(ThumbnailError::Empty)
+    }
+}
+
+/// A scenario's chart of the first measure that its playground plots, or else of the first that is declared.
+pub fn first_chart(listing: &Listing, scenario: &ProgramScenario) -> Result<DisplayList, ThumbnailError> {
+    let plan = &scenario.plan;
+    let algorithm = listing.entry.algorithm(plan);
+    let choices = ChartChoices::read(program_of(listing.entry.card.id, plan), algorithm.declared_measures());
+    let measure = match PlaygroundSection::read(listing.current_text()).beside {
+        Beside::Chart { measures, .. } => {
+            algorithm.declared_measures().iter().position(|declared| Some(&declared.name) == measures.first())
+        }
+        Beside::Picture | Beside::Table => None,
+    };
+
+    let run = MeasuredRun::new(algorithm, plan.clone(), Vec::new(), scenario.limit()).completed();
+    let charts = TimeCharts::of_runs(&[run.measurements()], &choices, Split::Automatic, &[measure.unwrap_or(0)]);
+    let charts = charts.first().ok_or(ThumbnailError::Empty)?;
+    fit(&simplify::chart(&time_picture(charts, CHART_SIZE, None).list)).ok_or(ThumbnailError::Empty)
+}
