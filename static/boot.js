@@ -137,7 +137,7 @@
     root.dataset.boot = "failed";
   });
 
-  // The script for the guides is loaded only for a link from a guide, and for a guide's opening in a lesson.
+  // The script for the guides is loaded only for a link from a guide, for a guide's opening in a lesson, and for previews.
   const guides = async () => globalThis.orreryGuides ?? import(address("guides/in-app.js")).then(() => globalThis.orreryGuides);
   if (/[?&](open|section)=/.test(location.search)) ready.then(guides).then(({ followLink }) => followLink()).catch(console.warn);
   customElements.define(
@@ -148,6 +148,18 @@
         guides()
           .then(({ showOpening }) => showOpening(this))
           .catch(() => (this.shadowRoot ?? this).replaceChildren("The guide couldn't be loaded. Check your connection and reload the page."));
+      }
+    },
+  );
+  customElements.define(
+    "orrery-preview",
+    class extends HTMLElement {
+      static observedAttributes = ["of"];
+      attributeChangedCallback() {
+        this.replaceChildren();
+        guides()
+          .then(({ showPreview }) => showPreview(this))
+          .catch(console.warn);
       }
     },
   );

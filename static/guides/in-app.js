@@ -1,4 +1,4 @@
-// What the app does for the guides. `boot.js` loads this script only when an address or a lesson needs it.
+// What the app does for the guides. `boot.js` loads this script only when an address, a lesson, or a preview needs it.
 "use strict";
 
 globalThis.orreryGuides = (() => {
@@ -7,6 +7,8 @@ globalThis.orreryGuides = (() => {
 
   /** @type {Promise<CSSStyleSheet> | undefined} */
   let styleSheet;
+  /** @type {Map<string, Promise<Record<string, string>>>} */
+  const previewFiles = new Map();
 
   async function textOf(/** @type {string} */ name) {
     const text = await orreryFiles.text(name);
@@ -47,6 +49,27 @@ globalThis.orreryGuides = (() => {
     orreryFigures.setUp(page);
   }
 
+  /** The markup of the previews in a file, by name. A failed download is tried again for the next page. */
+  function previewsIn(/** @type {string} */ file) {
+    const previews = previewFiles.get(file) ?? textOf(`guides/${file}.json`).then(JSON.parse);
+    previewFiles.set(file, previews);
+    previews.catch(() => previewFiles.delete(file));
+    return previews;
+  }
+
+  /** Fills an `<orrery-preview of="FILE#NAME">`. `crates/guides/src/thumbnail/previews.rs` writes those files. */
+  async function showPreview(/** @type {HTMLElement} */ element) {
+    const address = element.getAttribute("of") ?? "";
+    const [file, name] = address.split("#");
+    const previews = await previewsIn(file);
+    if (!Object.hasOwn(previews, name)) throw new Error(`There is no preview of ${address}.`);
+    if (element.getAttribute("of") !== address) return;
+    // `translation.js` would take a change through `innerHTML` for a translator's.
+    const template = document.createElement("template");
+    template.innerHTML = previews[name];
+    element.replaceChildren(template.content);
+  }
+
   /** Checks off a section once its scenario has reached this event. */
   function watchForEnd(/** @type {string[]} */ [section, scenario, end]) {
     if (!/^[\w-]{1,100}$/.test(section)) return;
@@ -69,5 +92,5 @@ globalThis.orreryGuides = (() => {
 
   // A failed download is tried again for the next lesson.
   const forgetFailure = (/** @type {unknown} */ error) => ((styleSheet = undefined), Promise.reject(error));
-  return { load, followLink, showOpening: (element) => showOpening(element).catch(forgetFailure) };
+  return { load, followLink, showPreview, showOpening: (element) => showOpening(element).catch(forgetFailure) };
 })();

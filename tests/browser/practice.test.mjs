@@ -153,7 +153,9 @@ test("an algorithm's tab shows what is due, the search opens a type, and a lesso
   const prepare = (page) => page.addInitScript((text) => localStorage.setItem("orrery.practice", text), JSON.stringify(tries));
   const page = await visit(t, "/?algorithm=lamport-clock&page=practice", { prepare });
   const rows = page.getByRole("region", { name: "Exam problems" }).getByRole("listitem");
-  assert.deepEqual(await rows.allTextContents(), ["Lamport timestampsDue for review", "Concurrent eventsNot started"]);
+  await rows.getByText(/^Select every event that is concurrent with/).waitFor();
+  assert.equal(await rows.first().textContent(), "Lamport timestampsDue for review");
+  assert.equal(await rows.count(), 2);
   await page.keyboard.press("/");
   await page.locator("#panel-field").fill("who enters next");
   await page.getByRole("option", { name: /^Who enters next/ }).click();

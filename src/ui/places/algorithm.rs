@@ -51,7 +51,8 @@ fn scenarios(session: &Session, id: &str, all: &[BuiltinScenario], dispatch: &Ca
     let row = |scenario: &BuiltinScenario| {
         let fact = (Some(scenario.id) == starter).then_some("start here");
         html! {
-            <li>
+            <li class="with-preview">
+                <orrery-preview class="thumbnail-frame" of={format!("{id}/scenarios#{}", scenario.id)} />
                 <a href={format!("?algorithm={id}&scenario={}", scenario.id)} aria-current={(Some(scenario.id) == open).then_some("true")}
                     onclick={on_follow_send(dispatch, load(id, Some(scenario.id)))}>{ scenario.title }</a>
                 <span class="row-fact">{ fact.unwrap_or_default().to_owned() }</span>

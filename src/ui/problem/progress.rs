@@ -16,6 +16,7 @@ const SHEET_ADDRESS: &str = "?page=sheet";
 pub fn overview(practice: &Practice, dispatch: &Callback<Input>) -> Html {
     let mastered = |kinds: &[&ProblemKind]| kinds.iter().filter(|kind| practice.mastery(kind).is_mastered()).count();
     let next = practice.most_urgent();
+    let has_tries = !practice.tries.items().is_empty();
     let (title, verb) = match practice.tries.items() {
         [] => ("Exam problems".to_owned(), "Start"),
         _ => (format!("You have mastered {} of the {} problem types.", mastered(KINDS), KINDS.len()), "Continue"),
@@ -41,7 +42,7 @@ pub fn overview(practice: &Practice, dispatch: &Callback<Input>) -> Html {
             </div>
             <div class="mastery-topics">{ for Topic::ALL.map(topic) }</div>
             <div class="mastery-line">
-                <p>{ "The circles show how you did on your first try at each of the last three problems." }</p>
+                <p>if has_tries { { "The circles show how you did on your first try at each of the last three problems." } }</p>
                 <a href={SHEET_ADDRESS} onclick={input_for(SHEET_ADDRESS).map(|input| on_follow_send(dispatch, input))}>{ "Make a problem sheet" }</a>
                 <button type="button" class="boxed" onclick={on_click_send(dispatch, LessonMessage::Open(MIX_LINK.to_owned()))}>{ "Practice a mix of problems" }</button>
             </div>
@@ -60,18 +61,24 @@ pub fn rows_of(practice: &Practice, algorithm: &str, dispatch: &Callback<Input>)
 
 fn row(practice: &Practice, kind: &ProblemKind, is_next: bool, dispatch: &Callback<Input>) -> Html {
     let (mastery, now) = (practice.mastery(kind), practice.now_ms());
-    let class = match mastery.standing(now) {
+    let standing = mastery.standing(now);
+    let class = match standing {
         Standing::Mastered => "is-mastered",
         Standing::Due => "is-due",
         Standing::Missed | Standing::Started | Standing::New => "",
     };
     html! {
         <li class={classes!("mastery-row", is_next.then_some("is-next"))}>
+            <orrery-preview class="thumbnail-frame" of={format!("problems#{}", kind.id)} />
             <div>
                 { app_link(dispatch, kind.link(), LessonMessage::Open(kind.link()), kind.title.to_owned()) }
-                <small {class}>{ mastery.summary(now) }</small>
+                if matches!(standing, Standing::New) {
+                    <small><orrery-preview of={format!("problems#{}/question", kind.id)} /></small>
+                } else {
+                    <small {class}>{ mastery.summary(now) }</small>
+                }
             </div>
-            { circles(&mastery) }
+            if !matches!(standing, Standing::New) { { circles(&mastery) } }
         </li>
     }
 }

@@ -23,7 +23,8 @@ const BUILDING: &str = "The guides are being built. That takes a few minutes the
 const FAILED: &str = "The guides could not be built. Fix the error that the terminal shows, and save the file.";
 
 /// Stands in for `static/guides/in-app.js`, through which a lesson shows the start of a guide.
-const IN_APP: &str = "globalThis.orreryGuides = { followLink() {}, showOpening: async (element) => \
+const IN_APP: &str = "globalThis.orreryGuides = { followLink() {}, showPreview() {}, \
+                      showOpening: async (element) => \
                       element.replaceChildren('The guides are being built. Reload the page in a few minutes.') };";
 
 pub struct Guides<'a> {
