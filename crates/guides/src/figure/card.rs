@@ -20,7 +20,7 @@ pub fn card_picture(writer: &mut Writer<'_>, algorithm: &str, field: Field<'_>) 
     let (run, event) = card_moment(algorithm, field.value)?;
     let input = SceneInput::at(&run.recording, event, &FontTable);
     let size = if input.process_count() > 3 { LARGE_SIZE } else { SIZE };
-    let list = bare_network(&input, run.document.origin.clone(), size);
+    let list = bare_network(&input, run.document.origin.clone(), RunOptions::default(), size);
     if let Some(fault) = legibility::fault(&list) {
         writer.mistakes.add(field.line, format!("{fault}; choose another moment"));
     }
@@ -39,8 +39,13 @@ pub fn card_moment(algorithm: &str, text: &str) -> Result<(Run, u32), String> {
 }
 
 /// The Network picture of a scenario, without the table and the legend.
-pub fn bare_network(input: &SceneInput<'_>, scenario: Option<String>, size: (f32, f32)) -> DisplayList {
+pub fn bare_network(
+    input: &SceneInput<'_>,
+    scenario: Option<String>,
+    options: RunOptions,
+    size: (f32, f32),
+) -> DisplayList {
     let outline = Outline::of(input.recording, &ColumnChoice { scenario, ..ColumnChoice::default() }, input.event);
-    let options = RunOptions { hides_table: true, hides_legend: true, is_exported: true, ..RunOptions::default() };
+    let options = RunOptions { hides_table: true, hides_legend: true, is_exported: true, ..options };
     network_view(input, &outline, &options, size).list
 }

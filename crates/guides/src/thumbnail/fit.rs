@@ -1,7 +1,7 @@
 //! Fits marks into a thumbnail: it crops them, scales them, thickens their lines, and joins those that look alike.
 
 use orrery::scene::draw::display_list::{Dash, DisplayList, DrawItem, Fill, Stroke};
-use orrery::scene::draw::path::{Path, Point, pt};
+use orrery::scene::draw::path::{Path, PathSegment, Point, pt, segment_distance};
 
 use super::marks::{Mark, Shape, union};
 
@@ -18,6 +18,10 @@ const MAX_LINE_WIDTH: f32 = 7.0;
 const MAX_OUTLINE_SHARE: f32 = 0.14;
 /// The corners of a box that is smaller than this look square anyway.
 const MIN_ROUNDED_SIDE: f32 = 12.0;
+/// How far a simplified line may stray from the real one.
+const TOLERANCE: f32 = 0.4;
+/// Only a mark that is smaller than this needs its round ends, such as the dot of a question mark.
+const MAX_ROUNDED_MARK: f32 = 24.0;
 
 /// A thumbnail that these marks fill, unless there are none.
 pub fn fit(marks: &[Mark]) -> Option<DisplayList> {
@@ -48,21 +52,41 @@ fn snapped(shape: Shape, is_symbol: bool) -> Shape {
         Shape::Box(rect, _) if rect.w.min(rect.h) < MIN_ROUNDED_SIDE => Shape::Outline(Path::boxes(&[rect])),
         Shape::Box(rect, radius) => Shape::Box(rect, radius.round()),
         Shape::Outline(path) if is_symbol => Shape::Outline(path),
-        Shape::Outline(path) => Shape::Outline(path.map(snap)),
+        Shape::Outline(path) => Shape::Outline(straightened(path).map(snap)),
     }
+}
+
+/// Leaves out the corners of a path that make no visible difference.
+fn straightened(Path(segments): Path) -> Path {
+    let mut kept: Vec<PathSegment> = Vec::new();
+    let mut skipped: Vec<Point> = Vec::new();
+    for segment in segments {
+        if let [.., PathSegment::Move(from) | PathSegment::Line(from), PathSegment::Line(corner)] = kept[..]
+            && let PathSegment::Line(to) = segment
+            && skipped.iter().chain([&corner]).all(|point| segment_distance(*point, from, to) <= TOLERANCE)
+        {
+            skipped.push(corner);
+            kept.pop();
+        } else {
+            skipped.clear();
+        }
+        kept.push(segment);
+    }
+    Path(kept)
 }
 
 fn thickened(stroke: Stroke, scale: f32, mark: &Mark, placed: &Shape) -> Stroke {
     let mut width = (stroke.width * scale * THICKENING).clamp(MIN_LINE_WIDTH, MAX_LINE_WIDTH);
+    let bounds = placed.bounds();
     if mark.is_symbol {
         width = stroke.width * scale * 1.2;
     } else if mark.fill.is_some() {
-        let bounds = placed.bounds();
         width = width.min(MAX_OUTLINE_SHARE * bounds.w.min(bounds.h));
     }
     let width = ((width * 2.0).round() / 2.0).max(1.0);
     let dash = if stroke.dash == Dash::None { Dash::None } else { Dash::Of(2.0 * width, 2.0 * width) };
-    Stroke { width, dash, round: false, ..stroke }
+    let round = stroke.round && dash == Dash::None && bounds.w.max(bounds.h) < MAX_ROUNDED_MARK;
+    Stroke { width, dash, round, ..stroke }
 }
 
 /// Adds a mark to an earlier outline that looks the same, if no other kind of shape was drawn in between.

@@ -1,9 +1,10 @@
 //! Thumbnails: small pictures without labels, for the gallery, the home page, the Scenarios tabs, and Practice.
 //!
 //! `subjects` chooses a moment of a run, and `views` has the run view draw it. `marks` takes that picture apart,
-//! `simplify` leaves out what can't be read at this size, and `fit` scales the rest.
+//! `simplify` leaves out what can't be read at this size, `symbols` enlarges what must be, and `fit` scales the rest.
 
 mod marks;
+mod symbols;
 mod simplify;
 mod fit;
 mod views;

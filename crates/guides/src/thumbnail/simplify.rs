@@ -1,11 +1,14 @@
 //! Leaves out the marks that would only be noise in a thumbnail.
 
+use std::ops::Range;
+
 use orrery::scene::draw::display_list::{Dash, DisplayList, DrawItem, Fill, HitShape, HitTarget, ItemGroup, Stroke};
-use orrery::scene::draw::path::{Point, Rect};
+use orrery::scene::draw::path::{Point, Rect, segment_distance};
 use orrery::scene::draw::text::FontWeight;
 use orrery::scene::draw::theme::{Hue, Tone};
 
 use super::marks::{Mark, Shape, marks_of, union};
+use super::symbols;
 
 /// A mark that is fainter than this can't be seen in a thumbnail.
 const MIN_OPACITY: f32 = 0.2;
@@ -14,6 +17,10 @@ const MESSAGE_RADIUS: f32 = 7.0;
 /// A timer's ring is at most this far from the edge of its process's hit area.
 const TIMER_TOLERANCE: f32 = 3.0;
 const MIN_SYMBOL_SIZE: f32 = 24.0;
+const MAX_LABEL_HEIGHT: f32 = 64.0;
+/// A smaller symbol would only make its disc look paler.
+const CUTOUT_SIZES: Range<f32> = 14.0..48.0;
+/// A longer text is a label, and so is a bold one.
 const MAX_CELL_CHARS: usize = 3;
 const MIN_EVENT_RADIUS: f32 = 3.5;
 const MAX_SWATCH_SIZE: f32 = 24.0;
@@ -34,7 +41,9 @@ pub fn network(picture: &DisplayList) -> Vec<Mark> {
     let mut picture = picture.clone();
     let mut words = word_positions(&picture);
     words.retain(|at| pills.iter().all(|pill| pill.distance(*at) > 0.0));
-    picture.items.retain(|item| !is_timer(item, &processes) && !is_label(item, &words));
+    let labels: Vec<Rect> = picture.items.iter().filter_map(|item| label_frame(item, &words, &picture)).collect();
+    picture.items.retain(|item| !is_timer(item, &processes) && !is_part_of_label(item, &labels));
+    symbols::center(&mut picture.items, &processes);
     enlarge_symbols(&mut picture);
     let mut marks = visible(&picture);
 
@@ -96,18 +105,31 @@ pub fn state(picture: &DisplayList) -> Vec<Mark> {
 fn visible(picture: &DisplayList) -> Vec<Mark> {
     let is_blank = |tone: Tone| matches!(tone, Tone::Canvas | Tone::Panel | Tone::Selection);
     let is_seen = |mark: &Mark| {
-        let has_ink = mark.fill.into_iter().chain(mark.stroke.map(|stroke| stroke.tone)).any(|tone| !is_blank(tone));
+        let has_ink = tones(mark).any(|tone| !is_blank(tone));
         let is_rule = is_hairline(mark) && mark.shape.bounds().w >= picture.width;
-        (has_ink || mark.is_symbol) && !is_rule && mark.opacity >= MIN_OPACITY
+        // An outline in the color of the canvas is a symbol on a solid disc.
+        let is_cutout = matches!(mark.shape, Shape::Outline(_))
+            && has_symbol_size(mark)
+            && tones(mark).all(|it| it == Tone::Canvas);
+        (has_ink || is_cutout || mark.is_symbol) && !is_rule && mark.opacity >= MIN_OPACITY
     };
     marks_of(picture).into_iter().filter(is_seen).collect()
+}
+
+fn tones(mark: &Mark) -> impl Iterator<Item = Tone> {
+    mark.fill.into_iter().chain(mark.stroke.map(|stroke| stroke.tone))
+}
+
+fn has_symbol_size(mark: &Mark) -> bool {
+    let bounds = mark.shape.bounds();
+    CUTOUT_SIZES.contains(&bounds.w.max(bounds.h))
 }
 
 fn is_gray(tone: Tone) -> bool {
     matches!(tone, Tone::Ink0 | Tone::Ink1 | Tone::Ink2 | Tone::Hue(Hue::Slate))
 }
 
-/// Where the texts are that are too long to be the value in a cell.
+/// Where the texts are that could be labels.
 fn word_positions(picture: &DisplayList) -> Vec<Point> {
     let position = |item: &DrawItem| match item {
         DrawItem::Text(text)
@@ -120,10 +142,31 @@ fn word_positions(picture: &DisplayList) -> Vec<Point> {
     picture.items.iter().filter_map(position).collect()
 }
 
-/// Whether this is the frame around a label, which would be empty without its words.
-fn is_label(item: &DrawItem, words: &[Point]) -> bool {
-    let DrawItem::Rect { rect, fill: Some(Fill::Solid(Tone::Canvas)), .. } = item else { return false };
-    words.iter().any(|at| rect.distance(*at) == 0.0)
+/// The area of this item if it is the frame of a label, which would be empty without its words.
+fn label_frame(item: &DrawItem, words: &[Point], picture: &DisplayList) -> Option<Rect> {
+    let DrawItem::Rect { rect, fill: Some(Fill::Solid(tone)), .. } = item else { return None };
+    if rect.h > MAX_LABEL_HEIGHT || words.iter().all(|at| rect.distance(*at) > 0.0) {
+        return None;
+    }
+
+    // A cell has words too, but it is tinted, and it doesn't sit on an arrow.
+    let is_under =
+        |points: &[Point]| points.windows(2).any(|ends| segment_distance(rect.centre(), ends[0], ends[1]) < 1.5);
+    let is_on_arrow =
+        picture.items.iter().any(|other| matches!(other, DrawItem::Polyline { points, .. } if is_under(points)));
+    (matches!(tone, Tone::Canvas | Tone::TextHue(_)) || is_on_arrow).then_some(*rect)
+}
+
+/// Whether this is one of these frames, or a symbol in one.
+fn is_part_of_label(item: &DrawItem, frames: &[Rect]) -> bool {
+    match item {
+        DrawItem::Rect { rect, .. } => frames.contains(rect),
+        DrawItem::Path { path, .. } => {
+            let bounds = path.bounds();
+            frames.iter().any(|frame| frame.distance(bounds.centre()) == 0.0 && bounds.w.max(bounds.h) < frame.h)
+        }
+        _ => false,
+    }
 }
 
 fn enlarge_symbols(picture: &mut DisplayList) {

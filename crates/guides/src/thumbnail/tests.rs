@@ -3,7 +3,7 @@
 use std::fs;
 
 use orrery::scene::draw::display_list::{DisplayList, DrawItem, Fill, HitShape, HitTarget, Stroke, Text};
-use orrery::scene::draw::path::{Point, Rect, pt};
+use orrery::scene::draw::path::{Path, Point, Rect, pt};
 use orrery::scene::draw::text::Font;
 use orrery::scene::draw::theme::{Hue, Tone};
 use orrery_atlas::internal::listing;
@@ -78,6 +78,21 @@ fn a_message_becomes_a_dot_and_a_label_loses_its_frame_but_a_cell_stays() {
     let marks = simplify::network(&list);
     assert!(matches!(marks[0], Mark { shape: Shape::Disc(..), fill: Some(BLUE), .. }), "{marks:?}");
     assert_eq!(marks[1..].iter().map(|mark| mark.shape.bounds()).collect::<Vec<_>>(), [cell]);
+}
+
+#[test]
+fn a_badge_moves_to_the_center_of_a_solid_process() {
+    let center = pt(100.0, 100.0);
+    let rim = pt(116.0, 84.0);
+    let mut list = DisplayList::new(400.0, 400.0);
+    list.circle(center, 20.0, Some(Fill::Solid(BLUE)), None);
+    list.circle(rim, 8.0, Some(Fill::Solid(BLUE)), None);
+    list.fill_path(Path::boxes(&[Rect::centred(rim, 8.0, 8.0)]), Fill::Solid(Tone::Canvas));
+    list.hit(HitShape::Circle(center, 24.0), HitTarget::Process(0), "");
+
+    let marks = simplify::network(&list);
+    let [_, symbol] = &marks[..] else { panic!("{marks:?}") };
+    assert!(symbol.shape.bounds().centre().distance(center) < 0.1 && symbol.shape.bounds().w > 16.0);
 }
 
 #[test]

@@ -6,9 +6,10 @@ use orrery::scene::draw::text::FontTable;
 use orrery::scene::input::scene_input::SceneInput;
 use orrery::trace::Recording;
 use orrery_atlas::internal::{Listing, program_of};
-use orrery_core::internal::{Beside, MeasuredRun, PlaygroundSection, ProgramScenario};
+use orrery_core::internal::{Beside, MeasuredRun, PlaygroundSection, ProgramScenario, typical_delay};
 use orrery_scene::internal::{
-    ChartChoices, Landmarks, Outline, RunOptions, Screen, Split, TimeCharts, run_view, state_figure, time_picture,
+    ChartChoices, Landmarks, LiveClock, Outline, RunOptions, Screen, Split, TimeCharts, run_view, state_figure,
+    time_picture,
 };
 
 use super::fit::fit;
@@ -17,7 +18,7 @@ use crate::figure::bare_network;
 use crate::runs::Run;
 
 /// The sizes at which the pictures are laid out. They are small, so that the marks are large in proportion.
-const NETWORK_SIZE: (f32, f32) = (520.0, 300.0);
+const NETWORK_SIZE: (f32, f32) = (640.0, 370.0);
 const TIMELINE_SIZE: (f32, f32) = (280.0, 112.0);
 const CHART_SIZE: (f32, f32) = (400.0, 240.0);
 const STATE_WIDTH: f32 = 420.0;
@@ -56,7 +57,14 @@ impl Moment {
     pub fn draw(&self, view: View) -> Result<DisplayList, ThumbnailError> {
         let input = SceneInput::at(&self.recording, self.event, &FontTable);
         let marks = match view {
-            View::Network => simplify::network(&bare_network(&input, self.scenario.clone(), NETWORK_SIZE)),
+            View::Network => {
+                // The playground's clock holds at a landmark.
+                let clock =
+                    LiveClock { now: input.world.now(), micros_per_second: typical_delay(self.recording.plan()) };
+                let told_process = self.recording.row(self.event).map(|row| row.process);
+                let options = RunOptions { clock: Some(clock), told_process, ..RunOptions::default() };
+                simplify::network(&bare_network(&input, self.scenario.clone(), options, NETWORK_SIZE))
+            }
             View::Timeline => {
                 let all = self.landmarks.iter().map(|event| (*event, "")).collect();
                 let landmarks = Landmarks { all, ending: self.event };
@@ -80,7 +88,7 @@ pub fn first_chart(listing: &Listing, scenario: &ProgramScenario) -> Result<Disp
         Beside::Chart { measures, .. } => {
             algorithm.declared_measures().iter().position(|declared| Some(&declared.name) == measures.first())
         }
-        Beside::Picture | Beside::Table => None,
+        Beside::Picture | Beside::Table | Beside::Nothing => None,
     };
 
     let run = MeasuredRun::new(algorithm, plan.clone(), Vec::new(), scenario.limit()).completed();
