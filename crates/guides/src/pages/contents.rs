@@ -18,7 +18,7 @@ const SUGGESTED: [(&str, &str, &str); 4] = [
     ("raft", "Raft", "What if the leader crashes?"),
     ("paxos", "Paxos", "Can two values both win?"),
     ("vector-clock", "Vector clocks", "Which came first?"),
-    ("dynamo-quorum", "Dynamo", "What if a replica is down?"),
+    ("dynamo-quorum", "Dynamo", "Which write wins?"),
 ];
 
 /// The SVG of each thumbnail, by the id of its guide.
