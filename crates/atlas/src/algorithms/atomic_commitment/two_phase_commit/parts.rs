@@ -60,9 +60,9 @@ pub(super) fn declare_vote(all: &GlobalState<'_, TwoPhaseCommit>, process: Proce
     let has_agreed = all.ghost().voted_yes.get(&transaction).is_some_and(|voters| voters.contains(&process));
     if has_refused {
         parts.fill(PartItem::new("aborted").color(NO_COLOR).symbol(PartSymbol::Cross));
-        parts.cells("", [PartItem::new("voted no").color(NO_COLOR)]);
+        parts.cells("", [PartItem::new("no").under("vote").color(NO_COLOR)]);
     } else {
-        parts.cells("", has_agreed.then(|| PartItem::new("voted yes").color(2)));
+        parts.cells("", has_agreed.then(|| PartItem::new("yes").under("vote").color(2)));
     }
 }
 

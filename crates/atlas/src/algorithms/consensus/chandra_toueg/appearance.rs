@@ -36,12 +36,9 @@ impl Appearance for ChandraToueg {
             None => PartItem::new(format!("in round {round}")),
         });
 
-        let origin = match self.ts {
-            _ if self.decided.is_some() => "decided".to_owned(),
-            0 => "own input".to_owned(),
-            adopted => format!("from round {adopted}"),
-        };
-        parts.cells("", [PartItem::new(self.x).under(origin).color(value_color(self.x))]);
+        let origin = if self.ts == 0 { "own input".to_owned() } else { format!("from round {}", self.ts) };
+        let estimate = PartItem::new(self.x).under(origin).color(value_color(self.x));
+        parts.cells("", self.decided.is_none().then_some(estimate));
 
         // A coordinator counts replies. The others show how the coordinator has rotated.
         if coordinator == env.me && self.decided.is_none() {

@@ -15,7 +15,7 @@ pub(super) fn declare(replica: &HotStuff, parts: &mut ProcessParts, env: &LocalE
         }
     };
     parts.fill(match led_view {
-        Some(led) if led < view => PartItem::new(format!("led view {led}")),
+        Some(led) if led < view => PartItem::new(format!("led view {led}")).symbol(PartSymbol::Flag),
         Some(led) => PartItem::new(format!("leads view {led}")).color(1).symbol(PartSymbol::Flag),
         None => PartItem::new(format!("in view {view}")),
     });
@@ -41,6 +41,6 @@ pub(super) fn declare(replica: &HotStuff, parts: &mut ProcessParts, env: &LocalE
     if led_view.is_none() {
         parts.keep_room();
     } else {
-        parts.column("votes", "votes");
+        parts.column("", "votes");
     }
 }

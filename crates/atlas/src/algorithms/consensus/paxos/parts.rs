@@ -4,10 +4,13 @@ use super::*;
 use crate::algorithms::replication::parts::value_color;
 use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
+/// The color of promises.
+const AMBER: u32 = 3;
 /// How many ballots are searched for a chosen value.
 const RECENT_BALLOTS: usize = 64;
 
 pub(super) fn declare(process: &Paxos, parts: &mut ProcessParts, env: &LocalEnv) {
+    parts.place(0);
     parts.fill(fill(process));
 
     // An acceptor's card holds its latest vote, and its promise if that is for a later ballot.
@@ -16,7 +19,7 @@ pub(super) fn declare(process: &Paxos, parts: &mut ProcessParts, env: &LocalEnv)
         PartItem::new(format!("accepted {value}")).under(format!("in {ballot}")).color(value_color(value))
     });
     let promise = promised.filter(|ballot| accepted.is_none_or(|vote| vote.ballot < *ballot));
-    let promise = promise.map(|ballot| PartItem::new("promised").under(ballot).style(PartStyle::Waiting));
+    let promise = promise.map(|ballot| PartItem::new("promised").under(ballot).color(AMBER));
     parts.cells("", vote.into_iter().chain(promise));
 
     // In phase 1, each pip is the value that a promise reported.
@@ -25,7 +28,7 @@ pub(super) fn declare(process: &Paxos, parts: &mut ProcessParts, env: &LocalEnv)
         Some(attempt) if attempt.value.is_none() => {
             let pip = |vote: &Option<Vote>| match vote {
                 Some(vote) => PartItem::new(vote.value).color(value_color(vote.value)),
-                None => PartItem::new("–").style(PartStyle::Waiting),
+                None => PartItem::new("–").color(AMBER),
             };
             let silent =
                 (attempt.promises.len()..usize::from(env.process_count)).map(|_| PartItem::new("").pending(true));

@@ -3,6 +3,7 @@
 use orrery_core::internal::kept_in_experiments;
 
 use super::*;
+use crate::sim::NetworkLayout;
 
 pub(super) const PREPARING: &str = "Phase 1: Prepare";
 pub(super) const ACCEPTING: &str = "Phase 2: Accept";
@@ -34,6 +35,7 @@ const FAST: &[&str] = &["fast-paxos", "collision", "forced-pick", "no-fast-quoru
 
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
+    .layout(NetworkLayout::Rows, &[""])
     .playground(kept_in_experiments(
         &["late-proposals"],
         PlaygroundSpec::new().processes(5).manual().parameters(&[("late-proposals", 1)]),

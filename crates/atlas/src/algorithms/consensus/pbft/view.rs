@@ -36,8 +36,8 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
         MessageLabel::new("PRE-PREPARE", "seq {number} · {request} · view {view}")
             .capsule("request")
             .phase(PRE_PREPARING),
-        MessageLabel::new("PREPARE", "seq {number} · {request}").phase(PREPARING),
-        MessageLabel::new("COMMIT", "seq {number} · {request}").phase(COMMITTING),
+        MessageLabel::new("PREPARE", "seq {number} · {request}").capsule("request").phase(PREPARING),
+        MessageLabel::new("COMMIT", "seq {number} · {request}").capsule("request").phase(COMMITTING),
         MessageLabel::new("REPLY", "value {value}").capsule("value").phase(REPLYING).reply().like("REQUEST"),
         MessageLabel::new("CHECKPOINT", "seq {number}"),
         MessageLabel::new("VIEW-CHANGE", "view {view} · prepared {prepared}").phase(VIEW_CHANGE),

@@ -2,13 +2,14 @@
 
 use super::*;
 use crate::algorithms::replication::parts::{value_color, write_item};
-use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
+use crate::sim::{NetworkLayout, PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for Abd {
     const TAKEAWAY: &'static str = "Any two majorities overlap, so a read always finds the last completed write.";
     const NEXT: &'static str = "dynamo-quorum";
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::Rows, &[""])
         .playground(PlaygroundSpec::new().requests(&["write", "read"]))
         .columns(&[
             StateColumn::new("val").shown_as("value"),
@@ -51,6 +52,7 @@ impl Appearance for Abd {
     }
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts.place(0);
         let TaggedValue { tag, value } = self.stable.pair;
         let fill = match &self.operation {
             None => PartItem::new("replica"),
@@ -95,6 +97,11 @@ impl Appearance for Abd {
     /// If just enough replicas are up, they are the only quorum that a read can get.
     fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
         let is_tight = all.live().count() == usize::from(all.options().read_quorum);
+
+        // A reader stays out of the band while its quorum is drawn, so that the two sets can be told apart.
+        if let Some(reader) = all.process(process).filter(|replica| replica.is_reading() && !is_tight) {
+            reader.join_band(parts, process);
+        }
         let is_busy = all.live().any(|(_, replica)| matches!(&replica.operation, Some(Operation { phase: Phase::Spread { acks, .. }, .. }) if acks.len() > 1));
         if is_tight && !is_busy {
             parts.outline(PartItem::new("read quorum").style(PartStyle::Waiting), [process]);
@@ -189,5 +196,22 @@ pub(super) fn phase_name(operation: &Option<Operation>) -> &'static str {
         Some(Operation { phase: Phase::Ask { .. }, .. }) => "asking",
         Some(Operation { request: Request::Read, .. }) => "writing back",
         Some(Operation { request: Request::Write(_), .. }) => "writing",
+    }
+}
+
+impl Abd {
+    fn is_reading(&self) -> bool {
+        self.operation.as_ref().is_some_and(|operation| operation.request == Request::Read)
+    }
+
+    /// Outlines the replicas that store the same write.
+    fn join_band(&self, parts: &mut ProcessParts, me: ProcessId) {
+        let TaggedValue { tag: Tag { number, writer }, value } = self.stable.pair;
+        if number > 0 {
+            parts.outline(
+                PartItem::new(format!("stored {value} at ({number}, {writer})")).color(value_color(value)),
+                [me],
+            );
+        }
     }
 }

@@ -4,7 +4,7 @@ use orrery_core::internal::view_with_value_names;
 
 use super::*;
 
-use crate::sim::{PartItem, ProcessParts};
+use crate::sim::{NetworkLayout, PartItem, ProcessParts};
 
 impl Appearance for CrdtOrSet {
     const TAKEAWAY: &'static str =
@@ -12,6 +12,7 @@ impl Appearance for CrdtOrSet {
     const NEXT: &'static str = "crdt-rga";
     const VIEW: ViewSpec = view_with_value_names(&naming::VALUE_NAMES)
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::Rows, &[""])
         .playground(
             PlaygroundSpec::new()
                 .parameters(&[("items", 1), ("tag-ranges", 1)])
@@ -41,6 +42,7 @@ impl Appearance for CrdtOrSet {
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
         let OrSet { present, removed, naming } = &self.state.crdt;
+        parts.place(0);
         parts.fill(PartItem::new(if present.is_empty() { "empty set" } else { "replica" }).color_of(env.me));
 
         let item = |pair: &Tagged| {

@@ -5,7 +5,7 @@ use orrery_core::internal::kept_in_experiments;
 use super::*;
 use crate::algorithms::replication::client_view::{client_row, command_item, log_cell};
 use crate::algorithms::replication::parts::{client_parts, command_log};
-use crate::sim::{Claim, NetworkLayout, PartItem, PartStyle, ProcessParts};
+use crate::sim::{NetworkLayout, PartItem, ProcessParts};
 
 impl Appearance for PrimaryBackup {
     const TAKEAWAY: &'static str =
@@ -80,8 +80,8 @@ impl Appearance for PrimaryBackup {
             }
             PrimaryBackup::Client { client, view } => {
                 client_parts(parts, client);
-                if let Some(view) = view {
-                    parts.belief(view.primary, PartItem::new("primary").style(PartStyle::Faint), Claim::Unjudged);
+                if let Some(view) = view.as_ref().filter(|_| client.open.is_none()) {
+                    parts.fill(PartItem::new(format!("client of {}", view.primary)));
                 }
             }
         }

@@ -24,12 +24,6 @@ pub(super) fn declare(process: &SessionGuarantees, parts: &mut ProcessParts, env
                 items.push(PartItem::new("no writes").style(PartStyle::Faint));
             }
             parts.cells("", items);
-            let held = server.waiting.iter().map(|waiting| PartItem::new(waiting.client).style(PartStyle::Waiting));
-            if first.is_some() {
-                parts.queue("held back", held, None);
-            } else {
-                parts.keep_room();
-            }
         }
         SessionGuarantees::Client(client) => {
             parts.fill(match client.pending_operation {
