@@ -64,13 +64,8 @@ impl Appearance for Abd {
         };
         parts.fill(if tag.number > 0 { fill.color(value_color(value)) } else { fill });
 
-        // A reader joins the band once its read is over, so that the two quorums stay apart until then.
-        let is_reading = self.operation.as_ref().is_some_and(|operation| operation.request == Request::Read);
-        if tag.number > 0 && !is_reading {
-            parts.outline(
-                PartItem::new(format!("stored {value} at ({}, {})", tag.number, tag.writer)).color(value_color(value)),
-                [env.me],
-            );
+        if !self.is_reading() {
+            self.join_band(parts, env.me);
         }
         parts.cells("", [write_item(value).under(format!("time {}", tag.number))]);
 
