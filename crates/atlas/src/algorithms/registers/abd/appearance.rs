@@ -97,8 +97,12 @@ impl Appearance for Abd {
         if let Some(reader) = all.process(process).filter(|replica| replica.is_reading() && !is_tight) {
             reader.join_band(parts, process);
         }
-        let is_busy = all.live().any(|(_, replica)| matches!(&replica.operation, Some(Operation { phase: Phase::Spread { acks, .. }, .. }) if acks.len() > 1));
-        if is_tight && !is_busy {
+
+        let has_own_band = |replica: &Abd| match &replica.operation {
+            Some(Operation { phase: Phase::Spread { acks, .. }, .. }) => acks.len() > 1,
+            _ => false,
+        };
+        if is_tight && !all.live().any(|(_, replica)| has_own_band(replica)) {
             parts.outline(PartItem::new("read quorum").style(PartStyle::Waiting), [process]);
         }
         if all.ghost().stale_read.is_some_and(|(reader, ..)| reader == process)
