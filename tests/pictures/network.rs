@@ -28,7 +28,7 @@ use super::watched::{LAPTOP, PHONE, PROJECTOR, Watched, report, texts};
 use super::watched_beyond::{check, discs};
 use crate::support::entries;
 use crate::support::golden::golden;
-use crate::support::run_view::{SCREENS, words};
+use crate::support::run_view::{SCREENS, walk, words};
 
 const A: ProcessId = ProcessId(0);
 const B: ProcessId = ProcessId(1);
@@ -224,10 +224,10 @@ fn every_algorithm_can_be_read() {
 }
 
 #[test]
-fn a_server_keeps_its_caption_among_many_clients() {
+fn a_server_keeps_its_parts_among_many_clients() {
     for processes in [9, 21, 101] {
         let picture = newest(&free_run("retry-storm", processes, 300));
-        assert!(texts(&picture.list).contains("queue: "), "{processes} processes");
+        assert!(texts(&picture.list).contains("of work queued"), "{processes} processes");
     }
 }
 
@@ -318,8 +318,16 @@ fn when_all_answer_all_each_sender_labels_one_copy() {
     run.record_to(40);
     let counts = run.rows(1, run.last()).map(|(_, row)| {
         let list = live(&run, row.at.after(1), RunOptions::default()).list;
-        let messages = list.hits.iter().filter(|hit| matches!(hit.id, HitTarget::Message(_))).count();
-        (messages, words(&list).iter().filter(|word| word.text == "ACCEPTED").count())
+        let messages: Vec<_> = list.hits.iter().filter(|hit| matches!(hit.id, HitTarget::Message(_))).collect();
+        let is_on_capsule = |area: Rect| {
+            messages
+                .iter()
+                .any(|hit| matches!(hit.shape, HitShape::Rect(it) if it.centre().distance(area.centre()) < 3.0))
+        };
+        (
+            messages.len(),
+            words(&list).iter().filter(|word| word.text.starts_with("ACCEPTED") && is_on_capsule(word.area)).count(),
+        )
     });
     let counts: Vec<(usize, usize)> = counts.collect();
     assert!(counts.iter().any(|(messages, labeled)| *messages > 12 && *labeled > 0), "{counts:?}");
@@ -346,25 +354,14 @@ fn in_a_tight_column_each_name_is_nearest_to_its_own_disc() {
     for size in [(860.0, 484.0), (1280.0, 484.0), (1280.0, 420.0)] {
         let picture = network_view(&SceneInput::at(&recording, 0, &FontTable), &outline, &options, size);
         for replica in 1..=4 {
-            let name = words(&picture.list).into_iter().find(|word| word.text == format!("Replica {replica}"));
+            let name =
+                words(&picture.list).into_iter().find(|word| word.text.starts_with(&format!("Replica {replica}")));
             let area = name.expect("it is named").area;
             let in_network = discs(&picture.list).into_iter().filter(|(at, ..)| at.x < picture.geometry.now - 1.0);
             let nearest = in_network.min_by(|a, b| area.distance(a.0).total_cmp(&area.distance(b.0)));
             assert_eq!(nearest.map(|(.., process)| process), Some(replica), "{size:?}");
         }
     }
-}
-
-#[test]
-fn a_caption_lists_the_entries_of_a_queue() {
-    // Numbers are short enough for a caption to list several.
-    let plan = Plan::clone(playground("crdt-or-set", 0).plan()).set("items", 0);
-    let mut run = Recording::new(catalog::find("crdt-or-set").unwrap().algorithm(&plan), Rc::new(plan), Vec::new());
-    run.record_to(60);
-    let picture = newest(&run);
-    let first = &picture.table.rows[0].cells[0].content.items()[..2];
-    let caption = format!("added: {}, {}", first[0].value, first[1].value);
-    assert!(words(&picture.list).iter().any(|word| word.text.starts_with(&caption)), "{caption}");
 }
 
 #[test]
@@ -387,6 +384,18 @@ fn a_crash_that_a_program_models_itself_looks_like_a_crash() {
     assert!(!has_cross(&healthy) && has_cross(&after(&healthy, &Action::Request { process: B, offer, argument: 0 })));
 }
 
+/// The center of each item in the queues of a picture.
+fn queued_squares(picture: &RunPicture) -> Vec<Point> {
+    let mut squares = Vec::new();
+    walk(&picture.list, |item, offset| {
+        if let DrawItem::Rect { rect, fill: Some(Fill::Solid(Tone::Hue(_))), stroke: None, .. } = item {
+            squares.extend((rect.w == rect.h).then(|| rect.centre() + offset));
+        }
+    });
+    squares.retain(|at| picture.geometry.plot.distance(*at) == 0.0);
+    squares
+}
+
 #[test]
 fn every_server_in_a_column_or_a_fan_has_its_own_queue_next_to_it() {
     let mut total = 0;
@@ -401,19 +410,20 @@ fn every_server_in_a_column_or_a_fan_has_its_own_queue_next_to_it() {
         let table = network_view(&input, &outline, &RunOptions::default(), (1366.0, 900.0)).table;
         for (screen, size) in [LAPTOP, (Screen::Laptop, (1002.0, 430.0)), PROJECTOR, PHONE] {
             let picture = network_view(&input, &outline, &RunOptions { screen, ..RunOptions::default() }, size);
-            let distance = |process: u16, at: Point| {
-                let disc = picture.list.hits.iter().rfind(|hit| hit.id == HitTarget::Process(process));
-                disc.expect("it is drawn").shape.bounds().centre().distance(at)
+            // A tray is level with its server. Where the servers form a row, each has its queue above or below it.
+            let places: Vec<Point> = (0..processes).map(|it| parts::center_of(&picture, it)).collect();
+            let is_row = places[1].y == places[2].y;
+            let distance = |process: usize, at: Point| {
+                if is_row { places[process].x - at.x } else { places[process].y - at.y }.abs()
             };
             let mut counts = vec![0; usize::from(processes)];
-            for item in &picture.list.items {
-                if let DrawItem::Rect { rect, radius: 1.0, fill: Some(Fill::Solid(Tone::Ink1)), .. } = item {
-                    let at = rect.centre();
-                    let nearest = (0..processes).min_by(|a, b| distance(*a, at).total_cmp(&distance(*b, at)));
-                    counts[usize::from(nearest.expect("there are processes"))] += 1;
-                }
+            for square in queued_squares(&picture) {
+                let nearest = (1..places.len()).min_by(|a, b| distance(*a, square).total_cmp(&distance(*b, square)));
+                counts[nearest.expect("there are servers")] += 1;
             }
-            for row in table.rows.iter().filter(|row| row.process != A) {
+            let admits_gaps = picture.legend.iter().any(|note| note.contains("don’t fit"));
+            assert!(!admits_gaps || screen != Screen::Laptop, "{processes} processes, {size:?}");
+            for row in table.rows.iter().filter(|row| row.process != A && !admits_gaps) {
                 if let Some(StateCell::Queue(items)) = row.cells.first().map(|cell| &cell.content) {
                     assert_eq!(counts[row.process.index()], items.len(), "{} of {processes}, {size:?}", row.process);
                     total += items.len();

@@ -93,11 +93,13 @@ fn a_crowd_names_both_ends_of_the_current_message() {
 }
 
 #[test]
-fn captions_on_a_ring_repeat_the_table_only_if_it_is_hidden() {
-    assert_eq!(count(&network("token-ring-mutex", "lost-token", 8), "state: released"), 0);
+fn captions_on_a_ring_use_the_words_of_the_fills_instead_of_the_table() {
     let run = Watched::new("token-ring-mutex", "lost-token");
-    let options = RunOptions { hides_table: true, ..RunOptions::default() };
-    assert_eq!(count(&network_view(&run.input(8.0), &run.outline, &options, SIZE), "state: released"), 5);
+    for hides_table in [false, true] {
+        let options = RunOptions { hides_table, ..RunOptions::default() };
+        let picture = network_view(&run.input(8.0), &run.outline, &options, SIZE);
+        assert_eq!([count(&picture, "state: released"), count(&picture, "idle")], [0, 5]);
+    }
 }
 
 #[test]
@@ -188,7 +190,7 @@ fn a_graph_calls_out_its_landmarks_until_the_ending() {
 #[test]
 fn a_tree_has_no_captions_that_say_nothing() {
     let picture = network("raymond", "nearer-first", 21);
-    assert_eq!(["node", "token", "token holder"].map(|text| count(&picture, text)), [0, 0, 1]);
+    assert_eq!(["node", "token", "using the token"].map(|text| count(&picture, text)), [0, 0, 1]);
 }
 
 #[test]

@@ -19,7 +19,7 @@ pub struct Word {
 }
 
 /// Calls `visit` with every item and the offset of its group.
-fn walk(list: &DisplayList, mut visit: impl FnMut(&DrawItem, Point)) {
+pub fn walk(list: &DisplayList, mut visit: impl FnMut(&DrawItem, Point)) {
     let mut offsets = vec![pt(0.0, 0.0)];
     for item in &list.items {
         let offset = offsets[offsets.len() - 1];

@@ -21,8 +21,9 @@ fn a_sent_message_is_highlighted_all_the_way_to_its_receiver() {
 #[test]
 fn only_the_capsules_of_the_current_step_are_dark() {
     let list = network(&Watched::new("plumtree", "a-tree-is-found"), 6, LAPTOP).list;
+    // A single letter is the name on a filled disc.
     let on_dark = list.items.iter().filter_map(|item| match item {
-        DrawItem::Text(text) if text.tone == Tone::Canvas => Some(text.text.as_str()),
+        DrawItem::Text(text) if text.tone == Tone::Canvas && text.text.len() > 1 => Some(text.text.as_str()),
         _ => None,
     });
     assert_eq!(on_dark.collect::<Vec<_>>(), ["PRUNE"]);

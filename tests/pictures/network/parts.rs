@@ -1,10 +1,11 @@
 //! The parts that algorithms declare, as Network draws them.
 
-use orrery::sim::read_script_entry;
-use orrery_core::internal::{default_plan, parse_definition, program_algorithm};
+use orrery::sim::{LocalEnv, read_script_entry};
+use orrery_core::internal::{default_plan, parse_definition, parts_of, program_algorithm};
 use orrery_scene::internal::{Motion, add_part_columns, state_table};
 
 use super::*;
+use crate::support::run_view::Word;
 
 const WIDE: (f32, f32) = (1366.0, 440.0);
 const CODE: &str = r#"language 2
@@ -150,8 +151,8 @@ fn a_process_in_no_group_stays_outside_the_titled_ones() {
     assert!(idle < busy && busy + 100.0 < server, "{idle} {busy} {server}");
 }
 
-fn center_of(picture: &RunPicture, process: u16) -> Point {
-    let hit = picture.list.hits.iter().find(|hit| hit.id == HitTarget::Process(process)).unwrap();
+pub(super) fn center_of(picture: &RunPicture, process: u16) -> Point {
+    let hit = picture.list.hits.iter().rfind(|hit| hit.id == HitTarget::Process(process)).unwrap();
     let HitShape::Circle(center, _) = hit.shape else { panic!("a disc is a circle") };
     center
 }
@@ -162,6 +163,41 @@ fn cells_that_do_not_fit_become_a_count_and_the_newest_stay() {
     let all = words(&picture.list);
     let shown = all.iter().filter(|word| word.text.starts_with("entry")).count();
     assert!(area_of(&picture, "entry 100").is_some() && area_of(&picture, &format!("+{}", 100 - shown)).is_some());
+}
+
+#[test]
+fn a_queue_of_the_table_is_drawn_unless_the_role_has_other_parts() {
+    let column = "show Server:\n    saved as queue \"#\"";
+    let has_item = |lines: &str| area_of(&at_end(&recorded(lines, &calls(2, 10))), "#2").is_some();
+    assert_eq!([has_item(column), has_item(&format!("{column}\n    \"n\": len(jobs) as gauge"))], [true, false]);
+}
+
+#[test]
+fn no_part_of_any_algorithm_fails_in_any_of_its_scenarios() {
+    let mut failures = BTreeSet::new();
+    for entry in entries() {
+        for scenario in orrery_atlas::internal::listed_scenarios(entry.card.id) {
+            let plan = scenario.declared.plan.clone();
+            let mut run = Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new());
+            for _ in 0..120 {
+                let process = run.row(run.last()).and_then(|row| row.at_process()).unwrap_or(A);
+                let (world, process_count) = (run.head(), run.plan().processes);
+                if let Some((state, clock)) =
+                    world.host(process).and_then(|it| it.state.as_ref()).zip(world.clock(process))
+                {
+                    let env = LocalEnv { me: process, process_count, clock };
+                    for observed in [None, Some(&**world)] {
+                        let failure = parts_of(&**run.algorithm(), &**state, &env, observed).failure;
+                        failures.extend(failure.map(|failure| format!("{}: {failure}", entry.card.id)));
+                    }
+                }
+                if !run.record() {
+                    break;
+                }
+            }
+        }
+    }
+    assert!(failures.is_empty(), "{failures:#?}");
 }
 
 #[test]
