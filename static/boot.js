@@ -159,7 +159,10 @@
         this.replaceChildren();
         guides()
           .then(({ showPreview }) => showPreview(this))
-          .catch(console.warn);
+          .catch((error) => {
+            console.warn(error);
+            this.replaceChildren(this.getAttribute("fallback") ?? "");
+          });
       }
     },
   );

@@ -10,7 +10,8 @@ globalThis.orreryGallery = (() => {
 
   /** Whether each of these words begins a word in an entry's name, ID, summary, or chapter. */
   function isMatch(/** @type {HTMLElement} */ entry, /** @type {string[]} */ wanted) {
-    const chapter = entry.closest("section")?.querySelector("h2 a")?.textContent;
+    const heading = entry.closest("section")?.querySelector("h2");
+    const chapter = (heading?.querySelector("a") ?? heading)?.textContent;
     const own = wordsOf([entry.textContent, entry.dataset.id, entry.querySelector("a")?.title, chapter].join(" "));
     return wanted.every((start) => own.some((word) => word.startsWith(start)));
   }

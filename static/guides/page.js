@@ -70,13 +70,14 @@ globalThis.orreryGuidePage = (() => {
     const links = [...page.querySelectorAll(".sidebar a[href^='#']")];
     const top = (/** @type {Element} */ link) => {
       const heading = document.getElementById(link.getAttribute("href")?.slice(1) ?? "");
-      return heading?.matches(".fold:not([open]) *") ? undefined : heading?.getBoundingClientRect().top;
+      return heading?.matches(".fold:not([open]) *, [hidden], [hidden] *") ? undefined : heading?.getBoundingClientRect().top;
     };
     const mark = () => {
-      const current = links.findLast((link) => (top(link) ?? Infinity) < innerHeight / 4) ?? links[0];
+      const current = links.findLast((link) => (top(link) ?? Infinity) < innerHeight / 4) ?? links.find((link) => !link.closest("[hidden]"));
       links.forEach((link) => (link === current ? link.setAttribute("aria-current", "location") : link.removeAttribute("aria-current")));
     };
     addEventListener("scroll", mark, { passive: true });
+    addEventListener("input", mark);
     mark();
   }
 

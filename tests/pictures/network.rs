@@ -502,7 +502,9 @@ fn a_token_that_is_passed_on_appears_once() {
 fn the_name_of_a_received_message_stays_off_its_arrow() {
     let run = Watched::new("pbft", "three-phases");
     for event in 5..=14 {
-        let list = network(&run, event, LAPTOP).list;
+        // Beside the table, the parts leave room only for the name.
+        let options = RunOptions { hides_table: true, ..RunOptions::default() };
+        let list = network_view(&run.input(event as f32), &run.outline, &options, (1366.0, 700.0)).list;
         for (from, to) in highlighted_pieces(&list) {
             let fields: Vec<_> = words(&list).into_iter().filter(|word| word.text.starts_with("seq")).collect();
             assert!(!fields.is_empty(), "step {event}");

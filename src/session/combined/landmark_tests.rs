@@ -46,7 +46,7 @@ fn labels(picture: &RunPicture) -> Vec<(&str, Rect)> {
 }
 
 fn faults_in_picture(session: &Session, (screen, size): (Screen, (f32, f32))) -> Vec<String> {
-    let motion = Some(Motion { held_event: session.playback.event, held_micros: 1_200_000 });
+    let motion = Some(Motion { held_event: session.playback.event, held_micros: 1_200_000, settled_event: 0 });
     let options =
         RunOptions { clock: Some(live_clock(session)), motion, has_switch: true, ..run_options(session, screen) };
     let input = session.scene_input(session.playback.event as f32, None, 1.0);

@@ -113,9 +113,12 @@ impl Shown {
         (has_two_sides && self.view.panel != Panel::Interfere).then_some(Fault::Isolate { group })
     }
 
-    /// The words that the headline colors as the picture does. Only Network has fills.
+    /// The words that the headline colors as the picture does. Only Network has fills, and a question has no colors.
     #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
     pub(crate) fn colored_words(&self) -> Vec<(String, Hue)> {
+        if self.reveal_limit().is_some() {
+            return Vec::new();
+        }
         let input = self.scene_input(self.playback.event as f32, None, 1.0);
         colored_words(&input, &outline(self), self.picture() == Picture::Network)
     }

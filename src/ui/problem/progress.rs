@@ -73,7 +73,7 @@ fn row(practice: &Practice, kind: &ProblemKind, is_next: bool, dispatch: &Callba
             <div>
                 { app_link(dispatch, kind.link(), LessonMessage::Open(kind.link()), kind.title.to_owned()) }
                 if matches!(standing, Standing::New) {
-                    <small><orrery-preview of={format!("problems#{}/question", kind.id)} /></small>
+                    <small><orrery-preview of={format!("problems#{}/question", kind.id)} fallback={mastery.summary(now)} /></small>
                 } else {
                     <small {class}>{ mastery.summary(now) }</small>
                 }

@@ -50,7 +50,7 @@ fn at_end(run: &Recording) -> RunPicture {
 fn held(run: &Recording, event: u32, held_micros: u64) -> RunPicture {
     let row = run.row(event).unwrap();
     let clock = Some(LiveClock { now: row.at, micros_per_second: SPEED });
-    let motion = Some(Motion { held_event: event, held_micros });
+    let motion = Some(Motion { held_event: event, held_micros, settled_event: 0 });
     drawn(run, event, RunOptions { clock, motion, told_process: row.at_process(), ..RunOptions::default() })
 }
 
@@ -88,8 +88,7 @@ fn a_tray_counts_what_has_timed_out_even_in_the_middle_that_it_leaves_out() {
     let shown = texts(&picture.list);
     let number_above = |label: &str| {
         let label = area_of(&picture, label).unwrap_or_else(|| panic!("{shown}"));
-        let is_above =
-            |word: &&crate::support::run_view::Word| word.area.intersects(&label.moved(Point { x: 0.0, y: -20.0 }));
+        let is_above = |word: &&Word| word.area.intersects(&label.moved(Point { x: 0.0, y: -20.0 }));
         words(&picture.list).iter().filter(is_above).find_map(|word| word.text.parse::<u32>().ok()).unwrap()
     };
     let (wanted, late) = (number_above("still wanted"), number_above("timed out"));

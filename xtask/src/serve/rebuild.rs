@@ -14,8 +14,8 @@ use super::compiled::{catalog_texts, is_fetched};
 use crate::process::{cannot_start, cargo_command};
 use crate::{Failure, TaskResult, root, target_folder, tools};
 
-/// The files that tell Trunk what to do.
-const TRUNK_SETTINGS: [&str; 2] = ["Trunk.toml", "index.html"];
+/// The files that tell Trunk what to do, and the pictures that it copies into the page.
+const TRUNK_INPUTS: [&str; 4] = ["Trunk.toml", "index.html", "static/poster.svg", "static/thumbnails"];
 
 /// These ask the allocators of rustc and of wasm-bindgen for huge pages. Both programs touch hundreds of megabytes, and
 /// they would otherwise spend a sixth of their time on page faults.
@@ -38,7 +38,7 @@ impl Builder {
 
     /// Updates the page after these files have changed. A failure includes the output of the tool that failed.
     pub fn update(&mut self, changed: &[PathBuf]) -> TaskResult {
-        self.needs_trunk |= changed.iter().any(|file| TRUNK_SETTINGS.iter().any(|name| file == Path::new(name)));
+        self.needs_trunk |= changed.iter().any(|file| TRUNK_INPUTS.iter().any(|name| file.starts_with(name)));
         let (before, now) = (self.catalog_texts.take(), catalog_texts(&root()));
         if self.needs_trunk {
             let mut trunk = tools::trunk()?;

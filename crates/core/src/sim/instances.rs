@@ -381,7 +381,10 @@ impl DynAlgorithm for InstanceLayer {
     }
 
     fn observed_parts(&self, global: &DynGlobalState<'_>, env: &LocalEnv, parts: &mut ProcessParts) {
-        self.inner.observed_parts(&Projection::new(global).of(known_count(global) - 1), env, parts);
+        // Its other parts are those of its own newest instance.
+        let state = global.hosts().get(env.me.index()).and_then(|host| host.state.as_deref());
+        let count = state.map_or(1, |state| downcast::<Instances>(state).count().max(1));
+        self.inner.observed_parts(&Projection::new(global).of(count - 1), env, parts);
     }
 
     fn counts_for(&self, state: &dyn DynValue, from: ProcessId, message: &dyn DynValue) -> Option<u8> {

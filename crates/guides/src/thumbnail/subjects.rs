@@ -20,6 +20,8 @@ pub const KEY: &str = "thumbnail";
 
 /// A scenario without landmarks is drawn up to its ending, but no further than this.
 const MAX_TIMELINE_EVENTS: u32 = 400;
+/// A landmark before this event would leave the Timeline nearly empty, so it doesn't count.
+const MIN_TIMELINE_EVENTS: u32 = 4;
 
 /// An algorithm shows its first experiment, a variant the picture on its card, and a concept its first figure.
 pub fn of_page(page: &Page) -> Result<DisplayList, ThumbnailError> {
@@ -43,15 +45,17 @@ pub fn of_page(page: &Page) -> Result<DisplayList, ThumbnailError> {
     moment.draw(named.unwrap_or(if section.opens_on_timeline { View::Timeline } else { View::Network }))
 }
 
-/// A scenario's Timeline up to its last landmark, or its first chart if it opens as charts.
+/// A scenario's Timeline up to its first landmark, or its first chart if it opens as charts. The later landmarks would
+/// answer the question beside the thumbnail.
 pub fn of_scenario(listing: &Listing, scenario: &'static ListedScenario) -> Result<DisplayList, ThumbnailError> {
     let declared = &scenario.declared;
     if declared.opens_as_charts {
         return first_chart(listing, declared);
     }
     let mut recording = Recording::new(listing.entry.algorithm(&declared.plan), Rc::new(declared.plan.clone()), vec![]);
-    let last_landmark = declared.landmarks.iter().map(|landmark| landmark.event).max();
-    let end = last_landmark.unwrap_or_else(|| scenario.ends_at().min(MAX_TIMELINE_EVENTS));
+    let first_landmark =
+        declared.landmarks.iter().map(|landmark| landmark.event).find(|event| *event >= MIN_TIMELINE_EVENTS);
+    let end = first_landmark.unwrap_or_else(|| scenario.ends_at().min(MAX_TIMELINE_EVENTS));
     recording.record_to(end.saturating_add(1));
     Moment::of_scenario(declared, recording).draw(View::Timeline)
 }

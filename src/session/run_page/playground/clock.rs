@@ -108,8 +108,15 @@ fn simulated_time(stage: &mut Stage<'_>, real_micros: u64) -> u64 {
     }
     let running = real_micros.saturating_sub(live.holds.left);
     if live.holds.left > 0 {
-        let earlier = if live.holds.motion.held_event == event { live.holds.motion.held_micros } else { 0 };
-        live.holds.motion = Motion { held_event: event, held_micros: earlier + real_micros - running };
+        let motion = &mut live.holds.motion;
+        if motion.held_event != event {
+            *motion = Motion {
+                held_event: event,
+                held_micros: 0,
+                settled_event: motion.held_event.min(event.saturating_sub(1)),
+            };
+        }
+        motion.held_micros += real_micros - running;
     }
     live.holds.left = live.holds.left.saturating_sub(real_micros);
     if running == 0 {

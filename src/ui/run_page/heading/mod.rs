@@ -54,7 +54,7 @@ pub fn heading_under(title: Html, shown: &Shown, heading: &Heading, dispatch: &C
     let names = process_names(shown);
 
     // A sentence about a step shares the picture's colors. A playground's question isn't about one.
-    let is_about_step = shown.reveal_limit().is_none() && live.is_none_or(|live| live.told.is_some());
+    let is_about_step = live.is_none_or(|live| live.told.is_some());
     let colors =
         tools::watching().filter(|_| is_about_step).map(|tools| (tools.colored_words)(shown)).unwrap_or_default();
     html! {

@@ -21,11 +21,13 @@ pub fn colored_words(input: &SceneInput<'_>, outline: &Outline, has_fills: bool)
     let (recording, palette, sent) = (input.recording, Palette::of(input), input.world.serials());
     let mut words: Vec<(String, Hue)> = Vec::new();
 
-    // A reply has the color of its request, so the newest message of each kind decides.
-    for row in (sent.saturating_sub(MAX_MESSAGES_READ)..sent).rev().filter_map(|serial| recording.message(serial)) {
+    // A reply has the color of its request, so the step's own message decides, or else the newest of its kind.
+    let recent = (sent.saturating_sub(MAX_MESSAGES_READ)..sent).rev().filter_map(|serial| recording.message(serial));
+    for row in input.newest_message().into_iter().chain(recent) {
+        let is_lie = row.forged && has_fills && input.viewpoint().is_none();
         let name = message_name(&**recording.algorithm(), row.kind);
         if words.iter().all(|(known, _)| known != name) {
-            words.push((name.to_owned(), palette.hue(row)));
+            words.push((name.to_owned(), if is_lie { Hue::Red } else { palette.hue(row) }));
         }
     }
 

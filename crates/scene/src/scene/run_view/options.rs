@@ -150,11 +150,16 @@ pub struct Motion {
     pub held_event: u32,
     /// How long the clock has been held there, in real microseconds.
     pub held_micros: u64,
+    /// The event of the hold before that. Whatever happened up to there has come to rest.
+    pub settled_event: u32,
 }
 
 impl Motion {
     /// How many seconds the clock has stood still since this event.
     pub(super) fn held_seconds_since(self, event: u32) -> f32 {
+        if event <= self.settled_event {
+            return f32::MAX;
+        }
         if event <= self.held_event { self.held_micros as f32 / 1e6 } else { 0.0 }
     }
 }

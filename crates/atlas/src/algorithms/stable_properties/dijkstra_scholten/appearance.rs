@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::sim::{Claim, NetworkLayout, PartItem, PartStyle, PartSymbol, ProcessParts};
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for DijkstraScholten {
     const TAKEAWAY: &'static str =
@@ -12,7 +12,6 @@ impl Appearance for DijkstraScholten {
 
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
-        .layout(NetworkLayout::Columns, &["Root", "Children", "Deeper", "Outside"])
         .playground(PlaygroundSpec::new().manual().opening(&[(1, A, "begin")]).values(RequestValues::Default))
         .columns(&[
             StateColumn::new("deficit").note("signals due"),
@@ -60,15 +59,6 @@ impl Appearance for DijkstraScholten {
             parts.fill(PartItem::new("job finished").style(PartStyle::Good).symbol(PartSymbol::Flag));
         } else if *self.received_count > 0 {
             parts.fill(PartItem::new("signaled").style(PartStyle::Good));
-        }
-        parts.place(match self.parent {
-            _ if env.me == ROOT => 0,
-            Some(ROOT) => 1,
-            Some(_) => 2,
-            None => 3,
-        });
-        if let Some(parent) = self.parent {
-            parts.belief(parent, PartItem::new(""), Claim::Unjudged);
         }
 
         if self.engaged || env.me == ROOT {

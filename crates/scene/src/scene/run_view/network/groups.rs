@@ -101,7 +101,7 @@ impl Groups<'_> {
         (before * self.unit, after * self.unit, if has_tray { TRAY_WIDTH * self.unit } else { 0.0 })
     }
 
-    /// Shares out the axis. The gaps give way first, and what is left over goes to the trays and then to the gaps.
+    /// Shares out the axis. The gaps give way first and then the trays, and what is left over goes to the trays and then to the gaps.
     fn bands(&self, shown: &[usize]) -> (Vec<Band>, f32) {
         let (start, length) = if self.is_rows { (self.area.y, self.area.h) } else { (self.area.x, self.area.w) };
         let wishes: Vec<_> = shown.iter().enumerate().map(|(rank, it)| self.wishes(*it, (rank, shown.len()))).collect();
@@ -112,15 +112,19 @@ impl Groups<'_> {
 
         let rim = self.rim.min(0.4 * length / shown.len().max(1) as f32);
         let free = length - 2.0 * rim * shown.len() as f32;
-        let share = (free / (wished + 0.6 * usual_gap * gap_count).max(1.0)).min(1.0);
-        let spare = (free - share * wished - usual_gap * gap_count).max(0.0);
+        let share_of = |wished: f32, free: f32| (free / (wished + 0.6 * usual_gap * gap_count).max(1.0)).min(1.0);
+        let trays: f32 = wishes.iter().map(|(.., tray)| tray).sum();
+        let tray_share = share_of(wished, free) * share_of(wished, free).sqrt();
+        let share = share_of(wished - trays, free - tray_share * trays);
+        let taken = share * (wished - trays) + tray_share * trays;
+        let spare = (free - taken - usual_gap * gap_count).max(0.0);
         let extra = (spare / tray_count.max(1.0)).min(MAX_TRAY.x - TRAY_WIDTH);
-        let rest = free - share * wished - extra * tray_count;
+        let rest = free - taken - extra * tray_count;
         let gap = (rest / gap_count.max(1.0)).min(3.0 * usual_gap);
 
         let mut position = start + 0.5 * (rest - gap * gap_count);
         let band = |(before, after, tray): (f32, f32, f32)| {
-            let tray = if tray > 0.0 { share * tray + extra } else { 0.0 };
+            let tray = if tray > 0.0 { tray_share * tray + extra } else { 0.0 };
             let discs_at = share * before + tray + rim;
             let band = Band { start: position, length: discs_at + rim + share * after, discs_at, tray };
             position += band.length + gap;

@@ -32,6 +32,8 @@ const MAX_IN_COLUMN: usize = 5;
 
 /// A larger group doesn't fit in one column or row.
 const MAX_IN_GROUP: usize = 10;
+/// On a phone, columns become rows unless one has more members than this.
+const MAX_IN_NARROW_ROW: usize = 4;
 /// Any later groups share the column or row with this index.
 const MAX_GROUP: u32 = 7;
 /// The most room that a circle leaves on each side for the parts of its processes, on a laptop.
@@ -129,14 +131,19 @@ impl Layout {
                 largest_dot = (0.45 * layout.arrange(input, chosen, (frame, margin), sizes.scale)).max(1.0);
             }
             (Some(Shape::Ring(shape)), _) if count <= MAX_ON_RING => {
-                let ring = Ring::new(shape, area, (radius, sizes));
+                let ring = Ring::new(
+                    shape,
+                    area.inflate(if has_cards { 0.7 * sizes.label().size } else { 0.0 }),
+                    (radius, sizes),
+                );
                 (layout.places, layout.ring) = (ring.places(count), Some(ring));
             }
             _ if layout.is_crowd => {
                 layout.place_crowd(count, area.inflate(-16.0 * sizes.scale), frame.x);
             }
             _ if let Some(is_rows) = grouping(input, &tiers, has_cards && shape.is_none()) => {
-                layout.place_groups((input, cast), tiers, (is_rows || is_narrow, has_cards), sizes);
+                let is_turned = is_narrow && !sizes.is_projector() && largest_group(input, &tiers) <= MAX_IN_NARROW_ROW;
+                layout.place_groups((input, cast), tiers, (is_rows || is_turned, has_cards), sizes);
             }
             _ if declared == NetworkLayout::Circle => layout.place_around(cast, count, no_wider(1.65)),
             (_, Some(places)) => layout.places = places,
@@ -164,15 +171,9 @@ impl Layout {
         if arrangement.layout == ArenaLayout::Free && !arrangement.moved.is_empty() {
             layout.move_to(moved_places(input, &layout.places, area, rim));
         }
-        layout.radius = match layout.ring.is_none() && layout.is_crowd {
-            true => (0.23 * (area.w * area.h / f32::from(count)).sqrt()).min(18.0 * sizes.scale).min(largest_dot),
-            // Moved processes may lie on top of each other, which mustn't make all of them vanish.
-            false if arrangement.layout == ArenaLayout::Free => radius.min((0.28 * layout.least_distance()).max(9.0)),
-            false if layout.is_dense() => radius.min(0.42 * layout.least_distance()),
-            false => {
-                radius.min(if has_cards && !layout.tiers.is_empty() { 0.34 } else { 0.28 } * layout.least_distance())
-            }
-        };
+        layout.radius = layout
+            .fitting_radius(arrangement.layout == ArenaLayout::Free, has_cards, sizes)
+            .min(if layout.is_crowd { largest_dot } else { f32::MAX });
         layout.seam = Seam::between(&layout.sides, &layout.places, layout.radius);
         if has_captions && cast.has_cards {
             // A tree may change during the run, and the slots must not.
@@ -182,6 +183,21 @@ impl Layout {
         }
         layout.glide();
         layout
+    }
+
+    /// The radius with which the discs or dots keep clear of each other.
+    fn fitting_radius(&self, is_free: bool, has_cards: bool, sizes: &Sizes) -> f32 {
+        if self.ring.is_none() && self.is_crowd {
+            return (0.23 * (self.area.w * self.area.h / self.places.len() as f32).sqrt()).min(18.0 * sizes.scale);
+        }
+        let least = self.least_distance();
+        self.radius.min(match () {
+            // Moved processes may lie on top of each other, which mustn't make all of them vanish.
+            () if is_free => (0.28 * least).max(9.0),
+            () if self.is_dense() => 0.42 * least,
+            () if has_cards && !self.tiers.is_empty() => 0.34 * least,
+            () => 0.28 * least,
+        })
     }
 
     /// Puts each group in a column or a row.
@@ -405,12 +421,16 @@ fn moved_places(input: &SceneInput<'_>, places: &[Point], area: Rect, rim: f32) 
     (0..).map(ProcessId).zip(places).map(place).collect()
 }
 
+fn largest_group(input: &SceneInput<'_>, tiers: &[Option<u8>]) -> usize {
+    let size = |tier: &Option<u8>| tiers.iter().filter(|other| *other == tier).count();
+    tiers.iter().map(size).max().unwrap_or(usize::from(input.process_count()))
+}
+
 /// Whether the groups are rows instead of columns, or `None` if the processes aren't arranged in groups. Tiers become
 /// groups when their processes have parts beside them.
 fn grouping(input: &SceneInput<'_>, tiers: &[Option<u8>], has_cards: bool) -> Option<bool> {
     let view = input.recording.algorithm().view_spec();
-    let size = |tier: &Option<u8>| tiers.iter().filter(|other| *other == tier).count();
-    let largest = tiers.iter().map(size).max().unwrap_or(usize::from(input.process_count()));
+    let largest = largest_group(input, tiers);
     match declared_layout(view).0 {
         _ if largest > MAX_IN_GROUP => None,
         NetworkLayout::Columns => Some(false),

@@ -185,7 +185,7 @@ impl Network<'_> {
         links
     }
 
-    /// The links within the circle and between neighboring columns, and those that were used lately.
+    /// The links within the circle, between neighboring groups, or along a single row, and those that were used lately.
     fn idle_links(&self) -> Vec<(Ends, TreeLinkKind)> {
         let (input, layout, mut links) = (self.input, &self.layout, Vec::new());
         let (view, count, sent) = (input.world.algorithm().view_spec(), input.process_count(), input.world.serials());
@@ -194,7 +194,9 @@ impl Network<'_> {
         }
         let next_tier = |own: u8| layout.tiers.iter().flatten().copied().filter(|other| *other > own).min();
         for (one, other) in ProcessId::all(count).flat_map(|one| ProcessId::all(count).map(move |it| (one, it))) {
-            let are_neighbors = layout.tier(one).and_then(next_tier) == layout.tier(other);
+            let is_one_group = !layout.tiers.is_empty() && layout.tiers.iter().all(|tier| *tier == layout.tiers[0]);
+            let are_neighbors =
+                layout.tier(one).and_then(next_tier) == layout.tier(other) || is_one_group && other.0 == one.0 + 1;
             if !view.is_sparse && are_neighbors && input.world.has_link(one, other) {
                 links.push(((one, other), TreeLinkKind::Unused));
             }

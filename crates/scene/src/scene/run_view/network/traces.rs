@@ -72,7 +72,9 @@ impl Network<'_> {
             let asked = causes.get(1).map_or(last.ended, |(_, request, _)| request.sent);
             let earlier = recent().filter(|event| (asked..last.ended).contains(event));
             let replies = earlier.filter_map(|event| self.delivered_at(event));
-            let is_alike = |(_, row): &(u32, MessageRow)| (row.kind, row.id.to) == (last.kind, last.id.to);
+            let is_alike = |(_, row): &(u32, MessageRow)| {
+                (row.kind, row.id.to) == (last.kind, last.id.to) && !self.palette.is_heartbeat(row)
+            };
             causes.extend(replies.filter(is_alike).map(|(serial, row)| (serial, row, 1)));
         }
         causes
@@ -117,8 +119,11 @@ impl Network<'_> {
         };
         let mut traces: Vec<Trace> = Vec::new();
         for (serial, row, opacity, is_labeled) in staying.chain(fading).filter(|(_, _, opacity, _)| *opacity > 0.0) {
-            // The message of a paused step already has an arrow.
-            let has_arrow = self.options.clock.is_none() && row.ended == input.event;
+            // The arrow of a paused step's own message covers its link.
+            let is_on_link = |current: &MessageRow| {
+                [current.id.from, current.id.to].iter().all(|end| [row.id.from, row.id.to].contains(end))
+            };
+            let has_arrow = self.options.clock.is_none() && input.newest_message().is_some_and(is_on_link);
             let newer = traces.iter().filter(|trace| link_of(&trace.row) == link_of(&row)).count();
             let has_room = newer < if count == 2 { MAX_BETWEEN_TWO } else { 1 }
                 && (has_two_ways || !self.has_belief_between(row.id.from, row.id.to));
@@ -156,6 +161,11 @@ impl Network<'_> {
                 list.polyline(if is_lie { zigzag_along(way) } else { way.line(0.0, 1.0) }, stroke);
                 draw_arrowhead(list, (way, 1.0), stroke.tone, 10.0 * scale);
             });
+            if self.options.clock.is_none() {
+                let line = way.line(0.0, 1.0);
+                line.windows(2).for_each(|piece| self.labels.avoid(piece[0], piece[1]));
+                self.labels.avoid_strongly(&line);
+            }
             if is_lie {
                 self.explain(Symbol::Zigzag("a lie"));
             } else if self.options.clock.is_none() {

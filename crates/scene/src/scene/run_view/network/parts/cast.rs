@@ -222,6 +222,8 @@ impl PartsReader<'_> {
         last.fill = None;
         last.parts
             .retain(|part| is_beside(part) || matches!(part.form, PartForm::Outline(_)) && kept.parts.contains(part));
+        // A part that reads other processes has no counterpart after a recovery, so nothing says that it's lost.
+        let own = self.in_state(world, (process, event), (&**last_world.host(process)?.state.as_ref()?, then), true)?;
         let has_disk = world.algorithm().uses_storage(process);
         for part in &mut last.parts {
             let is_same = |other: &&ProcessPart| {
@@ -231,6 +233,7 @@ impl PartsReader<'_> {
             let kept_items = same.map_or(&[][..], |same| &same.items);
             let is_kept = |item: &PartItem| kept_items.iter().any(|it| it.text == item.text && it.under == item.under);
             match part.form {
+                PartForm::Cells | PartForm::Queue { .. } if !own.parts.iter().any(|other| is_same(&other)) => {}
                 PartForm::Cells | PartForm::Queue { .. } => {
                     part.items.iter_mut().for_each(|item| item.is_lost |= !has_disk || !is_kept(item));
                 }
