@@ -9,6 +9,8 @@ const CARD: Point = pt(215.0, 108.0);
 const TRAY_WIDTH: f32 = 260.0;
 const TITLE_HEIGHT: f32 = 24.0;
 const GAP: Point = pt(140.0, 64.0);
+/// The room for a name alone, beside a disc in an outer column.
+const NAME_WIDTH: f32 = 80.0;
 /// In a row, a process with this much room to itself has its parts at its side.
 const WIDE_PITCH: f32 = 700.0;
 const MAX_TRAY: Point = pt(540.0, 280.0);
@@ -66,7 +68,7 @@ impl Groups<'_> {
     }
 
     /// The room that a group would like: before its discs, after them, and for its trays.
-    fn wishes(&self, group: usize, (rank, count): (usize, usize)) -> (f32, f32, f32) {
+    fn wishes(&self, group: usize, (rank, count): (usize, usize), name_width: f32) -> (f32, f32, f32) {
         // A group that starts out empty will get its members from the others.
         let size = Groups::members(self.at_start, group).count();
         let members =
@@ -88,7 +90,7 @@ impl Groups<'_> {
                 (false, _) => (title, 10.0),
             }
         } else {
-            let side = if has_card { CARD.x } else { 80.0 };
+            let side = if has_card { CARD.x } else { name_width };
             match (is_first, is_last) {
                 (true, _) => (side, 0.0),
                 (_, true) => (0.0, if has_tray && has_card { 0.75 * side } else { side }),
@@ -104,15 +106,21 @@ impl Groups<'_> {
     /// Shares out the axis. The gaps give way first and then the trays, and what is left over goes to the trays and then to the gaps.
     fn bands(&self, shown: &[usize]) -> (Vec<Band>, f32) {
         let (start, length) = if self.is_rows { (self.area.y, self.area.h) } else { (self.area.x, self.area.w) };
-        let wishes: Vec<_> = shown.iter().enumerate().map(|(rank, it)| self.wishes(*it, (rank, shown.len()))).collect();
         let gap_count = shown.len().saturating_sub(1) as f32;
-        let tray_count = wishes.iter().filter(|(.., tray)| *tray > 0.0).count() as f32;
-        let wished: f32 = wishes.iter().map(|(before, after, tray)| before + after + tray).sum();
         let usual_gap = if self.is_rows { GAP.y } else { GAP.x };
-
         let rim = self.rim.min(0.4 * length / shown.len().max(1) as f32);
         let free = length - 2.0 * rim * shown.len() as f32;
         let share_of = |wished: f32, free: f32| (free / (wished + 0.6 * usual_gap * gap_count).max(1.0)).min(1.0);
+        let wishes_with = |name_width: f32| -> Vec<_> {
+            shown.iter().enumerate().map(|(rank, it)| self.wishes(*it, (rank, shown.len()), name_width)).collect()
+        };
+        let total = |wishes: &[(f32, f32, f32)]| wishes.iter().map(|(before, after, tray)| before + after + tray).sum();
+
+        // A part can shrink and a name can't, so beside parts a name asks for more, the tighter the picture is.
+        let tightness = if self.has_cards { share_of(total(&wishes_with(NAME_WIDTH)), free).max(0.5) } else { 1.0 };
+        let wishes = wishes_with(NAME_WIDTH / tightness);
+        let wished: f32 = total(&wishes);
+        let tray_count = wishes.iter().filter(|(.., tray)| *tray > 0.0).count() as f32;
         let trays: f32 = wishes.iter().map(|(.., tray)| tray).sum();
         let tray_share = share_of(wished, free) * share_of(wished, free).sqrt();
         let share = share_of(wished - trays, free - tray_share * trays);

@@ -151,7 +151,8 @@ pub fn network_at(list: &mut DisplayList, input: &SceneInput<'_>, places: &[Poin
     let screen = if input.scale > 1.0 { Screen::Room } else { Screen::Laptop };
     let (outline, options) = (Outline::default(), RunOptions { screen, ..RunOptions::default() });
     with_process_names(input.recording.process_names(), || {
-        let cast = Cast::of(input, &outline, &options);
+        // The arena writes its own notes beside the discs, so there is no room for parts.
+        let cast = Cast::default();
         let area = Rect::new(0.0, 0.0, list.width, list.height);
         let mut network = Network::new((input, &cast), &outline, &options, area, true);
         network.layout.radius = radius;
