@@ -97,7 +97,7 @@ impl<S: Clone> ClockHistory<S> {
     /// For each process, its last event that happened before the latest event. A transitive relation that holds for
     /// these holds for the whole causal past.
     pub fn causal_predecessors(&self) -> impl Iterator<Item = StampedEvent<'_, S>> {
-        self.past_counts().filter_map(|(process, number)| self.event_at(process, number))
+        self.latest_process.into_iter().flat_map(|process| self.predecessors_of(process, self.count_at(process)))
     }
 
     /// Number of events that happened before the latest one and satisfy the predicate. Each process's events are

@@ -4,7 +4,7 @@ use super::*;
 use crate::algorithms::broadcast::parts::{flag_missing, latest_deliveries};
 use crate::algorithms::broadcast::words::{ACK_LABEL, BROADCASTING, DELIVERING, HEARTBEAT_LABEL, PING_LABEL, RELAYING};
 use crate::algorithms::parts::suspicions;
-use crate::sim::{PartItem, PartSymbol, ProcessParts};
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl<P: Payload> Appearance for Reliable<P> {
     const TAKEAWAY: &'static str = "Relaying lets every correct process deliver a message, even if its sender crashes.";
@@ -48,13 +48,15 @@ impl<P: Payload> Appearance for Reliable<P> {
     }
 
     fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
-        if let Some(key) = all.ghost().missing_at(process) {
-            let has_relays = all.options().relays != RelayMode::BestEffort && !all.options().no_relay;
-            let can_spread =
-                all.is_up(key.0) || (has_relays && all.live().any(|(_, other)| other.delivered.contains(&key)));
-            if !can_spread {
-                flag_missing(parts, key);
-            }
+        // Agreement only asks for a message that a correct process has delivered, and a live sender may still send it.
+        let Some(key) = all.ghost().missing_at(process) else { return };
+        if all.is_up(key.0) || !all.live().any(|(_, other)| other.delivered.contains(&key)) {
+            return;
+        }
+        if all.options().relays == RelayMode::BestEffort {
+            parts.fill(PartItem::new(format!("lacks {}", broadcast_name(key))).style(PartStyle::Waiting));
+        } else if all.options().no_relay {
+            flag_missing(parts, key);
         }
     }
 

@@ -37,7 +37,8 @@ impl Deliveries {
         }
     }
 
-    /// One of the newest messages that another process has delivered, and this one hasn't.
+    /// A message that another process has delivered, and this one hasn't. A picture can't afford to search a long run,
+    /// so it only tries the last [`MAX_CELLS`] names.
     pub(crate) fn missing_at(&self, process: ProcessId) -> Option<BroadcastId> {
         let mut newest = self.messages.iter().rev().take(MAX_CELLS);
         newest.find(|(_, (_, by))| !by.is_empty() && !by.contains(&process)).map(|(key, _)| *key)

@@ -59,16 +59,15 @@ impl Appearance for BenOr {
         }
     }
 
-    /// Each finished round had a majority for one value, or else left everything to the coins.
+    /// For each finished round, the value for which any process saw a majority. Without one, the coins decide.
     fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
         let Some(state) = all.process(process) else { return };
         let finished = if state.decided.is_some() { state.decision_round } else { state.round.saturating_sub(1) };
-        parts.log("", finished as usize, |index| {
+        parts.log("majority seen", finished as usize, |index| {
             let round = index as u32 + 1;
             let item = match all.ghost().proposed.get(&round) {
                 Some(value) => PartItem::new(value).color(*value),
-                None if all.options().no_coin => PartItem::new("split").color(SLATE),
-                None => PartItem::new("coin").color(3),
+                None => PartItem::new("none").color(SLATE),
             };
             item.under(format!("round {round}"))
         });

@@ -27,7 +27,7 @@ impl Appearance for EPaxos {
             None => PartItem::new("replica"),
             Some(attempt) if attempt.ballot.round > 0 => PartItem::new("recovering").symbol(PartSymbol::Question),
             Some(Attempt { phase: Phase::Accept, .. }) => PartItem::new("slow path").symbol(PartSymbol::Pause),
-            Some(_) => PartItem::new("fast path").symbol(PartSymbol::Play),
+            Some(_) => PartItem::new("tries fast path").symbol(PartSymbol::Play),
         };
         let has_led = self.vote(Instance { number: 1, leader: env.me }).is_some();
         parts.fill(if has_led { fill.color_of(env.me) } else { fill });

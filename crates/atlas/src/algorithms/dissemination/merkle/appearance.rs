@@ -71,7 +71,8 @@ impl Appearance for Merkle {
     fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
         let Some(replica) = all.process(process) else { return };
         let root = replica.hashes.at(tree::ROOT);
-        let is_in_sync = all.live().all(|(_, other)| other.hashes.at(tree::ROOT) == root);
+        let are_all_up = all.live().count() == usize::from(all.count());
+        let is_in_sync = are_all_up && all.live().all(|(_, other)| other.hashes.at(tree::ROOT) == root);
         let fill = PartItem::new(format!("root {}", short_hash(root)));
         parts.fill(if is_in_sync { fill.style(PartStyle::Good) } else { fill });
 
@@ -83,10 +84,12 @@ impl Appearance for Merkle {
                 item.color(5).pending(true)
             } else if others().any(|version| version < own) {
                 item.style(PartStyle::Active)
-            } else if own.is_some() {
+            } else if own.is_none() {
+                item.style(PartStyle::Faint)
+            } else if are_all_up {
                 item.color(2)
             } else {
-                item.style(PartStyle::Faint)
+                item
             }
         };
         parts.cells("", (0..KEYS).map(key_item));

@@ -69,9 +69,7 @@ impl Appearance for DijkstraScholten {
     }
 
     fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
-        if all.process(process).is_some_and(|root| root.announced)
-            && all.live().any(|(_, other)| !other.tasks.is_empty())
-        {
+        if process == ROOT && properties::no_false_termination(all).is_some() {
             parts.fill(PartItem::new("announced too early").style(PartStyle::Bad));
         }
     }

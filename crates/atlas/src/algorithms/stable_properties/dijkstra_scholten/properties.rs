@@ -34,7 +34,7 @@ const MAX_TASKS: u64 = 30;
 
 type Global<'a> = GlobalState<'a, DijkstraScholten>;
 
-fn no_false_termination(view: &Global<'_>) -> Option<Violation> {
+pub(super) fn no_false_termination(view: &Global<'_>) -> Option<Violation> {
     view.process(ROOT).filter(|root| root.announced)?;
     if let Some((id, _)) = view.live().find(|(_, process)| !process.tasks.is_empty()) {
         let sentence = format!("{ROOT} announced termination while {id} was still active");

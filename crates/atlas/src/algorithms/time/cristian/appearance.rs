@@ -95,8 +95,9 @@ impl Appearance for Cristian {
             parts.fill(if error.unsigned_abs() < MILLISECOND / 2 {
                 PartItem::new("matches server").style(PartStyle::Good)
             } else {
-                let direction = if error < 0 { "behind" } else { "ahead of" };
-                PartItem::new(format!("{direction} server")).style(PartStyle::Bad)
+                let (direction, symbol) =
+                    if error < 0 { ("behind", PartSymbol::Down) } else { ("ahead of", PartSymbol::Up) };
+                PartItem::new(format!("{direction} server")).style(PartStyle::Waiting).symbol(symbol)
             });
         }
     }
