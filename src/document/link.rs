@@ -12,6 +12,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use base64::{DecodeError, Engine};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
+use orrery_core::internal::run_writers;
 use serde::{Deserialize, Serialize};
 
 use super::document::{
@@ -27,7 +28,7 @@ use crate::clocks::ClockSetting;
 use crate::links::{LinkOverride, LinkStack, Network, TimingModel};
 use crate::model::{Card, Map, Parameter, Set, digest_of};
 use crate::program::ProgramText;
-use crate::recorded::{MAX_DRAWING_BYTES, Recorded, read_text, write_short_text};
+use crate::recorded::{MAX_DRAWING_BYTES, Recorded, read_text};
 use crate::sim::{Action, BuiltinScenario, CURRENT_RULES, Plan, ScriptEntry};
 use crate::trace::Decision;
 
@@ -178,6 +179,7 @@ impl Document {
         exercise.validate()?;
         let shipped = self.origin.as_deref().and_then(|id| entry.scenario(id));
         let to_short_text = |recorded: &Recorded| {
+            let write_short_text = run_writers().ok_or_else(not_loaded)?.short_text;
             write_short_text(&recorded.0).ok_or(DocumentError::LongRecord { limit: MAX_DRAWING_BYTES })
         };
         let record = self.plan.recorded.as_ref().map(to_short_text).transpose()?;

@@ -13,7 +13,7 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use super::api::api;
-use super::app::{App, AppMessage, SharedPicture, SharedSession};
+use super::app::{App, AppMessage, SharedPicture};
 use super::browser::address::{Address, HistoryEntry};
 use super::browser::sheets;
 use super::canvas::export;
@@ -27,7 +27,7 @@ use super::run_page::playground::{self, LiveFrames};
 use super::run_page::{WatchParts, drawer, scenario};
 use super::side_by_side;
 use super::work;
-use super::workers::jobs::ToolJobs;
+use super::workers::jobs::ToolSync;
 use super::workers::{jobs, sweep_runner, task};
 use super::write;
 use crate::document::read_plain_link;
@@ -121,8 +121,8 @@ pub struct Tools {
     /// These two keep a run that is too large for a link in the browser's history.
     pub store_if_changed: fn(&mut Address, &Session),
     pub store_before_unload: fn(&mut Address, &Session),
-    /// Starts and stops searches and sweeps as the session wants.
-    pub sync_jobs: fn(&mut ToolJobs, &SharedSession, &Callback<Input>),
+    /// Makes the function that starts and stops searches and sweeps as the session wants.
+    pub new_jobs: fn() -> ToolSync,
     pub fill_print_sheet: fn(&Session) -> Option<()>,
     /// Pictures for scripts.
     pub svg: SvgFn,
@@ -252,7 +252,7 @@ pub fn install_tools() {
         file: Session::file,
         store_if_changed: Address::store_if_changed,
         store_before_unload: Address::store_before_unload,
-        sync_jobs: jobs::sync_tool_jobs,
+        new_jobs: jobs::new_tool_jobs,
         fill_print_sheet: export::fill_print_sheet,
         svg: api::picture_svg,
         draw_frame: super::embed::draw,

@@ -37,7 +37,7 @@ pub use crate::model::shared_map::SharedMap;
 pub use crate::model::state_picture::{Arrowhead, Part, PictureData, Place};
 pub use crate::model::words::listed;
 pub use crate::program::assignment::error::{AssignmentError, AssignmentProblem, SourceFile};
-pub use crate::program::assignment::joined::is_graded_run;
+pub use crate::program::assignment::joined::{enable_graded_runs, is_graded_run};
 pub use crate::program::assignment::teacher::is_assignment;
 pub use crate::program::characters::position_of_words;
 pub use crate::program::definition::Definition;
@@ -64,6 +64,7 @@ pub use crate::program_run::typed_values::{typed_stable_variables, typed_variabl
 pub use crate::recorded::fields::FieldChoices;
 pub use crate::recorded::input::{RecordInput, read_inputs};
 pub use crate::recorded::remarks::{RemarkKind, remark_kinds};
+pub use crate::recorded::stored::{enable_run_writers, run_writers};
 pub use crate::sim::act::Act;
 pub use crate::sim::additions::{
     AddedRequest, ValueNames, view_with_gauges, view_with_instances, view_with_request, view_with_value_names,

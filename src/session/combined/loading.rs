@@ -1,11 +1,14 @@
 //! Loading screen for the run that a link or a card names: while its files are fetched, and after that has failed.
 
+use orrery_core::internal::compact_sort;
+
 use crate::catalog;
 use crate::lesson::{ALL_LESSON_IDS, CHALLENGES_FILE_ID, Lesson};
 use crate::question::QuestionRef;
 use crate::session::explore::cards::algorithms_in_search;
 use crate::session::message::Panel;
 use crate::session::session::Session;
+use crate::session::tools;
 
 /// Loading screen: what will be shown once its files have arrived.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -80,18 +83,24 @@ impl Session {
     pub fn wanted_questions(&self) -> Vec<String> {
         let awaited = self.workspace.awaited.as_ref().and_then(|next| next.algorithm.clone());
         let shown = self.run.shipped.as_ref().map(|_| self.run.entry.card.id.to_owned());
+        let mut wanted = tools::asked_algorithms(self);
+        wanted.extend(awaited.into_iter().chain(shown));
+        let (questions, failed) = (&self.view.questions, &self.waiting.failed_question_files);
+        wanted.retain(|algorithm| !questions.has(algorithm) && !failed.contains(algorithm));
+        compact_sort(&mut wanted, String::clone);
+        wanted.dedup();
+        wanted
+    }
+
+    /// The algorithms whose questions the search, a lesson, a lecture, or Practice needs.
+    pub(in crate::session) fn algorithms_asked_by_tools(&self) -> Vec<String> {
         let of_lecture = self.workspace.lectures.open.iter().flat_map(|open| open.lecture.algorithms());
-        let others = algorithms_in_search(self)
+        algorithms_in_search(self)
             .into_iter()
             .chain(self.workspace.learning.algorithms_of_lessons(self))
             .chain(of_lecture)
-            .chain(self.algorithms_to_practice());
-        let mut wanted: Vec<String> = awaited.into_iter().chain(shown).chain(others).collect();
-        let (questions, failed) = (&self.view.questions, &self.waiting.failed_question_files);
-        wanted.retain(|algorithm| !questions.has(algorithm) && !failed.contains(algorithm));
-        wanted.sort_unstable();
-        wanted.dedup();
-        wanted
+            .chain(self.algorithms_to_practice())
+            .collect()
     }
 
     /// The algorithms whose questions Practice needs: those that it scores, and the one that it is limited to.

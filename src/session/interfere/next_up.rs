@@ -1,5 +1,6 @@
 //! The next-up list as rows: what could happen now, and why some of it cannot.
 
+use orrery_core::internal::compact_sort;
 use orrery_scene::internal::message_name;
 
 use crate::faults::Fault;
@@ -123,7 +124,7 @@ impl Shown {
             possible.iter_mut().for_each(|choice| choice.due = None);
             let mut rows: Vec<NextUpRow> =
                 possible.into_iter().map(|choice| self.next_up_row(&world, choice)).collect();
-            rows.sort_by(|one, other| one.text.cmp(&other.text));
+            compact_sort(&mut rows, |row| row.text.clone());
             rows.extend(refused.into_iter().map(|choice| self.next_up_row(&world, choice)));
             return rows;
         }

@@ -25,7 +25,8 @@ use crate::ui::{parts, single_file, tools};
 /// Jobs that are under way. Dropping one stops it.
 #[derive(Default)]
 pub struct BackgroundJobs {
-    tool_jobs: ToolJobs,
+    /// A function hides these jobs, so that the first download needs no code to create or drop them.
+    tool_jobs: Option<ToolSync>,
     /// Timer for the next slice of replaying the run that is being opened.
     slice_timer: Option<Timeout>,
     replay_ms: Rc<Cell<f64>>,
@@ -34,9 +35,12 @@ pub struct BackgroundJobs {
     files: PendingFiles,
 }
 
+/// Starts and stops the jobs of the tools, which it owns.
+pub type ToolSync = Box<dyn FnMut(&SharedSession, &Callback<Input>)>;
+
 /// Jobs that only exist once the tools have loaded: the sweep, the search, and storing the person's work.
 #[derive(Default)]
-pub struct ToolJobs {
+struct ToolJobs {
     sweep_runner: Option<SweepRunner>,
     /// The search, with its number.
     check_runner: Option<(u32, CheckRunner)>,
@@ -58,7 +62,7 @@ impl BackgroundJobs {
     /// Starts what the session wants, and stops what it does not want any more.
     pub fn sync(&mut self, session: &SharedSession, dispatch: Callback<Input>) {
         if let Some(tools) = tools::loaded().filter(|_| parts::is_complete()) {
-            (tools.sync_jobs)(&mut self.tool_jobs, session, &dispatch);
+            self.tool_jobs.get_or_insert_with(tools.new_jobs)(session, &dispatch);
         }
         let state = session.borrow();
         let notice = state.feedback.notice.as_ref().filter(|notice| !notice.bad).map(|notice| &notice.text);
@@ -104,8 +108,13 @@ fn prefetch_for_lecture(dispatch: Callback<Input>) {
     });
 }
 
+pub fn new_tool_jobs() -> ToolSync {
+    let mut jobs = ToolJobs::default();
+    Box::new(move |session, dispatch| sync_tool_jobs(&mut jobs, session, dispatch))
+}
+
 /// Starts the sweep and the search that the session wants, and stops what it does not want any more.
-pub fn sync_tool_jobs(jobs: &mut ToolJobs, session: &SharedSession, dispatch: &Callback<Input>) {
+fn sync_tool_jobs(jobs: &mut ToolJobs, session: &SharedSession, dispatch: &Callback<Input>) {
     check_api::notify_subscribers(session);
     jobs.saving.sync(session, dispatch);
     jobs.local_files.sync(session, dispatch);

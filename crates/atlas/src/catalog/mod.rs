@@ -9,7 +9,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 use std::sync::OnceLock;
 
-use orrery_core::internal::with_linearizability;
+use orrery_core::internal::{enable_graded_runs, enable_run_writers, with_linearizability};
 
 use crate::model::{Card, FailureModel};
 use crate::program_run;
@@ -117,7 +117,14 @@ pub fn loaded() -> &'static [CatalogEntry] {
 pub fn load_all() {
     LOADED.set(ALL);
     listing::LOADED_LISTINGS.set(&atlas::LISTINGS);
+    enable_unlisted();
+}
+
+/// Adds recorded runs and programs to the catalog. Their code is linked into the part that calls this function.
+pub(crate) fn enable_unlisted() {
     LOADED_UNLISTED.set(Some(&UNLISTED));
+    enable_run_writers();
+    enable_graded_runs();
 }
 
 /// Algorithms registered by the application that uses this library.

@@ -4,7 +4,7 @@ use wasm_split_helpers::SplitLoaderError;
 
 use super::atlas::split_points::part_of;
 use super::listing::LOADED_LISTINGS;
-use super::{CHAPTERS, LOADED, LOADED_UNLISTED, UNLISTED, find, loaded};
+use super::{CHAPTERS, LOADED, find, loaded};
 
 /// Adds the algorithm with this id to the catalog, if there is such an algorithm.
 pub async fn load_algorithm(id: &str) -> Result<(), SplitLoaderError> {
@@ -30,7 +30,7 @@ pub async fn load_every_algorithm() -> Result<(), SplitLoaderError> {
     Ok(())
 }
 
-/// Adds recorded runs and programs to the catalog. Their code is linked into the part that calls this function.
+/// Adds recorded runs and programs, but no listed algorithm.
 pub fn enable_unlisted() {
-    LOADED_UNLISTED.set(Some(&UNLISTED));
+    super::enable_unlisted();
 }

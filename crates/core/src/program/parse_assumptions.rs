@@ -13,7 +13,7 @@ impl SectionParser<'_, '_> {
     pub fn parse_assumptions(&mut self, cursor: &mut Cursor<'_, '_>) -> ParseResult<()> {
         loop {
             let (location, phrase) = (cursor.location(), parse_phrase(cursor));
-            match (look_up(&phrase.to_lowercase(), ASSUMPTIONS), self.owner) {
+            match (look_up(&phrase.to_ascii_lowercase(), ASSUMPTIONS), self.owner) {
                 (Ok(Assumption::Failures(failures)), Some(role)) if failures != FailureModel::Omission => {
                     let role = self.program.roles.get_mut(usize::from(role));
                     if role.is_some_and(|role| is_replaced(&mut role.failures, failures)) {

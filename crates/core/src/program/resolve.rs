@@ -21,8 +21,8 @@ pub fn parse_definition(text: &str) -> Result<Definition, Vec<ProgramError>> {
 
 /// Like [`parse_definition`], for a program whose version of the language is already known.
 pub fn parse_in_version(text: &str, version: u8) -> Result<Definition, Vec<ProgramError>> {
-    if let Some(joined) = joined::split(text) {
-        return joined.parse(text);
+    if let Some(parsed) = joined::parse_if_joined(text) {
+        return parsed;
     }
     let mut program = super::parse_sections::parse(text, version)?;
     resolve_names(&mut program, &mut [])?;

@@ -43,7 +43,7 @@ mod sequence;
 mod span_forms;
 mod spans;
 mod stamps;
-mod stored;
+pub(crate) mod stored;
 mod syntax;
 mod text;
 mod tikz_rows;

@@ -1,8 +1,10 @@
 //! Recorded run as a part of a plan: in files as its text, or as its events.
 
+use std::cell::Cell;
 use std::sync::Arc;
 
 use serde::de::Error as _;
+use serde::ser::Error as _;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::Value;
 
@@ -13,6 +15,30 @@ use super::run::RecordedRun;
 use super::source::Source;
 use super::text::read_text;
 use super::write_lines::write_lines;
+use super::write_text::write_short_text;
+
+/// The functions that put a recorded run into a file or a link.
+#[derive(Clone, Copy)]
+pub struct RunWriters {
+    lines: fn(&RecordedRun) -> Vec<Value>,
+    pub short_text: fn(&RecordedRun) -> Option<String>,
+}
+
+const ALL_WRITERS: RunWriters = RunWriters { lines: write_lines, short_text: write_short_text };
+
+thread_local! {
+    /// A link to an algorithm has no recorded run, so the published page downloads this code after its first picture.
+    static WRITERS: Cell<Option<RunWriters>> = const { Cell::new(if cfg!(feature = "parts") { None } else { Some(ALL_WRITERS) }) };
+}
+
+/// Enables writing recorded runs. The code is linked into the part of the page that calls this function.
+pub fn enable_run_writers() {
+    WRITERS.set(Some(ALL_WRITERS));
+}
+
+pub fn run_writers() -> Option<RunWriters> {
+    WRITERS.get()
+}
 
 /// Reference-counted recorded run, as a plan holds and serialises it.
 #[derive(Clone, Debug, Eq)]
@@ -36,6 +62,8 @@ enum StoredRun {
 
 impl Serialize for Recorded {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let not_loaded = || S::Error::custom("a recorded run can't be saved until the page has loaded");
+        let write_lines = run_writers().ok_or_else(not_loaded)?.lines;
         let stored = match &self.0.text {
             Some(text) => StoredRun::Text(text.clone()),
             None if self.0.others.is_empty() => StoredRun::Lines(write_lines(&self.0)),

@@ -1,6 +1,7 @@
 //! A submission and its assignment as one program: the student's file, the line `graded in stage ID`, and the teacher's
 //! file. The student's file comes first, so that a run shows the student's own line numbers.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use super::error::start_of_line;
@@ -14,6 +15,28 @@ use crate::program::parse_handlers::index_as_u16;
 use crate::program::syntax::{Expr, ExprKind, PropertyDeclaration};
 
 const SEPARATOR: &str = "\ngraded in stage ";
+
+type Parsed = Result<Definition, Vec<ProgramError>>;
+type Parser = fn(&str) -> Option<Parsed>;
+
+thread_local! {
+    /// No built-in algorithm is a joined text, so the published page downloads this parser after its first picture.
+    static PARSER: Cell<Parser> = const { Cell::new(if cfg!(feature = "parts") { |_| None } else { split_and_parse }) };
+}
+
+/// Enables parsing joined texts. The code is linked into the part of the page that calls this function.
+pub fn enable_graded_runs() {
+    PARSER.set(split_and_parse);
+}
+
+/// Parses a joined text. Returns `None` for any other program.
+pub fn parse_if_joined(text: &str) -> Option<Parsed> {
+    PARSER.get()(text)
+}
+
+fn split_and_parse(text: &str) -> Option<Parsed> {
+    split(text).map(|joined| joined.parse(text))
+}
 
 /// The parts of a joined text.
 pub struct Joined<'a> {

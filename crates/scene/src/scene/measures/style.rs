@@ -4,6 +4,7 @@ use crate::scene::draw::display_list::{Anchor, Dash, DisplayList, Stroke, Text};
 use crate::scene::draw::path::{Rect, pt};
 use crate::scene::draw::text::{Font, FontTable, FontWeight, TextMeasure, text_box};
 use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::words::sentence::capital;
 use crate::sim::{Measure, MeasureKind};
 
 pub const TITLE: Font = Font::new(15.0).weight(FontWeight::Strong);
@@ -47,7 +48,7 @@ pub fn hues(names: &[&str]) -> Vec<Hue> {
 
 /// A name from a program as words: `bounded_queue` becomes "bounded queue".
 pub fn spaced(name: &str) -> String {
-    let word = |word: &str| if ["fifo", "lifo"].contains(&word) { word.to_uppercase() } else { word.to_owned() };
+    let word = |word: &str| if ["fifo", "lifo"].contains(&word) { word.to_ascii_uppercase() } else { word.to_owned() };
     name.split(['_', '-']).map(word).collect::<Vec<_>>().join(" ")
 }
 
@@ -72,7 +73,7 @@ pub fn names_a_rate(name: &str) -> bool {
 
 /// A name from a program as a label: `bounded_queue` becomes "Bounded queue".
 pub fn sentence_case(name: &str) -> String {
-    capitalized(&spaced(name))
+    capital(&spaced(name))
 }
 
 pub fn capitalized(text: &str) -> String {

@@ -238,7 +238,7 @@ pub fn counted_name(input: &SceneInput<'_>, role: Role, count: u16) -> String {
     let is_noun = NOUN_ROLES.contains(&role.name)
         || role.name.starts_with(char::is_uppercase)
             && ProcessId::all(input.process_count()).any(|process| process.to_string() == first);
-    let name = role.name.to_lowercase();
+    let name = role.name.to_ascii_lowercase();
     match name.as_bytes() {
         _ if !is_noun => role.name.to_owned(),
         _ if count == 1 => name,

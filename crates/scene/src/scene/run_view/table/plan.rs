@@ -92,10 +92,12 @@ pub fn column_gap(sizes: &Sizes) -> f32 {
 impl Planner<'_> {
     /// The columns in the order in which they are dropped.
     fn expendable(&self) -> Vec<usize> {
-        let mentioned = self.mentioned.to_lowercase();
+        let mentioned = self.mentioned.to_ascii_lowercase();
         let is_needed = |samples: &ColumnSamples| {
             let heading = samples.column.heading;
-            samples.is_pinned || samples.is_needed || heading.len() > 2 && mentioned.contains(&heading.to_lowercase())
+            samples.is_pinned
+                || samples.is_needed
+                || heading.len() > 2 && mentioned.contains(&heading.to_ascii_lowercase())
         };
         let mut order: Vec<usize> = (0..self.columns.len()).rev().collect();
         // The columns that the user has added or changed shouldn't push out the timers or the most important column.
