@@ -479,6 +479,13 @@ test("a request takes your own text by keyboard, and says what it can't type", a
 
 test("a menu lies beside the network, and you can choose a request's value by name", async () => {
   const { page, context, faults } = await openPlayground(site, "crdt-or-set");
+  await clickAt(page, await centerOf(page, 2));
+  const { x, width } = await page.getByRole("dialog").boundingBox();
+  for (const process of [0, 1, 2]) {
+    assert.ok(Math.abs((await centerOf(page, process)).x - x - width / 2) > width / 2 + 20, "in a wide network, the menu lies between the discs");
+  }
+  await press(page, "Escape");
+  await clickButton(page, /^Table$/);
   await clickAt(page, await centerOf(page, 0));
   const menuLeft = (await page.getByRole("dialog").boundingBox()).x;
   for (const process of [0, 1, 2]) assert.ok((await centerOf(page, process)).x + 40 < menuLeft, "the menu leaves the network free");

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use orrery_core::internal::compact_sort;
 use orrery_scene::internal::{Geometry, LiveClock, RunOptions, RunPicture, Screen, run_view};
 use web_sys::HtmlCanvasElement;
 
@@ -254,19 +255,38 @@ impl PictureCanvas {
         };
         let top = (mark.y - 0.5 * popover_height).min(height - popover_height - POPOVER_MARGIN);
         let beside = Rect::new(left.min(rightmost), top, popover_width, popover_height);
-        let shapes = || self.surface.list.hits.iter().filter(|hit| hit.id == target).map(|hit| hit.shape);
-        let arrow: Vec<HitShape> = shapes().collect();
-        let label: Vec<HitShape> = shapes().filter(|shape| matches!(shape, HitShape::Rect(_))).collect();
-        // A large popover covers some of its message's arrow, or even of the table, before it covers the label.
-        let attempts = [(&arrow, rightmost), (&label, rightmost), (&label, width - popover_width - POPOVER_MARGIN)];
-        let clear = attempts.into_iter().find_map(|(shapes, limit)| Self::clear_of(shapes, beside, (limit, height)));
-        let place = clear.filter(|_| matches!(target, HitTarget::Message(_))).unwrap_or(beside);
+        let clear_of = |shapes: &[HitShape], limit: f32| Self::clear_of(shapes, beside, (limit, height));
+        let clear = if matches!(target, HitTarget::Message(_)) {
+            // A large popover covers some of its message's arrow, or even of the table, before it covers the label.
+            let shapes = || self.surface.list.hits.iter().filter(|hit| hit.id == target).map(|hit| hit.shape);
+            let arrow: Vec<HitShape> = shapes().collect();
+            let label: Vec<HitShape> = shapes().filter(|shape| matches!(shape, HitShape::Rect(_))).collect();
+            let attempts = [(&arrow, rightmost), (&label, rightmost), (&label, width - popover_width - POPOVER_MARGIN)];
+            attempts.into_iter().find_map(|(shapes, limit)| clear_of(shapes, limit))
+        } else if shown.side_pane() == Some(Picture::Wide) {
+            // There is no table to lie over, so the menu goes between the discs, or at least beside its own.
+            clear_of(&self.disc_areas(None), rightmost).or_else(|| clear_of(&self.disc_areas(Some(target)), rightmost))
+        } else {
+            None
+        };
+        let place = clear.unwrap_or(beside);
         let corner = [("--left", place.x), ("--top-edge", place.y)];
         browser::set_style(
             POPOVER_ID,
             &corner.map(|(name, length)| (name, format!("{}px", length.max(POPOVER_MARGIN)))),
         );
         Some(())
+    }
+
+    /// A box around the disc of each process, or only around that of this one.
+    fn disc_areas(&self, only: Option<HitTarget>) -> Vec<HitShape> {
+        let area = |hit: &Hit| match (hit.id, hit.shape) {
+            (HitTarget::Process(_), HitShape::Circle(center, radius)) if only.is_none_or(|only| only == hit.id) => {
+                Some(HitShape::Rect(Rect::centred(center, 2.0 * radius, 2.0 * radius)))
+            }
+            _ => None,
+        };
+        self.surface.list.hits.iter().filter_map(area).collect()
     }
 
     /// The nearest place in which a popover covers none of these lines and labels, if there is one.
@@ -331,7 +351,7 @@ impl PictureCanvas {
             _ => None,
         };
         let mut discs: Vec<(u16, Point)> = self.surface.list.hits.iter().filter_map(on_playhead).collect();
-        discs.sort_by(|a, b| (a.1.x + a.1.y).total_cmp(&(b.1.x + b.1.y)));
+        compact_sort(&mut discs, |(_, at)| (at.x + at.y) as i32);
         discs.dedup_by_key(|disc| disc.0);
         discs.windows(2).map(|pair| (pair[0].1, pair[1].1, (pair[0].0, pair[1].0))).collect()
     }
