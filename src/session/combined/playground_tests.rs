@@ -82,6 +82,15 @@ fn the_headline_colors_a_fill_only_while_network_shows_it() {
 }
 
 #[test]
+fn the_headline_leaves_a_word_plain_if_it_is_drawn_in_several_colors() {
+    let mut session = playground("crdt-or-set");
+    session.handle(Input::Play(PlayMessage::Try(Some(0))));
+    (0..80).for_each(|_| _ = session.run_clock(250_000));
+    let words: Vec<String> = session.colored_words().into_iter().map(|(word, _)| word).collect();
+    assert_eq!(words, ["STATE"]);
+}
+
+#[test]
 fn a_program_can_open_with_its_table_beside_the_network() {
     let program = orrery_atlas::internal::listing("two-phase-locking").unwrap().current_text();
     let side_pane = |more: &str| {

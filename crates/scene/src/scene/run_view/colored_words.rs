@@ -31,15 +31,19 @@ pub fn colored_words(input: &SceneInput<'_>, outline: &Outline, has_fills: bool)
         }
     }
 
-    // The acting process comes first, because the sentence is about it.
+    // A word that the picture draws in several colors, such as "replica", has none of its own.
+    let message_count = words.len();
     let reader = PartsReader { input, outline };
     let processes = input.acting_process().into_iter().chain(ProcessId::all(input.process_count()).take(MAX_CARDS));
     for process in processes.filter(|_| has_fills) {
         let fill =
             with_process_names(recording.process_names(), || reader.shown(process, input.world.true_time(), false));
         let Some(fill) = fill.and_then(|data| data.fill) else { continue };
-        if let Some(hue) = hue_of(&fill).filter(|_| words.iter().all(|(known, _)| *known != fill.text)) {
-            words.push((fill.text, hue));
+        let Some(hue) = hue_of(&fill) else { continue };
+        match words.iter().position(|(known, _)| *known == fill.text) {
+            None => words.push((fill.text, hue)),
+            Some(index) if index >= message_count && words[index].1 != hue => words[index].1 = Hue::Slate,
+            Some(_) => {}
         }
     }
     words.retain(|(word, hue)| *hue != Hue::Slate && word.chars().count() >= MIN_CHARS);
