@@ -3,7 +3,7 @@
 use std::io::Write;
 use std::rc::Rc;
 
-use orrery_core::internal::{ProgramScenario, with_process_names};
+use orrery_core::internal::{ProgramScenario, parts_of, with_process_names};
 
 use super::error::CommandError;
 use super::files::display_name;
@@ -12,9 +12,13 @@ use super::programs::read_scenarios;
 use super::source::warn_about_program;
 use crate::catalog::CatalogEntry;
 use crate::document::{playground_section, questions_of};
+use crate::model::ProcessId;
 use crate::question::{GivenAnswer, Question};
-use crate::sim::Plan;
+use crate::sim::{DynAlgorithm, LocalEnv, Plan};
 use crate::trace::Recording;
+
+/// The parts of the Network picture are evaluated after this many events of each scenario.
+const PART_EVENTS: u32 = 200;
 
 pub fn test(path: &str, out: &mut impl Write) -> Result<ExitOutcome, CommandError> {
     let (entry, scenarios) = read_scenarios(path)?;
@@ -44,6 +48,7 @@ pub fn test(path: &str, out: &mut impl Write) -> Result<ExitOutcome, CommandErro
                 errors.push(error.to_string());
             }
         }
+        errors.extend(part_failure(scenario, algorithm.clone(), report.events.min(PART_EVENTS)));
         details.extend(report.caveats);
         let verdict = match (errors.is_empty(), report.undecided.is_empty()) {
             (false, _) => "FAILED",
@@ -63,6 +68,22 @@ pub fn test(path: &str, out: &mut impl Write) -> Result<ExitOutcome, CommandErro
         }
     }
     Ok(outcome)
+}
+
+/// The first error in the code of a part. It looks at every process at the start, and then at the one that has acted.
+fn part_failure(scenario: &ProgramScenario, algorithm: Rc<dyn DynAlgorithm>, event_count: u32) -> Option<String> {
+    let process_count = scenario.plan.processes;
+    let mut run = Recording::new(algorithm, Rc::new(scenario.plan.clone()), Vec::new());
+    let failure_at = |run: &Recording, me: ProcessId| {
+        let world = run.head();
+        let env = LocalEnv { me, process_count, clock: world.clock(me)? };
+        parts_of(&**run.algorithm(), &**world.host(me)?.state.as_ref()?, &env, Some(world)).failure
+    };
+    let mut failure = ProcessId::all(process_count).find_map(|process| failure_at(&run, process));
+    while failure.is_none() && run.last() + 1 < event_count && run.record() {
+        failure = run.row(run.last()).and_then(|row| failure_at(&run, row.at_process()?));
+    }
+    failure
 }
 
 /// Checks that a question comes up, that the run picks the answer that has no “why”, and that its turn changes that.

@@ -75,6 +75,18 @@ fn a_test_names_what_its_expectations_let_pass() {
 }
 
 #[test]
+fn a_part_whose_code_fails_later_in_the_run_fails_the_test() {
+    let program = |part: &str| {
+        format!(
+            "language 2\nstate:\n    jobs = 0\nshow jobs as {part}\non request add:\n    jobs = [1]\n\
+             scenario one \"One job\":\n    1 ms add at B\n"
+        )
+    };
+    output_of("test", &program("cells"), &[], 0);
+    assert_says(&output_of("test", &program("gauge"), &[], 1), "error on line 4: expected a number, found a list");
+}
+
+#[test]
 fn a_graded_script_prints_what_it_didnt_check() {
     let assignment = ECHO.replace("1 ms ask x=1 at A", "0 ms crash A after 3 sends; 1 ms ask x=1 at A");
     let said = graded(&assignment, RIGHT, &[], 0);

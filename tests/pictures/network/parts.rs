@@ -206,6 +206,16 @@ fn the_legend_reports_a_part_that_fails() {
 }
 
 #[test]
+fn a_color_can_be_named() {
+    for hue in Hue::ALL {
+        let lines = format!("show Server:\n    \"\": 7 as cells(color=\"{}\" if jobs else 0)", hue.name());
+        let picture = at_end(&recorded(&lines, "1 ms call at Client 1"));
+        let is_colored = |item: &DrawItem| matches!(item, DrawItem::Text(text) if text.text == "7" && text.tone == Tone::TextHue(hue));
+        assert!(picture.list.items.iter().any(is_colored), "{hue:?}");
+    }
+}
+
+#[test]
 fn screen_readers_get_each_part_as_a_column() {
     let lines = r#"show Client:
     suspect as belief("suspects {it}", claim=crashed)

@@ -4,6 +4,7 @@ use super::cursor::{Cursor, ParseResult};
 use super::datum::Datum;
 use super::definition::Owner;
 use super::keywords::{KeywordEntry, join_names};
+use super::lexer::Token;
 use super::mistake::{ErrorKind, fail};
 use super::parse_sections::{SectionParser, push_bounded};
 use super::picture::{STYLES, meaning_of, parse_placeholders};
@@ -96,6 +97,9 @@ pub const SYMBOLS: &[KeywordEntry<PartSymbol>] = &[
     ("up", PartSymbol::Up),
     ("down", PartSymbol::Down),
 ];
+
+/// The colors that the numbers from 0 on stand for.
+const COLOR_NAMES: [&str; 6] = ["blue", "magenta", "green", "amber", "slate", "red"];
 
 pub const CLAIMS: &[KeywordEntry<Claim>] = &[("crashed", Claim::Crashed), ("up", Claim::Up)];
 
@@ -206,6 +210,9 @@ pub fn parse_part(
 }
 
 pub fn parse_condition(cursor: &mut Cursor<'_, '_>) -> ParseResult<Option<Expr>> {
+    if cursor.peek() == Some(Token::Name("if")) {
+        return fail(cursor.location(), Problem::Message("this condition starts with “when” instead of “if”"));
+    }
     if cursor.eat("when") { cursor.parse_expr().map(Some) } else { Ok(None) }
 }
 
@@ -222,6 +229,7 @@ fn named_argument(kind: PartKind, expr: Expr) -> ParseResult<(PartArgument, Expr
         PartArgument::Style => number_words(&mut value, "style", STYLES)?,
         PartArgument::Symbol => number_words(&mut value, "symbol", SYMBOLS)?,
         PartArgument::Claim => number_words(&mut value, "claim", CLAIMS)?,
+        PartArgument::Color => number_colors(&mut value),
         _ => {}
     }
     Ok((argument, value))
@@ -239,6 +247,19 @@ fn number_words<T: Copy>(expr: &mut Expr, of: &'static str, table: &[KeywordEntr
             Ok(())
         }
         _ => fail(expr.location, ErrorKind::Missing { wanted: format!("one of {}", join_names(table)) }),
+    }
+}
+
+/// Replaces the name of a color, as in `"red" if it.late else "blue"`, by its number.
+fn number_colors(expr: &mut Expr) {
+    match &mut expr.kind {
+        ExprKind::Conditional(parts) => parts[1..].iter_mut().for_each(number_colors),
+        ExprKind::Text(word) => {
+            if let Some(index) = COLOR_NAMES.iter().position(|name| name == word) {
+                expr.kind = ExprKind::Constant(Datum::Number(index as i64));
+            }
+        }
+        _ => {}
     }
 }
 
@@ -266,6 +287,9 @@ impl SectionParser<'_, '_> {
                 self.parse_group(cursor)?;
                 while cursor.eat(",") {
                     self.parse_group(cursor)?;
+                }
+                if matches!(cursor.peek(), Some(Token::Name(_) | Token::Quoted(_))) {
+                    return fail(cursor.location(), Problem::Message("put a comma between the groups of a layout"));
                 }
             }
             _ => {}

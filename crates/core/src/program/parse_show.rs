@@ -9,6 +9,8 @@ use super::parse_parts::{PART_KINDS, PartKind, parse_condition, parse_part};
 use super::parse_say::parse_template;
 use super::parse_sections::{SectionParser, push_bounded};
 use super::picture::STYLES;
+use super::problem::Problem;
+use super::suggestion::nearest_name;
 use super::syntax::{Expr, ExprKind, Name};
 use crate::model::state_picture::PartStyle;
 
@@ -32,6 +34,11 @@ fn parse_column(program: &mut Definition, cursor: &mut Cursor<'_, '_>, owner: Ow
         Some(label) => (label, false),
         None => (cursor.expect_name("a variable, an enumeration value, or a quoted label")?, true),
     };
+    if is_bare_name && matches!(cursor.peek(), Some(Token::Punct("(" | "[" | "."))) {
+        let message = "an expression needs a label, as in “show \"queued\": len(jobs)”";
+        return fail(label.location, Problem::Message(message));
+    }
+    let is_about_me = is_bare_name && label.name == "me";
     let mut value = Expr { location: label.location, kind: ExprKind::Name(label.name.clone()) };
     let (mut template, mut style, mut prefix) = (None, None, String::new());
     if matches!(cursor.peek_at(1), Some(Token::Quoted(_))) && cursor.eat("as") {
@@ -44,7 +51,7 @@ fn parse_column(program: &mut Definition, cursor: &mut Cursor<'_, '_>, owner: Ow
     }
     if template.is_none() && cursor.eat("as") {
         let Name { name: phrase, location } = cursor.expect_name("a style (such as “leader” or “queue”)")?;
-        if let Some(kind) = part_kind(&phrase, is_bare_name && label.name == "me", cursor) {
+        if let Some(kind) = part_kind(&phrase, is_about_me, cursor) {
             let part = parse_part(cursor, (owner, label.name, value), kind)?;
             return push_bounded(&mut program.parts, part, location);
         }
@@ -55,14 +62,11 @@ fn parse_column(program: &mut Definition, cursor: &mut Cursor<'_, '_>, owner: Ow
         match style {
             Some(CellStyle::Queue | CellStyle::Log | CellStyle::Slots) => prefix = cursor.eat_text(),
             Some(_) => {}
-            None => {
-                let known = [join_names(ROLE_STYLES), join_names(CELL_STYLES), join_names(&PART_KINDS[1..])].join(", ");
-                return fail(location, ErrorKind::UnknownPhrase { phrase, of: "style", known });
-            }
+            None => return fail(location, unknown_style(phrase, is_about_me)),
         }
     }
     let condition = parse_condition(cursor)?;
-    let is_caption = is_bare_name && label.name == "me" && template.is_some();
+    let is_caption = is_about_me && template.is_some();
     let column = Column {
         owner,
         label: label.name,
@@ -75,6 +79,19 @@ fn parse_column(program: &mut Definition, cursor: &mut Cursor<'_, '_>, owner: Ow
         local_count: 0,
     };
     push_bounded(if is_caption { &mut program.lane_captions } else { &mut program.columns }, column, label.location)
+}
+
+/// The error for a word after `as`. It's probably a misspelled part, or else the style of a fill or a column.
+fn unknown_style(phrase: String, is_about_me: bool) -> ErrorKind {
+    if let near @ Some(_) = nearest_name(&phrase, PART_KINDS.iter().map(|(name, _)| *name)) {
+        return ErrorKind::UnknownName { of: "part", name: phrase, near };
+    }
+    let known = if is_about_me {
+        join_names(STYLES)
+    } else {
+        [join_names(ROLE_STYLES), join_names(CELL_STYLES), join_names(&PART_KINDS[1..])].join(", ")
+    };
+    ErrorKind::UnknownPhrase { phrase, of: "style", known }
 }
 
 /// The part that the word after `as` declares, with the style of a fill. A queue without brackets is a column.
