@@ -152,7 +152,7 @@ pub fn network_at(list: &mut DisplayList, input: &SceneInput<'_>, places: &[Poin
     let (outline, options) = (Outline::default(), RunOptions { screen, ..RunOptions::default() });
     with_process_names(input.recording.process_names(), || {
         // The arena writes its own notes beside the discs, so there is no room for parts.
-        let cast = Cast::default();
+        let cast = Cast::of_roles(input);
         let area = Rect::new(0.0, 0.0, list.width, list.height);
         let mut network = Network::new((input, &cast), &outline, &options, area, true);
         network.layout.radius = radius;

@@ -114,7 +114,7 @@ impl Network<'_> {
             _ => {}
         }
         if matches!(part.form, PartForm::Queue { capacity: Some(_) }) {
-            self.explain(Symbol::Line(queue::CAPACITY_LINE, "queue limit"));
+            self.explain(Symbol::Line(queue::CAPACITY_LINE, "capacity"));
         }
         if part.items.iter().any(|item| item.is_round) {
             self.explain(Symbol::Queued(PartItem::new("retry").round(true)));

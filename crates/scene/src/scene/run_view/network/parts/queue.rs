@@ -33,6 +33,8 @@ struct Packing {
     has_texts: bool,
     /// The distance at which the queue is full.
     full_at: Option<f32>,
+    /// If the capacity ends within a column, how far down that is, and the distance at which the column begins.
+    notch: Option<(f32, f32)>,
 }
 
 impl Packing {
@@ -54,6 +56,7 @@ impl Packing {
                     height: row_height,
                     has_texts: true,
                     full_at,
+                    notch: None,
                 };
             }
         }
@@ -66,13 +69,15 @@ impl Packing {
         let (rows, pitch) = choices.find(|choice| holds(*choice) >= wanted).unwrap_or(small[SMALL_PITCHES.len() - 1]);
         let side = 0.84 * pitch;
         let area = |index: usize| Rect::new((index / rows) as f32 * pitch, (index % rows) as f32 * pitch, side, side);
+        let gap_before = |count: usize| (count as f32 - 0.08) * pitch;
         Packing {
             areas: (0..part.items.len().min(holds((rows, pitch)))).map(area).collect(),
             height: (rows - 1) as f32 * pitch + side,
             has_texts: false,
-            full_at: capacity
-                .map(|capacity| capacity.div_ceil(rows) as f32 * pitch - 0.08 * pitch)
-                .filter(|x| *x <= room.x),
+            full_at: capacity.map(|capacity| gap_before(capacity.div_ceil(rows))).filter(|x| *x <= room.x),
+            notch: capacity
+                .filter(|capacity| capacity % rows > 0)
+                .map(|capacity| (gap_before(capacity % rows), gap_before(capacity / rows))),
         }
     }
 }
@@ -153,7 +158,8 @@ fn draw_items(list: &mut DisplayList, part: &ProcessPart, tray: (Rect, bool), pa
     let rim = vec![pt(mouth, tray.y), pt(head, tray.y), pt(head, tray.bottom()), pt(mouth, tray.bottom())];
     list.polyline(rim, Stroke::new(Tone::Ink2, 1.75).round());
     if let Some(x) = packing.full_at.map(x_at) {
-        list.line(pt(x, tray.y), pt(x, tray.bottom()), CAPACITY_LINE);
+        let (y, inner) = packing.notch.map_or((tray.bottom(), x), |(y, inner)| (tray.y + PADDING + y, x_at(inner)));
+        list.polyline(vec![pt(x, tray.y), pt(x, y), pt(inner, y), pt(inner, tray.bottom())], CAPACITY_LINE);
     }
 
     // An item glides from where it was, or else in from the mouth.
