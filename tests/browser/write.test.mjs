@@ -1,8 +1,11 @@
 // Write: an algorithm in the page, with its run beside it.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { addressed, axe, open, orrery, overflow, painted, press, start } from "./harness.mjs";
+import { TOP, addressed, axe, open, orrery, overflow, painted, press, start } from "./harness.mjs";
+import { elapse, installManualClock } from "./live.mjs";
 import { useTheme } from "./themes.mjs";
 
 let site;
@@ -44,6 +47,25 @@ async function type(page, from, to) {
   assert.ok(text.includes(from), from);
   await write(page, text.replace(from, to));
 }
+
+test("the manual's program with parts plays its experiment beside the editor, whose footer fits", async () => {
+  const { page, context, faults } = await exclusion({ width: 1280, reducedMotion: false, prepare: (page) => page.addInitScript(installManualClock) });
+  await write(page, readFileSync(join(TOP, "docs/parts.md"), "utf8").match(/```orr\n(.*?)```/s)[1]);
+  await button(page, "Open the playground");
+  assert.equal(await heading(page), "Can the server keep up with a burst?");
+  assert.equal(await overflow(page), 0);
+  await button(page, "Try this Send a burst");
+  const seen = [];
+  for (let seconds = 0; seconds < 60 && (await heading(page)) !== "The last two jobs waited too long."; seconds++) {
+    await elapse(page, 1);
+    seen.push(await page.getByRole("table", { name: "State of the processes" }).textContent());
+  }
+  assert.equal(await heading(page), "The last two jobs waited too long.");
+  assert.match(seen.join(), /overloaded/);
+  assert.match(await page.locator(".play-try").textContent(), /^Try this again/);
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
 
 test("an example is opened, changed, and kept by its name", async () => {
   const { page, faults } = await exclusion();

@@ -1,4 +1,4 @@
-//! The controls under the program that pick one of its scenarios and disable its rules.
+//! The controls under the program that pick one of its scenarios, open its playground, and disable its rules.
 
 use orrery_core::internal::ProgramScenario;
 use web_sys::HtmlSelectElement;
@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::document::scenarios_of;
 use crate::model::Variant;
 use crate::session::write::scenarios::current_scenario;
-use crate::session::{Input, ScenarioMessage, Shown};
+use crate::session::{Input, PlayMessage, ScenarioMessage, Shown};
 use crate::ui::widgets::buttons::on_click_send;
 
 /// Nothing is shown for a program that has neither scenarios nor rules.
@@ -31,6 +31,9 @@ pub fn controls(shown: &Shown, dispatch: &Callback<Input>) -> Html {
             if !scenarios.is_empty() { { picker(&scenarios, current.as_ref(), dispatch) } }
             if current.is_some_and(|scenario| !scenario.questions.is_empty()) {
                 <button type="button" class="boxed" onclick={on_click_send(dispatch, Input::Scenario(ScenarioMessage::Ask))}>{ "Try the questions" }</button>
+            }
+            if !shown.is_live() && !shown.playground_section().experiments.is_empty() {
+                <button type="button" class="boxed" onclick={on_click_send(dispatch, Input::Play(PlayMessage::Continue))}>{ "Open the playground" }</button>
             }
             if !rules.is_empty() {
                 <div role="group" aria-label="Rules"><span>{ "Rules" }</span>{ for rules.iter().map(rule_switch) }</div>

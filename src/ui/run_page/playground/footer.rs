@@ -126,7 +126,11 @@ pub fn request_button(shown: &Shown, look: &'static str, dispatch: &Callback<Inp
 /// *Try this*, which plays the next experiment. A bar on it counts down until the first one plays by itself.
 fn try_button(shown: &Shown, dispatch: &Callback<Input>) -> Option<Html> {
     let label = shown.playground_section().experiments.get(experiment::next_index(shown)?)?.label.clone();
-    let lead = if experiment::current(shown).is_some() { "Try this next" } else { "Try this" };
+    let lead = match experiment::current(shown) {
+        None => "Try this",
+        Some(_) if shown.playground_section().experiments.len() == 1 => "Try this again",
+        Some(_) => "Try this next",
+    };
     let countdown = shown.live.as_ref()?.countdown;
     let bar = countdown.map(|left| (100 - 100 * left / experiment::COUNTDOWN_MICROS).to_string());
     Some(html! {
