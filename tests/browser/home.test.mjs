@@ -47,7 +47,7 @@ test("the cluster crashes its own leader, obeys the visitor, and goes on in the 
 test("before the program arrives, the page has its picture, its links, and a preview", async () => {
   const prepare = (page) => page.route("**/*.wasm{,.xz}", () => {});
   const { page, context } = await open(site, { view: null, wait: false, prepare });
-  await page.getByRole("img", { name: "Five Raft servers replicate a write." }).getByText("leader", { exact: true }).first().waitFor();
+  await page.getByRole("img", { name: "Five Raft servers replicate a write." }).getByText("leader in term 1", { exact: true }).first().waitFor();
   const links = await page.getByRole("link").evaluateAll((links) => links.map((link) => link.href));
   assert.equal(links.length, 9);
   const preview = new URL(await page.getAttribute("meta[property='og:image']", "content"), site.base);

@@ -98,7 +98,7 @@ test("a screen reader gets the state as a table and hears what changed, and the 
   await page.getByText("All variables").click();
   const pin = page.getByRole("button", { name: /^Pin .* as a column$/ }).first();
   const [, variable] = (await pin.getAttribute("aria-label")).match(/^Pin (.*) as/);
-  const column = table(page).getByRole("columnheader", { name: new RegExp(`^${variable}`) });
+  const column = table(page).getByRole("columnheader", { name: new RegExp(`^${variable}(?!.*as drawn)`) });
   assert.equal(await column.count(), 0);
   await pin.click();
   await column.waitFor({ state: "attached" });
