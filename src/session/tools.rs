@@ -7,7 +7,7 @@ use std::cell::Cell;
 
 use crate::session::analysis::compare::update_comparison;
 use crate::session::analysis::explanation::{explain_next_violation, toggle_explanation};
-use crate::session::events::causality::update_causality;
+use crate::session::events::causality::{enable_causal_marks, update_causality};
 use crate::session::events::cut::restore_cut;
 use crate::session::interfere::split::update_split;
 use crate::session::interfere::typing::type_text;
@@ -34,13 +34,8 @@ use crate::session::shown::Shown;
 use crate::session::update::storage::update_work;
 use crate::{catalog, document};
 
-const NO_TOOLS: Tools =
-    Tools { handle: refuse_until_loaded, after_message: |_, _| {}, asked_algorithms: |_| Vec::new() };
-const ALL_TOOLS: Tools = Tools {
-    handle: dispatch_input,
-    after_message: refresh_tools,
-    asked_algorithms: Session::algorithms_asked_by_tools,
-};
+const NO_TOOLS: Tools = Tools { handle: refuse_until_loaded, after_message: |_, _| {} };
+const ALL_TOOLS: Tools = Tools { handle: dispatch_input, after_message: refresh_tools };
 
 /// Entry points into the code of the tools.
 #[derive(Clone, Copy)]
@@ -49,8 +44,6 @@ struct Tools {
     handle: fn(&mut Session, Input),
     /// After any message: lessons and challenges judge what was done.
     after_message: fn(&mut Session, &Input),
-    /// The algorithms whose questions a tool needs.
-    asked_algorithms: fn(&Session) -> Vec<String>,
 }
 
 /// Entry points into the playground, which arrives together with the code for links.
@@ -82,6 +75,7 @@ pub fn load_tools() {
 /// Enables the tools without any further algorithm.
 pub(crate) fn enable_tools() {
     enable_links();
+    enable_causal_marks();
     document::enable_shorthand();
     playground::experiment::enable_programs();
     TOOLS.set(Some(ALL_TOOLS));
@@ -97,7 +91,6 @@ pub(crate) fn enable_drawer() {
             input => open_link_only(session, input),
         },
         after_message: |session, message| follow_with_drawer(&mut session.stage(), message),
-        ..NO_TOOLS
     });
 }
 
@@ -159,10 +152,6 @@ pub(super) fn handle(session: &mut Session, input: Input) {
 /// Lets the tools react to any message. No lesson or challenge can be open before they are loaded.
 pub(super) fn after_message(session: &mut Session, message: &Input) {
     (TOOLS.get().unwrap_or(STAND_IN.get()).after_message)(session, message);
-}
-
-pub(super) fn asked_algorithms(session: &Session) -> Vec<String> {
-    (TOOLS.get().unwrap_or(STAND_IN.get()).asked_algorithms)(session)
 }
 
 fn refresh_tools(session: &mut Session, message: &Input) {

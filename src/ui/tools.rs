@@ -116,6 +116,9 @@ pub struct Tools {
     pub update: fn(&mut App, &Context<App>, AppMessage) -> bool,
     /// Loads the user's saved work, and saves it from now on.
     pub connect_store: fn(&mut Session),
+    /// Also lists the questions that lessons, lectures, and the search need.
+    pub wanted_questions: fn(&Session) -> Vec<String>,
+    pub start_check: fn(&mut Session, &str) -> Result<u32, String>,
     /// The name and the text of the run's file.
     pub file: fn(&Session) -> Result<(String, String), String>,
     /// These two keep a run that is too large for a link in the browser's history.
@@ -249,6 +252,8 @@ pub fn install_tools() {
         follow_lesson: LessonFocus::follow,
         update: overlays::update,
         connect_store: work::connect,
+        wanted_questions: Session::wanted_questions,
+        start_check: Session::start_check_for_script,
         file: Session::file,
         store_if_changed: Address::store_if_changed,
         store_before_unload: Address::store_before_unload,

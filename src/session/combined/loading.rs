@@ -8,7 +8,6 @@ use crate::question::QuestionRef;
 use crate::session::explore::cards::algorithms_in_search;
 use crate::session::message::Panel;
 use crate::session::session::Session;
-use crate::session::tools;
 
 /// Loading screen: what will be shown once its files have arrived.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -81,9 +80,13 @@ impl Session {
 
     /// The algorithms whose questions the page is to fetch now, by id.
     pub fn wanted_questions(&self) -> Vec<String> {
+        self.missing_questions(self.algorithms_asked_by_tools())
+    }
+
+    /// Among these algorithms and those of the run, the ones whose questions haven't been fetched.
+    pub(crate) fn missing_questions(&self, mut wanted: Vec<String>) -> Vec<String> {
         let awaited = self.workspace.awaited.as_ref().and_then(|next| next.algorithm.clone());
         let shown = self.run.shipped.as_ref().map(|_| self.run.entry.card.id.to_owned());
-        let mut wanted = tools::asked_algorithms(self);
         wanted.extend(awaited.into_iter().chain(shown));
         let (questions, failed) = (&self.view.questions, &self.waiting.failed_question_files);
         wanted.retain(|algorithm| !questions.has(algorithm) && !failed.contains(algorithm));
@@ -93,7 +96,7 @@ impl Session {
     }
 
     /// The algorithms whose questions the search, a lesson, a lecture, or Practice needs.
-    pub(in crate::session) fn algorithms_asked_by_tools(&self) -> Vec<String> {
+    fn algorithms_asked_by_tools(&self) -> Vec<String> {
         let of_lecture = self.workspace.lectures.open.iter().flat_map(|open| open.lecture.algorithms());
         algorithms_in_search(self)
             .into_iter()

@@ -1,6 +1,7 @@
 //! Causality of a run, as the page shows it: stamps, causes and effects of an event, its relation to another event,
 //! cuts, possible global states, and the events that caused a violation.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use crate::causality::{CutLattice, Frontier, ProcessEvent};
@@ -18,6 +19,18 @@ use crate::session::message::{CausalityMessage, Panel};
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
 use crate::sim::{EventKind, PropertyStatus};
+
+type Marks = fn(&Shown) -> CausalOverlay;
+
+thread_local! {
+    /// Only the tools can pin an event or make a cut, so the page downloads the code for these marks with them.
+    static MARKS: Cell<Option<Marks>> = const { Cell::new(if cfg!(feature = "parts") { None } else { Some(Shown::causal_marks) }) };
+}
+
+/// Enables the marks of pairs, cuts, and moved events. The code is linked into the part that calls this function.
+pub(in crate::session) fn enable_causal_marks() {
+    MARKS.set(Some(Shown::causal_marks));
+}
 
 /// Most processes for which vectors and matrices are written out. Nobody would read longer ones.
 const MAX_VECTOR_LEN: u16 = 10;
@@ -140,12 +153,17 @@ impl Shown {
             return None;
         }
         let key = (self.focused_event(), self.recording().len());
-        Some(self.caches.causal_overlay.get_or_compute(key, || CausalOverlay {
+        let marks = MARKS.get()?;
+        Some(self.caches.causal_overlay.get_or_compute(key, || marks(self)))
+    }
+
+    fn causal_marks(&self) -> CausalOverlay {
+        CausalOverlay {
             cone: None,
             pair: self.pair_overlay().map(Rc::new),
             cut: self.cut_overlay().map(Rc::new),
             slide: self.event_slide(),
-        }))
+        }
     }
 
     pub fn causality(&self) -> CausalityView {

@@ -9,6 +9,7 @@ use super::api::{Orrery, change_session, js_error, to_js_value};
 use super::arguments;
 use crate::session::{CheckJob, Session};
 use crate::ui::app::SharedSession;
+use crate::ui::tools;
 
 /// Promise that is settled when the search with this number ends.
 struct PendingPromise {
@@ -35,7 +36,8 @@ impl Orrery {
     /// states, reduce}`. Options that the panel would refuse reject the promise.
     pub fn check(&self, options: JsValue) -> Promise {
         let text = if options.is_undefined() { Ok("{}".to_owned()) } else { arguments::json("check", &options) };
-        let check_number = text.and_then(|text| change_session(|session| session.start_check_for_script(&text)));
+        let check_number =
+            text.and_then(|text| change_session(|session| (tools::require()?.start_check)(session, &text)));
         Promise::new(&mut |resolve, reject| match &check_number {
             Ok(check_number) => SUBSCRIBERS.with_borrow_mut(|subscribers| {
                 subscribers.promises.push(PendingPromise { check_number: *check_number, resolve, reject })

@@ -16,7 +16,11 @@ impl PendingFiles {
     /// Fetches the files that the session wants and that are not pending. A failed fetch is retried when the file is
     /// wanted again.
     pub fn fetch_wanted(&mut self, session: &Session, dispatch: &Callback<Input>) {
-        let questions = session.wanted_questions().into_iter().map(|algorithm| ("questions", algorithm));
+        let algorithms = match crate::ui::tools::loaded() {
+            Some(tools) => (tools.wanted_questions)(session),
+            None => session.missing_questions(Vec::new()),
+        };
+        let questions = algorithms.into_iter().map(|algorithm| ("questions", algorithm));
         let lessons = session.wanted_lessons().into_iter().map(|lesson| ("lessons", lesson.to_owned()));
         let lectures =
             session.workspace.lectures.wants_lectures(session).then(|| ("lessons", LECTURES_FILE_ID.to_owned()));
