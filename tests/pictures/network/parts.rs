@@ -23,6 +23,12 @@ role Server:
         jobs.append(sent)
         saved.append(len(jobs))
 "#;
+const GREETERS: &str = "role Greeter * 3:
+    state: count = 0
+    on request greet:
+        send HELLO to Greeter
+    on HELLO:
+        count += 1";
 
 fn recorded(lines: &str, script: &str) -> Recording {
     let program = Rc::new(parse_definition(&format!("{CODE}{lines}\n")).unwrap_or_else(|it| panic!("{}", it[0])));
@@ -241,4 +247,80 @@ fn a_message_leaves_its_path_and_its_name_until_a_step_has_another_cause() {
     let run = recorded("show messages: JOB \"\"", "1 ms call at Client 1; 900 ms doubt at Client 2");
     let is_traced = |event| area_of(&held(&run, event, 0), "JOB").is_some_and(|area| area.bottom() < WIDE.1 - 28.0);
     assert_eq!([is_traced(2), is_traced(3)], [true, false]);
+}
+
+/// The number of messages that are capsules, and the number that are dots.
+fn capsules_and_dots(picture: &RunPicture) -> (usize, usize) {
+    let messages = picture.list.hits.iter().filter(|hit| matches!(hit.id, HitTarget::Message(_)));
+    let capsules = messages.clone().filter(|hit| matches!(hit.shape, HitShape::Rect(_))).count();
+    (capsules, messages.count() - capsules)
+}
+
+#[test]
+fn a_playground_labels_one_copy_of_a_broadcast() {
+    let run = recorded(GREETERS, "1 ms greet at Greeter 1");
+    assert_eq!(capsules_and_dots(&held(&run, 1, 0)), (1, 1));
+}
+
+#[test]
+fn a_playground_labels_at_most_four_messages() {
+    let proposal = Action::Request { process: A, offer: 0, argument: 7 };
+    let mut run = playground("paxos", 1).fork(0, &proposal).expect("A can propose");
+    run.record_to(40);
+    let counts: Vec<_> = (1..=run.last()).map(|event| capsules_and_dots(&held(&run, event, 0))).collect();
+    assert!(counts.iter().all(|(capsules, _)| *capsules <= 4), "{counts:?}");
+    assert!(counts.iter().any(|(capsules, dots)| *capsules > 0 && *dots > 4), "{counts:?}");
+}
+
+#[test]
+fn cells_grow_into_a_roomy_slot() {
+    let run = recorded("show Server:\n    saved as cells(\"entry\")", "1 ms call at Client 1");
+    let height = area_of(&at_end(&run), "entry").unwrap().h;
+    assert!(height > 1.5 * area_of(&at_end(&run), "Client 1").unwrap().h, "{height}");
+}
+
+#[test]
+fn the_cards_of_a_single_row_are_below_it() {
+    let lines = "layout rows processes\nshow \"\": \"card\" as cells";
+    let picture = at_end(&recorded(lines, "1 ms call at Client 1"));
+    let cards = words(&picture.list).into_iter().filter(|word| word.text == "card");
+    let are_below: Vec<bool> = cards.map(|word| word.area.y > center_of(&picture, 0).y).collect();
+    assert_eq!(are_below, [true; 3]);
+}
+
+#[test]
+fn the_cross_of_a_lost_message_keeps_clear_of_a_crashed_receiver() {
+    let run = recorded("layout columns Server, Client", "1 ms crash Server; 2 ms call at Client 1");
+    let picture = held(&run, run.last(), 0);
+    let server = picture.list.hits.iter().rfind(|hit| hit.id == HitTarget::Process(2)).unwrap().shape.bounds();
+    let mut gaps = Vec::new();
+    walk(&picture.list, |item, offset| match item {
+        DrawItem::Glyph(glyph) if glyph.kind == GlyphKind::Lost => {
+            gaps.push((glyph.centre + offset).distance(server.centre()) - 0.5 * server.w);
+        }
+        _ => {}
+    });
+    assert!(!gaps.is_empty() && gaps.iter().all(|gap| *gap > 20.0), "{gaps:?}");
+}
+
+#[test]
+fn a_wide_ring_has_room_for_the_parts_of_every_node() {
+    let picture = at_end(&free_run("chang-roberts", 6, 12));
+    let places: Vec<Point> = (0..6).map(|process| center_of(&picture, process)).collect();
+    assert!(places.iter().all(|at| (at.x - 0.5 * WIDE.0).abs() > 100.0), "{places:?}");
+    assert!(picture.legend.iter().all(|note| !note.contains("don’t fit")), "{:?}", picture.legend);
+}
+
+#[test]
+fn a_kind_that_borrows_a_color_has_its_own_shape() {
+    let lines = format!("{GREETERS}\nshow messages: HELLO like JOB");
+    let run = recorded(&lines, "1 ms call at Client 1; 2 ms greet at Greeter 1");
+    let picture = held(&run, 2, 0);
+    let mut are_square = BTreeSet::new();
+    walk(&picture.list, |item, _| {
+        if let DrawItem::Rect { radius, fill: Some(Fill::Solid(Tone::Hue(Hue::Blue))), stroke: Some(_), .. } = item {
+            are_square.insert(*radius == 0.0);
+        }
+    });
+    assert_eq!(are_square.len(), 2, "the legend has a round swatch and a square one");
 }

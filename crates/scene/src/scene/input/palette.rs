@@ -25,8 +25,13 @@ struct KindStyle {
     takes_color: bool,
     is_heartbeat: bool,
     hue: Option<Hue>,
-    /// How many earlier kinds have the same color.
-    repeat: usize,
+    /// How many earlier kinds have the same color. It's known once the kind has appeared.
+    repeat: Option<usize>,
+}
+
+/// How many of the kinds that have appeared have this color.
+fn count_shapes(kinds: &[KindStyle], hue: Option<Hue>) -> usize {
+    kinds.iter().filter(|style| style.repeat.is_some() && kinds[style.colored_like].hue == hue).count()
 }
 
 #[derive(Clone)]
@@ -86,7 +91,7 @@ impl<'a> Palette<'a> {
                 takes_color: !is_reply || like == Some(index),
                 is_heartbeat: label.is_some_and(|label| label.is_heartbeat),
                 hue: (kind.layer > 0 && label.is_none()).then_some(Hue::Slate),
-                repeat: 0,
+                repeat: None,
             }
         };
         let mut kinds: Vec<KindStyle> = algorithm.kinds().iter().enumerate().map(style).collect();
@@ -104,10 +109,14 @@ impl<'a> Palette<'a> {
             run.sent_between(0, last).take(MAX_READ as usize).filter_map(|serial| run.message(serial))
         };
         for row in [(recording, event)].into_iter().chain(fork).flat_map(sent) {
-            let Some(index) = kinds.get(usize::from(row.kind)).map(|style| style.colored_like) else { continue };
+            let own = usize::from(row.kind);
+            let Some(index) = kinds.get(own).filter(|it| !it.is_rejection).map(|it| it.colored_like) else { continue };
             if kinds[index].hue.is_none() && kinds[index].takes_color {
-                (kinds[index].hue, kinds[index].repeat) = (Some(HUES[colored % HUES.len()]), colored / HUES.len());
+                kinds[index].hue = Some(HUES[colored % HUES.len()]);
                 colored += 1;
+            }
+            if kinds[own].repeat.is_none() && kinds[own].takes_color && !kinds[own].is_heartbeat {
+                kinds[own].repeat = Some(count_shapes(&kinds, kinds[index].hue));
             }
         }
         Palette { recording, kinds }
@@ -150,13 +159,16 @@ impl<'a> Palette<'a> {
 
     /// How many other kinds got this message's color first. Network gives each of them another shape.
     pub(crate) fn repeat(&self, row: &MessageRow) -> usize {
-        match self.style(row).map(|style| &self.kinds[style.colored_like]) {
+        let Some(style) =
+            self.style(row).filter(|it| !it.is_heartbeat && self.recording.algorithm().recorded().is_none())
+        else {
+            return 0;
+        };
+        match style.repeat {
+            Some(repeat) => repeat,
+            None if style.is_reply => self.kinds[style.colored_like].repeat.unwrap_or(0),
             // This kind first appeared after all those that were read.
-            Some(style) if style.hue.is_none() && !style.is_reply => {
-                let hue = Some(self.hue(row));
-                self.kinds.iter().filter(|other| other.hue == hue).count()
-            }
-            style => style.map_or(0, |style| style.repeat),
+            None => count_shapes(&self.kinds, Some(self.hue(row))),
         }
     }
 

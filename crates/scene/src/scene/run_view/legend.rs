@@ -165,7 +165,8 @@ impl Symbol {
             Symbol::Threshold => list.fill_rect(Rect::centred(center, 1.5, 18.0), Fill::Solid(Tone::Ink0)),
             Symbol::OnDisk => draw_disk(list, center, scale),
             Symbol::Capsule { hue, repeat, is_dot, is_hollow, .. } => {
-                let area = Rect::centred(center, if *is_dot { 9.0 } else { 18.0 } * scale, 9.0 * scale);
+                let size = if *is_dot { pt(9.0, 9.0) } else { pt(18.0, 12.0) } * scale;
+                let area = Rect::centred(center, size.x, size.y);
                 let fill = Fill::Solid(if *is_hollow { Tone::Canvas } else { Tone::Hue(*hue) });
                 draw_capsule(list, area, *repeat, fill, Stroke::new(Tone::Hue(*hue), 1.25));
             }

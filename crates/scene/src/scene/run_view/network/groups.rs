@@ -84,7 +84,7 @@ impl Groups<'_> {
             let title = if self.title(group).is_empty() { 0.0 } else { 0.6 * TITLE_HEIGHT };
             match (is_stacked, is_first) {
                 (true, true) => (CARD.y + title, 0.0),
-                (true, false) if count == 1 => (70.0, (50.0 + 62.0 * part_count as f32).min(1.7 * CARD.y)),
+                (true, false) if count == 1 => (60.0, (50.0 + 80.0 * part_count as f32).min(2.0 * CARD.y)),
                 (true, false) => (title, CARD.y),
                 (false, _) if has_card => (title + 12.0, 12.0),
                 (false, _) => (title, 10.0),

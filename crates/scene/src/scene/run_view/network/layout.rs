@@ -131,11 +131,8 @@ impl Layout {
                 largest_dot = (0.45 * layout.arrange(input, chosen, (frame, margin), sizes.scale)).max(1.0);
             }
             (Some(Shape::Ring(shape)), _) if count <= MAX_ON_RING => {
-                let ring = Ring::new(
-                    shape,
-                    area.inflate(if has_cards { 0.7 * sizes.label().size } else { 0.0 }),
-                    (radius, sizes),
-                );
+                let room = area.inflate(if has_cards { 0.7 * sizes.label().size } else { 0.0 });
+                let ring = Ring::new(shape, room, (radius, sizes), side);
                 (layout.places, layout.ring) = (ring.places(count), Some(ring));
             }
             _ if layout.is_crowd => {
@@ -385,7 +382,12 @@ impl Layout {
             return FlightPath { from: start, to: end, lift };
         }
         let others = self.places.iter().copied().filter(|at| *at != self.place(from) && *at != self.place(to));
-        FlightPath::around(start, end, others, self.outer_radius() + 6.0)
+        let mut way = FlightPath::around(start, end, others, self.outer_radius() + 6.0);
+        // Over a single row with cards, longer links arch higher, so that they don't form one bundle.
+        if way.lift < 0.0 && start.x < end.x && !self.slots.is_empty() && self.places.iter().all(|at| at.y == start.y) {
+            way.lift = way.lift.min(-(0.1 * (end.x - start.x)).min(start.y - self.area.y - 18.0));
+        }
+        way
     }
 }
 
@@ -393,7 +395,8 @@ impl Layout {
 fn largest_radius(cast: &Cast, (area, sizes): (Rect, &Sizes), (count, has_captions): (u16, bool)) -> f32 {
     let room = area.w.min(area.h).max(1.0);
     let usual = if count > MAX_CAPTIONED || !has_captions { 0.75 } else { 1.2 } * FULL_RADIUS * sizes.scale;
-    let radius = usual.min(room / if has_captions { 12.5 } else { 18.0 });
+    let radii_across = if count <= 2 && cast.needs_room() { 10.0 } else { 12.5 };
+    let radius = usual.min(room / if has_captions { radii_across } else { 18.0 });
     if !has_captions || !cast.needs_room() {
         return radius;
     }

@@ -35,6 +35,8 @@ const LOST_SHIFTS: [(f32, f32); 2] = [(-2.0, 0.0), (-3.5, 0.0)];
 const OLDER_SHIFTS: [(f32, f32); 4] = [(0.0, 0.0), (1.0, 0.0), (2.5, 0.0), (4.0, 0.0)];
 /// If a step sends more messages than this, they are labeled no more than the older ones.
 const MAX_LABELED_PER_STEP: usize = 6;
+/// A live run labels at most this many messages. If more are in flight, it labels only one of those with the same text.
+const MAX_LIVE_CAPSULES: usize = 4;
 
 /// A message that has been given its place.
 struct Placed {
@@ -192,7 +194,7 @@ impl Network<'_> {
         if flight.is_current {
             return [&SHIFTS[..], &LOST_SHIFTS].concat();
         }
-        if flight.row.sent == self.input.event {
+        if flight.row.sent == self.input.event && self.options.clock.is_none() {
             return SHIFTS.to_vec();
         }
         // A message must not seem to have crossed a partition or passed its receiver. A process's own view can't tell
@@ -257,9 +259,11 @@ impl Network<'_> {
         let rank = |flight: &Flight| match () {
             () if self.is_singled_out(flight) => 0,
             () if self.is_just_sent(&flight.row) => 1,
+            () if self.options.clock.is_some() && self.goes_nowhere(&flight.row) => 3,
+            () if self.options.is_held(self.input) && flight.row.sent == self.input.event => 1,
             () => 2,
         };
-        for flight in (0..3).flat_map(|turn| flights.iter().filter(is_drawn).filter(move |it| rank(it) == turn)) {
+        for flight in (0..4).flat_map(|turn| flights.iter().filter(is_drawn).filter(move |it| rank(it) == turn)) {
             let text = self.capsule_text(flight, count);
             let dot = pt(10.0, 10.0) * scale;
             let size =
@@ -274,11 +278,11 @@ impl Network<'_> {
                 );
                 Rect { x: area.x.min(self.layout.area.right() - area.w).max(self.layout.area.x), ..area }
             };
-            // If two capsules would overlap, the second one becomes a dot. Only a moving one may pass over a caption.
+            // If two capsules would overlap, the second one becomes a dot. A moving one may cover a plain caption.
             let is_free = |area: &Rect| {
                 let (inner, overlap) = (area.inflate(-2.0), 0.3 * self.layout.radius);
                 let is_moving = self.options.clock.is_some() && !self.options.is_held(self.input);
-                let has_room = if is_moving {
+                let has_room = if is_moving && !self.cast.needs_room() {
                     self.labels.has_room(&inner, overlap)
                 } else {
                     self.labels.is_free(&inner, overlap)
@@ -288,11 +292,31 @@ impl Network<'_> {
             // On a dark line, it would seem to travel along that one. It doesn't stray far from its link to avoid that.
             let is_clear = |shift: &(f32, f32)| shift.1 <= 1.0 && !self.labels.is_on_strong_line(area_at(*shift));
             let mut tried = shifts(flight).filter(is_clear).chain(shifts(flight));
+            // It keeps the way of a capsule even as a dot, so that it doesn't jump when it gets its label.
+            let text = text.filter(|text| !self.is_one_too_many(flight, text, &placed, count));
             let free = text.as_ref().and_then(|_| tried.find(|shift| is_free(&area_at(*shift))));
             let shift = free.or_else(|| shifts(flight).next()).unwrap_or_default();
             placed.push(Placed { flight: *flight, way, area: area_at(shift), text: free.and(text), shift });
         }
         placed
+    }
+
+    /// Whether a message goes back to its sender, or to a process that is down.
+    fn goes_nowhere(&self, row: &MessageRow) -> bool {
+        let is_down = self.input.world.host(row.id.to).is_some_and(|host| host.state.is_none());
+        row.id.from == row.id.to || is_down && self.input.viewpoint().is_none()
+    }
+
+    /// Whether a live run has enough capsules without this one. One copy stands for a whole broadcast.
+    fn is_one_too_many(&self, flight: &Flight, text: &str, placed: &[Placed], count: usize) -> bool {
+        let mut capsules = placed.iter().filter(|other| other.text.is_some());
+        let is_twin = |other: &Placed| {
+            other.text.as_deref() == Some(text)
+                && (count > MAX_LIVE_CAPSULES || other.flight.row.sent == flight.row.sent)
+        };
+        self.options.clock.is_some()
+            && !self.is_singled_out(flight)
+            && (capsules.clone().count() >= MAX_LIVE_CAPSULES || capsules.any(is_twin))
     }
 
     pub(super) fn draw_messages(&mut self, list: &mut DisplayList, flights: &[Flight]) {
@@ -338,7 +362,13 @@ impl Network<'_> {
         }
         for flight in flights.iter().filter(|flight| !flight.is_current && !is_too_fast) {
             if let Stage::Lost(age) = flight.stage {
-                self.draw_cross(list, self.way(&flight.row, Point::default()).at(flight.progress), age);
+                // The cross keeps clear of the badge of a crashed receiver, and of its caption.
+                let way = self.way(&flight.row, Point::default());
+                let length = way.from.distance(way.to).max(1.0);
+                let places =
+                    [26.0, 60.0, 100.0].map(|gap| way.at(flight.progress.min((1.0 - gap * scale / length).max(0.5))));
+                let free = places.into_iter().find(|at| self.labels.is_free(&Rect::centred(*at, 16.0, 16.0), 0.0));
+                self.draw_cross(list, free.unwrap_or(places[0]), age);
             }
         }
         // Capsules and labels go on top of the crosses and the dots.

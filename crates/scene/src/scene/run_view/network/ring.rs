@@ -34,24 +34,35 @@ pub struct Ring {
     nodes: Vec<(RingNode, f32)>,
     position_count: f32,
     is_one_way: bool,
+    /// Whether it bulges toward its corners, like a running track.
+    is_squared: bool,
     has_labels: bool,
 }
 
 impl Ring {
-    /// The largest ring that fits with discs of this radius and their labels.
-    pub fn new(shape: &RingShape, area: Rect, (radius, sizes): (f32, &Sizes)) -> Ring {
+    /// The largest ring that fits with discs of this radius and their labels. Parts need `side` px on each side.
+    pub fn new(shape: &RingShape, area: Rect, (radius, sizes): (f32, &Sizes), side: f32) -> Ring {
         let rim = 1.4 * radius + 6.0;
         // On a small ring with many nodes, the names need the room that the labels would take.
         let is_crowded = 2.0 * radius * shape.nodes.len() as f32 > 2.2 * area.w.min(area.h);
         let half_height = (0.5 * area.h - rim - 0.9 * sizes.label().size).max(1.0);
         let half_width = (0.5 * area.w - if is_crowded { radius } else { rim + 1.6 * sizes.label().size })
             .clamp(1.0, if is_crowded { 1.45 } else { 1.0 } * half_height);
-        let radii = pt(half_width, half_height.min(1.2 * half_width));
+        let mut radii = pt(half_width, half_height.min(1.2 * half_width));
+
+        if shape.one_way && area.w > 2.0 * area.h {
+            radii.x = (0.5 * area.w - rim - side.max(0.2 * area.w)).min(1.6 * radii.y).max(radii.x);
+        }
+
+        // A node at the top or the bottom has no room for parts, so the nodes of a wide ring move to its sides.
+        let count = shape.nodes.len();
+        let is_squared = radii.x > half_width && side > 0.0 && count > 2 && count.is_multiple_of(2);
+        let start = if is_squared { -0.5 / count as f32 } else { 0.0 };
         let position_count = shape.position_count.max(1) as f32;
         let mut nodes: Vec<(RingNode, f32)> = Vec::new();
         for node in &shape.nodes {
             let index = nodes.partition_point(|(other, _)| other.position <= node.position);
-            nodes.insert(index, (node.clone(), node.position as f32 / position_count));
+            nodes.insert(index, (node.clone(), start + node.position as f32 / position_count));
         }
         let min_gap = (1.45 * radius / PI / radii.x.min(radii.y)).min(0.999 / nodes.len().max(1) as f32);
         for step in (0..RELAXATION_ROUNDS * nodes.len()).filter(|_| shape.nodes.len() > 1) {
@@ -60,12 +71,21 @@ impl Ring {
             nodes[index].1 -= 0.5 * missing;
             nodes[next].1 += 0.5 * missing;
         }
-        Ring { center: area.centre(), radii, nodes, position_count, is_one_way: shape.one_way, has_labels: !is_crowded }
+        Ring {
+            center: area.centre(),
+            radii,
+            nodes,
+            position_count,
+            is_one_way: shape.one_way,
+            is_squared,
+            has_labels: !is_crowded,
+        }
     }
 
     fn at(&self, turn: f32) -> Point {
         let direction = Point::at_turn(turn);
-        self.center + pt(direction.x * self.radii.x, direction.y * self.radii.y)
+        let bulge = if self.is_squared { 2.0 - direction.x.abs() } else { 1.0 };
+        self.center + pt(direction.x * bulge * self.radii.x, direction.y * self.radii.y)
     }
 
     pub fn discs(&self) -> impl Iterator<Item = (ProcessId, Point)> + '_ {

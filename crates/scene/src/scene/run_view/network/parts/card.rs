@@ -20,6 +20,9 @@ use crate::sim::PartItem;
 /// The height of one row of cells, and the gap between two parts, on a laptop.
 pub const ROW_HEIGHT: f32 = 26.0;
 const GAP: f32 = 5.0;
+/// How much larger than usual the marks in a roomy slot can get, and how far ahead of those in the tightest one.
+const MAX_ZOOM: f32 = 2.0;
+const MAX_ZOOM_GAP: f32 = 0.5;
 /// The opacity of the parts of a crashed process.
 const DOWN_OPACITY: f32 = 0.7;
 const LEFT_OUT_NOTE: &str = "Some values don’t fit beside their processes.";
@@ -42,6 +45,12 @@ impl Pen<'_> {
         Font::new((14.0 * self.unit).round().max(self.sizes.small().size)).weight(FontWeight::Strong)
     }
 
+    /// The font for the second line of a cell.
+    pub fn small_font(&self) -> Font {
+        let small = self.sizes.small();
+        Font { size: (8.0 * self.unit).round().max(small.size), ..small }
+    }
+
     /// Whether the latest step has added or changed this item.
     pub fn is_new(&self, items: &[PartItem], index: usize) -> bool {
         let count = |among: &[PartItem]| among.iter().filter(|other| **other == items[index]).count();
@@ -50,7 +59,7 @@ impl Pen<'_> {
 
     /// Draws the yellow mark behind something that has just changed.
     pub fn mark(&self, list: &mut DisplayList, area: Rect, radius: f32) {
-        let reach = self.unit * (3.5 + 5.0 * (1.0 - self.progress));
+        let reach = self.sizes.type_scale() * (3.5 + 5.0 * (1.0 - self.progress));
         list.faded(self.glow, |list| {
             list.rect(area.inflate(reach), radius + reach, Some(Fill::Solid(Tone::Selection)), None);
         });
@@ -136,6 +145,11 @@ impl Network<'_> {
         Pen { sizes: self.sizes, unit: zoom * self.sizes.type_scale(), before, progress, glow }
     }
 
+    /// The number of parts that a process has declared for its slot.
+    fn declared_count(&self, process: ProcessId) -> usize {
+        self.cast.needs(process).part_count.saturating_sub(usize::from(self.layout.tray(process).is_some()))
+    }
+
     fn draw_card(&mut self, list: &mut DisplayList, slot: Slot, table: &StateTable) {
         let (process, area, scale) = (slot.process, slot.area, self.sizes.type_scale());
         let in_tray = usize::from(self.layout.tray(process).is_some());
@@ -146,13 +160,12 @@ impl Network<'_> {
             self.heading(process, table, (area.w, (area.h - 44.0 * scale * parts.len() as f32).min(54.0 * scale)));
 
         // The size of the marks depends on the declared parts, so that it's the same for all members of a group.
-        let declared = self.cast.needs(process).part_count.saturating_sub(in_tray).clamp(1, 3).max(parts.len()) as f32;
-        let each = (slot.least.y / scale - 18.0) / declared;
-        let zoom = match (slot.least.x / scale, each) {
-            (340.0.., 110.0..) => 1.7,
-            (200.0.., 62.0..) => 1.25,
-            _ => 1.0,
-        };
+        let cards = self.layout.slots.iter().map(|other| (other, self.declared_count(other.process).min(3)));
+        let cards = cards.filter(|(_, count)| *count > 0);
+        let peers = cards.clone().filter(|(other, _)| other.least == slot.least);
+        let declared = peers.map(|(_, count)| count).min().unwrap_or(1).max(parts.len()) as f32;
+        let zooms = cards.map(|(other, count)| fitting_zoom(other, count as f32, scale));
+        let zoom = fitting_zoom(&slot, declared, scale).min(zooms.fold(MAX_ZOOM, f32::min) + MAX_ZOOM_GAP);
         let is_inline = (area.h / scale - 20.0) / declared < 46.0 && area.w >= 160.0 * scale;
 
         // Each part may take what the later ones don't need. The heading goes first if there is no room for both.
@@ -218,14 +231,14 @@ impl Network<'_> {
 
         let separator = if part.label.is_empty() || part.subject.is_empty() { "" } else { " · " };
         let words = format!("{}{separator}{}", part.label, part.subject);
-        let spare_height = room.y - ROW_HEIGHT * pen.unit - 2.0;
+        let spare_height = room.y - ROW_HEIGHT * pen.unit - 3.0;
         let label_room =
             if is_inline { pt(0.45 * room.x, ROW_HEIGHT * pen.unit + 6.0) } else { pt(room.x, spare_height) };
         let label = sketch_of(&pen.words(&words, label_room));
         let taken = match label.width {
             0.0 => pt(0.0, 0.0),
             _ if is_inline => pt(label.width + 6.0, 0.0),
-            _ => pt(0.0, label.height + 2.0),
+            _ => pt(0.0, label.height + 3.0),
         };
         let body = match part.form {
             PartForm::Queue { .. } => queue::sketch(part, room - taken, side.x <= 0.0, pen),
@@ -241,10 +254,18 @@ impl Network<'_> {
         let label_at = pt(indent(label.width), if is_inline { 0.5 * (list.height - label.height) } else { 0.0 });
         let body_at =
             pt(taken.x + indent(body.width), if is_inline { 0.5 * (list.height - body.height) } else { taken.y });
-        list.place(label, label_at);
+        // The label goes on top, so that the mark of a change can't cover it.
         list.place(body, body_at);
+        list.place(label, label_at);
         list
     }
+}
+
+/// How much larger than usual the marks of this many parts can be in a slot, in steps of a quarter.
+fn fitting_zoom(slot: &Slot, part_count: f32, scale: f32) -> f32 {
+    let each = (slot.least.y / scale - 18.0) / part_count;
+    let fitting = (slot.least.x / scale / 120.0).min((each - 23.0) / 33.0);
+    (0.25 * (4.0 * fitting).floor()).clamp(1.0, MAX_ZOOM)
 }
 
 fn faded(sketch: DisplayList) -> DisplayList {

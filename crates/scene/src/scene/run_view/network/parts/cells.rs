@@ -18,15 +18,17 @@ const SYMBOL_WIDTH: f32 = 15.0;
 
 /// The cells in as many rows as fit. If that isn't enough, a count stands for the first ones.
 pub fn sketch(part: &ProcessPart, room: Point, pen: Pen<'_>) -> DisplayList {
-    // Enlarged cells shrink before they wrap.
+    // Enlarged cells shrink before they wrap or lose their second line.
     let usual = Pen { unit: pen.sizes.type_scale(), ..pen };
     let length = |pen: Pen<'_>| part.items.iter().map(|item| width_of(item, pen) + GAP).sum::<f32>() - GAP;
-    let between = Pen { unit: 0.5 * (pen.unit + usual.unit), ..pen };
-    let pen = [pen, between].into_iter().find(|pen| length(*pen) <= room.x).unwrap_or(usual);
+    let shrunk = |share: f32| Pen { unit: pen.unit + share * (usual.unit - pen.unit), ..pen };
+    let wants_under = part.items.iter().any(|it| !it.under.is_empty());
+    let fits_under = |pen: Pen<'_>| ROW_HEIGHT * pen.unit + pen.small_font().size <= room.y + 2.0;
+    let is_whole = |pen: &Pen<'_>| length(*pen) <= room.x && (!wants_under || fits_under(*pen));
+    let pen = [0.0, 0.25, 0.5, 0.75].into_iter().map(shrunk).find(is_whole).unwrap_or(usual);
 
-    let under_height = pen.sizes.small().size + 1.0;
-    let has_under =
-        part.items.iter().any(|it| !it.under.is_empty()) && ROW_HEIGHT * pen.unit + under_height <= room.y + 3.0;
+    let under_height = pen.small_font().size + 1.0;
+    let has_under = wants_under && fits_under(pen);
     let height = ROW_HEIGHT * pen.unit + if has_under { under_height } else { 0.0 };
     let row_count = (((room.y + GAP) / (height + GAP)) as usize).clamp(1, MAX_ROWS);
     let plain = |item: &PartItem| if has_under { item.clone() } else { item.clone().under("") };
@@ -89,7 +91,7 @@ fn wrap(widths: &[f32], indent: f32, room: f32) -> Vec<(usize, f32)> {
 
 pub fn width_of(item: &PartItem, pen: Pen<'_>) -> f32 {
     let symbol = if symbol_of(item).is_some() { SYMBOL_WIDTH * pen.unit } else { 0.0 };
-    let content = (text_width(&item.text, pen.font()) + symbol).max(text_width(&item.under, pen.sizes.small()));
+    let content = (text_width(&item.text, pen.font()) + symbol).max(text_width(&item.under, pen.small_font()));
     (content + 11.0 * pen.unit).max(0.92 * ROW_HEIGHT * pen.unit).ceil()
 }
 
@@ -103,12 +105,12 @@ pub fn draw_cell(list: &mut DisplayList, item: &PartItem, area: Rect, pen: Pen<'
         Stroke::new(hue.map_or(plain_edge, Tone::Hue), 1.5).dash(if is_open { Dash::Candidate } else { Dash::None });
     list.rect(area, 5.0, Some(Fill::Solid(ground)), Some(edge));
     if item.is_lost {
-        list.faded(0.6, |list| list.rect(area, 5.0, Some(Fill::DIAGONAL), None));
+        list.faded(0.3, |list| list.rect(area, 5.0, Some(Fill::DIAGONAL), None));
     }
 
     // The symbol and the texts.
-    let ink = if item.is_lost { Tone::Ink1 } else { ink_of(item) };
-    let (font, small, inner) = (pen.font(), pen.sizes.small(), area.w - 4.0);
+    let ink = if item.is_lost { Tone::Ink0 } else { ink_of(item) };
+    let (font, small, inner) = (pen.font(), pen.small_font(), area.w - 4.0);
     let symbol = symbol_of(item).filter(|_| !item.is_lost);
     let symbol_width = if symbol.is_some() { SYMBOL_WIDTH * pen.unit } else { 0.0 };
     let text = fit(&FontTable, &item.text, font, inner - symbol_width);

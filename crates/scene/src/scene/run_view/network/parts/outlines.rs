@@ -65,6 +65,9 @@ impl Network<'_> {
                     list.circle(to, radius, Some(Fill::Solid(tone)), None);
                     if from != to {
                         let side = (to - from).unit().perp() * radius;
+                        // A card across an edge gets a background.
+                        self.labels.avoid(from + side, to + side);
+                        self.labels.avoid(from - side, to - side);
                         list.fill_path(
                             Path::polygon(&[from + side, to + side, to - side, from - side]),
                             Fill::Solid(tone),

@@ -33,7 +33,7 @@ const SIZES: [(f32, f32); 23] = [
 ];
 /// How much a slot then grows at a time, and how large it can get.
 const GROWTH_STEP: f32 = 12.0;
-const LARGEST: Point = pt(400.0, 200.0);
+const LARGEST: Point = pt(480.0, 240.0);
 /// The cost of a link through a slot, and of a slot on the inner side of its disc. Half of the wanted height costs 6.
 const CROSSING_COST: f32 = 4.0;
 const INWARD_COST: f32 = 0.8;
@@ -91,8 +91,10 @@ impl Surroundings {
 
         // The members of a row look untidy unless all have their slots on one side.
         let is_row = members.len() > 1 && members.iter().all(|(_, at)| at.y == members[0].1.y);
+        // The links of the only row arch over it, so its slots go below.
+        let above_cost = if self.discs.len() == members.len() { 1.4 } else { 0.1 };
         let choices: &[(Option<f32>, f32)] =
-            if is_row { &[(Some(1.0), 0.0), (Some(-1.0), 0.1), (None, 1.5)] } else { &[(None, 0.0)] };
+            if is_row { &[(Some(1.0), 0.0), (Some(-1.0), above_cost), (None, 1.5)] } else { &[(None, 0.0)] };
         for (width, height) in SIZES.into_iter().filter(|(width, height)| part_count > 0 || width * height < 4_000.0) {
             let shortfall = 12.0 * (1.0 - height / wanted.y).max(0.0) + 6.0 * (1.0 - width / wanted.x).max(0.0);
             for &(direction, penalty) in choices {
@@ -139,7 +141,14 @@ impl Surroundings {
                 can_grow
             });
         }
-        self.slots
+
+        // Slots that started alike get marks of one size, which the smallest of them decides.
+        let shared = |slot: &Slot| {
+            let peers = self.slots.iter().filter(|peer| peer.least == slot.least);
+            let least = peers.fold(largest, |least, peer| pt(least.x.min(peer.area.w), least.y.min(peer.area.h)));
+            Slot { least, ..*slot }
+        };
+        self.slots.iter().map(shared).collect()
     }
 
     /// Whether an area is in the picture and clear of everything, apart from the slot with the index `own`.
