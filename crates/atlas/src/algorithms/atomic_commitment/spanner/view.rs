@@ -80,7 +80,7 @@ pub fn state_row(state: &Spanner, env: &LocalEnv, options: &Options) -> StateRow
         Spanner::Shard(shard) => shard,
         Spanner::Client(client) => {
             return match client.pending_request {
-                Some(request) => StateRow::new("client").pair("pending", StateCell::value(request.description())),
+                Some(request) => StateRow::new("client").pair("transaction", StateCell::value(request.description())),
                 None => StateRow::new("client").pair("", StateCell::noted("", "no transaction")),
             };
         }

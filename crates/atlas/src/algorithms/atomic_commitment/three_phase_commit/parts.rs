@@ -4,7 +4,7 @@ use super::*;
 use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 pub(super) fn declare(process: &ThreePhaseCommit, parts: &mut ProcessParts) {
-    parts.place(u32::from(process.id != COORDINATOR && !process.is_coordinator()));
+    parts.place(0);
     let has_taken_over = process.id != COORDINATOR && process.is_coordinator();
     let state = |name: &str| PartItem::new(if has_taken_over { format!("took over, {name}") } else { name.to_owned() });
     parts.fill(match process.state {

@@ -5,7 +5,7 @@ use orrery_core::internal::{Repetition, kept_in_experiments, view_with_instances
 use super::*;
 use crate::algorithms::broadcast::words::DELIVERING;
 use crate::algorithms::replication::parts::value_color;
-use crate::sim::{PartItem, PartSymbol, ProcessParts};
+use crate::sim::{NetworkLayout, PartItem, PartSymbol, ProcessParts};
 use words::{ECHOING, READYING, SENDING};
 
 const REPETITION: Repetition =
@@ -17,6 +17,7 @@ impl Appearance for Bracha {
     const NEXT: &'static str = "pbft";
     const VIEW: ViewSpec = view_with_instances(&REPETITION)
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::Rows, &[""])
         .playground(kept_in_experiments(
             &["broadcasts"],
             PlaygroundSpec::new().parameters(&[("broadcasts", 100)]).manual().opening(&[(1, A, "broadcast")]),
@@ -43,6 +44,7 @@ impl Appearance for Bracha {
         .scenarios(&[ScenarioView::of(&["no-ready"]).columns(&["echoes", "delivered"])]);
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+        parts.place(0);
         let colored = |text: String, value: Content| PartItem::new(text).color(value_color(value));
         if let Some(value) = self.delivered {
             parts.fill(colored(format!("delivered {value}"), value).symbol(PartSymbol::Check));

@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::broadcast::parts::{delivery_order, flag_wrong_order, message_item};
 use crate::algorithms::broadcast::words::DELIVERING;
-use crate::sim::{PartItem, PartStyle, ProcessParts};
+use crate::sim::{NetworkLayout, PartItem, PartStyle, ProcessParts};
 use words::{AGREEING, MULTICASTING, PROPOSING};
 
 impl Appearance for Isis {
@@ -12,6 +12,7 @@ impl Appearance for Isis {
     const CHARTED: &'static [&'static str] = &["clock"];
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::Rows, &[""])
         .plain_role("receiver")
         .playground(PlaygroundSpec::new().every(4))
         .columns(&[
@@ -40,6 +41,9 @@ impl Appearance for Isis {
         ]);
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts.place(0);
+        parts.fill(PartItem::new(if self.sent > 0 { "sender" } else { "receiver" }));
+
         // A message is dashed until it's delivered, and its number has a question mark until it's final.
         let mut queue: Vec<(&BroadcastId, &Queued)> = self.queue.iter().collect();
         queue.sort_by_key(|(_, queued)| queued.stamp);

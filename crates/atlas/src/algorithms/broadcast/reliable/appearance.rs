@@ -4,13 +4,14 @@ use super::*;
 use crate::algorithms::broadcast::parts::{flag_missing, latest_deliveries};
 use crate::algorithms::broadcast::words::{ACK_LABEL, BROADCASTING, DELIVERING, HEARTBEAT_LABEL, PING_LABEL, RELAYING};
 use crate::algorithms::parts::suspicions;
-use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
+use crate::sim::{NetworkLayout, PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl<P: Payload> Appearance for Reliable<P> {
     const TAKEAWAY: &'static str = "Relaying lets every correct process deliver a message, even if its sender crashes.";
     const NEXT: &'static str = "uniform-reliable-broadcast";
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::Rows, &[""])
         .plain_role("receiver")
         .columns(&[
             StateColumn::new("delivered").queue(),
@@ -36,14 +37,19 @@ impl<P: Payload> Appearance for Reliable<P> {
         ])
         .scenarios(&[ScenarioView::of(&["lazy-crash", "lazy-forget", "false-suspicion"]).starts_at(40)]);
 
-    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts.place(0);
         latest_deliveries(parts, &self.delivered);
+        if self.delivered.iter().next().is_none() {
+            parts.keep_room();
+        }
         suspicions(parts, self.crashed.iter().copied());
 
         // With several messages, no single fill would say which ones it has.
         let mut delivered = self.delivered.iter();
-        if let (Some((sender, _)), None) = (delivered.next(), delivered.next()) {
-            parts.fill(PartItem::new("").color_of(sender).symbol(PartSymbol::Mail));
+        if let (Some(key), None) = (delivered.next(), delivered.next()) {
+            parts.fill(PartItem::new("").color_of(key.0).symbol(PartSymbol::Mail));
+            parts.outline(PartItem::new(format!("have {}", broadcast_name(key))).color_of(key.0), [env.me]);
         }
     }
 

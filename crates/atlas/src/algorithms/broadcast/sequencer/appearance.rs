@@ -12,7 +12,7 @@ impl Appearance for TotalOrder {
     const NEXT: &'static str = "isis-total-order";
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
-        .layout(NetworkLayout::Rows, &["Sequencer", "Members"])
+        .layout(NetworkLayout::Rows, &[""])
         .playground(PlaygroundSpec::new().in_turn().every(3))
         .columns(&[
             StateColumn::new("delivered").log(),
@@ -38,13 +38,15 @@ impl Appearance for TotalOrder {
         ]);
 
     fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
+        parts.place(0);
         let is_sequencer = self.is_sequencer(options);
-        parts.place(u32::from(!is_sequencer));
         if is_sequencer {
-            let counter = PartItem::new(format!("next: #{}", self.last_number + 1));
+            let counter = PartItem::new(format!("sequencer, next #{}", self.last_number + 1));
             parts.fill(counter.style(PartStyle::Active).symbol(PartSymbol::Flag));
         } else if !self.order.is_empty() {
             parts.fill(PartItem::new(format!("missing #{}", self.next)).style(PartStyle::Waiting));
+        } else {
+            parts.fill(PartItem::new("member"));
         }
         delivery_order(parts, "delivered", &self.delivered, &[]);
 

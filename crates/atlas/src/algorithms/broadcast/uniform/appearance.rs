@@ -4,7 +4,7 @@ use super::*;
 use crate::algorithms::broadcast::parts::{flag_missing, latest_deliveries};
 use crate::algorithms::broadcast::words::{ACK_LABEL, BROADCASTING, DELIVERING, HEARTBEAT_LABEL, PING_LABEL, RELAYING};
 use crate::algorithms::parts::suspicions;
-use crate::sim::{PartItem, PartStyle, ProcessParts};
+use crate::sim::{NetworkLayout, PartItem, PartStyle, ProcessParts};
 use orrery_core::internal::MAX_CELLS;
 
 impl Appearance for Uniform {
@@ -13,6 +13,7 @@ impl Appearance for Uniform {
     const NEXT: &'static str = "causal-broadcast";
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::Rows, &[""])
         .plain_role("receiver")
         .columns(&[
             StateColumn::new("ack").shown_as("acks").note("who has the message").counts(&["DATA"]),
@@ -33,6 +34,7 @@ impl Appearance for Uniform {
         ]);
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+        parts.place(0);
         suspicions(parts, self.crashed.iter().copied());
         latest_deliveries(parts, &self.delivered);
 

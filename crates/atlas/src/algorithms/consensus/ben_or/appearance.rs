@@ -26,6 +26,7 @@ impl Appearance for BenOr {
     }
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+        parts.place(0);
         if self.halted && self.decided.is_none() {
             return parts.fill(PartItem::new("halted").color(SLATE));
         }
@@ -59,18 +60,23 @@ impl Appearance for BenOr {
         }
     }
 
-    /// For each finished round, the value for which any process saw a majority. Without one, the coins decide.
+    /// The way from a process's input to its decision, through its coin flips.
     fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
         let Some(state) = all.process(process) else { return };
-        let finished = if state.decided.is_some() { state.decision_round } else { state.round.saturating_sub(1) };
-        parts.log("majority seen", finished as usize, |index| {
-            let round = index as u32 + 1;
-            let item = match all.ghost().proposed.get(&round) {
-                Some(value) => PartItem::new(value).color(*value),
-                None => PartItem::new("none").color(SLATE),
-            };
-            item.under(format!("round {round}"))
+        let coins = all.ghost().coins.0.get(&process).map_or(&[][..], Vec::as_slice);
+        let bit = |value: u32| PartItem::new(value).color(value);
+
+        // The input goes once the observer may have forgotten the flips that followed it.
+        let mut items = Vec::new();
+        if coins.len() < properties::MAX_COINS {
+            items.push(bit(u32::from(process.0 < all.options().ones)).under("input"));
+        }
+        items.extend(coins.iter().map(|value| bit(*value).under("coin flip")));
+        items.push(match state.decided {
+            Some(value) => bit(value).under("decision").symbol(PartSymbol::Check),
+            None => PartItem::new("?").under("decision").pending(true),
         });
+        parts.cells("", items);
     }
 
     fn state_row(&self, env: &LocalEnv, _: &Self::Options) -> StateRow {

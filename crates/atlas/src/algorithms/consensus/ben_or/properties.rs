@@ -2,7 +2,11 @@
 
 use super::{BenOr, Indication};
 use crate::algorithms::consensus::properties::AgreementMonitor;
+use crate::model::Unhashed;
 use crate::sim::prelude::*;
+
+/// How many coin flips of a process the observer remembers.
+pub(super) const MAX_COINS: usize = 5;
 
 /// What the observer remembers of proposals and decisions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -12,6 +16,8 @@ pub struct Ghost {
     /// First process that proposed a second value in a round, with that round.
     proposal_conflict: Option<(ProcessId, u32)>,
     decisions: AgreementMonitor,
+    /// The latest coin flips of each process, which only the picture reads.
+    pub(super) coins: Unhashed<Map<ProcessId, Vec<u32>>>,
 }
 
 impl Ghost {
@@ -23,7 +29,13 @@ impl Ghost {
                 }
             }
             Indication::Decided(value) => self.decisions.observe(process, value),
-            Indication::Tossed(_) => {}
+            Indication::Tossed(value) => {
+                let coins = self.coins.0.get_or_insert_with(process, Vec::new);
+                if coins.len() == MAX_COINS {
+                    coins.remove(0);
+                }
+                coins.push(value);
+            }
         }
     }
 }

@@ -1,6 +1,7 @@
 //! The state table, message labels, and phases of Ben-Or's consensus.
 
 use super::*;
+use crate::sim::NetworkLayout;
 
 pub const REPORTING: &str = "Report";
 pub const PROPOSING: &str = "Propose";
@@ -8,6 +9,7 @@ pub const ENDING: &str = "Decide, adopt, or flip";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
+    .layout(NetworkLayout::Rows, &[""])
     .columns(&[
         StateColumn::new("x").shown_as("estimate"),
         StateColumn::new("decided"),

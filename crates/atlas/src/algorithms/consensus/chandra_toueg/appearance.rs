@@ -1,5 +1,7 @@
 //! How the pictures and the inspector show a process.
 
+use std::cmp::Ordering;
+
 use super::*;
 use crate::algorithms::replication::parts::value_color;
 use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
@@ -24,6 +26,7 @@ impl Appearance for ChandraToueg {
     }
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts.place(0);
         let round = self.round.max(1);
         let coordinator = coordinator_of(round, env.process_count);
         parts.fill(match self.decided {
@@ -36,19 +39,24 @@ impl Appearance for ChandraToueg {
             None => PartItem::new(format!("in round {round}")),
         });
 
+        // Each process shows its latest or first turn as the coordinator, so the row reads as one strip of rounds.
+        let own_rounds = (round.saturating_sub(env.process_count.into()) + 1..).take(env.process_count.into());
+        let turn = own_rounds.filter(|number| coordinator_of(*number, env.process_count) == env.me).map(|number| {
+            let item = PartItem::new(format!("round {number}"));
+            match number.cmp(&round) {
+                Ordering::Less => item.lost(true),
+                Ordering::Equal => item.color(3).symbol(PartSymbol::Flag),
+                Ordering::Greater => item.style(PartStyle::Faint).pending(true),
+            }
+        });
+        parts.cells("coordinator of", turn);
+
         let origin = if self.ts == 0 { "own input".to_owned() } else { format!("from round {}", self.ts) };
         let estimate = PartItem::new(self.x).under(origin).color(value_color(self.x));
         parts.cells("", self.decided.is_none().then_some(estimate));
-
-        // A coordinator counts replies. The others show how the coordinator has rotated.
         if coordinator == env.me && self.decided.is_none() {
-            return parts.column("", "Quorum");
+            parts.column("", "Quorum");
         }
-        parts.log("coordinators", round as usize, |index| {
-            let number = index as u32 + 1;
-            let item = PartItem::new(coordinator_of(number, env.process_count)).under(format!("round {number}"));
-            if number < round { item.lost(true) } else { item.color(3) }
-        });
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {

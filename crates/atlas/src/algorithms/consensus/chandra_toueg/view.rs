@@ -1,6 +1,7 @@
 //! The state table, message labels, and phases of Chandra and Toueg's consensus.
 
 use super::*;
+use crate::sim::NetworkLayout;
 
 pub const ESTIMATING: &str = "Send estimates";
 pub const PROPOSING: &str = "Propose";
@@ -9,6 +10,7 @@ pub const DECIDING: &str = "Decide";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
+    .layout(NetworkLayout::Rows, &[""])
     .playground(PlaygroundSpec::new().processes(5))
     .columns(&[
         StateColumn::new("x").shown_as("estimate").note("and round adopted"),

@@ -23,6 +23,7 @@ impl Appearance for EPaxos {
     }
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts.place(0);
         let fill = match self.leading.last() {
             None => PartItem::new("replica"),
             Some(attempt) if attempt.ballot.round > 0 => PartItem::new("recovering").symbol(PartSymbol::Question),

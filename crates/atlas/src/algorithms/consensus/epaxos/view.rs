@@ -1,5 +1,6 @@
 //! The roles, columns, message labels, and phases of EPaxos in the run view.
 
+use crate::sim::NetworkLayout;
 use orrery_core::internal::kept_in_experiments;
 
 use super::appearance::{dependencies_text, replies_needed};
@@ -14,6 +15,7 @@ pub(super) const RECOVERY: &str = "Recovery";
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .picture("Dependencies")
     .settings(include_str!("settings.tsv"))
+    .layout(NetworkLayout::Rows, &[""])
     .playground(kept_in_experiments(
         &["latest-only"],
         PlaygroundSpec::new()

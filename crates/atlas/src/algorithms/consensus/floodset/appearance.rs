@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::algorithms::replication::parts::value_color;
-use crate::sim::{PartItem, PartSymbol, ProcessParts};
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for FloodSet {
     const TAKEAWAY: &'static str =
@@ -23,7 +23,8 @@ impl Appearance for FloodSet {
         words::narrate(step)
     }
 
-    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+        parts.place(0);
         let smallest = self.values.iter().next().copied();
         let rounds = options.failures + u32::from(!options.one_round_less);
         match (self.decided, smallest) {
@@ -38,11 +39,22 @@ impl Appearance for FloodSet {
             _ => {}
         }
 
+        // Every input has its own place, so that a value that hasn't arrived leaves a hole.
+        let mut inputs: Set<u32> = ProcessId::all(env.process_count).map(|it| initial_value(it, options)).collect();
+        if *self.repetition > 0 {
+            inputs = Set::new();
+        }
+        inputs.extend(self.values.iter().copied());
         let item = |value: &u32| {
-            let item = PartItem::new(value);
-            if Some(*value) == smallest { item.color(value_color(*value)).under("min") } else { item }
+            if !self.values.contains(value) {
+                PartItem::new("").style(PartStyle::Faint).pending(true)
+            } else if *value == inputs.iter().next().copied().unwrap_or_default() {
+                PartItem::new(value).color(value_color(*value))
+            } else {
+                PartItem::new(value)
+            }
         };
-        parts.cells("knows", self.values.iter().map(item));
+        parts.cells("knows", inputs.iter().map(item));
     }
 
     fn state_row(&self, _: &LocalEnv, _: &Self::Options) -> StateRow {

@@ -1,5 +1,6 @@
 //! The state table, message labels, and phases of FloodSet.
 
+use crate::sim::NetworkLayout;
 use orrery_core::internal::{kept_in_experiments, view_with_request};
 
 use super::*;
@@ -9,6 +10,7 @@ pub const DECIDING: &str = "Decide";
 
 pub const VIEW: ViewSpec = view_with_request::<FloodSet>()
     .settings(include_str!("settings.tsv"))
+    .layout(NetworkLayout::Rows, &[""])
     .playground(kept_in_experiments(&["repeat"], PlaygroundSpec::new().manual().parameters(&[("repeat", 60)])))
     .columns(&[
         StateColumn::new("W").shown_as("known values").short("values"),

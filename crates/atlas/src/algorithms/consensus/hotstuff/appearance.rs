@@ -21,6 +21,7 @@ impl Appearance for HotStuff {
     }
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+        parts.place(0);
         parts::declare(self, parts, env, options);
     }
 

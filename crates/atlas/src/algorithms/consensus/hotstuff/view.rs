@@ -1,5 +1,6 @@
 //! The roles, columns, message labels, and phases of HotStuff in the run view.
 
+use crate::sim::NetworkLayout;
 use orrery_core::internal::kept_in_experiments;
 
 use super::block::Entry;
@@ -13,6 +14,7 @@ pub(super) const VIEW_CHANGE: &str = "View change";
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .picture("Blocks")
     .settings(include_str!("settings.tsv"))
+    .layout(NetworkLayout::Rows, &[""])
     .playground(kept_in_experiments(&["parent-hashes"], PlaygroundSpec::new().parameters(&[("parent-hashes", 1)])))
     .columns(&[
         StateColumn::new("view").optional(),

@@ -23,16 +23,19 @@ impl Appearance for MultiPaxos {
     }
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
-        parts.place(u32::from(matches!(self.leadership, Leading::No)));
+        parts.place(0);
         match self.leadership {
-            Leading::No => parts.fill(match self.stable.promised {
-                Some(ballot) => PartItem::new(format!("promised {ballot}")),
-                None => PartItem::new("acceptor"),
-            }),
+            Leading::No => parts.fill(PartItem::new("acceptor")),
             Leading::Preparing { .. } => {
                 parts.fill(PartItem::new("in phase 1").color_of(env.me).symbol(PartSymbol::Question))
             }
             Leading::Yes { .. } => parts.fill(PartItem::new("in phase 2").color_of(env.me)),
+        }
+
+        // One promise covers every slot.
+        if let Some(ballot) = self.stable.promised {
+            let promise = PartItem::new(format!("promised {ballot} for all slots"));
+            parts.outline(promise.color_of(ballot.proposer), [env.me]);
         }
 
         let log = &self.stable.log;

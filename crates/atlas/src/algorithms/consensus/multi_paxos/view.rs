@@ -10,7 +10,7 @@ pub(super) const COMMITTING: &str = "Commit";
 
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
-    .layout(NetworkLayout::Rows, &["leader", "acceptors"])
+    .layout(NetworkLayout::Rows, &[""])
     .playground(PlaygroundSpec::new().requests(&["write", "read"]).processes(5).every(15))
     .columns(&[
         StateColumn::new("promised").note("highest ballot"),

@@ -25,23 +25,23 @@ impl Appearance for Zab {
         Role { name, style }
     }
 
-    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
-        parts.place(u32::from(matches!(self.phase, Phase::Looking | Phase::Following { .. })));
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts.place(0);
         let epoch = self.stable.current_epoch;
         parts.fill(match self.phase {
             Phase::Looking => PartItem::new("looking").symbol(PartSymbol::Question),
             Phase::Following { synced: false, .. } => PartItem::new("not synced"),
-            Phase::Following { synced: true, .. } => {
-                PartItem::new(format!("in epoch {epoch}")).color(value_color(epoch))
-            }
+            Phase::Following { synced: true, .. } => PartItem::new("follower").color(value_color(epoch)),
             Phase::Discovering { .. } => {
                 PartItem::new("discovering").style(PartStyle::Waiting).symbol(PartSymbol::Question)
             }
             Phase::Leading { established: false, .. } => PartItem::new("synchronizing").style(PartStyle::Waiting),
-            Phase::Leading { established: true, .. } => {
-                PartItem::new(format!("leads epoch {epoch}")).color(value_color(epoch))
-            }
+            Phase::Leading { established: true, .. } => PartItem::new("leader").color(value_color(epoch)),
         });
+
+        if matches!(self.phase, Phase::Following { synced: true, .. } | Phase::Leading { .. }) {
+            parts.outline(PartItem::new(format!("epoch {epoch}")).color(value_color(epoch)), [env.me]);
+        }
 
         let history = &self.stable.history;
         let entry = |index: usize| {
@@ -49,7 +49,11 @@ impl Appearance for Zab {
             let item = entry_item(Some(transaction.command)).under(format!("zxid {}", transaction.zxid()));
             item.color(value_color(transaction.epoch)).pending(index >= self.delivered as usize)
         };
-        parts.log("", history.len(), entry);
+        if history.is_empty() && matches!(self.phase, Phase::Looking | Phase::Following { .. }) {
+            parts.cells("history", [PartItem::new("empty").style(PartStyle::Faint)]);
+        } else {
+            parts.log("history", history.len(), entry);
+        }
         if matches!(self.phase, Phase::Looking | Phase::Following { .. }) {
             parts.keep_room();
         } else {

@@ -11,7 +11,7 @@ const PROSPECTIVE_LEADER: &str = "prospective leader";
 
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
-    .layout(NetworkLayout::Rows, &["leading or trying to", "others"])
+    .layout(NetworkLayout::Rows, &[""])
     // A follower ignores INVITE until it has timed out itself, so an election is quickest if they all time out together.
     .playground(PlaygroundSpec::new().requests(&["write", "read"]).parameters(&[("spread", 0)]).every(15))
     .columns(&[

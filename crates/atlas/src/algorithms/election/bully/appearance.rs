@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts};
+use crate::sim::{Claim, NetworkLayout, PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for Bully {
     const TAKEAWAY: &'static str = "The live process with the highest ID wins, as long as every reply arrives in time.";
@@ -10,6 +10,7 @@ impl Appearance for Bully {
 
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::Rows, &[""])
         .playground(PlaygroundSpec::new().manual().opening(&[(1, A, "start an election")]))
         .columns(&[
             StateColumn::new("ID"),
@@ -49,12 +50,15 @@ impl Appearance for Bully {
         words::narrate(step)
     }
 
-    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts.place(0);
         match self.state {
             State::Normal if self.is_leader() => {
                 parts.fill(PartItem::new("coordinator").style(PartStyle::Good).symbol(PartSymbol::Flag))
             }
-            State::Normal => {}
+            State::Normal => {
+                parts.fill(PartItem::new(if self.leader.is_some() { "follower" } else { "no coordinator" }))
+            }
             State::Candidate => {
                 parts.fill(PartItem::new("asking higher IDs").style(PartStyle::Active).symbol(PartSymbol::Up))
             }
@@ -64,7 +68,7 @@ impl Appearance for Bully {
             parts.belief(leader, PartItem::new(format!("follows {leader}")).style(PartStyle::Good), Claim::Up);
         }
         let rank = i64::from(self.id.0) + 1;
-        parts.gauge("", PartItem::new(format!("ID {rank}")), (rank, 0), None);
+        parts.gauge("", PartItem::new(format!("ID {rank}")), (rank, env.process_count.into()), None);
     }
 
     fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {

@@ -49,19 +49,24 @@ impl Appearance for Heartbeat {
         words::narrate(step)
     }
 
-    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
-        // A cell is dashed while the process is waiting for this round's ACK.
-        let last_heard = |other: ProcessId| {
-            let round = self.last.get(&other).map_or_else(|| "none".to_owned(), |round| format!("#{round}"));
-            let style = if self.suspected.contains_key(&other) { PartStyle::Waiting } else { PartStyle::Good };
-            PartItem::new(other).under(round).style(style).pending(!options.push && !self.alive.contains(&other))
-        };
-        let others = ProcessId::all(env.process_count).filter(|other| *other != env.me);
-        parts.cells(if options.push { "last beat" } else { "last ACK" }, others.map(last_heard));
-        if self.longest_timeout() > options.timeout {
-            let timeout = PartItem::new(format!("now waits {}", Time(self.longest_timeout())));
-            parts.fill(timeout.style(PartStyle::Active).symbol(PartSymbol::Up));
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
+        // Every false alarm lengthens the bar of an adaptive detector.
+        let timeout = self.longest_timeout();
+        let style = if timeout > options.timeout { PartStyle::Active } else { PartStyle::Plain };
+        let scale = timeout.max(2 * options.timeout).cast_signed();
+        parts.gauge("timeout", PartItem::new(Time(timeout)).style(style), (timeout.cast_signed(), scale), None);
+        if self.mistakes > 0 {
+            let noun = if self.mistakes == 1 { "false alarm" } else { "false alarms" };
+            let mistakes = PartItem::new(format!("{} {noun}", self.mistakes));
+            parts.fill(mistakes.style(PartStyle::Active).symbol(PartSymbol::Alert));
         }
+
+        // Only the suspected processes get a cell, so that punctual ones don't hide them.
+        let last_heard = |other: &ProcessId| {
+            let round = self.last.get(other).map_or_else(|| "none".to_owned(), |round| format!("#{round}"));
+            PartItem::new(other).under(round).style(PartStyle::Waiting)
+        };
+        parts.cells(if options.push { "last beat" } else { "last ACK" }, self.suspected.keys().map(last_heard));
         suspicions(parts, self.suspected.keys().copied());
     }
 

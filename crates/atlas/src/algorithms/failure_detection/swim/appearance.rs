@@ -103,7 +103,13 @@ impl Appearance for Swim {
             Status::Suspect => PartItem::new(id).style(PartStyle::Waiting).symbol(PartSymbol::Question),
             Status::Failed => PartItem::new(id).style(PartStyle::Bad).symbol(PartSymbol::Cross),
         };
-        parts.cells("members", self.members.iter().map(member));
+
+        // The list appears once it says more than that all members are alive.
+        if self.members.values().any(|belief| belief.status != Status::Alive || belief.incarnation > 0) {
+            parts.cells("members", self.members.iter().map(member));
+        } else {
+            parts.keep_room();
+        }
     }
 
     fn role(&self) -> Role {

@@ -3,7 +3,7 @@
 use super::*;
 use crate::algorithms::mutual_exclusion::parts::{answers, flag_shared_lock, lock_fill};
 use crate::algorithms::mutual_exclusion::words::{CRITICAL_SECTION, RELEASING, REQUESTING, everyone_row, heard_from};
-use crate::sim::{PartItem, PartSymbol, ProcessParts};
+use crate::sim::{NetworkLayout, PartItem, PartSymbol, ProcessParts};
 
 impl Appearance for LamportMutex {
     const TAKEAWAY: &'static str =
@@ -13,6 +13,7 @@ impl Appearance for LamportMutex {
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::Rows, &[""])
         .playground(PlaygroundSpec::new().in_turn().every(5))
         .columns(&[
             StateColumn::new("queue").shown_as("request queue").short("queue").note("by (clock, ID)").queue(),
@@ -35,8 +36,10 @@ impl Appearance for LamportMutex {
         ]);
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
-        if let Some(fill) = lock_fill(self.state) {
-            parts.fill(fill.color_of(env.me));
+        parts.place(0);
+        parts.fill(lock_fill(self.state).map_or_else(|| PartItem::new("not asking"), |fill| fill.color_of(env.me)));
+        if self.state == State::Held {
+            parts.outline(PartItem::new("critical section").color_of(env.me), [env.me]);
         }
         let request = |stamp: &LamportTimestamp| {
             let item = PartItem::new(format!("({}, {})", stamp.clock, stamp.process)).color_of(stamp.process);

@@ -50,11 +50,14 @@ impl Appearance for Maekawa {
     }
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
-        // A requester, its voting set, and the voters that it has won all have the same color.
+        // A requester, the arrows to its voting set, and the voters that it has won all have the same color.
         let vote = self.lock.map(|stamp| stamp.process).filter(|requester| *requester != env.me);
         if let Some(fill) = lock_fill(self.state) {
             parts.fill(fill.color_of(env.me));
-            parts.outline(PartItem::new(format!("{}’s voters", env.me)).color_of(env.me), self.quorum.iter().copied());
+            for voter in self.quorum.iter().filter(|voter| **voter != env.me) {
+                let tag = if self.locked.contains(voter) { "has vote" } else { "needs vote" };
+                parts.belief(*voter, PartItem::new(tag).color_of(env.me), Claim::Unjudged);
+            }
             parts.votes("votes", self.locked.iter().copied(), self.quorum.iter().copied(), self.quorum.len() as u32);
             if let Some(rival) = vote {
                 parts.belief(rival, PartItem::new("vote").color_of(rival), Claim::Unjudged);

@@ -68,10 +68,16 @@ impl Appearance for Chord {
         };
         parts.fill(fill.color(u32::from(env.me.0) % 4));
 
+        // The table beside the ring moves on to other nodes, so the longest arrow says whose fingers these are.
         let fingers: Set<ProcessId> =
             self.fingers.iter().flatten().filter(|_| self.lookup_key.is_some()).copied().collect();
+        let farthest = fingers
+            .iter()
+            .filter(|finger| **finger != env.me)
+            .max_by_key(|finger| options.ring.distance(env.me, **finger));
         for finger in fingers.iter().filter(|finger| **finger != env.me) {
-            parts.belief(*finger, PartItem::new("").style(PartStyle::Faint), Claim::Unjudged);
+            let tag = if Some(finger) == farthest { format!("{}’s fingers", env.me) } else { String::new() };
+            parts.belief(*finger, PartItem::new(tag).style(PartStyle::Faint), Claim::Unjudged);
         }
 
         // The ring itself shows the first successors, so only a changed one gets an arrow.

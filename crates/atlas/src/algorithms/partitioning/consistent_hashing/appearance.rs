@@ -1,6 +1,7 @@
 //! How the pictures and the inspector show a node.
 
 use super::*;
+use crate::algorithms::replication::parts::SLATE;
 use crate::sim::{PartItem, ProcessParts};
 
 impl Appearance for ConsistentHashing {
@@ -97,6 +98,17 @@ impl Appearance for ConsistentHashing {
             notes.push(("tokens", own_tokens)); // There is no room for many, and the ring shows them.
         }
         ProcessSummary { ring: Some(ring), notes, ..ProcessSummary::default() }
+    }
+
+    /// A key that no node stores is slate, so that it doesn't seem to belong to the green node.
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        if all.options().modulo || all.live().next().is_none_or(|(first, _)| first != process) {
+            return;
+        }
+        let keys = properties::all_keys(all);
+        for key in keys.iter().filter(|key| all.live().all(|(_, state)| !state.keys.contains(key))) {
+            parts.key(PartItem::new(format!("key {key}")).color(SLATE), *key);
+        }
     }
 
     /// The ring with all keys, and with the tokens known to the node that took the last step.

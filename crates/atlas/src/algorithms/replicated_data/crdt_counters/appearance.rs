@@ -1,7 +1,10 @@
 //! How the pictures and the inspector show a replica.
 
 use super::*;
-use crate::sim::{PartItem, PartStyle, ProcessParts};
+use crate::sim::{NetworkLayout, PartItem, PartStyle, ProcessParts};
+
+/// A larger count is drawn as one number for each replica.
+const MAX_BLOCKS: u64 = 8;
 
 impl Appearance for CrdtCounters {
     const TAKEAWAY: &'static str =
@@ -9,6 +12,7 @@ impl Appearance for CrdtCounters {
     const NEXT: &'static str = "crdt-or-set";
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::Rows, &[""])
         .playground(PlaygroundSpec::new().requests(&["increment", "increment", "decrement"]))
         .columns(&[
             StateColumn::new("P").shown_as("increments (P)").short("P").slots(),
@@ -39,6 +43,7 @@ impl Appearance for CrdtCounters {
     }
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts.place(0);
         let crdt = &self.state.crdt;
         parts.fill(PartItem::new("replica").color_of(env.me));
         let value = crdt.value();
@@ -50,7 +55,14 @@ impl Appearance for CrdtCounters {
         );
 
         match crdt {
-            Crdt::GCounter { p } => parts.cells("sum of", entries(p)),
+            Crdt::GCounter { p } => {
+                // While they are few, each increment is a block in the color of the replica that counted it.
+                if p.iter().map(|count| u64::from(*count)).sum::<u64>() <= MAX_BLOCKS {
+                    parts.cells("", blocks(p));
+                } else {
+                    parts.cells("sum of", entries(p));
+                }
+            }
             Crdt::PnCounter { p, m } => {
                 parts.cells("plus", entries(p));
                 parts.cells("minus", entries(m));
@@ -129,4 +141,9 @@ fn entries(counts: &PerProcess) -> impl Iterator<Item = PartItem> {
         let item = PartItem::new(count).under(owner);
         if *count > 0 { item.color_of(owner) } else { item.style(PartStyle::Faint) }
     })
+}
+
+fn blocks(counts: &PerProcess) -> impl Iterator<Item = PartItem> {
+    let owners = counts.iter().zip(ProcessId::all(u16::MAX));
+    owners.flat_map(|(count, owner)| (0..*count).map(move |_| PartItem::new("+1").under(owner).color_of(owner)))
 }

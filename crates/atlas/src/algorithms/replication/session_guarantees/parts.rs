@@ -33,6 +33,8 @@ pub(super) fn declare(process: &SessionGuarantees, parts: &mut ProcessParts, env
                 Some(Operation::Write) => PartItem::new("writing").style(PartStyle::Waiting),
                 None => PartItem::new(format!("uses {}", client.server)).color_of(client.server),
             });
+            let session = PartItem::new(format!("sessions at {}", client.server)).color_of(client.server);
+            parts.outline(session, [env.me, client.server]);
             parts.cells("wrote", latest_writes(&client.written).map(write_cell));
             parts.cells("has read", latest_writes(&client.read).map(write_cell));
         }

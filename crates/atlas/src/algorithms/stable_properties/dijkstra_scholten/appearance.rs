@@ -1,7 +1,10 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
+use crate::sim::{NetworkLayout, PartItem, PartStyle, PartSymbol, ProcessParts};
+
+/// The processes that are further from the root share this row.
+const LAST_ROW: u32 = 3;
 
 impl Appearance for DijkstraScholten {
     const TAKEAWAY: &'static str =
@@ -12,6 +15,7 @@ impl Appearance for DijkstraScholten {
 
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::Rows, &[])
         .playground(PlaygroundSpec::new().manual().opening(&[(1, A, "begin")]).values(RequestValues::Default))
         .columns(&[
             StateColumn::new("deficit").note("signals due"),
@@ -50,7 +54,9 @@ impl Appearance for DijkstraScholten {
         words::narrate(step)
     }
 
-    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+        // Tasks go to the next few processes, so a row is the fewest hops from the root.
+        parts.place(u32::from(env.me.0).div_ceil(options.spread.max(1)).min(LAST_ROW));
         if !self.tasks.is_empty() {
             parts.fill(PartItem::new("working").style(PartStyle::Active).symbol(PartSymbol::Play));
         } else if self.engaged {
@@ -58,10 +64,13 @@ impl Appearance for DijkstraScholten {
         } else if self.announced {
             parts.fill(PartItem::new("job finished").style(PartStyle::Good).symbol(PartSymbol::Flag));
         } else if *self.received_count > 0 {
-            parts.fill(PartItem::new("signaled").style(PartStyle::Good));
+            parts.fill(PartItem::new("left the tree").style(PartStyle::Good));
         }
 
-        if self.engaged || env.me == ROOT {
+        if self.engaged {
+            parts.outline(PartItem::new("still in the tree").style(PartStyle::Waiting), [env.me]);
+        }
+        if env.me == ROOT || *self.received_count > 0 {
             parts.gauge("deficit", PartItem::new(self.deficit), (self.deficit.into(), 0), None);
         } else {
             parts.keep_room();

@@ -4,7 +4,7 @@ use super::*;
 use crate::algorithms::time::parts::{TURN_MICROS, timestamps};
 use crate::algorithms::time::signed_duration_text;
 use crate::algorithms::time::words::{EVENT_PHASES, SEND};
-use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
+use crate::sim::{NetworkLayout, PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for HybridClock {
     const TAKEAWAY: &'static str = "Hybrid timestamps respect causality and still stay close to physical time.";
@@ -13,6 +13,7 @@ impl Appearance for HybridClock {
 
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
+        .layout(NetworkLayout::Rows, &[""])
         // The skew exceeds a message delay, so the counter rises, and ε leaves room for a jump of 100 ms.
         .playground(
             PlaygroundSpec::new()
@@ -52,9 +53,12 @@ impl Appearance for HybridClock {
     }
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts.place(0);
         parts.clock(env.clock.0 as i64, TURN_MICROS, 0);
-        if self.pt.is_some_and(|physical| physical < self.stamp.l) {
-            parts.fill(PartItem::new("stamp is ahead").style(PartStyle::Active).symbol(PartSymbol::Up));
+        if let Some(physical) = self.pt.filter(|physical| *physical < self.stamp.l) {
+            parts.fill(
+                PartItem::new(format!("clock read only {physical}")).style(PartStyle::Active).symbol(PartSymbol::Up),
+            );
         }
     }
 
