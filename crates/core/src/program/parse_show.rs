@@ -62,7 +62,7 @@ fn parse_column(program: &mut Definition, cursor: &mut Cursor<'_, '_>, owner: Ow
         match style {
             Some(CellStyle::Queue | CellStyle::Log | CellStyle::Slots) => prefix = cursor.eat_text(),
             Some(_) => {}
-            None => return fail(location, unknown_style(phrase, is_about_me)),
+            None => return fail(location, unknown_style(phrase, is_about_me && cursor.eat_quoted().is_some())),
         }
     }
     let condition = parse_condition(cursor)?;
@@ -81,16 +81,15 @@ fn parse_column(program: &mut Definition, cursor: &mut Cursor<'_, '_>, owner: Ow
     push_bounded(if is_caption { &mut program.lane_captions } else { &mut program.columns }, column, label.location)
 }
 
-/// The error for a word after `as`. It's probably a misspelled part, or else the style of a fill or a column.
-fn unknown_style(phrase: String, is_about_me: bool) -> ErrorKind {
+/// The error for a word after `as`. Unless it's the style of a fill, it may be a misspelled part.
+fn unknown_style(phrase: String, is_fill: bool) -> ErrorKind {
+    if is_fill {
+        return ErrorKind::UnknownPhrase { phrase, of: "style", known: join_names(STYLES) };
+    }
     if let near @ Some(_) = nearest_name(&phrase, PART_KINDS.iter().map(|(name, _)| *name)) {
         return ErrorKind::UnknownName { of: "part", name: phrase, near };
     }
-    let known = if is_about_me {
-        join_names(STYLES)
-    } else {
-        [join_names(ROLE_STYLES), join_names(CELL_STYLES), join_names(&PART_KINDS[1..])].join(", ")
-    };
+    let known = [join_names(ROLE_STYLES), join_names(CELL_STYLES), join_names(&PART_KINDS[1..])].join(", ");
     ErrorKind::UnknownPhrase { phrase, of: "style", known }
 }
 
