@@ -4,12 +4,13 @@ use orrery_core::internal::{Amount, Measurements, Series, Window, duration_text}
 
 use super::axis::{ValueRange, value_axis};
 use super::choices::BarChoice;
-use super::style::{BASELINE, Labels, TICK, VALUE, capitalized, width};
+use super::style::{BASELINE, Labels, TICK, VALUE, width};
 use crate::model::Time;
 use crate::scene::draw::display_list::{DisplayList, DrawItem, Fill, Text};
 use crate::scene::draw::path::{Rect, pt};
 use crate::scene::draw::text::{FontTable, fit_name};
 use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::words::sentence::capital;
 use crate::sim::MeasureKind;
 
 /// Up to this many bars are rows with their own labels. More than that are columns.
@@ -70,9 +71,9 @@ impl Bars {
         let (series, divisor) = (&run.series[choice.measure], choice.divisor.map(|index| run.series[index].clone()));
         let title = match &divisor {
             _ if !choice.title.is_empty() => choice.title.clone(),
-            Some(divisor) => capitalized(&format!("{} divided by {}", series.label(), divisor.label())),
-            None if series.measure.kind == MeasureKind::Latency => capitalized(&series.label()) + ", shortest first",
-            None => capitalized(&series.label()),
+            Some(divisor) => capital(&format!("{} divided by {}", series.label(), divisor.label())),
+            None if series.measure.kind == MeasureKind::Latency => capital(&series.label()) + ", shortest first",
+            None => capital(&series.label()),
         };
         if series.measure.kind == MeasureKind::Latency {
             let batches = batches(series);

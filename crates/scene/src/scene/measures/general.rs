@@ -6,12 +6,12 @@ use orrery_core::internal::{Amount, with_process_names};
 
 use super::axis::ValueRange;
 use super::panels::{Curve, Form, Lane, MAX_DEFAULT_LANES, Panel, TimeCharts};
-use super::style::capitalized;
 use crate::model::{Map, ProcessId, RoleStyle, Set, Time};
 use crate::scene::draw::theme::Hue;
 use crate::scene::input::palette::Palette;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::words::generic::message_name;
+use crate::scene::words::sentence::capital;
 use crate::sim::{EventKind, PendingEvent, World, flags};
 
 const MAX_SAMPLES: u32 = 128;
@@ -72,7 +72,7 @@ impl RunSamples {
             panels.push(panel("Waiting clients", vec![curve], Vec::new()));
         }
         let own = algorithm.charted().iter().enumerate();
-        panels.extend(own.map(|(index, name)| self.own_panel(input.process_count(), index, &capitalized(name))));
+        panels.extend(own.map(|(index, name)| self.own_panel(input.process_count(), index, &capital(name))));
         panels
     }
 

@@ -7,9 +7,10 @@ use orrery_core::internal::{
 use super::axis::ValueRange;
 use super::bars::Bars;
 use super::choices::ChartChoices;
-use super::style::{self, capitalized, measure_label};
+use super::style::{self, measure_label};
 use crate::model::{ProcessId, SECOND, Time};
 use crate::scene::draw::theme::Hue;
+use crate::scene::words::sentence::capital;
 use crate::sim::MeasureKind;
 
 /// The number of processes up to which a gauge gets a lane for each of them by default.
@@ -181,7 +182,7 @@ impl TimeCharts {
     /// the median.
     pub fn value(&self, label: &str, at: Time) -> Option<Amount> {
         self.panels.iter().find_map(|panel| match panel.is_duration {
-            true => panel.curves.first().filter(|_| panel.title == capitalized(label))?.value_at(at),
+            true => panel.curves.first().filter(|_| panel.title == capital(label))?.value_at(at),
             false => panel.curves.iter().find(|curve| curve.label == label)?.value_at(at),
         })
     }
@@ -301,7 +302,7 @@ fn panel(run: &Measurements, subject: &Subject, runs: &[&Measurements], end: Tim
         series.by_process().into_iter().map(lane).collect()
     };
     let titled = |series: &Series, suffix: &str| Panel {
-        title: capitalized(&measure_label(&series.measure)) + suffix,
+        title: capital(&measure_label(&series.measure)) + suffix,
         is_duration: series.measure.is_duration,
         ..Panel::default()
     };
@@ -362,7 +363,7 @@ fn rates(counters: &[&Series], buckets: Buckets) -> (String, Vec<Curve>) {
         Curve { is_filled, ..Curve::new(measure_label(&series.measure), hue, Form::Steps, points) }
     };
     let title = match counters {
-        [only] => format!("{} per second", capitalized(&measure_label(&only.measure))),
+        [only] => format!("{} per second", capital(&measure_label(&only.measure))),
         _ => "Per second".to_owned(),
     };
     (title, counters.iter().zip(style::hues(&names)).map(curve).collect())

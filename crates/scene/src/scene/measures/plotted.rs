@@ -2,7 +2,8 @@
 
 use orrery_core::internal::{Amount, RunSummary, Spread, Statistic, SweepPoint};
 
-use super::style::{capitalized, is_plural, measure_label, names_a_rate, spaced};
+use super::style::{is_plural, measure_label, names_a_rate, spaced};
+use crate::scene::words::sentence::capital;
 use crate::sim::{Measure, MeasureKind};
 
 /// What a sweep's chart shows: a measure, and those of its statistics that share an axis.
@@ -74,7 +75,7 @@ impl Plotted {
     }
 
     pub fn title(&self) -> String {
-        let name = capitalized(&measure_label(&self.measure));
+        let name = capital(&measure_label(&self.measure));
         match (&self.divisor, &self.statistics[..]) {
             (Some(divisor), _) if divisor.is_percent => format!("{name}, as a percentage of {}", spaced(&divisor.name)),
             (Some(divisor), _) => format!("{name}, divided by {}", spaced(&divisor.name)),

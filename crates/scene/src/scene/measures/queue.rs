@@ -2,11 +2,12 @@
 
 use orrery_core::internal::Amount;
 
-use super::style::{self, Labels, TICK, TITLE, VALUE, capitalized, width};
+use super::style::{self, Labels, TICK, TITLE, VALUE, width};
 use crate::scene::draw::display_list::{DisplayList, DrawItem, Fill, Stroke, Text};
 use crate::scene::draw::path::{Path, Rect, pt};
 use crate::scene::draw::text::{Font, FontTable, fit, fit_name};
 use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::words::sentence::capital;
 
 /// Up to this many queues are drawn entry by entry. With more, each is a bar.
 const MAX_ROWS: usize = 10;
@@ -36,7 +37,7 @@ pub fn queue_picture(
     let mut list = DisplayList::new(full_width, 0.0);
     let total = Amount::whole(queues.iter().fold(0_u64, |sum, queue| sum.saturating_add(queue.length)));
     let amount = format!("{} {}", total.text(false), noun(total).unwrap_or_else(|| "waiting".to_owned()));
-    let title = format!("{}: {amount}{}", capitalized(name), if queues.len() > 1 { " in total" } else { "" });
+    let title = format!("{}: {amount}{}", capital(name), if queues.len() > 1 { " in total" } else { "" });
     list.text(Text::new(fit(&FontTable, &title, TITLE, full_width), pt(0.0, 15.0), TITLE, Tone::Ink0));
     let mut kinds: Vec<&str> = queues.iter().flat_map(|queue| &queue.kinds).map(String::as_str).collect();
     kinds.sort_unstable();

@@ -2,8 +2,9 @@
 
 use orrery_core::internal::{Amount, SweptSetting};
 
-use super::style::{capitalized, sentence_case, spaced};
+use super::style::{sentence_case, spaced};
 use crate::model::MILLISECOND;
+use crate::scene::words::sentence::capital;
 
 /// What follows the values of a setting, or replaces them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -36,7 +37,7 @@ pub struct SettingStyle {
 impl SettingStyle {
     pub fn label(&self) -> String {
         match (&self.setting, &self.unit) {
-            (SweptSetting::Processes, Unit::Words { plural, .. }) => capitalized(plural),
+            (SweptSetting::Processes, Unit::Words { plural, .. }) => capital(plural),
             (setting, _) => sentence_case(setting.name()),
         }
     }
@@ -90,7 +91,7 @@ impl SettingStyle {
 
     /// Whether the label already says what the values count, as "Requests" does.
     pub fn is_named_by_unit(&self) -> bool {
-        matches!(&self.unit, Unit::Words { plural, .. } if capitalized(plural) == self.label())
+        matches!(&self.unit, Unit::Words { plural, .. } if capital(plural) == self.label())
     }
 
     /// The words after "with", such as "load = 90%" or "100 shards".

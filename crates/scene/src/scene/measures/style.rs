@@ -76,11 +76,6 @@ pub fn sentence_case(name: &str) -> String {
     capital(&spaced(name))
 }
 
-pub fn capitalized(text: &str) -> String {
-    let mut letters = text.chars();
-    letters.next().map_or(String::new(), |first| first.to_uppercase().chain(letters).collect())
-}
-
 /// Writes labels unless they would cover one another or leave the picture.
 #[derive(Default)]
 pub struct Labels(Vec<Rect>);
