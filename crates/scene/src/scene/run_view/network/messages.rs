@@ -319,10 +319,23 @@ impl Network<'_> {
             && (capsules.clone().count() >= MAX_LIVE_CAPSULES || capsules.any(is_twin))
     }
 
+    /// The place and the age of a lost message's cross. It keeps clear of a crashed receiver's badge and caption.
+    fn cross_of(&self, flight: &Flight) -> Option<(Point, f32)> {
+        let Stage::Lost(age) = flight.stage else { return None };
+        let way = self.way(&flight.row, Point::default());
+        let length = way.from.distance(way.to).max(1.0) / self.layout.scale();
+        let places = [26.0, 60.0, 100.0].map(|gap| way.at(flight.progress.min((1.0 - gap / length).max(0.5))));
+        let free = places.into_iter().find(|at| self.labels.is_free(&Rect::centred(*at, 16.0, 16.0), 0.0));
+        Some((free.unwrap_or(places[0]), age))
+    }
+
     pub(super) fn draw_messages(&mut self, list: &mut DisplayList, flights: &[Flight]) {
         let (scale, is_too_fast) = (self.layout.scale(), self.is_too_fast());
         let trail_length = if self.layout.is_crowd { 30.0 } else { 14.0 };
         let (mut marks, mut named, mut labels) = (Vec::new(), Vec::new(), Vec::new());
+        // The crosses get their places first, so that a passing capsule doesn't make them jump.
+        let past = flights.iter().filter(|flight| !flight.is_current && !is_too_fast);
+        let crosses: Vec<(Point, f32)> = past.filter_map(|flight| self.cross_of(flight)).collect();
         for Placed { flight, way, area, text, .. } in self.place_messages(flights) {
             let size = if text.is_some() { pt(area.w, area.h) } else { pt(10.0, 10.0) * scale };
             if text.is_some() || self.is_stepped() {
@@ -360,16 +373,8 @@ impl Network<'_> {
             }
             marks.push((flight, area, text, along.perp()));
         }
-        for flight in flights.iter().filter(|flight| !flight.is_current && !is_too_fast) {
-            if let Stage::Lost(age) = flight.stage {
-                // The cross keeps clear of the badge of a crashed receiver, and of its caption.
-                let way = self.way(&flight.row, Point::default());
-                let length = way.from.distance(way.to).max(1.0);
-                let places =
-                    [26.0, 60.0, 100.0].map(|gap| way.at(flight.progress.min((1.0 - gap * scale / length).max(0.5))));
-                let free = places.into_iter().find(|at| self.labels.is_free(&Rect::centred(*at, 16.0, 16.0), 0.0));
-                self.draw_cross(list, free.unwrap_or(places[0]), age);
-            }
+        for (at, age) in crosses {
+            self.draw_cross(list, at, age);
         }
         // Capsules and labels go on top of the crosses and the dots.
         for (flight, area, ..) in marks.iter().filter(|mark| mark.2.is_none()) {
