@@ -66,11 +66,12 @@ impl Appearance for BenOr {
         let coins = all.ghost().coins.0.get(&process).map_or(&[][..], Vec::as_slice);
         let bit = |value: u32| PartItem::new(value).color(value);
 
-        // The input goes once the observer may have forgotten the flips that followed it.
-        let mut items = Vec::new();
-        if coins.len() < properties::MAX_COINS {
-            items.push(bit(u32::from(process.0 < all.options().ones)).under("input"));
-        }
+        // The input gives way to dots once the observer may have forgotten the flips that followed it.
+        let mut items = vec![if coins.len() < properties::MAX_COINS {
+            bit(u32::from(process.0 < all.options().ones)).under("input")
+        } else {
+            PartItem::new("…").under("earlier")
+        }];
         items.extend(coins.iter().map(|value| bit(*value).under("coin flip")));
         items.push(match state.decided {
             Some(value) => bit(value).under("decision").symbol(PartSymbol::Check),

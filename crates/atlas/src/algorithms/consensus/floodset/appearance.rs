@@ -48,7 +48,7 @@ impl Appearance for FloodSet {
         let item = |value: &u32| {
             if !self.values.contains(value) {
                 PartItem::new("").style(PartStyle::Faint).pending(true)
-            } else if *value == inputs.iter().next().copied().unwrap_or_default() {
+            } else if Some(*value) == smallest {
                 PartItem::new(value).color(value_color(*value))
             } else {
                 PartItem::new(value)

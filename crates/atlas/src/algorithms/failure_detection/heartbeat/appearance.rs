@@ -50,13 +50,13 @@ impl Appearance for Heartbeat {
     }
 
     fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
-        // Every false alarm lengthens the bar of an adaptive detector.
+        // Every retracted suspicion lengthens the bar of an adaptive detector.
         let timeout = self.longest_timeout();
         let style = if timeout > options.timeout { PartStyle::Active } else { PartStyle::Plain };
         let scale = timeout.max(2 * options.timeout).cast_signed();
         parts.gauge("timeout", PartItem::new(Time(timeout)).style(style), (timeout.cast_signed(), scale), None);
         if self.mistakes > 0 {
-            let noun = if self.mistakes == 1 { "false alarm" } else { "false alarms" };
+            let noun = if self.mistakes == 1 { "retraction" } else { "retractions" };
             let mistakes = PartItem::new(format!("{} {noun}", self.mistakes));
             parts.fill(mistakes.style(PartStyle::Active).symbol(PartSymbol::Alert));
         }
