@@ -26,8 +26,19 @@ const MIN_FLIGHT_SECONDS: f32 = 0.1;
 /// A link glows more with each such flight, up to this many.
 const MAX_GLOW_LAYERS: usize = 3;
 /// Where a capsule of the current step looks for room: ahead and to the right, in multiples of its height.
-const SHIFTS: [(f32, f32); 9] =
-    [(0.0, 0.0), (1.0, 0.0), (0.0, 1.0), (1.0, 1.0), (-1.0, 0.0), (0.0, -1.0), (1.5, 1.5), (0.0, 2.0), (0.0, 3.0)];
+const SHIFTS: [(f32, f32); 11] = [
+    (0.0, 0.0),
+    (1.0, 0.0),
+    (0.0, 1.0),
+    (1.0, 1.0),
+    (-1.0, 0.0),
+    (0.0, -1.0),
+    (1.5, 1.5),
+    (0.0, 2.0),
+    (0.0, 3.0),
+    (2.0, 1.0),
+    (2.5, 2.0),
+];
 
 /// If none of those is free, the capsule of a message that was just lost backs up along its link.
 const LOST_SHIFTS: [(f32, f32); 2] = [(-2.0, 0.0), (-3.5, 0.0)];

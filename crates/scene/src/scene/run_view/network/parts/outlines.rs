@@ -4,7 +4,7 @@ use orrery_core::internal::{PartForm, compact_sort};
 
 use super::look::{hue_of, with_hue};
 use crate::model::ProcessId;
-use crate::scene::draw::display_list::{DisplayList, Fill};
+use crate::scene::draw::display_list::{DisplayList, Fill, Stroke};
 use crate::scene::draw::path::{Path, Point, Rect, pt, segment_distance};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::run_view::legend::Symbol;
@@ -55,11 +55,15 @@ impl Network<'_> {
         }
 
         // A band is wider than the later ones that it overlaps, so that all of them show.
+        let mut ends = Vec::new();
         for (index, band) in bands.iter().enumerate() {
             let overlaps = |later: &&Band| later.members.iter().any(|member| band.members.contains(member));
             let nesting = bands[index + 1..].iter().filter(overlaps).count() as f32;
             let radius = self.layout.outer_radius() + (4.0 + 5.0 * nesting) * self.layout.scale();
             let spine = self.spine(&band.members);
+            if nesting > 0.0 {
+                ends.extend(round_ends(&spine, radius + 0.9).map(|end| (end, band.hue)));
+            }
             for (tone, radius) in [(Tone::Hue(band.hue), radius + 1.75), (Tone::Wash(band.hue), radius)] {
                 for &(from, to) in &spine {
                     list.circle(to, radius, Some(Fill::Solid(tone)), None);
@@ -75,6 +79,11 @@ impl Network<'_> {
                     }
                 }
             }
+        }
+
+        // A later band may have covered the end of an earlier one, which shows where the two overlap.
+        for (end, hue) in ends {
+            list.polyline(end, Stroke::new(Tone::Hue(hue), 1.75));
         }
         bands
     }
@@ -137,4 +146,15 @@ impl Network<'_> {
             }
         }
     }
+}
+
+/// The half circle around each point at which a band's middle line ends.
+fn round_ends(spine: &[(Point, Point)], radius: f32) -> impl Iterator<Item = Vec<Point>> {
+    let links = spine.iter().filter(|(from, to)| from != to).flat_map(|&(from, to)| [(from, to), (to, from)]);
+    let all = links.clone();
+    links.filter(move |(_, end)| all.clone().filter(|(_, other)| other == end).count() == 1).map(move |(from, end)| {
+        let ahead = (end - from).unit() * radius;
+        let turns = (0..=16_u8).map(|step| Point::at_turn(f32::from(step) / 32.0));
+        turns.map(|turn| end + ahead * turn.x + ahead.perp() * turn.y).collect()
+    })
 }
