@@ -211,7 +211,7 @@ pub fn parse_part(
 
 pub fn parse_condition(cursor: &mut Cursor<'_, '_>) -> ParseResult<Option<Expr>> {
     if cursor.peek() == Some(Token::Name("if")) {
-        return fail(cursor.location(), Problem::Message("this condition starts with “when” instead of “if”"));
+        return fail(cursor.location(), Problem::Message("write “when” here instead of “if”"));
     }
     if cursor.eat("when") { cursor.parse_expr().map(Some) } else { Ok(None) }
 }
