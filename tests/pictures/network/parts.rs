@@ -70,8 +70,12 @@ fn calls(count: u32, gap_ms: u32) -> String {
 
 #[test]
 fn the_pictured_algorithms_look_as_they_did() {
-    let moments =
-        [("retry-storm", "quick-storm", 457), ("berkeley", "wild-clock", 10), ("heartbeat-fd", "slow-answer", 53)];
+    let moments = [
+        ("retry-storm", "quick-storm", 457),
+        ("berkeley", "wild-clock", 10),
+        ("heartbeat-fd", "slow-answer", 53),
+        ("paxos", "acceptor-returns", 21),
+    ];
     for (algorithm, scenario, event) in moments {
         let picture = at_end_of(algorithm, scenario, event);
         golden(&format!("parts-{algorithm}.svg"), &svg(&picture.list, Theme::Light, &SvgOptions::default()));
