@@ -31,7 +31,8 @@ pub(super) fn declare(process: &ThreePhaseCommit, parts: &mut ProcessParts) {
             if index < reached { item.color(color) } else { item.style(PartStyle::Faint).pending(true) }
         });
     if process.state == Phase::Aborted {
-        parts.cells("", [PartItem::new("abort").color(1)].into_iter().chain(phases.skip(1)));
+        // An abort leaves the track, and the state doesn’t say at which phase.
+        parts.cells("", [PartItem::new("abort").color(1)]);
     } else {
         parts.cells("", phases);
     }

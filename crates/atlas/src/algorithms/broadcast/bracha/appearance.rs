@@ -5,7 +5,7 @@ use orrery_core::internal::{Repetition, kept_in_experiments, view_with_instances
 use super::*;
 use crate::algorithms::broadcast::words::DELIVERING;
 use crate::algorithms::replication::parts::value_color;
-use crate::sim::{NetworkLayout, PartItem, PartSymbol, ProcessParts};
+use crate::sim::{Claim, NetworkLayout, PartItem, PartSymbol, ProcessParts, StatePicture};
 use words::{ECHOING, READYING, SENDING};
 
 const REPETITION: Repetition =
@@ -16,8 +16,9 @@ impl Appearance for Bracha {
         "With 3f + 1 processes, ECHO and READY quorums prevent a Byzantine sender from causing a split.";
     const NEXT: &'static str = "pbft";
     const VIEW: ViewSpec = view_with_instances(&REPETITION)
+        .picture("Quorums")
         .settings(include_str!("settings.tsv"))
-        .layout(NetworkLayout::Rows, &[""])
+        .layout(NetworkLayout::Circle, &["", ""])
         .playground(kept_in_experiments(
             &["broadcasts"],
             PlaygroundSpec::new().parameters(&[("broadcasts", 100)]).manual().opening(&[(1, A, "broadcast")]),
@@ -43,33 +44,31 @@ impl Appearance for Bracha {
         ])
         .scenarios(&[ScenarioView::of(&["no-ready"]).columns(&["echoes", "delivered"])]);
 
-    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
-        parts.place(0);
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts.place(u32::from(!self.is_sender || env.process_count <= 3));
         let colored = |text: String, value: Content| PartItem::new(text).color(value_color(value));
         if let Some(value) = self.delivered {
             parts.fill(colored(format!("delivered {value}"), value).symbol(PartSymbol::Check));
         } else if let Some(value) = self.sent_ready {
             parts.fill(colored(format!("ready for {value}"), value).symbol(PartSymbol::Flag));
         }
+    }
 
-        let from_each = |values: &Map<ProcessId, Content>| -> Vec<PartItem> {
-            let cell = |sender: ProcessId| match values.get(&sender) {
-                Some(value) => colored(value.to_string(), *value).under(sender),
-                None => PartItem::new("").under(sender).pending(true),
-            };
-            ProcessId::all(env.process_count).map(cell).collect()
-        };
-        parts.cells("echoes", from_each(&self.echoes));
-        if !options.no_ready {
-            let leading = self.readies.values().copied().max_by_key(|value| count_senders(&self.readies, *value));
-            let ready = self.readies.iter().filter(|(_, value)| Some(**value) == leading).map(|(sender, _)| *sender);
-            parts.votes(
-                "ready",
-                ready,
-                ProcessId::all(env.process_count),
-                2 * u32::from(max_faulty(env.process_count)) + 1,
-            );
+    /// An arrow from the sender shows the value that each process got from it.
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        if process != SENDER {
+            return;
         }
+        for (receiver, state) in all.live().filter(|(receiver, _)| *receiver != SENDER) {
+            if let Some(value) = state.sent_echo {
+                let tag = PartItem::new(format!("sent {value}")).color(value_color(value));
+                parts.belief(receiver, tag, Claim::Unjudged);
+            }
+        }
+    }
+
+    fn state_picture(view: &GlobalState<'_, Self>) -> Option<StatePicture> {
+        Some(super::picture::draw(view))
     }
 
     fn role(&self) -> Role {
@@ -131,7 +130,7 @@ impl Appearance for Bracha {
     }
 }
 
-fn ready_quorum(process_count: u16) -> u16 {
+pub(super) fn ready_quorum(process_count: u16) -> u16 {
     2 * max_faulty(process_count) + 1
 }
 

@@ -9,6 +9,7 @@
 mod appearance;
 mod card;
 mod label;
+mod picture;
 mod properties;
 mod reason;
 mod words;

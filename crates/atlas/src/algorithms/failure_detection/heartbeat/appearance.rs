@@ -2,13 +2,14 @@
 
 use super::*;
 use crate::algorithms::parts::suspicions;
-use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts, StatePicture};
 
 impl Appearance for Heartbeat {
     const TAKEAWAY: &'static str = "No timeout can tell a crashed process from a slow one.";
     const NEXT: &'static str = "phi-accrual";
 
     const VIEW: ViewSpec = ViewSpec::new()
+        .picture("Timeouts")
         .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().parameters(&[("class", 1)]))
         .columns(&[
@@ -50,24 +51,24 @@ impl Appearance for Heartbeat {
     }
 
     fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
-        // Every retracted suspicion lengthens the bar of an adaptive detector.
+        // The timeout is only worth a look once a retracted suspicion has lengthened it.
         let timeout = self.longest_timeout();
-        let style = if timeout > options.timeout { PartStyle::Active } else { PartStyle::Plain };
-        let scale = timeout.max(2 * options.timeout).cast_signed();
-        parts.gauge("timeout", PartItem::new(Time(timeout)).style(style), (timeout.cast_signed(), scale), None);
+        if timeout > options.timeout {
+            let item = PartItem::new(Time(timeout)).style(PartStyle::Active);
+            parts.gauge("timeout", item, (timeout.cast_signed(), 0), None);
+        } else {
+            parts.keep_room();
+        }
         if self.mistakes > 0 {
             let noun = if self.mistakes == 1 { "retraction" } else { "retractions" };
             let mistakes = PartItem::new(format!("{} {noun}", self.mistakes));
             parts.fill(mistakes.style(PartStyle::Active).symbol(PartSymbol::Alert));
         }
-
-        // Only the suspected processes get a cell, so that punctual ones don't hide them.
-        let last_heard = |other: &ProcessId| {
-            let round = self.last.get(other).map_or_else(|| "none".to_owned(), |round| format!("#{round}"));
-            PartItem::new(other).under(round).style(PartStyle::Waiting)
-        };
-        parts.cells(if options.push { "last beat" } else { "last ACK" }, self.suspected.keys().map(last_heard));
         suspicions(parts, self.suspected.keys().copied());
+    }
+
+    fn state_picture(view: &GlobalState<'_, Self>) -> Option<StatePicture> {
+        Some(super::picture::draw(view))
     }
 
     fn role(&self) -> Role {

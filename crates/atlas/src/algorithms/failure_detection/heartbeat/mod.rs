@@ -8,6 +8,7 @@
 mod appearance;
 mod card;
 pub(in crate::algorithms) mod label;
+mod picture;
 mod properties;
 pub(in crate::algorithms) mod reason;
 mod words;

@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::sim::{NetworkLayout, PartItem, PartStyle, PartSymbol, ProcessParts};
+use crate::sim::{Claim, NetworkLayout, PartItem, PartStyle, PartSymbol, ProcessParts};
 
 /// The processes that are further from the root share this row.
 const LAST_ROW: u32 = 3;
@@ -67,10 +67,10 @@ impl Appearance for DijkstraScholten {
             parts.fill(PartItem::new("left the tree").style(PartStyle::Good));
         }
 
-        if self.engaged {
-            parts.outline(PartItem::new("still in the tree").style(PartStyle::Waiting), [env.me]);
+        if let Some(parent) = self.parent {
+            parts.belief(parent, PartItem::new("owes a SIGNAL").style(PartStyle::Waiting), Claim::Unjudged);
         }
-        if env.me == ROOT || *self.received_count > 0 {
+        if env.me == ROOT || self.deficit > 0 {
             parts.gauge("deficit", PartItem::new(self.deficit), (self.deficit.into(), 0), None);
         } else {
             parts.keep_room();
@@ -80,6 +80,19 @@ impl Appearance for DijkstraScholten {
     fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
         if process == ROOT && properties::no_false_termination(all).is_some() {
             parts.fill(PartItem::new("announced too early").style(PartStyle::Bad));
+        }
+
+        // The edge of a process that has left stays, so that you can still see the tree that has shrunk.
+        let parents = &all.ghost().0;
+        if let Some((parent, true)) = parents.get(&process) {
+            parts.belief(*parent, PartItem::new("signaled").style(PartStyle::Good), Claim::Unjudged);
+        }
+
+        // A crashed child has forgotten its parent, so the parent draws that edge.
+        for (child, edge) in parents.iter() {
+            if *edge == (process, false) && !all.is_up(*child) {
+                parts.belief(*child, PartItem::new("no SIGNAL").style(PartStyle::Bad), Claim::Unjudged);
+            }
         }
     }
 

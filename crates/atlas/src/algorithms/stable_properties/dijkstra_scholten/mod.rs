@@ -96,7 +96,8 @@ impl Algorithm for DijkstraScholten {
     type Indication = Indication;
     type Stable = (); // Nobody crashes.
     type Options = Options;
-    type Ghost = ();
+    /// For the picture: the latest parent of each process in the current computation, and whether it has signaled it.
+    type Ghost = Unhashed<Map<ProcessId, (ProcessId, bool)>>;
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints { random_reaches_state: false, ..Hints::DEFAULT };
@@ -136,6 +137,19 @@ impl Algorithm for DijkstraScholten {
 
     fn properties() -> &'static [Property<Self>] {
         properties::all()
+    }
+
+    fn observe(parents: &mut Self::Ghost, process: ProcessId, _: &Self, indication: &Indication) {
+        match indication {
+            Indication::Begun => parents.0 = Map::new(),
+            Indication::Engaged(parent) => _ = parents.0.insert(process, (*parent, false)),
+            Indication::Left => {
+                if let Some((_, has_signaled)) = parents.0.get_mut(&process) {
+                    *has_signaled = true;
+                }
+            }
+            Indication::Terminated => {}
+        }
     }
 }
 
