@@ -67,8 +67,11 @@ impl Appearance for DijkstraScholten {
             parts.fill(PartItem::new("left the tree").style(PartStyle::Good));
         }
 
+        // The edge of a process that has left stays, so that you can still see the tree that has shrunk.
         if let Some(parent) = self.parent {
             parts.belief(parent, PartItem::new("owes a SIGNAL").style(PartStyle::Waiting), Claim::Unjudged);
+        } else if let Some(parent) = self.last_parent.0 {
+            parts.belief(parent, PartItem::new("signaled").style(PartStyle::Good), Claim::Unjudged);
         }
         if env.me == ROOT || self.deficit > 0 {
             parts.gauge("deficit", PartItem::new(self.deficit), (self.deficit.into(), 0), None);
@@ -80,19 +83,6 @@ impl Appearance for DijkstraScholten {
     fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
         if process == ROOT && properties::no_false_termination(all).is_some() {
             parts.fill(PartItem::new("announced too early").style(PartStyle::Bad));
-        }
-
-        // The edge of a process that has left stays, so that you can still see the tree that has shrunk.
-        let parents = &all.ghost().0;
-        if let Some((parent, true)) = parents.get(&process) {
-            parts.belief(*parent, PartItem::new("signaled").style(PartStyle::Good), Claim::Unjudged);
-        }
-
-        // A crashed child has forgotten its parent, so the parent draws that edge.
-        for (child, edge) in parents.iter() {
-            if *edge == (process, false) && !all.is_up(*child) {
-                parts.belief(*child, PartItem::new("no SIGNAL").style(PartStyle::Bad), Claim::Unjudged);
-            }
         }
     }
 

@@ -38,6 +38,9 @@ pub struct DijkstraScholten {
     sent_count: Undigested<u32>,
     #[variable(skip)]
     received_count: Undigested<u32>,
+    /// For the picture: its latest parent, even after it has left the tree.
+    #[variable(skip)]
+    last_parent: Unhashed<Option<ProcessId>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
@@ -96,8 +99,7 @@ impl Algorithm for DijkstraScholten {
     type Indication = Indication;
     type Stable = (); // Nobody crashes.
     type Options = Options;
-    /// For the picture: the latest parent of each process in the current computation, and whether it has signaled it.
-    type Ghost = Unhashed<Map<ProcessId, (ProcessId, bool)>>;
+    type Ghost = ();
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints { random_reaches_state: false, ..Hints::DEFAULT };
@@ -138,19 +140,6 @@ impl Algorithm for DijkstraScholten {
     fn properties() -> &'static [Property<Self>] {
         properties::all()
     }
-
-    fn observe(parents: &mut Self::Ghost, process: ProcessId, _: &Self, indication: &Indication) {
-        match indication {
-            Indication::Begun => parents.0 = Map::new(),
-            Indication::Engaged(parent) => _ = parents.0.insert(process, (*parent, false)),
-            Indication::Left => {
-                if let Some((_, has_signaled)) = parents.0.get_mut(&process) {
-                    *has_signaled = true;
-                }
-            }
-            Indication::Terminated => {}
-        }
-    }
 }
 
 impl DijkstraScholten {
@@ -169,6 +158,7 @@ impl DijkstraScholten {
         } else {
             ctx.step(label::ENGAGE);
             self.parent = Some(from);
+            self.last_parent.0 = self.parent;
             ctx.indicate(Indication::Engaged(from));
         }
         self.engaged = true;
