@@ -4,7 +4,7 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import UPNG from "upng-js";
 import { open, painted, start } from "./harness.mjs";
-import { clickButton, elapse, openPlayground } from "./live.mjs";
+import { clickButton, elapse, headline, openPlayground } from "./live.mjs";
 
 const FOLDER = process.argv[2];
 const SIZES = [
@@ -30,35 +30,47 @@ async function photograph(name, { page, context, faults }) {
   await context.close();
 }
 
-/** The buttons that are clicked in the README's moving picture, each with the seconds that follow. */
-const MOVES = [
-  [/^Write/, 4],
-  [/^Partition/, 2],
-  [/^Write/, 14],
-  [/^Heal/, 6],
-];
+/** The README's animation plays this algorithm's first experiment, until the headline announces its ending. */
+const FILM = { algorithm: "retry-storm", ending: /the outage continues/, width: 1200, height: 600 };
+/** Each frame of the film shows this many seconds of the page in a tenth of a second. */
+const FRAME_SECONDS = 0.2;
+const MAX_FRAMES = 400;
+/** The algorithms in the strip below the animation. */
+const STRIP = ["consistent-hashing", "rumor-mongering", "berkeley", "raft"];
 
-/** Records Raft's playground as an animated PNG, at twice its speed. */
-async function filmPlayground(site) {
-  const [width, height, frames] = [1200, 620, []];
-  const { page, context } = await openPlayground(site, "raft", { width, height });
-  await elapse(page, 14);
-  for (const [button, seconds] of MOVES) {
-    await clickButton(page, button);
-    for (let frame = 0; frame < 5 * seconds; frame++) {
-      await elapse(page, 0.2);
-      frames.push(UPNG.toRGBA8(UPNG.decode(await page.screenshot()))[0]);
-    }
+/** Records the experiment as an animated PNG, which rests on the ending before it starts again. */
+async function filmExperiment(site) {
+  const { algorithm, ending, width, height } = FILM;
+  const { page, context } = await openPlayground(site, algorithm, { width, height });
+  await clickButton(page, /^Try this/);
+  await page.mouse.move(0, 0);
+  const frames = [];
+  while (!ending.test(await headline(page))) {
+    if (frames.length === MAX_FRAMES) throw new Error(`the experiment never said ${ending}; update FILM in screenshots.mjs`);
+    await elapse(page, FRAME_SECONDS);
+    frames.push(UPNG.toRGBA8(UPNG.decode(await page.screenshot()))[0]);
   }
   await context.close();
-  const delays = frames.map(() => 100);
+
+  const delays = frames.map((_, index) => (index === frames.length - 1 ? 4000 : 100));
   await writeFile(join(FOLDER, "playground.png"), Buffer.from(UPNG.encode(frames, width, height, 64, delays)));
+}
+
+/** Photographs four of the gallery's thumbnails, in the row where the gallery has its largest ones. */
+async function photographStrip(site) {
+  const { page, context } = await open(site, { width: 1498, height: 600, view: null, wait: false, path: "/guides/" });
+  const row = page.locator(".suggested");
+  await row.evaluate((row, ids) => row.replaceChildren(...ids.map((id) => row.ownerDocument.querySelector(`.tiles [data-id="${id}"]`))), STRIP);
+  await page.evaluate(() => document.fonts.ready);
+  await row.screenshot({ path: join(FOLDER, "strip.png") });
+  await context.close();
 }
 
 await mkdir(FOLDER, { recursive: true });
 const site = await start();
 try {
-  await filmPlayground(site);
+  await filmExperiment(site);
+  await photographStrip(site);
   await photograph("preview", await open(site, { width: 1200, height: 630, view: null }));
   for (const { name, height, path, scenario, event } of MANUAL) {
     const opened = await open(site, { height, path });
