@@ -32,11 +32,11 @@ async function photograph(name, { page, context, faults }) {
 
 /** The README's animation plays this algorithm's first experiment, until the headline announces its ending. */
 const FILM = { algorithm: "retry-storm", ending: /the outage continues/, width: 1200, height: 600 };
-/** Each frame of the film shows this many seconds of the page in a tenth of a second. */
+/** The film runs at the speed of the page, so that its headlines can be read. */
 const FRAME_SECONDS = 0.2;
 const MAX_FRAMES = 400;
 /** The algorithms in the strip below the animation. */
-const STRIP = ["consistent-hashing", "rumor-mongering", "berkeley", "raft"];
+const STRIP = ["consistent-hashing", "rumor-mongering", "berkeley", "paxos"];
 
 /** Records the experiment as an animated PNG, which rests on the ending before it starts again. */
 async function filmExperiment(site) {
@@ -52,7 +52,7 @@ async function filmExperiment(site) {
   }
   await context.close();
 
-  const delays = frames.map((_, index) => (index === frames.length - 1 ? 4000 : 100));
+  const delays = frames.map((_, index) => (index === frames.length - 1 ? 4000 : 1000 * FRAME_SECONDS));
   await writeFile(join(FOLDER, "playground.png"), Buffer.from(UPNG.encode(frames, width, height, 64, delays)));
 }
 
@@ -62,7 +62,9 @@ async function photographStrip(site) {
   const row = page.locator(".suggested");
   await row.evaluate((row, ids) => row.replaceChildren(...ids.map((id) => row.ownerDocument.querySelector(`.tiles [data-id="${id}"]`))), STRIP);
   await page.evaluate(() => document.fonts.ready);
-  await row.screenshot({ path: join(FOLDER, "strip.png") });
+  const { x, y, width, height } = await row.boundingBox();
+  const margin = 10;
+  await page.screenshot({ path: join(FOLDER, "strip.png"), clip: { x: x - margin, y: y - margin, width: width + 2 * margin, height: height + 2 * margin } });
   await context.close();
 }
 
