@@ -12,15 +12,13 @@ pub fn draw(view: &GlobalState<'_, Bracha>) -> StatePicture {
     let echoes_needed = echo_quorum(view.count(), view.options());
     let readies_needed = ready_quorum(view.count());
     let has_ready_phase = !view.options().no_ready;
-    let needed = if has_ready_phase {
-        format!("{readies_needed} matching READYs")
-    } else {
-        format!("{echoes_needed} matching ECHOs")
-    };
+    let (count, name) = if has_ready_phase { (readies_needed, "READY") } else { (echoes_needed, "ECHO") };
+    let needed = if count == 1 { format!("one {name}") } else { format!("{count} matching {name}s") };
     let caption = format!("Each correct process needs {needed} to deliver.");
     let mut picture = StatePicture::new(PictureKind::Grid, &caption);
 
-    for (id, process) in view.live().filter(|(id, _)| !view.is_faulty(*id)) {
+    let correct = || view.live().filter(|(id, _)| !view.is_faulty(*id));
+    for (id, process) in correct() {
         let column = format!("at {id}");
         let mut cell = |row: &str, text: String, style: PartStyle, meaning: &str| {
             let (style, meaning) = if text.is_empty() { (PartStyle::Faint, "") } else { (style, meaning) };
@@ -43,7 +41,11 @@ pub fn draw(view: &GlobalState<'_, Bracha>) -> StatePicture {
                 cell(row, values_text(values), PartStyle::Plain, "");
             }
         }
-        cell("delivered", text_of(process.delivered), PartStyle::Good, "");
+        if correct().any(|(_, other)| other.delivered.is_some() && other.delivered != process.delivered) {
+            cell("delivered", text_of(process.delivered), PartStyle::Bad, "they disagree");
+        } else {
+            cell("delivered", text_of(process.delivered), PartStyle::Good, "");
+        }
     }
     picture
 }
