@@ -49,7 +49,8 @@ test("six presented Raft servers show their values and whole chips, and the run 
   await skip(page, 30);
   await clickButton(page, "Write x=1");
   assert.ok((await paintedAfter(page, 40)).filter((text) => text === "x=1").length >= 12, "each log is in the table and beside its disc");
-  for (const process of [4, 5]) await orrery(page, "act", { fault: { slow: { process, percent: 300 } } });
+  await orrery(page, "act", { fault: { slow: { process: 5, percent: 300 } } });
+  await orrery(page, "act", { fault: { pause: { process: 4 } } });
   await clickButton(page, "Partition");
   await clickButton(page, /^Crash/);
   assert.deepEqual(await cutOff(page), []);

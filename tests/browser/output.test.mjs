@@ -28,7 +28,7 @@ test("an SVG holds the picture on screen, with or without its table and its lege
   const event = await orrery(page, "event");
   assert.equal(name, `raft-two-crowns-step-${event}.svg`);
   const text = bytes.toString("utf8");
-  for (const part of ["Two leaders at once", `step ${event}`, ">now<", ">in flight<", ">log<", ">votedFor<", "#0F141A", "<title>", "system-ui"]) {
+  for (const part of ["Two leaders at once", `step ${event}`, ">now<", ">in flight<", ">log<", ">commit", "#0F141A", "<title>", "system-ui"]) {
     assert.ok(text.includes(part), part);
   }
   // This page's policy would refuse the one style that the document has.
@@ -46,7 +46,7 @@ test("an SVG holds the picture on screen, with or without its table and its lege
   assert.deepEqual(await dialog(page).getByLabel("content").locator("option").allTextContents(), ["with the state table", "without the state table"]);
   await dialog(page).getByLabel("content").selectOption({ label: "without the state table" });
   const network = (await saved(page, () => dialog(page).getByRole("button", { name: "Save as SVG" }).click())).bytes.toString("utf8");
-  assert.deepEqual([">now<", ">votedFor<", ">leader in term "].map((part) => network.includes(part)), [false, false, true]);
+  assert.deepEqual([">now<", ">commit", ">leader in term "].map((part) => network.includes(part)), [false, false, true]);
   assert.deepEqual(await axe(page), []);
   assert.deepEqual(await faults(), []);
   await context.close();
