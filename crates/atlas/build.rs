@@ -39,7 +39,7 @@ fn entry(algorithm: &Algorithm) -> Result<String, Box<dyn Error>> {
 }
 
 /// The fields of a `ListedProgram`, as Rust.
-fn program_fields(Program { listed, view }: &Program) -> String {
+fn program_fields(Program { listed, view, monitors }: &Program) -> String {
     let card = listed.card;
     let card = [
         format!("id: {:?}, name: {:?}, purpose: {:?}", card.id, card.name, card.purpose),
@@ -54,5 +54,6 @@ fn program_fields(Program { listed, view }: &Program) -> String {
     });
     let (card, former) = (card.join(", "), former.collect::<Vec<_>>().join(", "));
     let (takeaway, next) = (listed.takeaway, listed.next);
-    format!("card: &Card {{ {card} }}, takeaway: {takeaway:?}, next: {next:?}, former: &[{former}], view: {view}")
+    let content = format!("takeaway: {takeaway:?}, next: {next:?}, former: &[{former}]");
+    format!("card: &Card {{ {card} }}, {content}, view: {view}, monitors: {monitors}")
 }

@@ -36,6 +36,7 @@ pub use crate::model::shared_list::SharedList;
 pub use crate::model::shared_map::SharedMap;
 pub use crate::model::state_picture::{Arrowhead, Part, PictureData, Place};
 pub use crate::model::words::listed;
+pub use crate::program::advice::enable_advice;
 pub use crate::program::assignment::error::{AssignmentError, AssignmentProblem, SourceFile};
 pub use crate::program::assignment::joined::{enable_graded_runs, is_graded_run};
 pub use crate::program::assignment::teacher::is_assignment;
@@ -51,6 +52,7 @@ pub use crate::program::syntax::{ExprKind, Statement, StatementKind, Storage};
 pub use crate::program::traced_line::{LineRole, TracedLine};
 pub use crate::program::warning::{ProgramWarning, program_warnings};
 pub use crate::program_run::algorithm::algorithm as program_algorithm;
+pub use crate::program_run::monitors::Monitors;
 pub use crate::program_run::planned::definition_of;
 pub use crate::program_run::process::ProcessState;
 pub use crate::program_run::scenarios::{
@@ -61,6 +63,7 @@ pub use crate::program_run::scenarios::{
 pub use crate::program_run::settings::{default_plan, plan_title, with_first_requests};
 pub use crate::program_run::tracing::trace_lines;
 pub use crate::program_run::typed_values::{typed_stable_variables, typed_variables};
+pub use crate::program_run::unsent::UnsentMessages;
 pub use crate::recorded::fields::FieldChoices;
 pub use crate::recorded::input::{RecordInput, read_inputs};
 pub use crate::recorded::remarks::{RemarkKind, remark_kinds};

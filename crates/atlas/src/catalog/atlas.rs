@@ -39,7 +39,7 @@ macro_rules! atlas {
         pub(crate) mod entries {
             use std::sync::OnceLock;
 
-            use orrery_core::internal::{FormerProgram, ListedProgram, ListedScenarios};
+            use orrery_core::internal::{FormerProgram, ListedProgram, ListedScenarios, Monitors};
 
             use super::Listing;
             use crate::catalog::{CatalogEntry, entry};

@@ -9,7 +9,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 use std::sync::OnceLock;
 
-use orrery_core::internal::{enable_graded_runs, enable_run_writers, with_linearizability};
+use orrery_core::internal::{enable_advice, enable_graded_runs, enable_run_writers, with_linearizability};
 
 use crate::model::{Card, FailureModel};
 use crate::program_run;
@@ -125,6 +125,7 @@ pub(crate) fn enable_unlisted() {
     LOADED_UNLISTED.set(Some(&UNLISTED));
     enable_run_writers();
     enable_graded_runs();
+    enable_advice();
 }
 
 /// Algorithms registered by the application that uses this library.

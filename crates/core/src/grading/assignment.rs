@@ -12,6 +12,7 @@ use crate::program::assignment::joined::Joined;
 use crate::program::assignment::student::parse_submission;
 use crate::program::assignment::teacher::parse_specification;
 use crate::program::assignment::{Declared, Specification};
+use crate::program::definition::Definition;
 use crate::program::margin::unindented_lines;
 use crate::program::setup::Setup;
 use crate::program::warning::{ProgramWarning, program_warnings, warnings_in_text};
@@ -111,27 +112,36 @@ impl Assignment {
 
     /// Warnings about a student's file. A file that is refused has none.
     pub fn submission_warnings(&self, submission: &str) -> Vec<ProgramWarning> {
-        let joined = self.stages.first().and_then(|stage| self.join(submission, stage).ok());
-        let Some(program) = joined.and_then(|joined| joined.definition().ok()) else { return Vec::new() };
+        self.review(submission).unwrap_or_default()
+    }
+
+    /// The warnings about a student's file, or the errors for which it is refused.
+    pub fn review(&self, submission: &str) -> Result<Vec<ProgramWarning>, Vec<AssignmentError>> {
+        let Some(program) = self.admitted(submission)? else { return Ok(Vec::new()) };
 
         // The joined text goes on with the teacher's file.
         let last_line = submission.trim_end().lines().count();
         let mut warnings = program_warnings(&program);
         warnings.retain(|warning| warning.location().is_none_or(|location| usize::from(location.line) <= last_line));
-        warnings
+        Ok(warnings)
     }
 
     /// Checks that every stage can grade this submission, without running it.
     pub fn admit(&self, submission: &str) -> Result<(), Vec<AssignmentError>> {
-        parse_submission(strip_bom(submission), &self.specification)?;
-        let longest = self.stages.iter().max_by_key(|stage| stage.id.len());
-        longest.map_or(Ok(()), |stage| self.join(submission, stage).map(|_| ()))
+        self.admitted(submission).map(|_| ())
     }
 
-    fn join(&self, submission: &str, stage: &Stage) -> Result<ProgramText, Vec<AssignmentError>> {
+    /// Like [`Assignment::admit`], but it returns the submission joined with a stage, if there is one.
+    fn admitted(&self, submission: &str) -> Result<Option<Definition>, Vec<AssignmentError>> {
+        parse_submission(strip_bom(submission), &self.specification)?;
+        let longest = self.stages.iter().max_by_key(|stage| stage.id.len());
+        longest.map(|stage| self.join(submission, stage).map(|(_, program)| program)).transpose()
+    }
+
+    fn join(&self, submission: &str, stage: &Stage) -> Result<(ProgramText, Definition), Vec<AssignmentError>> {
         let joined = Joined { submission: strip_bom(submission), stage: &stage.id, assignment: &self.source };
         let program = joined.text().map(ProgramText::new).map_err(|error| vec![*error]);
-        let program = program.and_then(|program| program.definition().map(|_| program));
+        let program = program.and_then(|text| text.definition().map(|program| (text, program)));
         program.map_err(|errors| SourceFile::Submission.language_errors(errors))
     }
 
@@ -142,7 +152,7 @@ impl Assignment {
             return Err(vec![SourceFile::Assignment.error(start_of_line(1), AssignmentProblem::Language(problem))]);
         };
         self.admit(submission)?;
-        Ok((stage, Plan { program: Some(self.join(submission, stage)?), ..stage.plan.clone() }))
+        Ok((stage, Plan { program: Some(self.join(submission, stage)?.0), ..stage.plan.clone() }))
     }
 }
 

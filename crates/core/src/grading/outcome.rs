@@ -8,6 +8,7 @@ use crate::check::plain::{Coverage, Freedom, FreedomKind};
 use crate::faults::Fault;
 use crate::model::words::listed;
 use crate::program_run::process::ProcessState;
+use crate::program_run::unsent::UnsentMessages;
 use crate::sim::{Action, PropertyKind, PropertyStatus, World};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -48,6 +49,8 @@ pub struct StageFailure {
     pub error: Option<String>,
     /// What is unusual about the run, such as a crash.
     pub causes: Vec<String>,
+    /// Sentences about the messages that the run didn't send because their only receiver was the sender.
+    pub unsent: Option<String>,
     /// The run that shows the failure. An undecided search has none.
     pub run: Option<StageRun>,
 }
@@ -75,6 +78,16 @@ impl StageFailure {
 }
 
 impl StageOutcome {
+    /// Adds the messages that a failed run didn't send. This plays the run again, so it is only for a final outcome.
+    pub(super) fn with_unsent_messages(mut self) -> StageOutcome {
+        if let Some(StageFailure { run: Some(run), unsent, .. }) = &mut self.failure {
+            let mut messages = UnsentMessages::default();
+            messages.note(|| run.observe());
+            *unsent = messages.explain(&run.plan);
+        }
+        self
+    }
+
     pub fn is_passed(&self) -> bool {
         self.failure.is_none()
     }
@@ -154,6 +167,7 @@ impl StageOutcome {
                 .filter(|_| property == 0)
                 .map(|error| as_sentence(&format!("the process stops with an error: {}", error.problem))),
             causes: Vec::new(),
+            unsent: None,
             run: Some(run),
         };
         StageOutcome { summary, failure: Some(failure), ..StageOutcome::default() }

@@ -89,7 +89,7 @@ impl StageRun {
 
 impl Replay {
     fn of(run: &FixedRun, skipped: u32) -> Replay {
-        let outcome = run.outcome();
+        let outcome = run.outcome().with_unsent_messages();
         let mut sentence = match outcome.failure {
             Some(_) => format!("This run still fails. {}", outcome.sentence()),
             None => "This run no longer fails, but other runs might. Check all stages to find out.".to_owned(),

@@ -105,7 +105,7 @@ impl StageCheck {
                 Method::Orders(orders) => advance_orders(orders),
             });
         self.fuel_used += self.algorithm.fuel_used().wrapping_sub(fuel_before);
-        let mut outcome = outcome.or_else(|| self.exceeded_limit())?;
+        let mut outcome = outcome.or_else(|| self.exceeded_limit())?.with_unsent_messages();
 
         if let Some(explored) = &mut outcome.explored {
             explored.not.extend_from_slice(&self.left_out);

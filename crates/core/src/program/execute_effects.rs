@@ -9,6 +9,7 @@ use super::limits::MAX_KEYED_TIMERS;
 use super::mistake::{ErrorKind, SourceLocation, fail};
 use super::output::{Output, Report, TIMER_INDEX_BITS, TaggedValues};
 use super::problem::{Capacity, Problem, Wanted};
+use super::skipped_sends::SkippedSend;
 use super::syntax::{Expr, Statement, StatementKind, TimerReference};
 use super::traced_line::LineRole;
 use crate::model::{MILLISECOND, ProcessId, digest_of};
@@ -22,7 +23,7 @@ impl<'p> Interpreter<'p, '_> {
         let output = match &statement.kind {
             StatementKind::Send { kind, fields, to, includes_me, .. } => {
                 let message = Rc::new(TaggedValues { kind: *kind, fields: self.eval_all(fields)? });
-                let receivers = self.eval_receivers(to, *includes_me)?;
+                let receivers = self.eval_receivers(location, *kind, to, *includes_me)?;
                 return self.send(location, &message, receivers);
             }
             StatementKind::SetTimer { timer, delay, value } => {
@@ -98,7 +99,7 @@ impl<'p> Interpreter<'p, '_> {
         self.trace_role(location, |this| {
             let names: Vec<String> = to.iter().map(|process| this.process_name(*process)).collect();
             if names.is_empty() {
-                (LineRole::Sends, "to no one (no other process is a receiver)".to_owned())
+                (LineRole::Sends, "sends nothing".to_owned())
             } else {
                 (LineRole::Sends, format!("to {}", names.join(", ")))
             }
@@ -110,8 +111,14 @@ impl<'p> Interpreter<'p, '_> {
         sends.try_for_each(|send| self.push_output(location, send))
     }
 
-    /// Evaluates the receivers of a `send`. The sender is one of them if and only if `includes_me` is true.
-    fn eval_receivers(&mut self, to: &'p Expr, includes_me: bool) -> EvalResult<Vec<ProcessId>> {
+    /// Evaluates the receivers of the `send` at `location`. The sender is one of them if and only if `includes_me` is true.
+    fn eval_receivers(
+        &mut self,
+        location: SourceLocation,
+        kind: u16,
+        to: &'p Expr,
+        includes_me: bool,
+    ) -> EvalResult<Vec<ProcessId>> {
         let value = self.eval(to)?;
         let keys: Vec<Datum>;
         let addressees = match &value {
@@ -135,6 +142,10 @@ impl<'p> Interpreter<'p, '_> {
                 Datum::Process(process) => receivers.push(*process),
                 other => return self.fail_wrong_type(to.location, Wanted::Process, other),
             }
+        }
+        if let (Some(sender), [], [_, ..]) = (me, &receivers[..], addressees) {
+            let is_to_collection = !matches!(value, Datum::Process(_));
+            self.skipped_sends.push(SkippedSend { location, kind, sender, is_to_collection });
         }
         Ok(receivers)
     }

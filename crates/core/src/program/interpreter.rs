@@ -11,6 +11,7 @@ use super::mistake::{ErrorKind, ProgramError, SourceLocation, fail};
 use super::output::{Agenda, Output};
 use super::problem::{Problem, Wanted};
 use super::setup::Setup;
+use super::skipped_sends::SkippedSend;
 use super::syntax::{DrawCall, Expr, Handler, Local, PropertyDeclaration, VariableDeclaration};
 use super::traced_line::{LineRole, TracedLine};
 use crate::model::ProcessId;
@@ -97,6 +98,7 @@ pub struct Interpreter<'p, 's> {
     pub(super) observer_variables: &'s mut Vec<Datum>,
     /// The outputs of the event so far, in order.
     pub outputs: Vec<Output>,
+    pub skipped_sends: Vec<SkippedSend>,
     /// The number of outputs that count toward the limit. Reports don't.
     effect_count: usize,
     /// Numbers of the executed lines, each once, in the order of first execution.
@@ -153,6 +155,7 @@ impl<'p, 's> Interpreter<'p, 's> {
             agenda,
             observer_variables,
             outputs: Vec::new(),
+            skipped_sends: Vec::new(),
             effect_count: 0,
             executed_lines: Vec::new(),
             line_traces: None,

@@ -2,6 +2,7 @@
 
 use thiserror::Error;
 
+use super::advice::failure_advice;
 use super::characters::{code_point, is_invisible};
 use super::keywords::MISPLACED_WORDS;
 use super::problem::Problem;
@@ -209,11 +210,11 @@ pub enum ErrorKind {
     ValueTooLarge,
     #[error("a condition must be True or False, not {found}; use a comparison")]
     NotBool { found: String },
-    #[error("“{sign}” can't be applied to {left} and {right}")]
+    #[error("“{sign}” can't be applied to {left} and {right}{}", failure_advice(self))]
     InvalidOperands { sign: &'static str, left: String, right: String },
-    #[error("{left} is never equal to {right}; did you mean len(…)?")]
+    #[error("{left} is never equal to {right}{}", failure_advice(self))]
     NeverEqual { left: String, right: String },
-    #[error("{}", Problem::from_wrong_type(wanted, found))]
+    #[error("{}{}", Problem::from_wrong_type(wanted, found), failure_advice(self))]
     WrongType { wanted: &'static str, found: String },
     #[error("the result doesn't fit in 64 bits")]
     Overflow,
@@ -221,7 +222,7 @@ pub enum ErrorKind {
     DivisionByZero,
     #[error("index {index} is out of range for a list of length {length}")]
     IndexOutOfRange { length: u64, index: i64 },
-    #[error("there is no entry for {key}")]
+    #[error("there is no entry for {key}{}", failure_advice(self))]
     NoEntry { key: String },
     #[error("can't remove {key} because it isn't in the collection")]
     ElementNotFound { key: String },

@@ -11,6 +11,7 @@
 //!
 //! **Invariant:** a program runs in the same way on every machine: whole numbers and ordered collections only.
 
+pub(crate) mod advice;
 pub(crate) mod parse_atoms;
 pub(crate) mod collections;
 mod cursor;
@@ -54,7 +55,9 @@ mod execute_effects;
 mod failed_comparisons;
 pub(crate) mod failing_cases;
 mod failures;
+mod misread_aliases;
 mod misread_collections;
+mod misread_habits;
 mod misread_lines;
 mod misread_names;
 mod misread_words;
@@ -75,6 +78,7 @@ mod requests;
 mod resolve_calls;
 mod resolve_effects;
 mod scan;
+pub(crate) mod skipped_sends;
 mod sortedness;
 mod spares;
 mod unbuilt;

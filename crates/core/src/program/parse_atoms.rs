@@ -206,7 +206,7 @@ impl Cursor<'_, '_> {
                 return fail(self.location(), ErrorKind::TooManyLoops);
             }
             self.next_index += 1;
-            let names = self.parse_locals_until("in")?;
+            let names = self.parse_loop_names()?;
             let iterable = self.parse_or()?;
             let mut conditions = Vec::new();
             while self.eat("if") {
@@ -216,6 +216,16 @@ impl Cursor<'_, '_> {
         }
         let comprehension = Comprehension { form, key, value, loops };
         Ok(Expr { location, kind: ExprKind::Comprehension(Box::new(comprehension)) })
+    }
+
+    /// Parses the names between `for` and `in`, which may be in parentheses.
+    pub fn parse_loop_names(&mut self) -> ParseResult<Vec<Local>> {
+        if !self.eat("(") {
+            return self.parse_locals_until("in");
+        }
+        let names = self.parse_locals_until(")")?;
+        self.expect("in")?;
+        Ok(names)
     }
 
     /// Parses comma-separated names, and consumes the token `end` after them.

@@ -110,7 +110,7 @@ impl<'l, 'a> BlockParser<'l, 'a> {
             }
             Some(Token::Name("for")) => {
                 cursor.next_index += 1;
-                let names = cursor.parse_locals_until("in")?;
+                let names = cursor.parse_loop_names()?;
                 let iterable = cursor.parse_expr_list()?;
                 cursor.expect_colon()?;
                 StatementKind::For { names, iterable, body: self.parse_block(cursor, indent) }

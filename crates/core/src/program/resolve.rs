@@ -1,5 +1,6 @@
 //! Name resolution of a whole program: every name has one meaning, and effects occur only where they are allowed.
 
+use super::advice::advised;
 use super::assignment::{Hook, joined};
 use super::characters::position_of_words;
 use super::check_declarations::declaration_errors;
@@ -24,8 +25,9 @@ pub fn parse_in_version(text: &str, version: u8) -> Result<Definition, Vec<Progr
     if let Some(parsed) = joined::parse_if_joined(text) {
         return parsed;
     }
-    let mut program = super::parse_sections::parse(text, version)?;
-    resolve_names(&mut program, &mut [])?;
+    let with_advice = |errors| advised(text, &[], errors);
+    let mut program = super::parse_sections::parse(text, version).map_err(with_advice)?;
+    resolve_names(&mut program, &mut []).map_err(with_advice)?;
     Ok(program)
 }
 

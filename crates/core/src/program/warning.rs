@@ -10,11 +10,13 @@ use super::dead_code::{hidden_handlers, idle_observer_variables, idle_statements
 use super::definition::Definition;
 use super::lexer::{Token, tokenise};
 use super::limits::MAX_ERRORS;
+use super::misread_aliases::changed_aliases;
 use super::misread_collections::misread_collections;
+use super::misread_habits::misread_habits;
 use super::misread_lines::misread_lines;
 use super::misread_names::{accidental_locals, false_overrides, overridden_defaults, swapped_names};
 use super::misread_words::{accidental_enumerations, words_as_conditions};
-use super::mistake::{ErrorKind, SourceLocation};
+use super::mistake::{ErrorKind, ProgramError, SourceLocation};
 use super::repeated_effects::repeated_effects;
 use super::vacuous::{misled_observers, vacuous_properties};
 
@@ -33,6 +35,21 @@ impl ProgramWarning {
             ProgramWarning::At(location, _) => Some(*location),
             ProgramWarning::NoHandlers => None,
         }
+    }
+
+    /// What is suspicious, without the location.
+    pub fn problem(&self) -> String {
+        match self {
+            ProgramWarning::At(_, concern) => concern.to_string(),
+            ProgramWarning::NoHandlers => self.to_string(),
+        }
+    }
+
+    /// The same as an error that has a [correction](ProgramError::correction), if the name seems to be misspelled.
+    pub fn as_correctable(&self) -> Option<ProgramError> {
+        let ProgramWarning::At(location, Concern::Unused(problem)) = self else { return None };
+        let error = ProgramError { location: *location, problem: problem.clone() };
+        error.correction().is_some().then_some(error)
     }
 }
 
@@ -166,6 +183,25 @@ pub enum Concern {
          “{{…}} <= set(…)”"
     )]
     CollectionAmongProcesses,
+    #[error(
+        "“{name}” is a copy, so this doesn't change “{original}”; assign the copy back, or add “.copy()” where you \
+         make it if that is intended"
+    )]
+    ChangesAlias { name: String, original: String },
+    #[error("“and” picks only one of these receivers; put them in a set, as in “to {{B, C}}”, or add “including me”")]
+    ReceiversWithAnd,
+    #[error("“send” skips the sender, even if it is listed here; add “including me”, or write “to others”")]
+    SkipsSender,
+    #[error("this delay has no unit, so it counts microseconds; give its numbers a unit, as in “100 ms”")]
+    DelayWithoutUnit,
+    #[error("this method changes the collection and returns None; call it on its own line, without “=”")]
+    AssignsNoResult,
+    #[error("this handles a message called “{name}”, which is never sent; did you mean “{instead}”?")]
+    MisnamedEvent { name: String, instead: &'static str },
+    #[error("this only sets a local called “{word}”; to declare a variable, move “{word}:” out of the handler")]
+    SectionInHandler { word: String },
+    #[error("nothing calls “__init__”; declare variables under “state:”, and put the first actions in “on start:”")]
+    Constructor,
 }
 
 fn differing_character(name: &str, other: &str) -> String {
@@ -193,12 +229,14 @@ pub(crate) fn warnings_in_text(
     let unused = program.unused.iter().map(|it| ProgramWarning::At(it.location, Concern::Unused(it.problem.clone())));
     let mut warnings = lookalike_names(&program.text);
     warnings.extend(breaks_in_comments(text));
+    warnings.extend(misread_habits(program, &nodes));
     warnings.extend(program.warnings.iter().cloned().chain(hidden_handlers(program)).chain(unused));
     warnings.extend(vacuous_properties(program, hooks, &nodes));
     warnings.extend(misled_observers(program));
     warnings.extend(accidental_enumerations(program));
     warnings.extend(words_as_conditions(program, hooks, &nodes));
     warnings.extend(misread_collections(program, assignment, &nodes));
+    warnings.extend(changed_aliases(program, &nodes));
     warnings.extend(idle_observer_variables(program, assignment, &nodes));
     warnings.extend(misread_lines(program, &nodes));
     warnings.extend(swapped_names(program, assignment));

@@ -9,8 +9,9 @@ use super::evaluations::Evaluations;
 use super::events::{HandlerCall, Outcome, PROCESSING_TIMER, Turn};
 use super::facts::{ProgramWithFacts, line_label, measures, search_hints};
 use super::interning::view_of;
+use super::monitors::Monitors;
 use super::process::{ObserverState, ProcessState, StoredRecord, env_at, read_only};
-use super::referee::AssignmentObserver;
+use super::referee::{AssignmentObserver, GradingObserver};
 use super::relevance::Matters;
 use super::sayings::narration_of;
 use super::scenarios::{ListedProgram, enable_quantities};
@@ -28,7 +29,6 @@ use crate::program::output::{Input, Output, Report, timer_index};
 use crate::program::setup::Setup;
 use crate::program::{Datum, TaggedValues};
 use crate::sim::client_monitor::ClientMonitor;
-use crate::sim::linearizable::with_linearizability;
 use crate::sim::relevance::Relevance;
 use crate::sim::{
     AlgorithmFacts, ClientResponse, DynAlgorithm, DynGlobalState, DynValue, Effect, Evidence, ExecutedStep,
@@ -39,14 +39,17 @@ use crate::sim::{
 /// Algorithm of this program, for the processes of this plan: with the plan's parameters, on the links that it asks
 /// for.
 pub fn algorithm(program: &Rc<Definition>, plan: &Plan) -> Rc<dyn DynAlgorithm> {
-    let algorithm = Rc::new(ProgramAlgorithm::new(program.clone(), setup_of(program, plan), None));
-    with_link_layer(with_linearizability(algorithm), plan.stack)
+    let mut algorithm = ProgramAlgorithm::new(program.clone(), setup_of(program, plan), None, Monitors::ALL);
+    if let Some(specification) = &program.specification {
+        algorithm.assignment_observer = Some(Box::new(AssignmentObserver::new(specification, &algorithm.setup)));
+    }
+    algorithm.wrapped_for(plan)
 }
 
-/// The same for a program of the catalog, which has the catalog's card.
+/// The same for a program of the catalog, which has the catalog's card and is never a submission.
 pub fn listed_algorithm(program: &Rc<Definition>, plan: &Plan, listed: &ListedProgram) -> Rc<dyn DynAlgorithm> {
-    let algorithm = Rc::new(ProgramAlgorithm::new(program.clone(), setup_of(program, plan), Some(listed)));
-    with_link_layer(with_linearizability(algorithm), plan.stack)
+    assert!(listed.monitors.cover(program) && program.specification.is_none(), "a program would go unchecked");
+    ProgramAlgorithm::new(program.clone(), setup_of(program, plan), Some(listed), listed.monitors).wrapped_for(plan)
 }
 
 thread_local! {
@@ -79,7 +82,8 @@ pub struct ProgramAlgorithm {
     /// Initial state of the observer.
     pub initial_observer: ObserverState,
     /// The observer that takes its place if the program is a submission.
-    assignment_observer: Option<AssignmentObserver>,
+    assignment_observer: Option<Box<dyn GradingObserver>>,
+    monitors: Monitors,
     pub evaluations: RefCell<Evaluations>,
     /// Only the checker asks for this.
     pub matters: OnceCell<Matters>,
@@ -88,7 +92,12 @@ pub struct ProgramAlgorithm {
 }
 
 impl ProgramAlgorithm {
-    pub(super) fn new(program: Rc<Definition>, setup: Setup, listed: Option<&ListedProgram>) -> ProgramAlgorithm {
+    pub(super) fn new(
+        program: Rc<Definition>,
+        setup: Setup,
+        listed: Option<&ListedProgram>,
+        monitors: Monitors,
+    ) -> ProgramAlgorithm {
         enable_quantities();
         let named = ProcessId::all(if program.roles.is_empty() { 0 } else { setup.process_count });
         ProgramAlgorithm {
@@ -101,13 +110,20 @@ impl ProgramAlgorithm {
             names: InternedNames::new(&program),
             line_labels: (1..).zip(program.text.lines()).map(|(number, text)| line_label(number, text)).collect(),
             initial_observer: super::properties::initial_observer_state(&program, &setup),
-            assignment_observer: program.specification.as_ref().map(|it| AssignmentObserver::new(it, &setup)),
+            assignment_observer: None,
+            monitors,
             evaluations: RefCell::default(),
             matters: OnceCell::new(),
             rust_location: Location::caller(),
             program_with_facts: ProgramWithFacts::from_program(program, listed),
             setup,
         }
+    }
+
+    /// Adds the property "linearizable" if the clients see an object, and the link layer that the plan asks for.
+    fn wrapped_for(self, plan: &Plan) -> Rc<dyn DynAlgorithm> {
+        let with_monitor = self.monitors.object.unwrap_or(|algorithm| algorithm);
+        with_link_layer(with_monitor(Rc::new(self)), plan.stack)
     }
 
     pub fn program(&self) -> &Definition {
@@ -377,7 +393,7 @@ impl DynAlgorithm for ProgramAlgorithm {
     }
 
     fn client_monitor(&self) -> Option<Rc<dyn ClientMonitor>> {
-        self.store_monitor()
+        self.monitors.store?(self)
     }
 
     fn fuel_used(&self) -> u64 {

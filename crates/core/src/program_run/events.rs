@@ -10,6 +10,7 @@ use crate::program::limits::{MAX_SUBMISSION_VALUES, MAX_WAITING_EVENTS};
 use crate::program::output::{Input, Output};
 use crate::program::problem::{Capacity, Problem};
 use crate::program::setup::Setup;
+use crate::program::skipped_sends;
 use crate::program::traced_line::TracedLine;
 use crate::program::{Datum, EvalResult, ProgramError, SourceLocation};
 use crate::sim::HandlerEnv;
@@ -146,7 +147,8 @@ impl<'a> Turn<'a> {
         let fuel_used = interpreter.work();
         let first_line = interpreter.first_line;
         note_work(|notes| notes.handler.note(fuel_used, first_line));
-        let Interpreter { outputs, executed_lines, line_traces, .. } = interpreter;
+        let Interpreter { outputs, executed_lines, line_traces, skipped_sends: skipped, .. } = interpreter;
+        skipped.into_iter().for_each(|send| skipped_sends::note(send, &outputs));
         (outcome.executed_lines, outcome.line_traces) = (executed_lines, line_traces);
         (outcome.fuel_used, outcome.draw_count) =
             (outcome.fuel_used.saturating_add(fuel_used), surroundings.draw_count);

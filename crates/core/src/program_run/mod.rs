@@ -14,6 +14,7 @@ mod events;
 mod holdings;
 mod facts;
 mod interning;
+pub(crate) mod monitors;
 mod parts;
 mod picture;
 pub(crate) mod planned;
@@ -28,6 +29,7 @@ mod stamps;
 mod table;
 pub(crate) mod tracing;
 pub(crate) mod typed_values;
+pub(crate) mod unsent;
 mod violation_text;
 mod words;
 

@@ -351,6 +351,16 @@ impl Referee for Observation {
     }
 }
 
+/// What a program's algorithm asks of an [`AssignmentObserver`]. Behind this trait, that code stays out of the downloads
+/// of built-in programs.
+pub trait GradingObserver {
+    fn ghost(&self) -> Rc<dyn DynValue>;
+    /// Shows a request or an indication to the ghost.
+    fn observe(&self, ghost: &mut dyn DynValue, process: ProcessId, seen: &dyn DynValue);
+    /// The ghost after an event, if a process has crashed or restarted in it.
+    fn watch(&self, global: &DynGlobalState<'_>) -> Option<Rc<dyn DynValue>>;
+}
+
 impl AssignmentObserver {
     pub fn new(specification: &Rc<Specification>, setup: &Setup) -> AssignmentObserver {
         let initial = initial_observer_state(&specification.definition, setup);
@@ -364,40 +374,6 @@ impl AssignmentObserver {
             Rulebook { specification: specification.clone(), setup: setup.clone(), refusals: RefCell::default() };
         let initial = Rc::new(Observation::new(&Rc::new(rulebook), memories));
         AssignmentObserver { initial, states: RefCell::default(), transitions: RefCell::default() }
-    }
-
-    pub fn ghost(&self) -> Rc<dyn DynValue> {
-        Rc::new(Refereed(self.initial.clone()))
-    }
-
-    /// Shows a request or an indication to the ghost.
-    pub fn observe(&self, ghost: &mut dyn DynValue, process: ProcessId, seen: &dyn DynValue) {
-        let Some(before) = Observation::of(ghost).filter(|before| before.memories.error.is_none()) else { return };
-        let key = digest_of(&(before.fingerprint, process, seen.as_any().is::<Requested>(), seen.fingerprint(None)));
-        let after = self.transition(before, key, &|memories| before.rulebook.note(memories, process, seen));
-        let ghost: &mut dyn Any = ghost;
-        if let Some(ghost) = ghost.downcast_mut() {
-            *ghost = after;
-        }
-    }
-
-    /// The ghost after an event, if a process has crashed or restarted in it.
-    pub fn watch(&self, global: &DynGlobalState<'_>) -> Option<Rc<dyn DynValue>> {
-        let before = Observation::of(global.ghost)?;
-        let down =
-            (0..).zip(global.hosts()).filter(|(_, host)| host.state.is_none()).map(|(index, _)| ProcessId(index));
-        if down.clone().eq(before.memories.down.iter().copied()) {
-            return None;
-        }
-        let down: Set<ProcessId> = down.collect();
-        let note_crashes = |memories: &mut Memories| {
-            memories.down.clone_from(&down);
-            if let Some(crashed) = memories.variables.get_mut(CRASHED) {
-                down.iter().for_each(|process| _ = crashed.add_to_set(Datum::Process(*process)));
-            }
-            0
-        };
-        Some(Rc::new(self.transition(before, digest_of(&(before.fingerprint, &down)), &note_crashes)))
     }
 
     fn transition(&self, before: &Observation, key: u64, change: &dyn Fn(&mut Memories) -> u32) -> Refereed {
@@ -422,5 +398,39 @@ impl AssignmentObserver {
         });
         add_fuel_used(work.saturating_sub(FREE_STEPS));
         Refereed(after)
+    }
+}
+
+impl GradingObserver for AssignmentObserver {
+    fn ghost(&self) -> Rc<dyn DynValue> {
+        Rc::new(Refereed(self.initial.clone()))
+    }
+
+    fn observe(&self, ghost: &mut dyn DynValue, process: ProcessId, seen: &dyn DynValue) {
+        let Some(before) = Observation::of(ghost).filter(|before| before.memories.error.is_none()) else { return };
+        let key = digest_of(&(before.fingerprint, process, seen.as_any().is::<Requested>(), seen.fingerprint(None)));
+        let after = self.transition(before, key, &|memories| before.rulebook.note(memories, process, seen));
+        let ghost: &mut dyn Any = ghost;
+        if let Some(ghost) = ghost.downcast_mut() {
+            *ghost = after;
+        }
+    }
+
+    fn watch(&self, global: &DynGlobalState<'_>) -> Option<Rc<dyn DynValue>> {
+        let before = Observation::of(global.ghost)?;
+        let down =
+            (0..).zip(global.hosts()).filter(|(_, host)| host.state.is_none()).map(|(index, _)| ProcessId(index));
+        if down.clone().eq(before.memories.down.iter().copied()) {
+            return None;
+        }
+        let down: Set<ProcessId> = down.collect();
+        let note_crashes = |memories: &mut Memories| {
+            memories.down.clone_from(&down);
+            if let Some(crashed) = memories.variables.get_mut(CRASHED) {
+                down.iter().for_each(|process| _ = crashed.add_to_set(Datum::Process(*process)));
+            }
+            0
+        };
+        Some(Rc::new(self.transition(before, digest_of(&(before.fingerprint, &down)), &note_crashes)))
     }
 }

@@ -7,7 +7,9 @@ mod playground;
 
 use std::rc::Rc;
 
-use orrery_core::internal::{ListedProgram, code_lines, default_plan, parse_definition, program_algorithm, scenarios};
+use orrery_core::internal::{
+    ListedProgram, Monitors, code_lines, default_plan, parse_definition, program_algorithm, scenarios,
+};
 use orrery_core::model::{Card, PseudocodeLine, Variant};
 use orrery_core::sim::ViewSpec;
 
@@ -20,6 +22,8 @@ pub struct Program {
     pub listed: ListedProgram,
     /// Its `ViewSpec`, as Rust.
     pub view: String,
+    /// The `Monitors` that it needs, as Rust.
+    pub monitors: String,
 }
 
 impl Program {
@@ -32,9 +36,18 @@ impl Program {
             next: algorithm.required("next")?.leak(),
             former: former_text::read_all(&algorithm.folder)?.leak(),
             view: ViewSpec::new().settings(settings.leak()),
+            monitors: Monitors::ALL,
         };
-        Ok(Program { view: view(algorithm, &listed)?, listed })
+        Ok(Program { view: view(algorithm, &listed)?, monitors: monitors(&listed), listed })
     }
+}
+
+fn monitors(listed: &ListedProgram) -> String {
+    let texts = listed.former.iter().map(|former| former.text).chain([listed.text]);
+    let programs: Vec<_> = texts.filter_map(|text| parse_definition(text).ok()).collect();
+    let has_object = programs.iter().any(|program| program.client_object.is_some());
+    let has_store = programs.iter().any(|program| program.client_store.is_some());
+    format!("Monitors::new({has_object}, {has_store})")
 }
 
 fn card(algorithm: &Algorithm) -> Result<Card, Error> {

@@ -2,6 +2,7 @@
 
 use super::error::{AssignmentError, AssignmentProblem, SourceFile, start_of_line};
 use super::{Declared, Occurrence, Specification};
+use crate::program::advice::advised;
 use crate::program::client_store::ClientStore;
 use crate::program::cursor::Cursor;
 use crate::program::declarations::position_of;
@@ -29,7 +30,7 @@ fn refuse<T>(location: SourceLocation, problem: AssignmentProblem) -> Admitted<T
 /// Reads a submission as a program with the assignment's roles, requests, and indications.
 pub fn parse_submission(text: &str, specification: &Specification) -> Result<Definition, Vec<AssignmentError>> {
     let (teacher, mut errors) = (&specification.definition, Vec::new());
-    let in_submission = |errors| SourceFile::Submission.language_errors(errors);
+    let in_submission = |errors| SourceFile::Submission.language_errors(advised(text, &teacher.indications, errors));
     let lines = tokenise(text, &mut errors);
     let shared = Definition {
         is_language_2: true,

@@ -10,6 +10,7 @@ use crate::model::Card;
 use crate::program::ProgramText;
 use crate::program::scenario_text::scenario_file;
 use crate::program_run::algorithm::listed_algorithm;
+use crate::program_run::monitors::Monitors;
 use crate::program_run::planned::definition_of;
 use crate::sim::{BuiltinScenario, CURRENT_RULES, DynAlgorithm, ExpectedOutcome, Plan, ViewSpec};
 
@@ -26,6 +27,8 @@ pub struct ListedProgram {
     pub former: &'static [FormerProgram],
     /// What its guide declares about its playground and its Network picture.
     pub view: ViewSpec,
+    /// The monitors that its text or a former one needs.
+    pub monitors: Monitors,
 }
 
 /// The text that a program had before it was corrected, which older runs keep.

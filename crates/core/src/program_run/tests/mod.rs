@@ -7,6 +7,7 @@ mod roles;
 mod shortcuts;
 mod traces;
 mod time;
+mod unsent;
 mod values;
 mod warnings;
 

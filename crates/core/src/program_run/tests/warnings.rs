@@ -53,7 +53,7 @@ fn a_changed_copy_that_is_used_gets_no_warning() {
     for handlers in [
         "on start:\n  for job in jobs:\n    job[0] += 1\n    holder = job",
         "on start:\n  seen = {}\n  for job in jobs:\n    if job not in seen:\n      seen.add(job)\n      holder = job",
-        "def drain(items):\n  while items != []:\n    holder = items.pop()\non start: drain(jobs)",
+        "def drain(items):\n  while items != []:\n    holder = items.pop()\non start: drain(jobs.copy())",
         "on start:\n  for _ in range(3): jobs.append(1)",
         "language 2\nwhen jobs: jobs.pop()",
     ] {
@@ -365,7 +365,7 @@ fn expecting_what_a_collection_never_holds_gets_one_warning() {
 fn expecting_what_a_collection_may_hold_gets_no_warning() {
     for code in [
         "on start:\n  by[1] = {}\n  s = by[1]\n  s.add(me)\n  by[1] = s",
-        "on start:\n  by[1] = {}\n  by[1].add(A)\n  s = by[1]\n  s.add(me)\n  holder = len(s)",
+        "on start:\n  by[1] = {}\n  by[1].add(A)\n  s = by[1].copy()\n  s.add(me)\n  holder = len(s)",
         "on start:\n  by[1] = {}\n  s = by[1]\n  s.add(me)\n  holder = s",
         "on start:\n  by[me] = True\n  holder = any(by)",
         "on start:\n  by.add(me == A)\n  holder = all(by)",
