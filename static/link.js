@@ -7,7 +7,7 @@
 
   const meta = (/** @type {string} */ name) => document.querySelector(`meta[name="orrery:${name}"]`)?.getAttribute("content");
 
-  /** @type {{ digest: string, algorithms: string[], programs: string[] } | null} A page that is being edited has no parts. */
+  /** @type {{ digest: string, algorithms: string[], programs: string[], common: Record<string, string[]> } | null} A page that is being edited has no parts. */
   const list = JSON.parse(meta("parts") ?? "null");
 
   const query = new URLSearchParams(location.search);
@@ -38,9 +38,10 @@
   async function prefetch(/** @type {string[]} */ [algorithm, scenario]) {
     // If the browser has stored the site, everything loads at once, and the single algorithms aren't needed.
     if (!list || meta("stored") || (location.hash.length < 2 && !isHome && !query.has("compare") && !query.has("page"))) return undefined;
-    const { digest, algorithms, programs } = list;
+    const { digest, algorithms, programs, common } = list;
     const start = (/** @type {string[]} */ parts) => parts.forEach((part) => orreryFiles.prefetch?.(`parts/${part}-${digest}.wasm`));
-    if (!algorithms.includes(algorithm)) return void start(["watch", "shared", "parser", "interpreter", "figures", "drawer", "tools", "everything"]);
+    const all = ["watch", "shared", "parser", "interpreter", "figures", "drawer", "tools", "everything", ...Object.keys(common)];
+    if (!algorithms.includes(algorithm)) return void start(all);
     const view = query.get("view") ?? "";
     const forDrawer = ["shared", "parser", "figures", "drawer"];
     const forFrame = query.get("embed") === "1" && view !== "watch" ? [...forDrawer, "tools"] : [];
@@ -48,6 +49,7 @@
     // An algorithm that is a program needs the interpreter, and it has its questions in its own text.
     const isProgram = programs.includes(algorithm);
     start([...new Set(["watch", ...(isProgram ? ["parser", "interpreter"] : ["shared"]), `algorithm-${algorithm}`, ...forTool, ...forFrame])]);
+    start(Object.keys(common).filter((part) => forFrame.length > 0 || common[part].includes(algorithm)));
     if (scenario && !isProgram) orreryFiles.prefetch?.(`questions/${algorithm}.json`);
     return algorithm;
   }

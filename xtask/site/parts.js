@@ -10,6 +10,7 @@
 //   algorithm-ID   what only this algorithm needs
 //   parser         what the algorithms that are programs share with the tools
 //   interpreter    the rest of what they share
+//   common-N       what only a few programs need, such as a monitor of client operations, also if other code uses it too
 //   figures        what a guide's live figures need besides `watch`
 //   drawer         what it takes to show the drawer
 //   tools          everything else that isn't an algorithm
@@ -36,8 +37,32 @@ const readPiece = (/** @type {string} */ piece) => readFileSync(join(cut, `${pie
  */
 const { script, pieces, algorithms } = JSON.parse(readFileSync(join(cut, "cut.json"), "utf8"));
 
+/** Less than this isn't worth a request of its own. It is the size of the pieces before they are optimized. */
+const SMALLEST_COMMON_PART = 30_000;
+
+/** The lists of pieces that go into the parts `common-N`. The pieces of one list are needed by the same few programs. */
+function commonPieces() {
+  const programs = algorithms.filter(({ isProgram }) => isProgram);
+  /** @type {Map<string, string[]>} */
+  const groups = new Map();
+  for (const piece of new Set(programs.flatMap(({ split }) => pieces[split]))) {
+    const isFor = (/** @type {{ split: string }} */ { split }) => pieces[split].includes(piece);
+    const users = programs.filter(isFor);
+    if (algorithms.filter(isFor).length < 2 || users.length > programs.length / 2) continue;
+    if (isFor({ split: "watch" }) || isFor({ split: "figures" })) continue;
+    const key = users.map(({ id }) => id).join();
+    groups.set(key, [...(groups.get(key) ?? []), piece]);
+  }
+  return [...groups.values()].filter((group) => group.reduce((sum, piece) => sum + readPiece(piece).length, 0) >= SMALLEST_COMMON_PART);
+}
+
+const common = commonPieces().map((group, index) => ({ part: `common-${index + 1}`, group }));
+const commonPartsOf = (/** @type {string} */ split) => common.filter(({ group }) => group.some((piece) => pieces[split].includes(piece))).map(({ part }) => part);
+
 /** The part that a piece goes into. */
 function partOf(/** @type {string} */ piece) {
+  const commonPart = common.find(({ group }) => group.includes(piece));
+  if (commonPart) return commonPart.part;
   const isFor = (/** @type {string} */ split) => pieces[split].includes(piece);
   const users = algorithms.filter(({ split }) => isFor(split));
   if (isFor("watch")) return "watch";
@@ -109,7 +134,7 @@ const allPieces = [...new Set(Object.values(pieces).flat())].sort().map((piece) 
 const piecesOf = (/** @type {string} */ name) => allPieces.filter(({ part }) => part === name).map(({ piece }) => piece);
 const packed = algorithms.map(({ id }) => `algorithm-${id}`);
 
-const ALL_PARTS = ["watch", "shared", "parser", "interpreter", "figures", "drawer", "tools", "everything"];
+const ALL_PARTS = ["watch", "shared", "parser", "interpreter", "figures", "drawer", "tools", "everything", ...common.map(({ part }) => part)];
 const merged = new Map([...ALL_PARTS, ...packed].map((part) => [part, merge(piecesOf(part))]));
 merged.set("main", readPiece("main_bg"));
 const modules = isForTests ? withoutCustomSections(merged) : await optimize(merged, join(cut, "../optimized"));
@@ -125,11 +150,13 @@ modules.set("everything", writeSections([...readSections(bytesOf("everything")),
 const needs = [
   ["watch", ["watch"]],
   ["figures", ["watch", "figures"]],
-  ["drawer", ["watch", "shared", "parser", "figures", "drawer"]],
-  ["tools", ["watch", "shared", "parser", "figures", "drawer", "tools"]],
+  ["drawer", ["watch", "shared", "parser", "figures", "drawer", ...commonPartsOf("drawer")]],
+  ["tools", ["watch", "shared", "parser", "figures", "drawer", "tools", ...new Set(["drawer", "tools"].flatMap(commonPartsOf))]],
   ["everything", ALL_PARTS],
 ];
-for (const { id, split, isProgram } of algorithms) needs.push([split, ["watch", ...(isProgram ? ["parser", "interpreter"] : ["shared"]), `algorithm-${id}`]]);
+for (const { id, split, isProgram } of algorithms) {
+  needs.push([split, ["watch", ...(isProgram ? ["parser", "interpreter"] : ["shared"]), ...commonPartsOf(split), `algorithm-${id}`]]);
+}
 
 // A part only fits the program that it was cut from, so all files are named after one digest of them all.
 const hash = createHash("sha256").update(program).update(bundle(glue, "", packed, needs));
@@ -143,6 +170,11 @@ writeFileSync(join(page, `orrery-page-${digest}_bg.wasm`), program);
 writeFileSync(join(page, `orrery-page-${digest}.js`), bundle(glue, digest, packed, needs));
 
 // `static/link.js` and `xtask/src/size.rs` read this list.
-const index = { digest, algorithms: algorithms.map(({ id }) => id), programs: algorithms.filter(({ isProgram }) => isProgram).map(({ id }) => id) };
+const index = {
+  digest,
+  algorithms: algorithms.map(({ id }) => id),
+  programs: algorithms.filter(({ isProgram }) => isProgram).map(({ id }) => id),
+  common: Object.fromEntries(common.map(({ part }) => [part, algorithms.filter(({ split }) => commonPartsOf(split).includes(part)).map(({ id }) => id)])),
+};
 const html = readFileSync(join(page, "index.html"), "utf8").replaceAll(script, `orrery-page-${digest}`);
 writeFileSync(join(page, "index.html"), html.replace("</title>", `</title>\n<meta name="orrery:parts" content='${JSON.stringify(index)}'>`));

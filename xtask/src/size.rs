@@ -32,6 +32,7 @@ pub fn check() -> TaskResult {
     let mut later = ["watch", "shared", "parser", "interpreter", "figures", "drawer", "tools", "everything"]
         .map(|part| parts.file(part))
         .to_vec();
+    later.extend(parts.common().map(|(part, _)| parts.file(part)));
     later.extend(names_in(&dist)?.into_iter().filter(|name| name.starts_with(TEXTS)));
     let links = parts.files_of_links(&dist);
     let all = first.iter().chain(&later).chain(links.values().flatten());
@@ -81,6 +82,11 @@ impl Parts {
         self.0["programs"].as_array().is_some_and(|programs| programs.iter().any(|program| program == id))
     }
 
+    /// The parts that only a few programs need, each with the list of the algorithms that need it.
+    fn common(&self) -> impl Iterator<Item = (&String, &Vec<Value>)> {
+        self.0["common"].as_object().into_iter().flatten().filter_map(|(part, users)| Some((part, users.as_array()?)))
+    }
+
     /// For each algorithm, what a link to its playground or to one of its scenarios downloads in addition to the first download.
     fn files_of_links(&self, dist: &Path) -> BTreeMap<String, Vec<String>> {
         let files = |id: &str| {
@@ -91,6 +97,8 @@ impl Parts {
             } else {
                 files.push(self.file("shared"));
             }
+            let common = self.common().filter(|(_, users)| users.iter().any(|user| user == id));
+            files.extend(common.map(|(part, _)| self.file(part)));
             let texts = [format!("questions/{id}.json"), format!("titles/{id}.json"), "version.txt".to_owned()];
             files.extend(texts.into_iter().filter(|file| dist.join(file).is_file()));
             (id.to_owned(), files)
@@ -174,11 +182,12 @@ mod tests {
 
     #[test]
     fn a_link_counts_the_files_of_its_own_algorithm() {
-        let list = r#"{"digest":"1f","algorithms":["paxos","raft"]}"#;
+        let list = r#"{"digest":"1f","algorithms":["paxos","raft"],"common":{"common-1":["raft"]}}"#;
         let parts = Parts::named_in(&format!("<meta name=\"orrery:parts\" content='{list}'>")).unwrap();
         let links = parts.files_of_links(Path::new("no-such-folder"));
-        let expected = ["watch-1f.wasm.xz", "algorithm-raft-1f.wasm.xz", "shared-1f.wasm.xz"];
+        let expected = ["watch-1f.wasm.xz", "algorithm-raft-1f.wasm.xz", "shared-1f.wasm.xz", "common-1-1f.wasm.xz"];
         assert_eq!(links["raft"], expected.map(|file| format!("parts/{file}")));
+        assert_eq!(links["paxos"].len(), 3);
         assert_eq!(links.len(), 2);
         assert!(Parts::named_in("<title>Orrery</title>").is_err());
     }

@@ -10,8 +10,18 @@ use std::{fs, thread};
 
 /// How the names of these files begin. The part `everything` isn't among them because it usually loads while the
 /// visitor is already stepping through a run.
-const PREFIXES: [&str; 9] =
-    ["orrery-page-", "watch-", "figures-", "shared-", "parser-", "interpreter-", "algorithm-", "drawer-", "tools-"];
+const PREFIXES: [&str; 10] = [
+    "orrery-page-",
+    "watch-",
+    "figures-",
+    "shared-",
+    "parser-",
+    "interpreter-",
+    "common-",
+    "algorithm-",
+    "drawer-",
+    "tools-",
+];
 
 /// The browser allocates a dictionary for decompressing. Within these limits, it is about as large as the file.
 const MIN_DICTIONARY_BYTES: usize = 4 << 10;
