@@ -118,6 +118,9 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
             report.unexplored.push(phrase.to_owned());
         }
     }
+    if has_violation && let Some(document) = &forked_document {
+        report.unsent = counterexample::unsent(document)?;
+    }
     drop(watchdog);
 
     if options.json {
@@ -130,6 +133,7 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
         report.properties.iter().try_for_each(|property| property.write(out))?;
         if let (Some((_, counterexample)), Some(document)) = (shortest_found, &forked_document) {
             counterexample::write(document, start_event, counterexample, out)?;
+            plain_check::write_unsent(report.unsent.as_ref(), out)?;
             counterexample::write_saved(document, options.save.as_deref(), out)?;
         }
         if !has_violation {

@@ -51,6 +51,9 @@ pub struct Report {
     /// The title of the scenario in which a plain check found the counterexample.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub scenario: Option<String>,
+    /// Sentences about the messages that the counterexample doesn't send because their only receiver is the sender.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub unsent: Option<String>,
 }
 
 impl Report {

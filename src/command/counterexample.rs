@@ -2,7 +2,7 @@
 
 use std::io::Write;
 
-use orrery_core::internal::{Directive, with_commas};
+use orrery_core::internal::{Directive, UnsentMessages, with_commas};
 use orrery_scene::internal::{Failure, Incident};
 
 use super::error::CommandError;
@@ -62,6 +62,12 @@ pub fn events(document: &Document, start_event: u32) -> Result<Vec<run::Event>, 
     let mut events = Vec::new();
     walk(document, start_event, |walked| events.push(run::event_record(walked, None)))?;
     Ok(events)
+}
+
+/// Says which messages the counterexample doesn't send because their only receiver is the sender, if there are any.
+pub fn unsent(document: &Document) -> Result<Option<String>, CommandError> {
+    let recording = walk(document, 0, |_| {})?;
+    Ok(UnsentMessages::in_recording(&recording, document.view.event).explain(recording.plan()))
 }
 
 /// Visits the events of a counterexample, and returns its recording.

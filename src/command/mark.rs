@@ -38,6 +38,8 @@ struct JsonRow<'a> {
     origin: Option<JsonOrigin<'a>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     warning: Option<&'a str>,
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    program_warnings: &'a [String],
 }
 
 #[derive(Serialize)]
@@ -151,6 +153,7 @@ fn json_line(row: &Row) -> serde_json::Result<String> {
         generated: row.problem_record(),
         origin,
         warning: row.warning,
+        program_warnings: graded.map_or(&[], |graded| &graded.program_warnings),
     })?;
     Ok(line + "\n")
 }

@@ -85,7 +85,8 @@ pub fn check(
         )
     });
     counterexample::save(found.as_ref().map(|(_, document)| document), options.save.as_deref())?;
-    if let Some((finding, _)) = &found {
+    if let Some((finding, document)) = &found {
+        report.unsent = counterexample::unsent(document)?;
         name_processes(finding.start.algorithm().process_names().unwrap_or_else(|| finding.plan.process_names()));
     }
     if options.json {
@@ -100,6 +101,7 @@ pub fn check(
         }
         if let Some((finding, document)) = &found {
             write_finding(finding, document, out)?;
+            write_unsent(report.unsent.as_ref(), out)?;
             counterexample::write_saved(document, options.save.as_deref(), out)?;
         }
         write_verdict(&report, seconds, limit, out)?;
@@ -159,6 +161,11 @@ fn write_finding(finding: &Finding, document: &Document, out: &mut impl Write) -
         causes.push("The order and timing of ordinary events are enough to cause this violation.".to_owned());
     }
     write_list("depends on   ", &causes, out)
+}
+
+/// Writes the sentences about messages that weren't sent, if there are any.
+pub fn write_unsent(unsent: Option<&String>, out: &mut impl Write) -> Result<(), CommandError> {
+    write_list("unsent       ", unsent.map_or(&[], std::slice::from_ref), out)
 }
 
 /// Writes one item on each line, with a heading before the first.

@@ -9,7 +9,7 @@ use crate::recorded::Recorded;
 use crate::scene::words::{script, sentence};
 use crate::sim::{DeliveryStatus, PropertyKind, PropertyStatus, World};
 use orrery_core::internal::{
-    Collector, Limit, Measurements, OpenQuestions, PropertyRemark, RunLimit, RunVerdict, definition_of,
+    Collector, Limit, Measurements, OpenQuestions, PropertyRemark, RunLimit, RunVerdict, UnsentMessages, definition_of,
 };
 use serde::Serialize;
 
@@ -20,7 +20,7 @@ use super::measures::report::{self, Object};
 use super::narrated::{NarratedStep, Narrator};
 use super::outcome::{ExitOutcome, print_stderr};
 use super::pipe::PipeWriter;
-use super::plain_check::write_list;
+use super::plain_check::{write_list, write_unsent};
 use super::walker::{RunWalker, WalkedEvent};
 use super::{source, values};
 
@@ -94,6 +94,9 @@ struct Summary {
     violations: Vec<Violation>,
     #[serde(flatten)]
     open: OpenQuestions,
+    /// If a property is unmet, sentences about the messages whose only receiver was the sender.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    unsent: Option<String>,
     /// Assumptions of the algorithm that the run does not meet, in sentences.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     unmet_assumptions: Vec<String>,
@@ -162,7 +165,8 @@ pub fn run(
         (narrate && !omits_events).then(|| Narrator::new(recording.clone(), document.origin.clone(), lookahead));
     // A saved run is shown up to its step, even if it has lost messages for lack of room before that.
     let (limit, saved_events) = (RunLimit { events: max_events, until }, recording.len().min(max_events));
-    let mut walker = RunWalker::new(recording);
+    let mut unsent = UnsentMessages::default();
+    let mut walker = unsent.note(|| RunWalker::new(recording));
     let mut summary = Summary::default();
     let mut collector = Collector::new(walker.world());
     let mut is_played = vec![false; document.plan.recorded.as_ref().map_or(0, |recorded| recorded.0.events.len())];
@@ -185,7 +189,7 @@ pub fn run(
         }
         let cutoff = limit.cutoff(walker.world(), Some(&collector));
         let is_at_end = summary.events >= max_events || (cutoff.is_some() && summary.events >= saved_events);
-        if is_at_end || !walker.advance(until.unwrap_or(Time(u64::MAX))) {
+        if is_at_end || !unsent.note(|| walker.advance(until.unwrap_or(Time(u64::MAX)))) {
             break cutoff;
         }
     };
@@ -200,7 +204,7 @@ pub fn run(
     }
     report::warn_if_window_is_empty(from, collector.measurements().end);
     summary.measures = Object::with_processes(collector.measurements(), from);
-    summary.finish(&walker, cutoff);
+    summary.finish(&walker, cutoff, &unsent);
     summary.states = prints_states.then(|| variables(walker.world()));
     if json {
         serde_json::to_writer(&mut *out, &SummaryLine { summary: &summary })?;
@@ -313,7 +317,7 @@ impl Summary {
         }
     }
 
-    fn finish(&mut self, walker: &RunWalker, cutoff: Option<Limit>) {
+    fn finish(&mut self, walker: &RunWalker, cutoff: Option<Limit>, unsent: &UnsentMessages) {
         let world = walker.world();
         self.open = world.open_questions(cutoff).with_loose_ends(world);
         let statuses = world.algorithm().properties().iter().zip(world.property_statuses());
@@ -326,6 +330,10 @@ impl Summary {
                 _ => None,
             })
             .collect();
+        let is_met = |status: &PropertyStatus| matches!(status, PropertyStatus::Holds | PropertyStatus::Reached);
+        if !world.property_statuses().iter().all(is_met) {
+            self.unsent = unsent.explain(world.plan());
+        }
         let entry_states = world.script_status();
         let is_over = world.is_over();
         self.script = (1..)
@@ -403,6 +411,7 @@ fn write_summary(
         let violation = summary.violations.iter().find(|violation| violation.property == info.name);
         write_not_promised(violation.map_or(&[], |violation| &violation.not_promised), out)?;
     }
+    write_unsent(summary.unsent.as_ref(), out)?;
     write_list("unchecked    ", &summary.open.unchecked, out)?;
     // Read from the world, because the summary's map loses the order in which the variables are declared.
     for process in ProcessId::all(world.plan().processes).filter(|_| summary.states.is_some()) {

@@ -72,6 +72,8 @@ pub struct Graded {
     pub problems: Option<ProblemRecord>,
     /// The source code, if the submission is a program. Then each part is a stage, and there are no tries.
     pub program: Option<String>,
+    /// Sentences about a program's likely slips: its warnings, and the messages that its failed stage didn't send.
+    pub program_warnings: Vec<String>,
 }
 
 /// The first try at a part, and how many tries there were in all.
@@ -273,5 +275,5 @@ fn grade(
     let title = homework.map_or_else(|| lesson.title.clone(), Homework::label);
     let problems = ProblemRecord::of(&lesson.beats[..beats.len()], &hand_in.work, homework);
     let report = SubmissionReport { name: hand_in.name.clone(), lesson: title, right, beats };
-    Graded { report, first_tries, problems, program: None }
+    Graded { report, first_tries, problems, program: None, program_warnings: Vec::new() }
 }

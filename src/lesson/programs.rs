@@ -5,6 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use orrery_core::internal::ProgramWarning;
 use serde::{Deserialize, Serialize};
 
 use super::gradebook::{Gradebook, Graded, RowState};
@@ -13,6 +14,7 @@ use super::packed::{PackedError, pack_link, unpack_body};
 use super::report::{GradedBeat, SubmissionReport};
 use super::submission::{HandIn, clean_learner_name};
 use crate::assignment::{Assignment, AssignmentSource, StageOutcome, grade_stages};
+use crate::scene::words::sentence::{capital, with_full_stop};
 
 pub const ASSIGNMENT_LINK_PREFIX: &str = "#assignment=";
 /// Comes before a teacher's packed file. No id has a period.
@@ -87,13 +89,19 @@ impl ProgramWork {
                     errors[0].location.line,
                     errors[0].sentence()
                 );
-                Some(self.graded_row(name, &assignment, &[(Grade::Wrong, answer)]))
+                Some(self.graded_row(name, &assignment, &[(Grade::Wrong, answer)], &[]))
             }
             Err(problem) => Some(RowState::Problem(problem)),
         }
     }
 
-    fn graded_row(&self, name: &str, assignment: &Assignment, marks: &[(Grade, String)]) -> RowState {
+    fn graded_row(
+        &self,
+        name: &str,
+        assignment: &Assignment,
+        marks: &[(Grade, String)],
+        warnings: &[String],
+    ) -> RowState {
         let right = marks.iter().take(assignment.stages.len()).take_while(|(mark, _)| *mark == Grade::Right).count();
         let mut beats = Vec::new();
         for (index, stage) in assignment.stages.iter().enumerate() {
@@ -107,6 +115,7 @@ impl ProgramWork {
             first_tries,
             problems: None,
             program: Some(self.source.clone()),
+            program_warnings: warnings.to_vec(),
         })
     }
 }
@@ -173,7 +182,11 @@ impl Gradebook {
             (if outcome.is_passed() { Grade::Right } else { Grade::Wrong }, outcome.sentence())
         };
         let marks: Vec<(Grade, String)> = outcomes.iter().map(mark).collect();
-        self.settle(work, &|name| work.graded_row(name, &assignment, &marks));
+        let unsent = outcomes.iter().find_map(|outcome| outcome.failure.as_ref()).and_then(|it| it.unsent.clone());
+        let sentence = |warning: ProgramWarning| with_full_stop(capital(&warning.to_string()));
+        let slips: Vec<String> =
+            unsent.into_iter().chain(assignment.submission_warnings(&work.source).into_iter().map(sentence)).collect();
+        self.settle(work, &|name| work.graded_row(name, &assignment, &marks, &slips));
 
         // Note what may have let a faulty program pass.
         let label = work.assignment.label(&assignment.title);

@@ -26,6 +26,10 @@ impl Gradebook {
         if self.rows.iter().any(|row| row.origin.is_some() || row.warning.is_some()) {
             header.extend(["student", "file", "skipped", "warning"].map(str::to_owned));
         }
+        let origin_width = header.len();
+        if self.rows.iter().filter_map(Row::graded).any(|graded| !graded.program_warnings.is_empty()) {
+            header.push("program warnings".to_owned());
+        }
         let mut table = csv_line(&header);
         for row in self.rows.iter().filter(|row| row.waiting().is_none()) {
             let mut cells = match row.graded() {
@@ -47,6 +51,8 @@ impl Gradebook {
             let origin = row.origin.clone().unwrap_or_default();
             let skipped = origin.skipped_text();
             cells.extend([origin.student, origin.file, skipped, row.warning.unwrap_or_default().to_owned()]);
+            cells.truncate(origin_width);
+            cells.push(row.graded().map(|graded| graded.program_warnings.join(" ")).unwrap_or_default());
             cells.truncate(header.len());
             table += &csv_line(&cells);
         }

@@ -37,6 +37,7 @@ mod scenarios;
 mod searches;
 mod show;
 mod shown_values;
+mod slips;
 mod stage_warnings;
 mod twins;
 

@@ -127,7 +127,8 @@ fn grade_one(
     out: &mut impl Write,
 ) -> Result<ExitOutcome, CommandError> {
     let text = read_saved_text(path, MAX_PROGRAM_BYTES)?;
-    for warning in assignment.submission_warnings(&text) {
+    let warnings = assignment.submission_warnings(&text);
+    for warning in &warnings {
         print_stderr(&format!("orrery: warning: {}: {warning}", display_name(path)));
     }
     let mut progress = Progress::begin();
@@ -140,7 +141,8 @@ fn grade_one(
     let document =
         failure.and_then(|it| Some(run_document(it.run.as_ref()?, &assignment.title, it.property.as_deref())));
     counterexample::save(document.as_ref(), options.save.as_deref())?;
-    let report = report::Report { assignment, outcomes: &outcomes, failure, document: document.as_ref() };
+    let report =
+        report::Report { assignment, outcomes: &outcomes, failure, document: document.as_ref(), warnings: &warnings };
     if options.json {
         report.write_json(out)?;
     } else {

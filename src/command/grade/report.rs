@@ -2,6 +2,7 @@
 
 use std::io::Write;
 
+use orrery_core::internal::ProgramWarning;
 use serde_json::{Value, json};
 
 use super::GradeArguments;
@@ -9,7 +10,7 @@ use crate::assignment::{Assignment, AssignmentError, StageFailure, StageOutcome}
 use crate::command::counterexample;
 use crate::command::error::CommandError;
 use crate::command::outcome::print_stderr;
-use crate::command::plain_check::{write_explored, write_list};
+use crate::command::plain_check::{write_explored, write_list, write_unsent};
 use crate::document::Document;
 use crate::lesson::small_budgets::SmallBudgets;
 use crate::model::name_processes;
@@ -21,6 +22,7 @@ pub struct Report<'a> {
     /// The failure of the last of these stages, and its run.
     pub failure: Option<&'a StageFailure>,
     pub document: Option<&'a Document>,
+    pub warnings: &'a [ProgramWarning],
 }
 
 impl Report<'_> {
@@ -51,6 +53,9 @@ impl Report<'_> {
         writeln!(out, "\nwhy          {}", counterexample::abridged(&failure.explanation))?;
         write_list("observed     ", &failure.run.as_ref().map(|run| run.accounts().1).unwrap_or_default(), out)?;
         write_list("depends on   ", &failure.causes, out)?;
+        write_unsent(failure.unsent.as_ref(), out)?;
+        // Standard error has them too, but a counterexample scrolls them out of sight.
+        write_list("warning      ", &self.warnings.iter().map(ToString::to_string).collect::<Vec<_>>(), out)?;
         match (self.document, options.save.as_deref()) {
             (Some(document), saved @ Some(_)) => counterexample::write_saved(document, saved, out),
             _ => Ok(()),
@@ -94,11 +99,18 @@ impl Report<'_> {
             "stage": failed.map(|(stage, _)| &stage.id),
             "property": self.failure.map(|failure| &failure.property),
             "explanation": self.failure.map(|failure| &failure.explanation),
+            "unsent": self.failure.map(|failure| &failure.unsent),
+            "warnings": self.warnings.iter().map(warning_record).collect::<Value>(),
             "stages": stages.collect::<Value>(),
             "events": events.transpose()?.unwrap_or_default(),
         });
         Ok(writeln!(out, "{report}")?)
     }
+}
+
+fn warning_record(warning: &ProgramWarning) -> Value {
+    let location = warning.location();
+    json!({ "line": location.map(|it| it.line), "column": location.map(|it| it.column), "message": warning.problem() })
 }
 
 pub fn warn_of_budgets(budgets: &SmallBudgets) {

@@ -116,6 +116,7 @@ fn answers(graded: &Graded) -> Html {
     html! {
         <>
             <ol class="handed">{ for graded.report.beats.iter().zip(&graded.first_tries).map(part) }</ol>
+            for warning in &graded.program_warnings { <p><b>{ "Warning: " }</b>{ warning.clone() }</p> }
             if let Some(program) = &graded.program { <pre class="handed-program">{ program.clone() }</pre> }
         </>
     }
@@ -196,6 +197,15 @@ fn shown_name(row: &Row) -> String {
     }
 }
 
+/// The warnings themselves are in the opened row.
+fn warning_count(graded: &Graded) -> Html {
+    match graded.program_warnings.len() {
+        0 => html! {},
+        1 => html! { <small>{ "The program has 1 warning." }</small> },
+        count => html! { <small>{ format!("The program has {count} warnings.") }</small> },
+    }
+}
+
 fn remark_lines(remarks: &[String]) -> Html {
     remarks.iter().map(|remark| html! { <small>{ remark.clone() }</small> }).collect()
 }
@@ -229,6 +239,7 @@ fn StudentRow(StudentProps { graded, name, remarks, has_tries, extra_columns }: 
                 <td>
                     { report.lesson.clone() }{ remark_lines(remarks) }
                     if let Some(stage) = first_failure { <small>{ stage.answer.clone() }</small> }
+                    { warning_count(graded) }
                 </td>
                 <td>{ format!("{} of {}", report.right, report.beats.len()) }</td>
                 if *has_tries { <td>{ right_at_first }</td><td>{ tries }</td> }
