@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::rc::Rc;
 
+use orrery_core::internal::ProgramWarning;
 use serde::{Deserialize, Serialize};
 
 use super::check::Check;
@@ -97,6 +98,8 @@ pub struct Desk {
     /// `None` while the teacher's file has errors.
     pub assignment: Option<Assignment>,
     pub errors: Vec<AssignmentError>,
+    /// The warnings about the program, which has none while either file has an error.
+    pub warnings: Vec<ProgramWarning>,
     /// The fragment that opens it. It is kept here so that the code which writes it stays out of a link's download.
     pub address: String,
     pub pane: Pane,
@@ -266,6 +269,7 @@ impl Desk {
             solution,
             assignment: None,
             errors: Vec::new(),
+            warnings: Vec::new(),
             address: String::new(),
             pane: Pane::Task,
             check: None,
@@ -329,6 +333,11 @@ impl Desk {
         }
     }
 
+    /// The warnings about the file that is in the editor.
+    pub fn edited_warnings(&self) -> &[ProgramWarning] {
+        if self.edited().0 == SourceFile::Submission { &self.warnings } else { &[] }
+    }
+
     /// What has gone wrong in the last replay, or else in the last check.
     pub fn failure(&self) -> Option<&StageFailure> {
         match &self.replay {
@@ -380,19 +389,25 @@ impl Desk {
             Err(errors) => {
                 self.solution.title = "Draft assignment".to_owned();
                 (self.assignment, self.errors, self.pane) = (None, errors, Pane::Specification);
+                self.warnings.clear();
             }
         }
     }
 
     fn read_program(&mut self) {
         if let Some(assignment) = &self.assignment {
-            self.errors = assignment.admit(&self.solution.program).err().unwrap_or_default();
+            let review = assignment.review(&self.solution.program);
+            self.warnings = review.as_ref().cloned().unwrap_or_default();
+            self.errors = review.err().unwrap_or_default();
         }
     }
 
     fn apply_correction(&mut self) -> Option<()> {
         let (file, text) = self.edited();
-        let error = language_error(self.errors.iter().find(|error| error.file == file)?)?;
+        let error = match self.errors.iter().find(|error| error.file == file) {
+            Some(error) => language_error(error)?,
+            None => self.edited_warnings().iter().find_map(ProgramWarning::as_correctable)?,
+        };
         let corrected = with_correction(text, &error)?;
         self.set_text(file, corrected);
         Some(())

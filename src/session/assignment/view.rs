@@ -1,11 +1,12 @@
 //! What the page of an assignment says: its heading, its stages, and the marks in its editor.
 
-use orrery_core::internal::{Coverage, InterfaceEvent, with_commas};
+use orrery_core::internal::{Coverage, InterfaceEvent, ProgramWarning, with_commas};
 
 use super::check::Check;
 use super::desk::{Desk, language_error};
 use crate::assignment::{Replay, SourceFile, StageFailure, StageOutcome};
 use crate::model::Map;
+use crate::scene::words::sentence::{capital, with_full_stop};
 use crate::session::message::StageNews;
 use crate::session::shown::Shown;
 use crate::session::write::colours::ColouredNames;
@@ -31,6 +32,21 @@ pub struct StageRow {
     pub result: String,
     /// What its search explored, once the stage has passed.
     pub explored: Option<Coverage>,
+}
+
+pub struct WarningRow {
+    /// For example, “Warning on line 13”.
+    pub label: String,
+    pub sentence: String,
+    pub correction: Option<String>,
+}
+
+fn warning_label(warning: &ProgramWarning) -> String {
+    warning.location().map_or_else(|| "Warning".to_owned(), |location| format!("Warning on line {}", location.line))
+}
+
+fn warning_sentence(warning: &ProgramWarning) -> String {
+    with_full_stop(capital(&warning.problem()))
 }
 
 #[derive(Default)]
@@ -143,6 +159,33 @@ impl Desk {
         }
     }
 
+    /// What else may explain the result of a check or a replay: the messages that weren't sent, and the warnings.
+    pub fn likely_causes(&self) -> Vec<String> {
+        let mut causes = Vec::from_iter(self.failure().and_then(|failure| failure.unsent.clone()));
+        let has_current_result = match (&self.replay, &self.check) {
+            (Some((_, program)), _) => *program == self.solution.program,
+            (None, Some(check)) => !check.is_running() && !self.is_outdated(),
+            (None, None) => false,
+        };
+        if has_current_result && let [first, others @ ..] = &self.warnings[..] {
+            let more = if others.is_empty() { "" } else { " The other warnings are below your program." };
+            causes.push(format!("{}: {}{more}", warning_label(first), warning_sentence(first)));
+        }
+        causes
+    }
+
+    /// The warnings below the editor. Only the first misspelling offers its correction, as only the first error does.
+    pub fn warning_rows(&self) -> Vec<WarningRow> {
+        let mut rows: Vec<WarningRow> = Vec::new();
+        for warning in self.edited_warnings() {
+            let is_first = rows.iter().all(|row| row.correction.is_none());
+            let error = if is_first { warning.as_correctable() } else { None };
+            let correction = error.and_then(|error| error.correction().map(str::to_owned));
+            rows.push(WarningRow { label: warning_label(warning), sentence: warning_sentence(warning), correction });
+        }
+        rows
+    }
+
     pub fn stage_rows(&self) -> Vec<StageRow> {
         let stages = self.assignment.iter().flat_map(|assignment| &assignment.stages);
         let rows = stages.enumerate().map(|(index, stage)| {
@@ -181,13 +224,14 @@ impl Desk {
     pub fn editor_view(&self, shown: &Shown) -> EditorView {
         let (file, text) = self.edited();
         let errors = || self.errors.iter().filter(|error| error.file == file);
+        let warned = self.edited_warnings().iter().filter_map(ProgramWarning::location);
         let checked = self.run().map(|(_, checked)| checked).filter(|_| file == SourceFile::Submission);
         let definition = checked.and_then(|_| program(shown));
         EditorView {
             text: text.to_owned(),
             coloured_names: definition.map(|it| ColouredNames::of_definition(&it)).unwrap_or_default(),
             lines: checked.map(|checked| self.marked_lines(shown, checked)).unwrap_or_default(),
-            error_locations: errors().map(|error| error.location).collect(),
+            error_locations: errors().map(|error| error.location).chain(warned).collect(),
             first_error: errors().next().map(|error| ProgramErrorView {
                 line: error.location.line,
                 sentence: error.sentence(),

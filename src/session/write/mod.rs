@@ -14,4 +14,5 @@ pub(in crate::session) mod kept;
 pub(crate) mod lines;
 pub(in crate::session) mod saving;
 pub(crate) mod scenarios;
+pub(crate) mod unsent;
 pub(crate) mod view;

@@ -18,6 +18,7 @@ use crate::session::write::colours::ColouredNames;
 use crate::session::write::difference::LineMapping;
 use crate::session::write::examples;
 use crate::session::write::lines::{self, events_of_line, executed_lines, unused_lines};
+use crate::session::write::unsent::unsent_explanation;
 use crate::session::{PropertyView, StatusTone};
 use crate::sim::{NO_PROCESS, PropertyStatus, World};
 
@@ -395,10 +396,10 @@ impl WritingPanel {
                 },
                 sentence: if is_fixed { Some("These steps no longer cause a violation.".to_owned()) } else { violated },
             }),
-            None => violated.map(|sentence| WriteHeading {
+            None => (violated.is_some() || unsent_explanation(shown).is_some()).then(|| WriteHeading {
                 shows_algorithm: true,
                 context_line: format!(": {}", shown.subject()),
-                sentence: Some(sentence),
+                sentence: violated,
             }),
         }
     }

@@ -11,6 +11,7 @@ use yew::prelude::*;
 use crate::assignment::{AssignmentSource, BUILT_IN, SourceFile};
 use crate::session::assignment::check::Check;
 use crate::session::assignment::desk::Desk;
+use crate::session::assignment::view::WarningRow;
 use crate::session::route::{Page, Route};
 use crate::session::{AssignmentMessage, Input, LinkFor, Pane, Session, StoreStatus};
 use crate::ui::app::SharedSession;
@@ -75,6 +76,7 @@ fn heading(desk: &Desk, dispatch: &Callback<Input>) -> Html {
                     { with_plain_names(&verdict.headline) }
                 </h1>
                 <p class="second-line">{ with_plain_names(&verdict.detail) }</p>
+                for cause in desk.likely_causes() { <p class="likely-cause">{ cause }</p> }
             </div>
         </div>
     }
@@ -120,6 +122,7 @@ fn code(shared: &SharedSession, desk: &Desk, dispatch: &Callback<Input>) -> Html
                 <span class="pane-note">{ saved }</span>
             </div>
             { for [editor] }
+            { warnings(desk, dispatch) }
             <div class="script-foot">
                 <Reference is_for_assignment={!is_program} />
                 <button type="button" class="wide" onclick={move |_| _ = browser::download(&name, "application/octet-stream", &text)}>{ "Download" }</button>
@@ -131,6 +134,23 @@ fn code(shared: &SharedSession, desk: &Desk, dispatch: &Callback<Input>) -> Html
             </div>
         </section>
     }
+}
+
+fn warnings(desk: &Desk, dispatch: &Callback<Input>) -> Html {
+    let rows = desk.warning_rows();
+    // The list can scroll, so the keyboard has to reach it.
+    let tabindex = (rows.len() > 1).then_some("0");
+    let row = |WarningRow { label, sentence, correction }| {
+        html! {
+            <li>
+                <span><b>{ format!("{label}: ") }</b>{ sentence }</span>
+                if let Some(correction) = correction {
+                    <button type="button" class="boxed" onclick={on_click_send(dispatch, AssignmentMessage::ApplyCorrection)}>{ format!("Change to “{correction}”") }</button>
+                }
+            </li>
+        }
+    };
+    html! { <ul class="program-warnings" aria-label="Warnings" aria-live="polite" {tabindex}>{ for rows.into_iter().map(row) }</ul> }
 }
 
 fn footer(session: &Session, desk: &Desk, dispatch: &Callback<Input>) -> Html {

@@ -9,6 +9,7 @@ use crate::scene::draw::display_list::HitTarget;
 use crate::session::analysis::check_verdict::describe_undecided;
 use crate::session::combined::heading::Heading;
 use crate::session::write::bug::KEEP_GOING;
+use crate::session::write::unsent::unsent_explanation;
 use crate::session::write::view::{numbered_events, program_properties};
 use crate::session::{
     BugSearch, CheckJob, CheckMessage, Input, Panel, PanelMessage, Session, SessionMessage, Shown, StatusTone,
@@ -35,10 +36,15 @@ pub fn watch_parts(session: &Session, dispatch: &Callback<Input>) -> Option<Watc
     let mut parts = run_parts(session, &run, dispatch);
     let Some(view) = visible_write_view(session) else { return Some(parts) };
     if let Some(write_heading) = &view.heading {
-        let text = match &write_heading.sentence {
+        let mut text = match &write_heading.sentence {
             Some(sentences) => Heading::of_sentences(sentences),
             None => Heading::of_run(session, &run),
         };
+        if !view.is_choosing_program
+            && let Some(unsent) = unsent_explanation(session)
+        {
+            text.detail = format!("{} {unsent}", text.detail).trim_start().to_owned();
+        }
         let title = title_line(session, write_heading, dispatch);
         (parts.heading, parts.announcement) = (heading_under(title, session, &text, dispatch), text.spoken());
     }
