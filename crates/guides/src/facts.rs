@@ -22,8 +22,8 @@ pub fn extract<'a>(fields: &mut Fields<'a>) -> Vec<Field<'a>> {
 
 /// Checks the facts at an event of a run that is named on this line. A violation anywhere in the run must be among them.
 pub fn check(run: &Run, event: u32, facts: &[Field<'_>], line: usize, mistakes: &mut Mistakes) {
-    if let Some(property) =
-        run.violations(run.recording.last()).first().filter(|_| facts.iter().all(|fact| fact.key != VIOLATES))
+    if facts.iter().all(|fact| fact.key != VIOLATES)
+        && let Some(property) = run.violations(run.recording.last()).first()
     {
         mistakes
             .add(line, format!("this run violates a property; add \"{VIOLATES}: {property}\" if that is intentional"));

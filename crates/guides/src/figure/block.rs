@@ -88,7 +88,7 @@ impl<'a> FigureBlock<'a> {
         let only = each_item(&fields, "state", mistakes, |name| column(recording, name, last));
         let choice = ColumnChoice { scenario: Some(scenario.value.to_owned()), only, ..ColumnChoice::default() };
         let outline = Outline::of(recording, &choice, last);
-        let (lanes, broken) = (LaneOrder::of(&chosen_lanes, recording.plan().processes), fields.get("break"));
+        let lanes = LaneOrder::of(&chosen_lanes, recording.plan().processes);
         Some(FigureBlock {
             run,
             outline,
@@ -99,7 +99,7 @@ impl<'a> FigureBlock<'a> {
             hidden_messages,
             lanes,
             chosen_lanes,
-            broken,
+            broken: fields.get("break"),
             view,
             is_to_scale,
         })

@@ -227,7 +227,8 @@ impl Painter<'_> {
         } else if scale != 1.0 {
             let _ = write!(transform, " scale({scale})");
         }
-        let (id, colour) = (glyph_id(kind, background, hollow), self.colours.within(self.extra, tone));
+        let id = glyph_id(kind, background, hollow);
+        let colour = self.colours.within(self.extra, tone);
         // `xlink:href`, because Inkscape before 1.3 does not follow a plain `href`.
         let _ = writeln!(self.body, "<use xlink:href=\"#{id}\" transform=\"{transform}\" color=\"{colour}\"/>");
     }
@@ -249,7 +250,8 @@ impl Painter<'_> {
         });
         let strike = if *strike { " text-decoration=\"line-through\"" } else { "" };
         let tag_start = format!("<text x=\"{}\" y=\"{}\"{strike}", svg_number(at.x), svg_number(at.y));
-        let (fill, escaped) = (self.colours.within(self.extra, *tone), escape(text));
+        let fill = self.colours.within(self.extra, *tone);
+        let escaped = escape(text);
         let _ = match halo {
             None => writeln!(self.body, "{tag_start}{face} fill=\"{fill}\">{escaped}</text>"),
             Some(background) => {

@@ -48,7 +48,7 @@ impl KindStyle {
             let is_reply = label.map_or(kind.family == MessageFamily::Answer, |label| label.is_reply);
             let is_rejection = label.is_some_and(|label| label.is_rejection);
             KindStyle {
-                colored_like: like.filter(|_| !is_rejection).unwrap_or(index),
+                colored_like: if is_rejection { index } else { like.unwrap_or(index) },
                 is_reply,
                 is_rejection,
                 takes_color: !is_reply || is_rejection || like == Some(index),
@@ -134,7 +134,8 @@ impl<'a> Palette<'a> {
     /// The names of the kinds that have appeared in colors of their own, with those colors.
     fn shown_colors(&self) -> Vec<(&str, Color)> {
         let kinds = self.recording.algorithm().kinds().iter().zip(&self.kinds);
-        kinds.filter_map(|(kind, style)| Some((kind.name, style.color.filter(|_| style.has_appeared)?))).collect()
+        let appeared = kinds.filter(|(_, style)| style.has_appeared);
+        appeared.filter_map(|(kind, style)| Some((kind.name, style.color?))).collect()
     }
 
     /// Gives a kind its color and its shape, unless it has them. Colors repeat only when all of them are in use.

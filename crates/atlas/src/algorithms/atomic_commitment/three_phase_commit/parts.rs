@@ -20,7 +20,7 @@ pub(super) fn declare(process: &ThreePhaseCommit, parts: &mut ProcessParts) {
 
     // Each phase has the color of the state that it leads to.
     let is_aborted = process.state == Phase::Aborted;
-    let last_state = process.decided_in.0.filter(|_| is_aborted).unwrap_or(process.state);
+    let last_state = if is_aborted { process.decided_in.0.unwrap_or(process.state) } else { process.state };
     let reached = match last_state {
         Phase::Wait => 1,
         Phase::Initial if is_aborted && process.will_vote_no => 1,

@@ -491,7 +491,8 @@ impl Arrow {
             Relevance::Landmark | Relevance::Related | Relevance::New => (1.0, 1.75),
             Relevance::Current => (1.0, 2.25),
         };
-        let (tone, direction) = (self.color.tone(), (self.tip - self.bend.or(self.detour).unwrap_or(self.from)).unit());
+        let tone = self.color.tone();
+        let direction = (self.tip - self.bend.or(self.detour).unwrap_or(self.from)).unit();
         let (stroke, back, side) =
             (Stroke::new(tone, width), self.tip - direction * (11.0 * scale), direction.perp() * (4.6 * scale));
         list.faded(opacity, |list| {

@@ -135,7 +135,7 @@ pub fn lay_out(
         let message =
             recording.message(row.message).or_else(|| recording.message(row.first_sent).filter(|_| row.sent > 0));
         let (shape, tone) = shape_of(input, event, row);
-        let color = message.filter(|_| tone.is_none()).map(|message| palette.color(message));
+        let color = if tone.is_none() { message.map(|message| palette.color(message)) } else { None };
         let tone = tone.or(color.map(Color::tone)).unwrap_or(Tone::Ink1);
         // Among density bars, results stand beside the lane.
         let is_raised = geometry.axis.is_dense && matches!(shape, Shape::Glyph(GlyphKind::Star, _));

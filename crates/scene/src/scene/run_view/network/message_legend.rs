@@ -18,8 +18,8 @@ impl Network<'_> {
     pub(super) fn explain_messages(&mut self, flights: &[Flight]) {
         let recording = self.input.recording;
         let sent = self.input.world.serials();
-        let recent =
-            (sent.saturating_sub(MAX_EXPLAINED)..sent).filter(|_| self.options.clock.is_some() || self.layout.is_crowd);
+        let explains_recent = self.options.clock.is_some() || self.layout.is_crowd;
+        let recent = if explains_recent { sent.saturating_sub(MAX_EXPLAINED)..sent } else { 0..0 };
         let on_screen = flights.iter().filter(|flight| !is_arrow(flight)).map(|flight| &flight.row);
         let mut kinds: Vec<&MessageRow> = Vec::new();
         for row in on_screen.chain(recent.filter_map(|serial| recording.message(serial))) {

@@ -474,7 +474,8 @@ impl Network<'_> {
     /// The text beside a message: its name if that is given, and if it's singled out, the key fields that its
     /// capsule lacks.
     fn message_label(&self, flight: &Flight, name: Option<&str>, on_capsule: &str) -> TextBlock {
-        let (sizes, tone) = (self.sizes, self.color(&flight.row).text_tone());
+        let sizes = self.sizes;
+        let tone = self.color(&flight.row).text_tone();
         let name = TextBlock::line(name.map(|name| Span::new(name, sizes.heading(), tone)));
         if !self.is_singled_out(flight) || !self.is_whole {
             return name;
@@ -492,7 +493,9 @@ impl Network<'_> {
     /// Draws a capsule with this text, or else a dot. A reply is hollow.
     fn draw_mark(&self, list: &mut DisplayList, flight: &Flight, area: Rect, text: Option<&str>) {
         let (row, at, target) = (&flight.row, area.centre(), HitTarget::Message(flight.serial));
-        let (hue, is_hollow, font) = (self.color(row).hue(), self.palette.is_reply(row), self.sizes.heading());
+        let hue = self.color(row).hue();
+        let is_hollow = self.palette.is_reply(row);
+        let font = self.sizes.heading();
         if self.is_pointed_at(target) {
             list.faded(0.2, |list| {
                 list.rect(area.inflate(8.0), 0.5 * area.h + 8.0, Some(Fill::Solid(Tone::Focus)), None)

@@ -131,9 +131,9 @@ impl Network<'_> {
             // The arrow of a belief already says what matters about its link.
             if !self.has_belief_between(row.id.from, row.id.to) {
                 messages.push((serial, row));
-                messages.extend(
-                    copies.take(MAX_COPIES).filter(|_| usize::from(self.input.process_count()) > MAX_WITH_TWO_WAYS),
-                );
+                if usize::from(self.input.process_count()) > MAX_WITH_TWO_WAYS {
+                    messages.extend(copies.take(MAX_COPIES));
+                }
             }
         }
 
