@@ -41,7 +41,7 @@ declare const COMPRESSED: string[];
 declare function loadXzLibrary(): typeof import("xz-decompress");
 /** Downloads the files of the program that are compressed with xz. Only the published page has it. */
 declare var orreryXz:
-  | { publishedName(name: string): string; decompress(response: Response): Response; fetch(name: string): Promise<Response> }
+  | { publishedName(name: string): string; decompress(response: Response): Response; fetch(name: string, get?: (address: string) => Promise<Response>): Promise<Response> }
   | undefined;
 
 /** Only some browsers tell whether the data saver is on. */
@@ -60,7 +60,7 @@ declare var orreryFigures: {
   announce(figure: Element, index: number): void;
 };
 declare var orreryLiveFigures: { setUp(page: HTMLElement): void };
-declare var orreryGuideProgram: { load(root: string, algorithm: string): Promise<OrreryProgram> };
+declare var orreryGuideProgram: { isWanted(): boolean; load(root: string, algorithm: string): Promise<OrreryProgram> };
 /** `Status` in `src/demo/figure/mod.rs`. */
 interface FigureStatus {
   event: number;
@@ -71,7 +71,7 @@ interface FigureStatus {
   isPlaying: boolean;
   time: string;
   news: string | null;
-  offers: { label: string; choice: unknown }[];
+  menu: { offers: { label: string; choice: unknown }[]; omitted: number };
   link: string;
 }
 declare var orreryVerbatim: { mark(page: HTMLElement): void };

@@ -24,5 +24,5 @@ globalThis.orreryXz = {
   // The service worker stores over a hundred files at once, and a browser limits how many copies of the library can exist.
   decompress: (response) => decompress(response, () => (sharedLibrary ??= loadXzLibrary())),
   // A copy of the library decompresses only one stream at a time, so each download gets its own.
-  fetch: (name) => (isCompressed(name) ? fetch(publishedName(name)).then(decompress) : fetch(name)),
+  fetch: (name, get = fetch) => (isCompressed(name) ? get(publishedName(name)).then(decompress) : get(name)),
 };

@@ -163,6 +163,8 @@ pub(crate) use message::{Input, Picture, PlayMessage, Tool, address, route};
 pub(crate) use questions::exercise::MAX_SENTENCE_CHARS;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use tools::{enable_drawer, enable_links, enable_tools};
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use update::figure::figure_speed;
 pub(crate) use update::figure::session_of_figure;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use update::storage::{connect_store, save_changes};

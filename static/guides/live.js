@@ -65,7 +65,7 @@ globalThis.orreryLiveFigures = (() => {
       try {
         [this.status, this.size] = this.call(request);
       } catch (error) {
-        this.status = { ...this.status, isPlaying: false, offers: [] };
+        this.status = { ...this.status, isPlaying: false, menu: { offers: [], omitted: 0 } };
         broken.add(this.figure);
         fallBackToStill(this.figure, error);
         return this.status;
@@ -162,7 +162,7 @@ globalThis.orreryLiveFigures = (() => {
       const { clientWidth, clientHeight } = this.canvas;
       const scale = Math.min(clientWidth / width, clientHeight / height);
       const point = [(event.offsetX - (clientWidth - scale * width) / 2) / scale, event.offsetY / scale];
-      const [offer] = this.obey({ offer: point }).offers;
+      const [offer] = this.obey({ offer: point }).menu.offers;
       if (!offer) return;
 
       this.offer.textContent = offer.label;
@@ -175,10 +175,13 @@ globalThis.orreryLiveFigures = (() => {
     }
 
     fillMenu() {
-      const buttons = this.obey({ offer: null }).offers.map(({ label, choice }) =>
+      const { offers, omitted } = this.obey({ offer: null }).menu;
+      const buttons = offers.map(({ label, choice }) =>
         Object.assign(document.createElement("button"), { textContent: label, onclick: () => this.make(choice) }),
       );
-      this.menu.querySelector(".moves")?.replaceChildren(...buttons);
+      const others = omitted === 1 ? "the one other message" : `one of the ${omitted} other messages`;
+      const note = Object.assign(document.createElement("small"), { textContent: `To drop ${others}, move the slider closer to it.` });
+      this.menu.querySelector(".moves")?.replaceChildren(...buttons, ...(omitted > 0 ? [note] : []));
     }
 
     make(/** @type {unknown} */ choice) {
@@ -249,7 +252,7 @@ globalThis.orreryLiveFigures = (() => {
   }
 
   function setUp(/** @type {HTMLElement} */ page) {
-    if (matchMedia("(prefers-reduced-motion: reduce)").matches || navigator.connection?.saveData) return;
+    if (!orreryGuideProgram.isWanted()) return;
     const observer = new IntersectionObserver(
       (entries) => {
         for (const { target, intersectionRatio, intersectionRect } of entries) {

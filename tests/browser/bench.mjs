@@ -137,6 +137,40 @@ async function links(site) {
   return rows;
 }
 
+/** From opening a guide until its text is painted, and until the clock of its first figure has advanced. */
+async function figures({ browser }) {
+  const { origin, close } = await serve(DIST, { compressed: true });
+  const rows = [];
+  for (const id of ["paxos", "raft", "retry-storm"]) {
+    const results = [];
+    // In the first visit, the server compresses its files.
+    for (let run = 0; run <= RUNS; run++) {
+      const context = await browser.newContext({ viewport: { width: 1366, height: 657 } });
+      const page = await context.newPage();
+      const session = await context.newCDPSession(page);
+      await session.send("Network.enable");
+      await session.send("Network.emulateNetworkConditions", NETWORK);
+      await page.addInitScript(() => {
+        const times = new Set();
+        const look = () => {
+          times.add(document.querySelector("#opening.playing .clock")?.textContent);
+          if (times.size < 3) return requestAnimationFrame(look);
+          globalThis.benchResult = { text: performance.getEntriesByName("first-contentful-paint")[0].startTime, moves: performance.now() };
+        };
+        look();
+      });
+      await page.goto(`${origin}/guides/${id}/`, { waitUntil: "commit" });
+      results.push(await (await page.waitForFunction(() => globalThis.benchResult, null, { polling: 200 })).jsonValue());
+      await context.close();
+    }
+    const what = `the guide of ${id} at 9 Mbit/s and 60 ms`;
+    rows.push({ what: `${what}: text`, unit: "ms", values: results.slice(1).map(({ text }) => text) });
+    rows.push({ what: `${what}: the first figure moves`, unit: "ms", target: "≤ 2000", values: results.slice(1).map(({ moves }) => moves) });
+  }
+  await close();
+  return rows;
+}
+
 /** orrery.html from the disk, until the home page runs. */
 async function singleFile({ browser }) {
   const values = [];
@@ -813,6 +847,7 @@ const workers = (site) => checksOnCores(site, RUNS);
 const MEASURES = [
   download,
   links,
+  figures,
   singleFile,
   (site) => coldStart(site, 1),
   (site) => coldStart(site, SLOWDOWN),

@@ -125,6 +125,23 @@ test("with reduced motion, a guide downloads no program", async (t) => {
   assert.deepEqual(requested.filter((address) => address.includes(".wasm")), []);
 });
 
+test("a guide asks for each file of its opening once, before its own styles have arrived", async (t) => {
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  const requested = [];
+  const prepare = async (page) => {
+    await page.route(/guides\.css/, (route) => released.then(() => route.continue()));
+    page.on("request", (request) => requested.push(request.url().match(/([a-z-]+)-[0-9a-f]{16}(_bg)?\.wasm/)?.[1]));
+  };
+  const parts = () => requested.filter(Boolean).sort();
+  const needed = ["algorithm-two-phase-commit", "figures", "orrery-page", "shared", "watch"];
+  const visiting = visit(t, GUIDE, { prepare });
+  await until(() => assert.deepEqual(parts(), needed));
+  release();
+  await (await visiting).locator("#opening.playing").waitFor();
+  assert.deepEqual(parts(), needed);
+});
+
 test("the figures of a program and of a built-in algorithm come alive in the single file", async (t) => {
   for (const id of ["retry-storm", "paxos"]) {
     const page = await visit(t, `/?guide=${id}/`, {}, onDisk(site.browser));

@@ -21,11 +21,10 @@ use crate::session::run_page::playground::clock::{is_ticking, now};
 use crate::session::run_page::playground::headline::told;
 use crate::session::{Input, PlaybackMessage, Session, session_of_figure};
 use crate::trace::Recording;
-use moves::{Move, Offer};
-use spec::FigureSpec;
+use moves::{Menu, Move};
+use spec::{FigureSpec, FigureView};
 
-/// How long the clock waits at the start, and at a step until its text has been read, in real microseconds.
-const START_MICROS: u64 = SECOND / 2;
+/// How long the clock waits at a step until its text has been read, in real microseconds.
 const STEP_MICROS: u64 = 3 * SECOND;
 
 #[derive(Debug, thiserror::Error)]
@@ -73,17 +72,19 @@ pub(crate) struct Status {
     pub time: String,
     /// After a move, the sentence that takes the place of the written steps.
     pub news: Option<String>,
-    pub offers: Vec<Offer>,
+    pub menu: Menu,
     pub link: String,
 }
 
 pub(crate) struct LiveFigure {
     spec: FigureSpec,
     entry: &'static CatalogEntry,
-    /// The run as the guide describes it, up to its last step.
+    /// The run as the guide describes it, up to the figure's start. A diagram shows it up to the last step.
     written: Recording,
     outline: Outline,
     session: Session,
+    /// The outline of the session's run, as far as it has been drawn.
+    played_outline: Outline,
     /// The event at which the reader first changed the run.
     changed_at: Option<u32>,
     news: String,
@@ -101,13 +102,15 @@ impl LiveFigure {
         let plan = read_plain_link(&spec.link).map_err(|_| FigureError::UnknownRun)?.0.document.plan;
         let last = spec.steps.last().copied().ok_or(FigureError::UnknownRun)?;
         let mut written = Recording::new(entry.algorithm(&plan), Rc::new(plan), Vec::new());
-        written.record_to(last + 1);
+        let shown_until = if spec.view == FigureView::Diagram { last } else { spec.start() };
+        written.record_to(shown_until + 1);
 
         let scenario = Some(spec.scenario.clone());
         let choice = ColumnChoice { scenario, only: spec.columns.clone(), ..ColumnChoice::default() };
         Ok(LiveFigure {
-            outline: Outline::of(&written, &choice, last),
+            outline: Outline::of(&written, &choice, shown_until),
             session: fresh_session(entry, &written, &spec)?,
+            played_outline: Outline::of(&written, &choice, 0),
             spec,
             entry,
             written,
@@ -120,14 +123,14 @@ impl LiveFigure {
     }
 
     pub fn handle(&mut self, request: Request) -> Status {
-        let mut offers = Vec::new();
+        let mut menu = Menu::default();
         let mut link = String::new();
         match request {
             Request::Advance(real_micros) => self.advance(real_micros),
             Request::Play(is_playing) => self.play(is_playing),
             Request::Seek(event) => self.seek(event),
             Request::Reset => self.reset(),
-            Request::Offer(point) => offers = self.offers(point),
+            Request::Offer(point) => menu = self.menu(point),
             Request::Make(chosen) => self.make(chosen),
             Request::Point(name) => self.pointed_name = name,
             Request::Link => link = self.session.fragment(),
@@ -137,7 +140,7 @@ impl LiveFigure {
         } else if self.changed_at.is_some_and(|changed_at| self.event() <= changed_at) {
             "You haven’t reached your change yet.".clone_into(&mut self.news);
         }
-        Status { offers, link, ..self.status() }
+        Status { menu, link, ..self.status() }
     }
 
     fn status(&self) -> Status {
@@ -146,14 +149,14 @@ impl LiveFigure {
         let written_until = self.changed_at.map_or(event, |changed_at| changed_at.min(event));
         Status {
             event,
-            first: self.start(),
+            first: self.spec.start(),
             last: self.end(),
             steps_done: steps.partition_point(|step| *step <= written_until),
             panel: steps.partition_point(|step| *step < self.changed_at.unwrap_or(event)).min(steps.len() - 1),
             is_playing: is_ticking(&self.session),
             time: now(&self.session).to_string(),
             news: self.changed_at.map(|_| self.news.clone()),
-            offers: Vec::new(),
+            menu: Menu::default(),
             link: String::new(),
         }
     }
@@ -162,13 +165,9 @@ impl LiveFigure {
         self.session.playback.event
     }
 
-    fn start(&self) -> u32 {
-        self.spec.first_event.saturating_sub(1)
-    }
-
     fn end(&self) -> u32 {
         if self.changed_at.is_none() {
-            return self.written.last();
+            return self.spec.steps.last().copied().unwrap_or_default();
         }
         // A changed run is recorded only as far as it has played, so the reader may take one more step.
         let run = self.session.recording();
@@ -178,8 +177,11 @@ impl LiveFigure {
     fn advance(&mut self, real_micros: u64) {
         let before = self.event();
         self.session.run_clock(real_micros);
+        if self.changed_at.is_some() {
+            return;
+        }
         let reached = self.spec.steps.iter().copied().find(|step| (before + 1..=self.event()).contains(step));
-        let Some(step) = reached.filter(|_| self.changed_at.is_none()) else { return };
+        let Some(step) = reached else { return };
 
         // In a busy run, one frame can go past a step.
         if self.event() > step {
@@ -198,11 +200,11 @@ impl LiveFigure {
             self.reset();
         }
         self.session.playback.playing = is_playing;
-        self.hold(if self.event() == self.start() { START_MICROS } else { 0 });
+        self.hold(0);
     }
 
     fn seek(&mut self, event: u32) {
-        let event = event.clamp(self.start(), self.end());
+        let event = event.clamp(self.spec.start(), self.end());
         self.session.playback.playing = false;
         self.session.record_to(event + 1);
         self.session.handle(Input::Playback(PlaybackMessage::Seek(event)));
@@ -211,12 +213,12 @@ impl LiveFigure {
     fn reset(&mut self) {
         if let Ok(session) = fresh_session(self.entry, &self.written, &self.spec) {
             self.session = session;
+            self.played_outline = Outline::of(&self.written, self.outline.choice(), 0);
             self.changed_at = None;
         }
     }
 }
 
 fn fresh_session(entry: &'static CatalogEntry, run: &Recording, spec: &FigureSpec) -> Result<Session, FigureError> {
-    let starts_at = spec.first_event.saturating_sub(1);
-    session_of_figure(entry, run, &spec.scenario, starts_at, &spec.steps).ok_or(FigureError::UnknownRun)
+    session_of_figure(entry, run, &spec.scenario, spec.start(), &spec.steps, spec.speed).ok_or(FigureError::UnknownRun)
 }

@@ -5,6 +5,7 @@ use orrery_scene::internal::message_name;
 use serde::{Deserialize, Serialize};
 
 use super::LiveFigure;
+use super::spec::FigureView;
 use crate::faults::Fault;
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::HitTarget;
@@ -12,7 +13,7 @@ use crate::session::{ActMessage, Input};
 use crate::sim::{Action, DeliveryStatus, PendingEvent};
 use crate::trace::{MessageRow, Recording};
 
-/// If no message is in flight, the reader can drop one of this many of the figure's other messages.
+/// If no message is in flight, the menu has this many of the others, and it counts the rest.
 const MAX_OTHER_MESSAGES: usize = 12;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -30,14 +31,22 @@ pub(crate) struct Offer {
     pub choice: Move,
 }
 
+#[derive(Debug, Default, Serialize)]
+pub(crate) struct Menu {
+    pub offers: Vec<Offer>,
+    /// How many more messages the reader can drop at other moments.
+    pub omitted: usize,
+}
+
 impl LiveFigure {
     /// The run whose messages the picture shows. An unchanged diagram also has those that are still to come.
     pub(super) fn shown_run(&self) -> &Recording {
-        if self.changed_at.is_some() { self.session.recording() } else { &self.written }
+        let shows_written = self.changed_at.is_none() && self.spec.view == FigureView::Diagram;
+        if shows_written { &self.written } else { self.session.recording() }
     }
 
     /// All moves that are possible now, or the one that is aimed at a point. The clock stops if there is any.
-    pub(super) fn offers(&mut self, point: Option<(f32, f32)>) -> Vec<Offer> {
+    pub(super) fn menu(&mut self, point: Option<(f32, f32)>) -> Menu {
         let world = self.session.world();
         let on_process = |process: u16| {
             let is_up = world.host(ProcessId(process)).is_some_and(|host| host.state.is_some());
@@ -49,8 +58,12 @@ impl LiveFigure {
         });
         let mut serials: Vec<u32> = in_flight.collect();
         serials.sort_unstable();
-        if serials.is_empty() {
-            serials.extend(self.shown_run().sent_between(self.spec.first_event, self.end()).take(MAX_OTHER_MESSAGES));
+        let mut omitted = 0;
+        if serials.is_empty() && point.is_none() {
+            if self.changed_at.is_none() {
+                self.session.record_to(self.end() + 1);
+            }
+            (serials, omitted) = self.nearest_messages();
         }
         let moves: Vec<Move> = match point.map(|(x, y)| self.drawn.hit_test(x, y)) {
             None => (0..world.plan().processes).map(on_process).chain(serials.into_iter().map(Move::Drop)).collect(),
@@ -71,7 +84,25 @@ impl LiveFigure {
             });
             labels.push(label);
         }
-        offers
+        Menu { offers, omitted }
+    }
+
+    /// The messages that can be dropped and were sent nearest to now, and the number of the other ones.
+    pub(super) fn nearest_messages(&self) -> (Vec<u32>, usize) {
+        let run = self.shown_run();
+        let sent = run.sent_between(self.spec.first_event, self.end());
+        let all: Vec<u32> = sent.filter(|serial| self.droppable(*serial).is_some()).collect();
+        let omitted = all.len().saturating_sub(MAX_OTHER_MESSAGES);
+        let past = all.partition_point(|serial| run.message(*serial).is_some_and(|row| row.sent <= self.event()));
+        let first = past.saturating_sub(MAX_OTHER_MESSAGES / 2).min(omitted);
+        (all.into_iter().skip(first).take(MAX_OTHER_MESSAGES).collect(), omitted)
+    }
+
+    /// This message, unless it's lost already or is lost as it's sent.
+    fn droppable(&self, serial: u32) -> Option<&MessageRow> {
+        let row = self.shown_run().message(serial)?;
+        let is_lost = row.fate == DeliveryStatus::Dropped && row.ended <= self.event();
+        (row.ended > row.sent && !is_lost).then_some(row)
     }
 
     fn label(&self, choice: Move) -> Option<String> {
@@ -80,9 +111,7 @@ impl LiveFigure {
             Move::Crash(process) => Some(format!("Crash {}", ProcessId(process))),
             Move::Restart(process) => Some(format!("Restart {}", ProcessId(process))),
             Move::Drop(serial) => {
-                // A message that is lost as it's sent is never in flight.
-                let is_lost = |row: &MessageRow| row.fate == DeliveryStatus::Dropped && row.ended <= self.event();
-                let row = run.message(serial).filter(|row| row.ended > row.sent && !is_lost(row))?;
+                let row = self.droppable(serial)?;
                 Some(format!(
                     "Drop {} from {} to {}",
                     message_name(&**run.algorithm(), row.kind),
@@ -108,6 +137,7 @@ impl LiveFigure {
         };
 
         let event = self.event();
+        self.played_outline.forget_after(event);
         self.session.playback.playing = true;
         self.session.handle(Input::Act(ActMessage::Action(Action::Fault(fault))));
         if !self.session.recording().decisions().is_empty() {

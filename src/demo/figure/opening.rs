@@ -14,6 +14,7 @@ use crate::scene::draw::display_list::DisplayList;
 use crate::session::run_page::playground::experiment;
 use crate::session::{Input, PlayMessage, Session};
 use crate::sim::Plan;
+use crate::trace::Recording;
 
 /// The figure tells this many landmarks before the ending.
 const MAX_LANDMARKS: usize = 3;
@@ -57,6 +58,9 @@ pub fn opening_figure(algorithm: &str, scenario: Option<&str>) -> Result<Opening
     let landmarks = story.scenario.landmarks.iter().map(|landmark| landmark.event);
     let mut events: Vec<u32> = landmarks.filter(|event| (story.starts_at + 1..story.ends_at).contains(event)).collect();
     events.drain(..events.len().saturating_sub(MAX_LANDMARKS));
+    let steps: Vec<u32> = events.iter().copied().chain([story.ends_at]).collect();
+    let mut run = Recording::new(playground.run.entry.algorithm(&story.plan), Rc::new(story.plan.clone()), Vec::new());
+    run.record_to(story.ends_at + 1);
     let link = Document::of_plan(algorithm, &story.scenario.title, story.plan)
         .to_link()
         .map_err(|_| FigureError::UnknownRun)?;
@@ -66,7 +70,8 @@ pub fn opening_figure(algorithm: &str, scenario: Option<&str>) -> Result<Opening
         scenario: story.scenario.id.clone(),
         view,
         first_event: story.starts_at + 1,
-        steps: events.iter().copied().chain([story.ends_at]).collect(),
+        speed: FigureSpec::speed_for(&run, story.starts_at + 1, &steps),
+        steps,
         hidden_messages: Vec::new(),
         lanes: Vec::new(),
         columns: Vec::new(),

@@ -2,7 +2,7 @@
 
 use orrery_core::internal::with_process_names;
 use orrery_scene::internal::{
-    Figure, Outline, RunOptions, Screen, message_name, network_view, run_view, state_figure, state_panel,
+    Figure, RunOptions, Screen, message_name, network_view, run_view, state_figure, state_panel,
 };
 
 use super::LiveFigure;
@@ -31,6 +31,11 @@ pub fn row_height(input: &SceneInput<'_>) -> f32 {
 
 impl LiveFigure {
     pub fn draw(&mut self, screen: Screen) -> &DisplayList {
+        let event = self.event();
+        if self.changed_at.is_some() || self.spec.view == FigureView::Tables {
+            self.played_outline.cover(self.session.recording(), event, event);
+        }
+
         let names = self.written.process_names();
         let mut list = with_process_names(names, || match self.spec.view {
             FigureView::Diagram => self.draw_diagram(screen),
@@ -71,8 +76,7 @@ impl LiveFigure {
 
         let list = if self.changed_at.is_some() {
             let size = (pictures.diagram.width, pictures.diagram.height);
-            let outline = Outline::of(self.session.recording(), self.outline.choice(), self.event());
-            run_view(&self.input(), &outline, &self.options(screen), size).list
+            run_view(&self.input(), &self.played_outline, &self.options(screen), size).list
         } else {
             figure.at(&pictures, self.event(), now(&self.session))
         };
@@ -94,8 +98,7 @@ impl LiveFigure {
         };
         match self.spec.view {
             FigureView::Tables => {
-                let outline = Outline::of(input.recording, self.outline.choice(), input.event);
-                state_panel(&input, &outline, self.spec.table_width, row_height(&input)).list
+                state_panel(&input, &self.played_outline, self.spec.table_width, row_height(&input)).list
             }
             FigureView::StatePictures => {
                 let mut list = state_figure(&input, NARROW).map(|figure| figure.list).unwrap_or_default();

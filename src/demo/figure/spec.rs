@@ -28,6 +28,8 @@ pub struct FigureSpec {
     pub first_event: u32,
     /// The event of each step, in order.
     pub steps: Vec<u32>,
+    /// The speed of the clock, from [`FigureSpec::speed_for`]. The page would have to simulate the whole run to find it.
+    pub speed: u64,
     /// The serials of the messages that the diagram leaves out.
     pub hidden_messages: Vec<u32>,
     /// The processes whose lanes come first.
@@ -39,4 +41,17 @@ pub struct FigureSpec {
     pub table_width: f32,
     /// The height of a panel with a state picture, which is that of the tallest one.
     pub panel_height: f32,
+}
+
+impl FigureSpec {
+    /// The speed for a figure of this run, which is recorded at least up to the last of its steps.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub fn speed_for(run: &crate::trace::Recording, first_event: u32, steps: &[u32]) -> u64 {
+        crate::session::figure_speed(run, first_event.saturating_sub(1), steps)
+    }
+
+    /// The moment from which the figure plays.
+    pub(super) fn start(&self) -> u32 {
+        self.first_event.saturating_sub(1)
+    }
 }

@@ -55,7 +55,7 @@ fn a_move_changes_the_outcome_and_reset_brings_back_the_written_run() {
     assert!(as_written.contains("A1"));
 
     figure.handle(Request::Seek(2));
-    let labels: Vec<String> = figure.handle(Request::Offer(None)).offers.into_iter().map(|it| it.label).collect();
+    let labels: Vec<String> = figure.handle(Request::Offer(None)).menu.offers.into_iter().map(|it| it.label).collect();
     assert_eq!(labels[..2], ["Restart A", "Crash B"]);
     assert_eq!(labels[5..], ["Drop DATA from A to B", "Drop DATA from A to C"]);
     figure.handle(Request::Make(Move::Crash(1)));
@@ -77,7 +77,7 @@ fn a_click_on_an_arrow_that_has_arrived_drops_it_when_it_was_sent() {
     let arrow = list.hits.iter().find(|hit| hit.id == HitTarget::Message(0)).unwrap();
     let HitShape::Segment(from, to) = arrow.shape else { panic!("{arrow:?}") };
     let at = from.lerp(to, 0.7);
-    let offers = figure.handle(Request::Offer(Some((at.x, at.y)))).offers;
+    let offers = figure.handle(Request::Offer(Some((at.x, at.y)))).menu.offers;
     assert_eq!(offers[0].label, "Drop DATA from A to B");
 
     assert!(figure.handle(Request::Make(offers[0].choice)).event < 5);
@@ -101,9 +101,27 @@ fn pointing_at_a_name_marks_it_in_every_view_that_shows_it() {
 #[test]
 fn with_nothing_in_flight_the_reader_can_drop_a_message_and_step_through_what_follows() {
     let mut figure = broadcast(FigureView::Diagram);
-    let first = figure.handle(Request::Offer(None)).offers.into_iter().find(|it| it.label.starts_with("Drop")).unwrap();
+    let first =
+        figure.handle(Request::Offer(None)).menu.offers.into_iter().find(|it| it.label.starts_with("Drop")).unwrap();
     assert_eq!(first.label, "Drop DATA from A to B");
     let changed = figure.handle(Request::Make(first.choice));
     assert_eq!(figure.handle(Request::Seek(changed.event + 1)).event, changed.event + 1);
     assert_eq!(figure.handle(Request::Seek(0)).news.unwrap(), "You haven’t reached your change yet.");
+}
+
+#[test]
+fn the_menu_has_the_messages_nearest_to_now_and_counts_the_others() {
+    let mut figure = LiveFigure::new(opening_figure("pbft", None).unwrap().spec).unwrap();
+    let dropped = |status: &Status| -> Vec<u32> {
+        let serial = |choice| if let Move::Drop(serial) = choice { Some(serial) } else { None };
+        status.menu.offers.iter().filter_map(|offer| serial(offer.choice)).collect()
+    };
+    let at_start = figure.handle(Request::Offer(None));
+    assert_eq!(dropped(&at_start).len(), 12);
+    assert!(at_start.menu.omitted > 0);
+
+    figure.handle(Request::Seek(at_start.last));
+    let (at_end, omitted) = figure.nearest_messages();
+    assert_eq!(at_end.len(), 12);
+    assert!(omitted > 0 && at_end[0] > dropped(&at_start)[0]);
 }

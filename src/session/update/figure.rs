@@ -16,7 +16,14 @@ use crate::trace::{BranchTree, Recording};
 /// The clock takes about this long from one step to the next, in real microseconds.
 const MICROS_PER_STEP: u64 = 2 * SECOND;
 
-/// A paused playground at the event `starts_at` of a run, which is recorded up to the last of `steps`.
+/// The speed of the clock for a figure that plays this run from the event `starts_at`, in simulated microseconds a second.
+#[cfg_attr(target_arch = "wasm32", allow(dead_code))]
+pub(crate) fn figure_speed(run: &Recording, starts_at: u32, steps: &[u32]) -> u64 {
+    let played = run.truncated_with(steps.last().copied().unwrap_or(starts_at), []);
+    speed_to_fit(&played, starts_at, MICROS_PER_STEP * steps.len().max(2) as u64)
+}
+
+/// A paused playground at the event `starts_at` of a run, which is recorded at least that far.
 /// It's `None` if the run isn't based on a scenario with this id.
 pub(crate) fn session_of_figure(
     entry: &'static CatalogEntry,
@@ -24,6 +31,7 @@ pub(crate) fn session_of_figure(
     scenario: &str,
     starts_at: u32,
     steps: &[u32],
+    speed: u64,
 ) -> Option<Session> {
     // The guide has its own words for the steps.
     let mut scenario = listed_scenario(entry.card.id, scenario)?.declared.clone();
@@ -35,8 +43,8 @@ pub(crate) fn session_of_figure(
         scenario: Rc::new(scenario),
         plan: run.plan().clone(),
         starts_at,
-        ends_at: run.last(),
-        speed: speed_to_fit(run, starts_at, MICROS_PER_STEP * steps.len().max(2) as u64),
+        ends_at: *steps.last()?,
+        speed,
     };
     let mut session = Session::from_branches(entry, BranchTree::new(run.truncated_with(starts_at, [])), 0, starts_at);
     session.live = Some(Live { position: Some((0, starts_at)), experiment: Some(experiment), ..Live::default() });

@@ -13,7 +13,7 @@ use orrery_scene::internal::{
 
 use super::block::{FigureBlock, View};
 use super::moments::moments;
-use super::shell::{Shell, numbered};
+use super::shell::{Shell, numbered, story};
 use super::table::describe;
 use super::{legibility, svg};
 use crate::links;
@@ -49,13 +49,11 @@ pub fn figure(writer: &mut Writer<'_>, text: &str, line: usize, number: usize) -
         }
         View::Diagram => {
             let (pictures, states) = diagrams(writer, &block, (line, number));
-            let item = |index: usize| {
-                let current = if index + 1 == steps.len() { " aria-current=\"step\"" } else { "" };
-                let (address, step, state) = (&addresses[index], &steps[index], escape(&describe(&states[index])));
-                format!("<li data-run=\"{address}\"{current}>{step}<span class=\"unseen\">State: {state}</span></li>")
+            let with_state = |(step, state): (&String, &StateTable)| {
+                format!("{step}<span class=\"unseen\">State: {}</span>", escape(&describe(state)))
             };
-            let items: String = (0..steps.len()).map(item).collect();
-            format!("{pictures}<div class=\"story\"><ol class=\"steps\">{items}</ol></div>")
+            let steps: Vec<String> = steps.iter().zip(&states).map(with_state).collect();
+            pictures + &story(&steps, &addresses)
         }
     };
 
@@ -89,6 +87,7 @@ fn spec_of(block: &FigureBlock<'_>) -> Result<FigureSpec, String> {
         },
         first_event: block.first_event,
         steps: block.events.clone(),
+        speed: FigureSpec::speed_for(&block.run.recording, block.first_event, &block.events),
         hidden_messages: block.hidden_messages.iter().copied().collect(),
         lanes: block.chosen_lanes.iter().map(|process| process.0).collect(),
         columns: block.outline.choice().only.clone(),

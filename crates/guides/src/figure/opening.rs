@@ -3,7 +3,7 @@
 use orrery::internal::{Opening, opening_figure};
 use orrery::paint::svg::escape;
 
-use super::shell::{Shell, numbered};
+use super::shell::{Shell, numbered, story};
 use super::svg;
 use crate::text::Writer;
 
@@ -18,12 +18,8 @@ pub fn opening(writer: &mut Writer<'_>, algorithm: &str, scenario: Option<&str>)
         body += &svg::frame(&still, class, &label, &svg::shapes(&still));
         writer.pictures.push((format!("opening-{screen}"), still));
     }
-    let item = |(text, number): (&String, usize)| {
-        let current = if number == steps.len() { " aria-current=\"step\"" } else { "" };
-        format!("<li{current}>{}</li>", numbered(number, &escape(text)))
-    };
-    let items: String = steps.iter().zip(1..).map(item).collect();
-    body += &format!("<div class=\"story\"><ol class=\"steps\">{items}</ol></div>");
+    let steps: Vec<String> = steps.iter().zip(1..).map(|(text, number)| numbered(number, &escape(text))).collect();
+    body += &story(&steps, &[]);
 
     let scenario = spec.scenario.clone();
     let shell = Shell {

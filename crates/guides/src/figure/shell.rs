@@ -25,6 +25,17 @@ pub fn numbered(number: usize, text: &str) -> String {
     format!("<span class=\"number\">{number}</span><p>{text}</p>")
 }
 
+/// The list of steps, of which the last is the current one. A step with an address opens the app at its own moment.
+pub fn story(steps: &[String], addresses: &[String]) -> String {
+    let item = |(index, step): (usize, &String)| {
+        let run = addresses.get(index).map_or(String::new(), |address| format!(" data-run=\"{address}\""));
+        let current = if index + 1 == steps.len() { " aria-current=\"step\"" } else { "" };
+        format!("<li{run}{current}>{step}</li>")
+    };
+    let items: String = steps.iter().enumerate().map(item).collect();
+    format!("<div class=\"story\"><ol class=\"steps\">{items}</ol></div>")
+}
+
 impl Shell {
     /// `root` is the way from the page to the app.
     pub fn html(&self, root: &str) -> String {
