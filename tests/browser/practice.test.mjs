@@ -51,6 +51,7 @@ test("a misconception is named, can be stepped through, and is remembered after 
   await headline(page, "Not quite. At b2, you took the maximum but forgot to add 1.");
   await page.getByRole("textbox", { name: /b3.*follows from b2/ }).waitFor();
   await page.getByRole("row", { name: "Add 1 to B's entry ? ? ?" }).waitFor();
+  assert.match(await page.getByRole("link", { name: /^Read “.*” in the guide/ }).getAttribute("href"), /^guides\/vector-clock\/#/);
   assert.deepEqual(await axe(page), []);
   await choose(page, "Step through your mistake");
   await headline(page, "Your mistake, step 1 of 11");
@@ -106,13 +107,35 @@ test("cuts, graphs, orders, and logs are clicked on a phone, and a run leads bac
   await page.getByText("this release doesn't include version 2 of “vector”").first().waitFor();
 });
 
+test("on a phone, no problem scrolls sideways, its blanks ask for a number pad, and mastery leads to another type", async (t) => {
+  const page = await visit(t, "/#practice=lamport/1/0", { width: 390, height: 844 });
+  for (const [index, kind] of ["vector", "snapshot", "causal", "read", "mutex", "commit"].entries()) {
+    await go(page, `#practice=${kind}/1/${51_360 + index}`);
+    await page.getByText(`Problem ${51_360 + index}`).waitFor();
+    assert.equal(await page.locator(".exam-figures").evaluate((frame) => frame.scrollWidth - frame.clientWidth), 0, kind);
+    const boxes = await page.getByRole("textbox").evaluateAll((all) => all.map((box) => [box.inputMode, box.getBoundingClientRect().toJSON()]));
+    for (const [pad, { left, right }] of boxes) assert.ok(pad === (kind === "vector" ? "decimal" : "numeric") && left >= 0 && right <= 390, kind);
+  }
+
+  for (const seed of [1, 2, 3]) {
+    await go(page, `#practice=detection/1/${seed}`);
+    await page.getByText(`Problem ${seed}`, { exact: true }).waitFor();
+    const [period, timeout, crash] = (await page.locator(".second-line").textContent()).match(/\d+/g).map(Number);
+    await typeAnswers(page, String(crash - (crash % period) + 10 + timeout));
+    await headline(page, "Correct.");
+  }
+  await choose(page, "Next: Lamport timestamps");
+  await page.waitForURL(/#practice=lamport\/1\/\d+$/);
+});
+
 test("moves that don't break the algorithm are explained, and the solution's run fits the window", async (t) => {
   const page = await visit(t, "/#practice=break/1/0");
   await page.getByText(/Conventions.*A starts the commit at 0.ms/).waitFor();
   await page.getByText("Make a move", { exact: true }).click();
   await page.getByRole("button", { name: /^Crash/ }).nth(1).click();
   await choose(page, "Check");
-  await page.getByText("With your moves, the changed rule makes no difference.").waitFor();
+  await headline(page, "Not quite. With your moves, the changed rule makes no difference.");
+  assert.match(await page.getByRole("link", { name: /^Read “Why it is correct”/ }).getAttribute("href"), /^guides\/two-phase-commit\/#why-it-is-correct$/);
   await choose(page, "Step through the solution");
   await button(page, "Back to the problem").waitFor();
   const bar = await page.locator(".foot").boundingBox();

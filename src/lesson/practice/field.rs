@@ -18,6 +18,9 @@ pub struct Field {
     pub rule: String,
     /// Whether the student may leave it empty.
     pub is_optional: bool,
+    /// Whether some instances have a negative answer, which a phone's number pad can't type.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+    pub is_signed: bool,
     /// The event of the problem's drawing on which the blank is shown.
     pub event: Option<u32>,
     /// The calculation, with the answer in its last row.
@@ -73,6 +76,7 @@ impl Field {
             entry,
             accepted: vec![answer],
             rule: rule.to_owned(),
+            is_signed: false,
             event: None,
             working: None,
         }

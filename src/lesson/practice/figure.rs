@@ -2,12 +2,14 @@
 
 use std::rc::Rc;
 
+use orrery_scene::internal::{DrawingStyle, styled_drawing};
+
 use super::list;
 use crate::model::ProcessId;
 use crate::recorded::RecordedRun;
 use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::text::FontTable;
-use crate::scene::drawing::{DrawingOptions, drawing};
+use crate::scene::drawing::DrawingOptions;
 
 /// The height that a drawing gets for each process, in pixels.
 const LANE_HEIGHT: f32 = 96.0;
@@ -15,10 +17,10 @@ const LANE_HEIGHT: f32 = 96.0;
 /// One figure of a problem.
 #[derive(Clone, Debug)]
 pub enum Figure {
-    /// Lanes, events, and messages, as in Draw.
-    Drawing(Rc<RecordedRun>),
-    /// A finished picture, and the same facts in words.
-    Picture(Rc<DisplayList>, String),
+    /// Lanes, events, and messages, as in Draw, and the indices of the messages that only control the algorithm.
+    Drawing(Rc<RecordedRun>, Vec<u32>),
+    /// A finished picture for a laptop and one for a phone, and the same facts in words.
+    Picture(Rc<[DisplayList; 2]>, String),
     Table(Table),
     /// The term of each entry in each server's log.
     Logs(Vec<Vec<u32>>),
@@ -36,11 +38,15 @@ impl Figure {
     /// The figure as a picture, which is wider than `width` if it has to be. Tables and logs have none.
     pub fn picture(&self, width: f32) -> Option<DisplayList> {
         match self {
-            Figure::Drawing(run) => {
+            Figure::Drawing(run, control_messages) => {
+                let style = DrawingStyle { downward_step: None, control_messages: control_messages.clone() };
                 let options = DrawingOptions { cuts: true, ..DrawingOptions::default() };
-                Some(drawing(run, &options, &FontTable, (width, LANE_HEIGHT * run.processes.len() as f32)).0)
+                Some(
+                    styled_drawing(run, &options, style, &FontTable, (width, LANE_HEIGHT * run.processes.len() as f32))
+                        .0,
+                )
             }
-            Figure::Picture(picture, _) => Some((**picture).clone()),
+            Figure::Picture(pictures, _) => Some(pictures[0].clone()),
             Figure::Table(_) | Figure::Logs(_) => None,
         }
     }
@@ -64,14 +70,14 @@ impl Figure {
                     rows: (0..).zip(logs).map(row).collect(),
                 })
             }
-            Figure::Drawing(_) | Figure::Picture(..) => None,
+            Figure::Drawing(..) | Figure::Picture(..) => None,
         }
     }
 
     /// What a screen reader says in place of the picture.
     pub fn description(&self) -> String {
         match self {
-            Figure::Drawing(run) => describe(run),
+            Figure::Drawing(run, _) => describe(run),
             Figure::Picture(_, description) => description.clone(),
             Figure::Table(_) | Figure::Logs(_) => String::new(),
         }

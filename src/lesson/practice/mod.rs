@@ -13,6 +13,8 @@ mod kinds;
 mod marking;
 mod mastery;
 mod problem;
+#[cfg(any(test, target_arch = "wasm32"))]
+mod reading;
 mod reference;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod sample;
@@ -32,4 +34,6 @@ pub use mastery::{Mastery, Outcome, PracticeTry, next_kind};
 #[cfg(target_arch = "wasm32")]
 pub use mastery::{STREAK, Standing};
 pub use problem::{Misconception, NamedRun, Problem, ProblemTask, Step};
+#[cfg(any(test, target_arch = "wasm32"))]
+pub use reading::Reading;
 pub use reference::{MIX_LINK, NEXT_LINK, PRACTICE_LINK_PREFIX, ProblemError, ProblemRef};

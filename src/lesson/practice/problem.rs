@@ -11,6 +11,9 @@ use crate::trace::{Decision, Recording};
 /// which it follows correctly.
 pub type FollowThrough = Rc<dyn Fn(usize, &[String]) -> Option<usize>>;
 
+/// Given wrong answers in their standard spelling, shows in the figure why one of them is wrong.
+pub type Refutation = Rc<dyn Fn(&[String]) -> Option<Step>>;
+
 /// A problem, which has either blanks to fill in or a task to do.
 #[derive(Clone, Default)]
 pub struct Problem {
@@ -23,6 +26,8 @@ pub struct Problem {
     /// The blanks, in the order in which they are worked out.
     pub fields: Vec<Field>,
     pub follow_through: Option<FollowThrough>,
+    #[cfg_attr(not(any(test, target_arch = "wasm32")), allow(dead_code))]
+    pub refutation: Option<Refutation>,
     pub task: Option<ProblemTask>,
     pub misconceptions: Vec<Misconception>,
     pub hint: String,

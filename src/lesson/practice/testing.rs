@@ -84,7 +84,7 @@ pub fn facts(problem: &Problem) -> String {
     let mut facts: String = problem.ask.chars().chain(problem.situation.chars()).filter(char::is_ascii_digit).collect();
     for figure in &problem.figures {
         facts += &match (figure, figure.table()) {
-            (Figure::Drawing(run), _) => run.text.clone().unwrap_or_else(|| write_text(run)),
+            (Figure::Drawing(run, _), _) => run.text.clone().unwrap_or_else(|| write_text(run)),
             (_, Some(table)) => table.rows.concat().join("|"),
             _ => figure.description(),
         };

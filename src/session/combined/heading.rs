@@ -101,14 +101,21 @@ impl Heading {
     }
 
     /// The heading of a lesson's exercise that isn't a question.
-    pub fn of_exercise(shown: &Shown, beat: &BeatView) -> Heading {
-        let title = |subject: &str| [disabled_rules_text(shown), subject.to_owned()];
+    pub fn of_exercise(session: &Session, beat: &BeatView) -> Heading {
+        let title = |subject: &str| [disabled_rules_text(session), subject.to_owned()];
         if let Some(explanation) = &beat.told {
             return Heading {
                 verdict: Some(true),
                 ..Heading::new(title(&beat.ask), split_explanation(explanation, true))
             };
         }
+        let problem = session.workspace.learning.problem_view();
+        if let Some(remark) = &beat.remark
+            && problem.is_some_and(|problem| problem.verdict == Some(false))
+        {
+            return Heading { verdict: Some(false), ..Heading::new(title(&beat.ask), split_explanation(remark, true)) };
+        }
+
         // A cut or a form fills the space beside the heading, so its feedback goes on the second line.
         let hint = beat.hint.as_ref().and_then(Option::as_deref).unwrap_or_default();
         let feedback = match beat.exercise {

@@ -194,6 +194,7 @@ pub(crate) fn guide_options(session: &Session, screen: Screen) -> RunOptions {
         return options;
     }
     let (learning, event) = (&session.workspace.learning, shown.playback.event);
+    options.labels_times = shown.is_in_lesson() && learning.open.as_ref().is_some_and(|open| open.problem.is_some());
     options.highlighted = learning.beat_highlights(session).iter().copied().filter(|other| *other <= event).collect();
     options.cuts = learning.beat_cut(session).map(lesson_cut).into_iter().collect();
     options

@@ -6,6 +6,8 @@ use super::{Input, PlaybackMessage};
 pub enum ProblemMessage {
     /// Opens another problem of the same type, or of any type in a mix.
     New,
+    /// Opens a problem of the type that needs practice most.
+    NextType,
     /// Adds this option to the blank with this index, or takes it out.
     Toggle(u16, String),
     /// Notes in the scratch space that the first server would get the second one's vote, or takes that back.

@@ -29,7 +29,7 @@ pub fn lesson_parts(session: &Session, dispatch: &Callback<Input>) -> Option<Wat
         ExerciseView::Act { faults, .. } => Some(task_status(session, &beat, *faults, dispatch)),
         _ => Some(html! { <div class="lesson-work">{ exercise(&beat, dispatch) }</div> }),
     };
-    let is_stepping = beat.told.is_none() && matches!(beat.exercise, ExerciseView::Act { .. });
+    let is_stepping = text.verdict.is_none() && matches!(beat.exercise, ExerciseView::Act { .. });
     Some(WatchParts {
         heading: heading(session, &text, html! {}, dispatch),
         beside,
@@ -42,7 +42,10 @@ pub fn lesson_parts(session: &Session, dispatch: &Callback<Input>) -> Option<Wat
 /// How to make a move, how many faults are left, and the feedback or the hint.
 fn task_status(session: &Session, beat: &BeatView, faults: Option<(usize, u16)>, dispatch: &Callback<Input>) -> Html {
     let problem = session.workspace.learning.problem_view();
-    let notes: Vec<&String> = beat.remark.iter().chain(beat.hint.iter().flatten()).collect();
+    // The heading has the feedback on moves that were checked.
+    let is_judged = problem.as_ref().is_some_and(|problem| problem.verdict == Some(false));
+    let remark = if is_judged { None } else { beat.remark.as_ref() };
+    let notes: Vec<&String> = remark.into_iter().chain(beat.hint.iter().flatten()).collect();
     html! {
         <div class="task-status">
             if let Some(progress) = session.task_progress() { <p><b>{ progress }</b></p> }

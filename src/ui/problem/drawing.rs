@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use orrery_scene::internal::{DrawingStyle, styled_drawing};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -15,7 +16,7 @@ use crate::scene::draw::display_list::{DisplayList, Fill, Stroke};
 use crate::scene::draw::path::{Point, pt};
 use crate::scene::draw::text::FontTable;
 use crate::scene::draw::theme::{Hue, Tone};
-use crate::scene::drawing::{DrawingLayout, DrawingOptions, drawing};
+use crate::scene::drawing::{DrawingLayout, DrawingOptions};
 use crate::session::lesson::problem::ProblemView;
 use crate::session::{Input, ProblemMessage};
 use crate::ui::browser::browser;
@@ -25,8 +26,12 @@ use crate::ui::widgets::buttons::on_click_send;
 
 /// The space for a drawing on a laptop, in pixels. The style sheet scales it from there.
 const SPACE: (f32, f32) = (940.0, 360.0);
-/// The space on a phone, unless the drawing has blanks for vectors.
+/// The space on a phone. In a drawing that needs more, time runs downward.
 const NARROW_SPACE: (f32, f32) = (480.0, 320.0);
+const DOWNWARD_WIDTH: f32 = 380.0;
+/// The distance between the rows of a downward drawing, and the same if a blank has to fit in between.
+const ROW_STEP: f32 = 30.0;
+const BLANK_ROW_STEP: f32 = 80.0;
 /// The margin after the lanes, in pixels.
 const END_MARGIN: f32 = 24.0;
 /// In a tall window, each pixel of a picture may grow to this many `vh`.
@@ -41,7 +46,10 @@ pub fn picture(
     dispatch: &Callback<Input>,
 ) -> Option<Html> {
     let (list, spots) = match figure {
-        Figure::Drawing(run) => answered_drawing(view, run, dispatch),
+        Figure::Drawing(run, control_messages) => answered_drawing(view, run, control_messages, dispatch),
+        Figure::Picture(pictures, _) if browser::matches_media(NARROW_WINDOW_QUERY) => {
+            (pictures[1].clone(), Vec::new())
+        }
         _ => (figure.picture(SPACE.0)?, Vec::new()),
     };
     let image = svg_node(&list, colours, &SvgOptions::default())?;
@@ -56,6 +64,7 @@ pub fn picture(
 fn answered_drawing(
     view: &ProblemView<'_>,
     run: &RecordedRun,
+    control_messages: &[u32],
     dispatch: &Callback<Input>,
 ) -> (DisplayList, Vec<(Point, Html)>) {
     let fields = &view.state.problem.fields;
@@ -72,11 +81,26 @@ fn answered_drawing(
             drawn.cuts.push(RecordedCut { name: String::new(), inside: lanes.iter().map(inside).collect() });
         }
     }
-    let needs_room = fields.iter().any(|field| matches!(field.entry, Entry::Vector(_)));
-    let space = if !needs_room && browser::matches_media(NARROW_WINDOW_QUERY) { NARROW_SPACE } else { SPACE };
-    let (lines, layout) =
-        drawing(&drawn, &DrawingOptions { cuts: true, ..DrawingOptions::default() }, &FontTable, space);
-    let mut list = highlights(view, run, &layout);
+
+    // On a phone, time runs downward if the lanes or the blanks don't fit across the screen.
+    let draw = |downward_step: Option<f32>, space: (f32, f32)| {
+        let style = DrawingStyle { downward_step, control_messages: control_messages.to_vec() };
+        styled_drawing(&drawn, &DrawingOptions { cuts: true, ..DrawingOptions::default() }, style, &FontTable, space)
+    };
+    let is_phone = browser::matches_media(NARROW_WINDOW_QUERY);
+    let across = draw(None, if is_phone { NARROW_SPACE } else { SPACE });
+    let has_vectors = fields.iter().any(|field| matches!(field.entry, Entry::Vector(_)));
+    let is_downward = is_phone && (has_vectors || across.1.width > NARROW_SPACE.0);
+    let has_blanks = fields.iter().any(|field| field.event.is_some());
+    let row_step = if has_blanks { BLANK_ROW_STEP } else { ROW_STEP };
+    let (lines, layout) = if is_downward { draw(Some(row_step), (DOWNWARD_WIDTH, 0.0)) } else { across };
+
+    // The picture ends where its lanes do.
+    let lanes_height = 2.0 * layout.top + layout.pitch * (run.processes.len() as f32 - 1.0);
+    let width = if is_downward { layout.width } else { layout.end() + END_MARGIN };
+    let height = if is_downward || !run.notes.is_empty() { layout.height } else { lanes_height };
+    let mut list = DisplayList::new(width, height);
+    highlight(&mut list, view, run, &layout);
     list.place(lines, pt(0.0, 0.0));
 
     let mut spots = Vec::new();
@@ -85,7 +109,8 @@ fn answered_drawing(
             let class = classes!(
                 "exam-spot",
                 "exam-blank",
-                has_room_below(run, event).then_some("is-below"),
+                (is_downward || has_room_below(run, event)).then_some("is-below"),
+                is_downward.then_some("is-on-lane"),
                 fields::state_class(view, index)
             );
             let label = html! { <span class="exam-label">{ field.label.clone() }{ fields::mark(view, index) }</span> };
@@ -116,14 +141,14 @@ fn ends_of(run: &RecordedRun, layout: &DrawingLayout, name: &str) -> Option<(Poi
 }
 
 /// What goes under the drawing: the selected events and messages, and those of the current step.
-fn highlights(view: &ProblemView<'_>, run: &RecordedRun, layout: &DrawingLayout) -> DisplayList {
-    let height = 2.0 * layout.top + layout.pitch * (run.processes.len() as f32 - 1.0);
-    let mut list =
-        DisplayList::new(layout.end() + END_MARGIN, if run.notes.is_empty() { height } else { layout.height });
+fn highlight(list: &mut DisplayList, view: &ProblemView<'_>, run: &RecordedRun, layout: &DrawingLayout) {
     let blanks = view.state.problem.fields.iter().zip(&view.texts);
     let chosen = blanks.filter(|(field, _)| matches!(field.entry, Entry::Set(_))).flat_map(|(_, text)| items(text));
-    for (at, _) in view.focus.iter().filter_map(|name| ends_of(run, layout, name)) {
-        list.circle(at, 11.0, Some(Fill::Solid(Tone::Selection)), Some(Stroke::new(Tone::Ink0, 1.0)));
+    for (from, to) in view.focus.iter().filter_map(|name| ends_of(run, layout, name)) {
+        list.line(from, to, Stroke::new(Tone::Selection, 12.0));
+        for at in [from, to] {
+            list.circle(at, 11.0, Some(Fill::Solid(Tone::Selection)), Some(Stroke::new(Tone::Ink0, 1.0)));
+        }
     }
     for (from, to) in chosen.filter_map(|name| ends_of(run, layout, name)) {
         match from == to {
@@ -131,7 +156,6 @@ fn highlights(view: &ProblemView<'_>, run: &RecordedRun, layout: &DrawingLayout)
             false => list.faded(0.35, |list| list.line(from, to, Stroke::new(Tone::Hue(Hue::Blue), 10.0))),
         }
     }
-    list
 }
 
 /// Whether an event's blank goes under its lane, because that is the last lane or the event's arrow is above it.
@@ -140,14 +164,6 @@ fn has_room_below(run: &RecordedRun, event: u32) -> bool {
     let messages = event.sends.iter().chain(&event.receives).filter_map(|message| run.message(*message));
     let mut ends = messages.flat_map(|message| [message.from, message.to]).flatten();
     event.process.index() + 1 == run.processes.len() || ends.any(|end| end < event.process)
-}
-
-/// Scrolls a drawing that is wider than the screen to the blank that the heading is about.
-pub fn scroll_to_focus() -> Option<()> {
-    let blank: HtmlElement = browser::document()?.query_selector(".exam-blank.is-now").ok()??.dyn_into().ok()?;
-    let viewport = blank.closest(".exam-figures").ok()??;
-    viewport.set_scroll_left(blank.offset_left() - viewport.client_width() / 2);
-    Some(())
 }
 
 #[derive(PartialEq, Properties)]

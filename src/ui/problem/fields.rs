@@ -57,8 +57,9 @@ pub fn input(view: &ProblemView<'_>, index: usize, dispatch: &Callback<Input>) -
     let oninput =
         dispatch.reform(move |event: InputEvent| LessonMessage::Fill(index as u16, browser::field_text(&event)).into());
     let is_vector = matches!(field.entry, Entry::Vector(_));
-    // A phone's number pad has no minus sign and no comma.
-    let inputmode = (field.event.is_some() && !is_vector).then_some("numeric");
+    // A phone's number pads have no minus sign, and only the decimal one has a key to separate numbers.
+    let pad = if is_vector { "decimal" } else { "numeric" };
+    let inputmode = (!field.is_signed).then_some(pad);
     html! {
         <input type="text" class={is_vector.then_some("is-vector")} name={field.label.clone()} autocomplete="off" spellcheck="false" {inputmode}
             readonly={!view.is_editable} value={view.texts[index].clone()}

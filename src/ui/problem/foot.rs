@@ -53,7 +53,10 @@ pub fn problem_buttons(view: &ProblemView<'_>, beat: &BeatView, dispatch: &Callb
                     <span class="only-wide">{ "Step through the solution" }</span><span class="only-narrow">{ "Solution" }</span>
                 </button>
             }
-            if view.is_practice {
+            if let Some(kind) = view.next_kind {
+                <button type="button" class="wide" onclick={on_click_send(dispatch, ProblemMessage::New)}>{ "New problem" }</button>
+                <button type="button" class={onward} onclick={on_click_send(dispatch, ProblemMessage::NextType)}>{ format!("Next: {}", kind.title) }</button>
+            } else if view.is_practice {
                 <button type="button" class={onward} onclick={on_click_send(dispatch, ProblemMessage::New)}>{ "New problem" }</button>
             } else {
                 { next_button(beat, onward, dispatch) }
@@ -67,6 +70,7 @@ pub fn task_notes(view: &ProblemView<'_>, dispatch: &Callback<Input>) -> Html {
     let problem = &view.state.problem;
     html! {
         <>
+            { reading_link(view) }
             <p><b>{ "Conventions. " }</b>{ problem.conventions.clone() }</p>
             if view.state.opened_run.is_some() {
                 <details>
@@ -78,6 +82,16 @@ pub fn task_notes(view: &ProblemView<'_>, dispatch: &Callback<Input>) -> Html {
                 </details>
             }
         </>
+    }
+}
+
+/// After a wrong answer, the link to the section that explains it. It opens a tab, so the answer stays where it is.
+pub fn reading_link(view: &ProblemView<'_>) -> Html {
+    let Some(reading) = view.reading() else { return Html::default() };
+    html! {
+        <p class="exam-reading">
+            <a href={reading.address()} target="_blank">{ format!("Read “{}” in the guide", reading.heading) }<span class="unseen">{ " (opens in a new tab)" }</span></a>
+        </p>
     }
 }
 

@@ -26,7 +26,8 @@ use crate::session::{BeatView, Input, LessonMessage, PlaybackMessage, ProblemMes
 
 /// How long each step of a solution is shown while it plays, in milliseconds.
 const STEP_MS: u32 = 3_500;
-const MAX_BLANKS_ABOVE_TABLE: usize = 5;
+/// More typed blanks than this stand in two columns.
+const MAX_BLANKS_IN_A_COLUMN: usize = 6;
 const NOTES_ID: &str = "exam-notes";
 
 pub fn page(session: &Session, colours: &Rc<Colours>, dispatch: &Callback<Input>) -> Option<Html> {
@@ -62,10 +63,10 @@ fn has_answer_in_logs(view: &ProblemView<'_>) -> bool {
     matches!((&problem.figures[..], &problem.fields[..]), ([Figure::Logs(_)], [field]) if matches!(field.entry, Entry::Set(_)))
 }
 
-/// The table that goes with a picture, if the panel has room for it under the blanks.
+/// The table that goes with a picture. It stands under the blanks.
 fn side_table<'a>(view: &ProblemView<'a>) -> Option<&'a Table> {
     match &view.state.problem.figures[..] {
-        [_, Figure::Table(table)] if view.texts.len() <= MAX_BLANKS_ABOVE_TABLE => Some(table),
+        [_, Figure::Table(table)] => Some(table),
         _ => None,
     }
 }
@@ -114,7 +115,10 @@ fn side_panel(view: &ProblemView<'_>, beat: &BeatView, dispatch: &Callback<Input
     html! {
         <div class="exam-side">
             <div id={NOTES_ID} role="status">for note in notes { <p class="task-remark">{ note.clone() }</p> }</div>
-            { listed.map(|index| fields::field(view, index, dispatch)).collect::<Html>() }
+            { foot::reading_link(view) }
+            <div class={classes!("exam-fields", (view.texts.len() > MAX_BLANKS_IN_A_COLUMN).then_some("is-many"))}>
+                { listed.map(|index| fields::field(view, index, dispatch)).collect::<Html>() }
+            </div>
             if let Some(table) = &view.working { { tables::table(table, &view.focus) } }
             if let Some(text) = view.consequence { <p><b>{ "Why it matters. " }</b>{ text.to_owned() }</p> }
             if !offers.is_empty() {
@@ -129,8 +133,13 @@ fn side_panel(view: &ProblemView<'_>, beat: &BeatView, dispatch: &Callback<Input
             if view.detail != problem.situation {
                 if !has_answer_in_logs(view) { <p class="exam-aside">{ problem.situation.clone() }</p> }
             } else if is_on_events {
-                <p class="exam-aside">{ "Type each event's timestamp into its box. Tab moves to the next event, and \
-                                         Enter checks your answer." }</p>
+                <p class="exam-aside">
+                    { "Type each event's timestamp into its box." }
+                    <span class="only-wide">{ " Tab moves to the next event, and Enter checks your answer." }</span>
+                    if problem.fields.iter().any(|field| matches!(field.entry, Entry::Vector(_))) {
+                        <span class="only-narrow">{ " You can separate the numbers with periods or commas." }</span>
+                    }
+                </p>
             }
         </div>
     }
@@ -180,7 +189,6 @@ impl Component for Follower {
             browser::focus_in_place(HEADING_ID);
         }
         if has_new_heading {
-            drawing::scroll_to_focus();
             browser::scroll_to_top();
         } else if let Some(notes) = browser::element(NOTES_ID).filter(|_| now.note.is_some() && last.note != now.note) {
             notes.scroll_into_view_with_bool(false);

@@ -75,7 +75,10 @@ fn build(exchange: &Exchange) -> Option<Problem> {
         return None;
     }
     let error = delay / 2;
-    let field = |label, answer: i64, rule| Field::new(label, Entry::Number("ms"), answer.to_string(), rule);
+    let field = |label, answer: i64, rule| Field {
+        is_signed: true,
+        ..Field::new(label, Entry::Number("ms"), answer.to_string(), rule)
+    };
     let steps = [
         format!(
             "The delay is the time that A waited, minus the time that B held the request: ({t4} − {t1}) − ({t3} − \

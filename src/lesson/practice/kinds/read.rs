@@ -26,7 +26,8 @@ pub static KIND: ProblemKind = ProblemKind {
 
 /// The values 1 to this are written.
 const WRITES: usize = 3;
-const PICTURE_WIDTH: f32 = 680.0;
+/// On a laptop, and on a phone.
+const PICTURE_WIDTHS: [f32; 2] = [680.0, 400.0];
 
 fn worked(_: Conventions) -> Option<Problem> {
     let operations =
@@ -226,8 +227,10 @@ fn figures(operations: &[ClientOperation], marked: usize) -> Option<Vec<Figure>>
     }
     let (history, chosen) = (&builder.finish(), Some(marked as u32));
     let input = HistoryPicture { history, points: None, refusal: None, wrong: None, chosen, measure: &FontTable };
-    let scale = HistoryScale::filling(history, &FontTable, PICTURE_WIDTH);
-    let bars = window(&input, scale, Rect::new(0.0, 0.0, scale.width, scale.height));
+    let bars = PICTURE_WIDTHS.map(|width| {
+        let scale = HistoryScale::filling(history, &FontTable, width);
+        window(&input, scale, Rect::new(0.0, 0.0, scale.width, scale.height))
+    });
     Some(vec![
         Figure::Picture(Rc::new(bars), "One bar for each operation in the table.".to_owned()),
         table("Operations", &["Client", "Operation", "Called", "Returns"], rows),

@@ -108,7 +108,7 @@ fn build(initiator: ProcessId, start: u32, payments: &[Payment]) -> Option<Probl
     for (message, payment) in simulation.messages("PAYMENT").iter().zip(payments) {
         sketch.message(message, &format!("${}", payment.amount));
     }
-    simulation.messages("MARKER").iter().for_each(|marker| sketch.message(marker, "M"));
+    simulation.messages("MARKER").iter().for_each(|marker| sketch.marker(marker, "M"));
     let balance = |bank| {
         (
             format!("{bank}'s balance"),
@@ -134,7 +134,7 @@ fn build(initiator: ProcessId, start: u32, payments: &[Payment]) -> Option<Probl
         ask: "What does the snapshot record?".to_owned(),
         situation: format!(
             "{initiator} starts a Chandy–Lamport snapshot at {start} ms. Each bank begins with ${MONEY}. The diagram \
-             shows the payments and the markers (M), with times in ms. Give each recorded balance and the total \
+             shows the payments and the dotted markers (M), with times in ms. Give each recorded balance and the total \
              recorded on each channel."
         ),
         conventions: "Channels are FIFO, and messages take 10 ms. Each bank sends its markers as soon as it records \

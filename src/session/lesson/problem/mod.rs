@@ -12,7 +12,7 @@ pub use view::ProblemView;
 use std::rc::Rc;
 
 use crate::document::{Exercise, OpenedDocument};
-use crate::lesson::practice::{Mark, Misconception, NamedRun, Outcome, Problem, ProblemRef, Step};
+use crate::lesson::practice::{Mark, Misconception, NEXT_LINK, NamedRun, Outcome, Problem, ProblemRef, Step};
 use crate::lesson::{Beat, Work};
 use crate::session::Phase;
 use crate::session::lesson::learning::{Learning, OpenBeat};
@@ -32,6 +32,8 @@ pub struct OpenProblem {
     /// The scratch space, as pairs of a candidate and a voter.
     pub votes: Vec<(u16, u16)>,
     pub(super) has_seen_hint: bool,
+    /// Why the moves that were checked last miss the goal. It stands as long as it is the part's remark.
+    pub(super) missed_goal: Option<String>,
     /// The serial number of the run that was last opened from this problem.
     pub opened_run: Option<u32>,
 }
@@ -63,6 +65,7 @@ impl OpenProblem {
             walk: None,
             votes: Vec::new(),
             has_seen_hint: false,
+            missed_goal: None,
             opened_run: None,
         }
     }
@@ -129,8 +132,10 @@ impl Learning {
     }
 
     pub(in crate::session) fn update_problem(&mut self, message: ProblemMessage, shown: &Shown) -> Response {
-        if message == ProblemMessage::New {
-            return self.open_another_problem(shown);
+        match message {
+            ProblemMessage::New => return self.open_another_problem(shown),
+            ProblemMessage::NextType => return self.open_problem(NEXT_LINK, shown),
+            _ => {}
         }
         let Some(mut open) = self.open.take_if(|open| open.problem.is_some() && shown.is_in_lesson()) else {
             return Response::refuse("No problem is open. Choose one under Practice.".to_owned());
@@ -163,7 +168,7 @@ impl Learning {
                     (*text, open.remark) = (field.entry.toggle(text, &option), None);
                 }
             }
-            ProblemMessage::New | ProblemMessage::Toggle(..) => {}
+            ProblemMessage::New | ProblemMessage::NextType | ProblemMessage::Toggle(..) => {}
             ProblemMessage::Vote(candidate, voter) => {
                 match state.votes.iter().position(|vote| *vote == (candidate, voter)) {
                     Some(index) => _ = state.votes.remove(index),
@@ -241,7 +246,11 @@ impl Learning {
         let diagnosis = problem.diagnose(&Work::Acts(moves.to_vec()));
         self.note_first_try(open, Outcome::Missed, diagnosis.as_ref().map(|found| found.name), shown);
         let feedback = diagnosis.map(|found| format!("{} {}", found.feedback, found.explanation));
-        open.remark.get_or_insert(feedback.unwrap_or_else(|| "These moves don't reach the goal yet.".to_owned()));
+        let remark =
+            open.remark.get_or_insert(feedback.unwrap_or_else(|| "These moves don't reach the goal yet.".to_owned()));
+        if let Some(state) = &mut open.problem {
+            state.missed_goal = Some(remark.clone());
+        }
     }
 
     /// Clears the work on the open problem before it starts again. Giving up on some moves counts as a miss.

@@ -179,3 +179,29 @@ fn a_submission_from_before_a_lesson_had_problems_keeps_its_score() {
     answer(&mut session, &["201", "120", "323"]);
     assert_eq!(score(session.workspace.learning.submission_link("clocks")), (1, 11));
 }
+
+#[test]
+fn a_wrong_answer_shows_the_path_that_was_missed_and_names_a_section() {
+    let mut session = open("concurrent/1/0");
+    assert_eq!(view(&session).reading(), None);
+    let wrong = format!("{}, a1", view(&session).state.problem.answers()[0]);
+    answer(&mut session, &[wrong]);
+    let view = view(&session);
+    assert!(view.detail.starts_with("a1 happened before c3, because the path a1 → "), "{}", view.detail);
+    assert!(view.focus.last().unwrap().ends_with("→c3"));
+    assert_eq!(view.reading().unwrap().address(), "guides/lamport-clock/#the-happened-before-relation");
+}
+
+#[test]
+fn mastering_a_type_leads_to_the_one_that_needs_practice_most() {
+    let mut session = open("bully/1/1");
+    session.handle(ProblemMessage::ShowSolution.into());
+    for seed in 1..=3 {
+        assert!(view(&session).next_kind.is_none());
+        session.update(open_message(format!("#practice=detection/1/{seed}")));
+        solve(&mut session);
+    }
+    assert_eq!(view(&session).next_kind.unwrap().id, "bully");
+    session.handle(ProblemMessage::NextType.into());
+    assert_eq!(view(&session).state.name.unwrap().kind.id, "bully");
+}

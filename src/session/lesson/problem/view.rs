@@ -2,7 +2,7 @@
 
 use super::{OpenProblem, Walk};
 use crate::lesson::Homework;
-use crate::lesson::practice::{MIX_LINK, Mark, Table};
+use crate::lesson::practice::{MIX_LINK, Mark, ProblemKind, Table};
 use crate::session::Phase;
 use crate::session::lesson::learning::Learning;
 use crate::session::shown::Shown;
@@ -31,6 +31,8 @@ pub struct ProblemView<'a> {
     pub working: Option<Table>,
     /// What the diagnosed misconception breaks.
     pub consequence: Option<&'a str>,
+    /// The type to go on with, once this problem is solved and its own type is mastered.
+    pub next_kind: Option<&'static ProblemKind>,
 }
 
 impl Learning {
@@ -62,17 +64,39 @@ impl Learning {
             focus: Vec::new(),
             working: None,
             consequence: None,
+            next_kind: None,
         };
         match (state.walk, &state.checked) {
             (Some(walk), _) => view.add_step(walk),
             (None, Some(checked)) => view.add_feedback(checked),
             (None, None) => {}
         }
+        if let Some(remark) = &open.remark
+            && state.missed_goal.as_ref() == Some(remark)
+        {
+            view.verdict = Some(false);
+        }
+
+        // A mix changes the type by itself.
+        let is_mastered = state.name.is_some_and(|name| self.practice.mastery(name.kind).is_mastered());
+        if is_mastered && view.is_practice && open.phase != Phase::Open && !open.lesson_id.starts_with(MIX_LINK) {
+            view.next_kind = Some(self.practice.most_urgent());
+        }
         Some(view)
     }
 }
 
 impl ProblemView<'_> {
+    /// The section that explains a wrong answer.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub fn reading(&self) -> Option<crate::lesson::practice::Reading> {
+        if self.verdict != Some(false) {
+            return None;
+        }
+        let mistake = self.state.misconception().map(|mistake| mistake.diagnosis.id);
+        crate::lesson::practice::Reading::after_mistake(self.state.name?.kind, &self.state.problem, mistake)
+    }
+
     fn add_step(&mut self, walk: Walk) {
         let (problem, steps) = (&self.state.problem, self.state.walked_steps());
         let Some(step) = steps.get(walk.step) else { return };
@@ -111,6 +135,14 @@ impl ProblemView<'_> {
         let conclusion = self.state.misconception().and_then(|mistake| mistake.steps.get(problem.steps.len()));
         self.consequence = conclusion.map(|step| step.text.as_str());
         self.focus = vec![first.label.clone()];
+        if self.offers_solution
+            && self.state.misconception().is_none()
+            && let Some(step) =
+                problem.refutation.as_ref().and_then(|refute| refute(&problem.standard_spelling(checked)))
+        {
+            self.detail = step.text;
+            self.focus.extend(step.focus);
+        }
         self.working = first.working.clone().filter(|_| self.offers_solution);
         if let Some(result) = self.working.as_mut().and_then(|table| table.rows.last_mut()) {
             result[1..].fill("?".to_owned());

@@ -1,5 +1,6 @@
 //! Positions in a drawing: lanes from the top, events in columns from left to right.
 
+use super::style::DrawingStyle;
 use super::{Blanks, DrawingOptions};
 use crate::model::ProcessId;
 use crate::recorded::{LogicalClock, RecordedRun, Span};
@@ -21,6 +22,10 @@ const PITCH_RANGE: (f32, f32) = (76.0, 138.0);
 /// Margin above the first lane and below the last, px.
 const VERTICAL_MARGIN: f32 = 52.0;
 
+/// If time runs downward: the margin beside the outer lanes, and the room for the names above them, px.
+const SIDE_MARGIN: f32 = 54.0;
+const NAME_HEIGHT: f32 = 40.0;
+
 /// Measures of one drawing, in pixels.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct DrawingLayout {
@@ -35,6 +40,7 @@ pub struct DrawingLayout {
     pub top: f32,
     process_count: u16,
     last_column: u32,
+    pub(super) style: DrawingStyle,
 }
 
 impl DrawingLayout {
@@ -90,7 +96,44 @@ impl DrawingLayout {
             top: header_height + VERTICAL_MARGIN,
             process_count,
             last_column,
+            style: DrawingStyle::default(),
         }
+    }
+
+    pub(super) fn with_style(self, style: DrawingStyle, width: f32) -> DrawingLayout {
+        let Some(step) = style.downward_step else { return DrawingLayout { style, ..self } };
+        let gaps = f32::from(self.process_count.saturating_sub(1)).max(1.0);
+        // Wide rows need no whole row before their first event.
+        let start = NAME_HEIGHT - (step - 30.0).max(0.0);
+        DrawingLayout {
+            width,
+            height: start + step * (self.last_column + 1) as f32 + 8.0,
+            start,
+            step,
+            pitch: (width - 2.0 * SIDE_MARGIN) / gaps,
+            top: SIDE_MARGIN,
+            style,
+            ..self
+        }
+    }
+
+    pub(super) fn is_downward(&self) -> bool {
+        self.style.downward_step.is_some()
+    }
+
+    /// Where the lanes are drawn from.
+    pub(super) fn lane_start(&self) -> f32 {
+        if self.is_downward() { NAME_HEIGHT } else { self.start }
+    }
+
+    /// The point, or the offset, that is this far along the lanes and this far across them.
+    pub(super) fn point(&self, along: f32, across: f32) -> Point {
+        if self.is_downward() { pt(across, along) } else { pt(along, across) }
+    }
+
+    /// How far a point is along the lanes, and how far across them.
+    pub(super) fn coordinates(&self, point: Point) -> (f32, f32) {
+        if self.is_downward() { (point.y, point.x) } else { (point.x, point.y) }
     }
 
     /// The y of a lane.
@@ -109,7 +152,7 @@ impl DrawingLayout {
 
     pub fn event(&self, run: &RecordedRun, event: u32) -> Point {
         run.event(event)
-            .map_or(pt(0.0, 0.0), |recorded| pt(self.along(recorded.place as f32), self.lane(recorded.process)))
+            .map_or(pt(0.0, 0.0), |recorded| self.point(self.along(recorded.place as f32), self.lane(recorded.process)))
     }
 
     /// Process at this height.
@@ -127,13 +170,14 @@ impl DrawingLayout {
     /// Ends of a span: after the event before it, and after its last event or, if it has none, before the next one.
     pub(super) fn span_ends(&self, run: &RecordedRun, span: &Span) -> (Point, Point) {
         let from = self.cut_point(run, span.process, span.from);
-        let Some(to) = span.to else { return (from, pt(self.end(), from.y)) };
+        let (start, lane) = self.coordinates(from);
+        let Some(to) = span.to else { return (from, self.point(self.end(), lane)) };
         let next = run.lane(span.process).get(to as usize).and_then(|event| run.event(*event));
-        let to = match next.filter(|_| to == span.from) {
-            Some(next) => pt(self.along(next.place as f32 - 0.35), from.y),
-            None => self.cut_point(run, span.process, to),
+        let end = match next {
+            Some(next) if to == span.from => self.along(next.place as f32 - 0.35),
+            _ => self.coordinates(self.cut_point(run, span.process, to)).0,
         };
-        (from, pt(to.x.max(from.x + 14.0), to.y))
+        (from, self.point(end.max(start + 14.0), lane))
     }
 
     /// Point of a cut on a lane: between the last event inside and the next one.
@@ -142,6 +186,6 @@ impl DrawingLayout {
         let column_of = |event: Option<&u32>| event.and_then(|event| run.event(*event)).map(|event| event.place as f32);
         let before = inside_count.checked_sub(1).and_then(|last| column_of(lane.get(last as usize))).unwrap_or(0.0);
         let next = column_of(lane.get(inside_count as usize)).unwrap_or(before + 1.0);
-        pt(self.along(before + (next - before).min(1.0) / 2.0), self.lane(process))
+        self.point(self.along(before + (next - before).min(1.0) / 2.0), self.lane(process))
     }
 }

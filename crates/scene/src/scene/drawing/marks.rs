@@ -13,11 +13,18 @@ use crate::scene::draw::theme::{Hue, Tone};
 
 /// Radius of an event.
 pub(super) const EVENT_RADIUS: f32 = 6.0;
+pub(super) const CONTROL_HUE: Hue = Hue::Magenta;
 
 pub fn draw_lanes(list: &mut DisplayList, run: &RecordedRun, layout: &DrawingLayout, measure: &dyn TextMeasure) {
     for (process, recorded) in (0..).map(ProcessId).zip(&run.processes) {
         let y = layout.lane(process);
-        list.line(pt(layout.start, y), pt(layout.end(), y), Stroke::new(Tone::Ink0, 2.0));
+        let start = layout.point(layout.lane_start(), y);
+        list.line(start, layout.point(layout.end(), y), Stroke::new(Tone::Ink0, 2.0));
+        if layout.is_downward() {
+            let (font, name) = fit_name(measure, &recorded.name, NAME_FONT, layout.pitch - 8.0);
+            list.text(Text::new(name, start - pt(0.0, 10.0), font, Tone::Ink0).middle());
+            continue;
+        }
         let available_width = layout.start - 24.0 - 12.0;
         let (font, name) = fit_name(measure, &recorded.name, NAME_FONT, available_width);
         list.text(Text::new(name, pt(24.0, y + font.baseline_offset()), font, Tone::Ink0));
@@ -38,10 +45,12 @@ pub fn draw_spans(list: &mut DisplayList, run: &RecordedRun, layout: &DrawingLay
         let (from, to) = layout.span_ends(run, span);
         if span.is_down() {
             list.line(from, to, Stroke::new(Tone::Canvas, 6.0));
-            list.fill_rect(Rect::new(from.x, from.y - 6.0, to.x - from.x, 12.0), Fill::CROSS);
+            let corner = from - layout.point(0.0, 6.0);
+            let size = to - from + layout.point(0.0, 12.0);
+            list.fill_rect(Rect::new(corner.x, corner.y, size.x, size.y), Fill::CROSS);
             list.glyph(Glyph::new(GlyphKind::Crash, from, Tone::Hue(Hue::Red)));
         } else {
-            let offset = pt(0.0, -5.0);
+            let offset = layout.point(0.0, -5.0);
             list.line(from + offset, to + offset, Stroke::new(Tone::Hue(Hue::Magenta), 4.0));
         }
         labels.add_span(&span.words, from, to);
@@ -62,10 +71,10 @@ pub fn draw_cuts(
         let (Some(&first), Some(&last)) = (points.first(), points.last()) else { continue };
         let consistent = is_consistent(run, cut);
         let tone = if consistent || !options.judges_cuts { Tone::Ink0 } else { Tone::Hue(Hue::Red) };
-        let top = first - pt(0.0, 36.0);
+        let top = first - layout.point(0.0, 36.0);
         let handles = points.clone();
         points.insert(0, top);
-        points.push(last + pt(0.0, 36.0));
+        points.push(last + layout.point(0.0, 36.0));
         points.windows(2).for_each(|pair| labels.avoid(pair[0], pair[1]));
         list.polyline(points, Stroke::new(tone, 2.5));
         for point in handles {
@@ -103,25 +112,28 @@ pub fn draw_messages(
     labels: &mut DrawingLabels<'_>,
 ) {
     for (number, message) in (0u32..).zip(&run.messages) {
-        let blue = Tone::Hue(Hue::Blue);
         let at = |event: u32| layout.event(run, event);
         let mut arrows: Vec<(Point, Point, Stroke, bool)> = Vec::new();
-        let solid = Stroke::new(blue, 2.0);
+        let solid = if layout.style.control_messages.contains(&number) {
+            Stroke::new(Tone::Hue(CONTROL_HUE), 2.0).dash(Dash::Of(2.0, 3.0))
+        } else {
+            Stroke::new(Tone::Hue(Hue::Blue), 2.0)
+        };
         match (message.sent, message.received.as_slice()) {
             (Some(sent), []) => {
                 let from = at(sent);
-                let towards = message
-                    .to
-                    .map_or(from + pt(layout.step, 0.4 * layout.pitch), |to| pt(from.x + layout.step, layout.lane(to)));
+                let (along, across) = layout.coordinates(from);
+                let lane = message.to.map_or(across + 0.4 * layout.pitch, |to| layout.lane(to));
+                let towards = layout.point(along + layout.step, lane);
                 arrows.push((from, from.lerp(towards, PROGRESS_AT_LOSS), solid.dash(Dash::Of(6.0, 4.0)), message.lost));
             }
             (Some(sent), received) => arrows.extend(received.iter().map(|event| (at(sent), at(*event), solid, false))),
             (None, received) => {
                 for event in received {
                     let to = at(*event);
-                    let rise = if to.y > layout.top { -0.4 } else { 0.4 };
+                    let rise = if layout.coordinates(to).1 > layout.top { -0.4 } else { 0.4 };
                     arrows.push((
-                        to + pt(-0.6 * layout.step, rise * layout.pitch),
+                        to + layout.point(-0.6 * layout.step, rise * layout.pitch),
                         to,
                         solid.dash(Dash::Of(6.0, 4.0)),
                         false,

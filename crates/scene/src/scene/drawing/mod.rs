@@ -9,6 +9,7 @@ mod layout;
 mod marks;
 mod of_run;
 mod sheet;
+pub(crate) mod style;
 mod words;
 
 pub use layout::DrawingLayout;
@@ -85,19 +86,22 @@ pub fn drawing(
     measure: &dyn TextMeasure,
     space: (f32, f32),
 ) -> (DisplayList, DrawingLayout) {
-    let layout = DrawingLayout::new(run, options, measure, space);
+    style::styled_drawing(run, options, style::DrawingStyle::default(), measure, space)
+}
+
+fn draw(run: &RecordedRun, options: &DrawingOptions, layout: &DrawingLayout, measure: &dyn TextMeasure) -> DisplayList {
     let mut list = DisplayList::new(layout.width, layout.height);
-    let mut labels = words::DrawingLabels::new(measure, &layout);
+    let mut labels = words::DrawingLabels::new(measure, layout);
     labels.draw_title(&mut list, options);
-    marks::draw_lanes(&mut list, run, &layout, measure);
-    marks::draw_spans(&mut list, run, &layout, &mut labels);
+    marks::draw_lanes(&mut list, run, layout, measure);
+    marks::draw_spans(&mut list, run, layout, &mut labels);
     if options.cuts {
-        marks::draw_cuts(&mut list, run, &layout, options, &mut labels);
+        marks::draw_cuts(&mut list, run, layout, options, &mut labels);
     }
-    marks::draw_messages(&mut list, run, &layout, &mut labels);
-    marks::draw_events(&mut list, run, &layout, options);
+    marks::draw_messages(&mut list, run, layout, &mut labels);
+    marks::draw_events(&mut list, run, layout, options);
     labels.label_events(&mut list, run, options);
     labels.label_messages(&mut list, run);
     labels.draw_notes(&mut list, run);
-    (list, layout)
+    list
 }

@@ -2,7 +2,7 @@
 
 use super::DrawingOptions;
 use super::layout::{DrawingLayout, LABEL_FONT, STAMP_FONT};
-use super::marks::EVENT_RADIUS;
+use super::marks::{CONTROL_HUE, EVENT_RADIUS};
 use crate::recorded::{RecordedRun, StampEntries, StampGrade};
 use crate::scene::draw::display_list::{DisplayList, Fill, HitShape, HitTarget, Stroke, Text};
 use crate::scene::draw::glyph::PROGRESS_AT_LOSS;
@@ -74,6 +74,9 @@ impl<'a> DrawingLabels<'a> {
 
     /// Reserves a free area of this size near a mark: the first candidate that the fewest lines cross.
     fn reserve_near(&mut self, at: Point, width: f32, height: f32) -> Option<Rect> {
+        if self.layout.is_downward() {
+            return self.reserve_beside(at, width, height);
+        }
         let offset = EVENT_RADIUS + 5.0 + height / 2.0;
         let half_width = width / 2.0;
         let y_offsets = [-offset, offset, -offset - height - 2.0, offset + height + 2.0];
@@ -93,6 +96,18 @@ impl<'a> DrawingLabels<'a> {
         let is_near = |area: &Rect| (area.centre().x - at.x).abs() < 0.45 * self.layout.step;
         let (near, far): (Vec<Rect>, Vec<Rect>) = candidates.into_iter().partition(is_near);
         [near, far].iter().find_map(|candidates| self.placer.place_clear(candidates).map(|index| candidates[index]))
+    }
+
+    /// Reserves an area to the left or the right of a mark, and outside of the lanes if it can.
+    fn reserve_beside(&mut self, at: Point, width: f32, height: f32) -> Option<Rect> {
+        let outward = if at.x < self.layout.width / 2.0 { -1.0 } else { 1.0 };
+        let offset = outward * (EVENT_RADIUS + 4.0 + width / 2.0);
+        let centers = [0.0, -9.0, 9.0].into_iter().flat_map(|dy| [at + pt(offset, dy), at + pt(-offset, dy)]);
+        let areas = centers.map(|center| Rect::centred(center, width, height));
+        let candidates: Vec<Rect> =
+            areas.filter(|area| area.x > 2.0 && area.right() < self.layout.width - 2.0).collect();
+        // The label may be a time that the problem needs, so it's drawn even where it's in the way.
+        candidates.get(self.placer.place_clear(&candidates).unwrap_or(0)).copied()
     }
 
     pub fn label_events(&mut self, list: &mut DisplayList, run: &RecordedRun, options: &DrawingOptions) {
@@ -168,15 +183,18 @@ impl<'a> DrawingLabels<'a> {
     }
 
     pub fn label_messages(&mut self, list: &mut DisplayList, run: &RecordedRun) {
-        for message in run.messages.iter().filter(|message| !message.text.is_empty()) {
+        for (number, message) in (0u32..).zip(&run.messages).filter(|(_, message)| !message.text.is_empty()) {
+            let hue = if self.layout.style.control_messages.contains(&number) { CONTROL_HUE } else { Hue::Blue };
             let from = message.sent.or(message.received.first().copied());
             let Some(from) = from.map(|event| self.layout.event(run, event)) else { continue };
             let to = match message.received.first() {
                 Some(event) if message.sent.is_some() => self.layout.event(run, *event),
                 _ => {
-                    from + pt(
+                    from + self.layout.point(
                         0.6 * self.layout.step,
-                        message.to.map_or(0.0, |to| PROGRESS_AT_LOSS * (self.layout.lane(to) - from.y)),
+                        message.to.map_or(0.0, |to| {
+                            PROGRESS_AT_LOSS * (self.layout.lane(to) - self.layout.coordinates(from).1)
+                        }),
                     )
                 }
             };
@@ -193,7 +211,7 @@ impl<'a> DrawingLabels<'a> {
                     text,
                     pt(area.x, area.centre().y + LABEL_FONT.baseline_offset()),
                     LABEL_FONT,
-                    Tone::TextHue(Hue::Blue),
+                    Tone::TextHue(hue),
                 )
                 .halo(Tone::Canvas),
             );

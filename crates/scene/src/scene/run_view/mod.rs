@@ -18,6 +18,8 @@ pub mod outline;
 
 pub mod trial;
 
+mod times;
+
 pub mod key_steps;
 
 pub mod table;
@@ -115,6 +117,9 @@ fn draw_around(
     let (table, is_cut) = draw_table(&mut list, input, outline, options, &geometry, &plan);
     let symbols = draw_diagram(&mut list, &geometry);
     discs::draw(&mut list, input, options, &geometry, &table);
+    if options.labels_times {
+        times::draw(&mut list, input, &geometry.scrolled(input, outline, options));
+    }
     if let Some(fault) = &options.preview {
         diagram::preview::draw(&mut list, input, &geometry.scrolled(input, outline, options), fault);
     }

@@ -73,6 +73,8 @@ pub struct RunOptions {
     pub scroll_lag: f32,
     /// Whether the page puts the switch between Timeline and Network at the end of the phase strip.
     pub has_switch: bool,
+    /// Whether the Timeline has the times of the events along its edge.
+    pub labels_times: bool,
     /// Whether the page puts a control, such as the zoom, at the end of the legend.
     pub has_zoom_control: bool,
     /// Whether lanes move closer together than usual before any is left out.

@@ -1,8 +1,10 @@
 //! Concurrent events: the student selects the events that are causally unrelated to a given one.
 
+use std::rc::Rc;
+
 use super::sketch::{EVENTS, PROCESSES, Sketch, in_words};
 use crate::lesson::practice::{
-    Diagnosis, Entry, Field, Generator, Misconception, Problem, ProblemKind, Step, Topic, list,
+    Diagnosis, Entry, Field, Generator, Misconception, Problem, ProblemKind, Step, Topic, items, list,
 };
 use crate::recorded::{ClockRule, CountingRule, LogicalClock};
 
@@ -45,6 +47,13 @@ fn problem(sketch: &Sketch, event: usize) -> Option<Problem> {
     let past = sketch.names_where(&|other| other != event && sketch.chain(other, event).is_some());
     let future = sketch.names_where(&|other| other != event && sketch.chain(event, other).is_some());
     let step = |text: String, focus: &[String]| Step { text, fills: Vec::new(), focus: focus.to_vec() };
+    let others = (0..EVENTS).filter(|other| *other != event);
+    let paths: Vec<(String, Step)> = others
+        .filter_map(|other| {
+            let path = path(sketch, other, event).or_else(|| path(sketch, event, other))?;
+            Some((sketch.name(other).to_string(), path))
+        })
+        .collect();
     let options = Entry::Set(sketch.names_where(&|other| other != event));
     let rule = format!(
         "An event is concurrent with {name} only if no path of lanes and arrows connects them in either direction."
@@ -58,6 +67,10 @@ fn problem(sketch: &Sketch, event: usize) -> Option<Problem> {
             .to_owned(),
         figures: vec![sketch.figure()],
         fields: vec![Field::new(&format!("Concurrent with {name}"), options, list(&answer), &rule)],
+        refutation: Some(Rc::new(move |texts| {
+            let chosen = items(texts.first()?);
+            paths.iter().find(|(other, _)| chosen.contains(&other.as_str())).map(|(_, path)| path.clone())
+        })),
         misconceptions,
         hint: format!(
             "Rule out every event that has a path to {name}, and then every event that {name} has a path to."
@@ -84,6 +97,24 @@ fn problem(sketch: &Sketch, event: usize) -> Option<Problem> {
             step(format!("That leaves {}, which are concurrent with {name}.", in_words(&answer)), &answer),
         ],
         ..Problem::default()
+    })
+}
+
+/// Shows that one event happened before another, if it did.
+fn path(sketch: &Sketch, from: usize, to: usize) -> Option<Step> {
+    let ends = sketch.chain(from, to)?.into_iter().flat_map(|(send, receive)| [send, receive]);
+    let mut events: Vec<usize> = [from].into_iter().chain(ends).chain([to]).collect();
+    events.dedup();
+    let names: Vec<String> = events.iter().map(|event| sketch.name(*event).to_string()).collect();
+    Some(Step {
+        text: format!(
+            "{} happened before {}, because the path {} connects them.",
+            sketch.name(from),
+            sketch.name(to),
+            names.join(" → ")
+        ),
+        fills: Vec::new(),
+        focus: names.windows(2).map(|pair| pair.join("→")).collect(),
     })
 }
 

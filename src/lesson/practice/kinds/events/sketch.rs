@@ -102,7 +102,7 @@ impl Sketch {
     }
 
     pub fn figure(&self) -> Figure {
-        Figure::Drawing(self.run.clone())
+        Figure::Drawing(self.run.clone(), Vec::new())
     }
 
     pub fn name(&self, event: usize) -> &str {

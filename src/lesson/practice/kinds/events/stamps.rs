@@ -80,14 +80,15 @@ pub fn problem(sketch: Sketch, clock: Clock) -> Problem {
     };
     Problem {
         ask: format!("Give the {name} timestamp of every event."),
-        situation: format!("Each dot is an event, each arrow is a message, and time runs from left to right.{form}"),
+        situation: format!("Each dot is an event, and each arrow is a message.{form}"),
         conventions: conventions(clock),
         figures: vec![sketch.figure()],
         fields: sketch.events.iter().zip(&stamps).map(field).collect(),
         misconceptions: slips.iter().filter_map(|slip| misconception(&sketch, clock, &stamps, *slip)).collect(),
-        hint: "Work from left to right. At each receive event, first take the maximum of the receiver's clock and \
+        hint:
+            "Start with the earliest events. At each receive event, first take the maximum of the receiver's clock and \
                the send event's timestamp."
-            .to_owned(),
+                .to_owned(),
         told: told.to_owned(),
         steps: steps(&sketch, clock, &stamps, None),
         follow_through: Some(Rc::new(move |index, answers| earlier_mistake(&sketch, clock, &stamps, index, answers))),

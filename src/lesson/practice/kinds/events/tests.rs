@@ -17,7 +17,7 @@ struct Graph<'a> {
 
 impl<'a> Graph<'a> {
     fn of(problem: &'a Problem) -> Graph<'a> {
-        let Figure::Drawing(run) = &problem.figures[0] else { panic!("expected a drawing") };
+        let Figure::Drawing(run, _) = &problem.figures[0] else { panic!("expected a drawing") };
         let lines = || run.text.as_deref().unwrap().lines();
         let lanes = lines().take(3).map(|line| line[3..].split(' ').filter(|word| !word.starts_with('.')).collect());
         let graph =

@@ -31,7 +31,7 @@ pub fn rows(problem: &Problem) -> Vec<Vec<String>> {
 }
 
 pub fn arrows(problem: &Problem) -> Vec<Arrow> {
-    let Figure::Drawing(run) = &problem.figures[0] else { panic!("expected a drawing") };
+    let Figure::Drawing(run, _) = &problem.figures[0] else { panic!("expected a drawing") };
     let time = |event: u32| numbers(&run.events[event as usize].words)[0];
     let arrows = run.messages.iter().map(|message| Arrow {
         from: message.from.unwrap().index(),

@@ -18,12 +18,14 @@ pub struct Sketch<'a> {
     until: u32,
     labels: Map<Point, String>,
     arrows: Vec<(Point, Point, String)>,
+    /// The indices of the arrows that are markers.
+    markers: Vec<usize>,
     crashed: Option<ProcessId>,
 }
 
 impl<'a> Sketch<'a> {
     pub fn new(simulation: &'a Simulation, until: u32) -> Sketch<'a> {
-        Sketch { simulation, until, labels: Map::new(), arrows: Vec::new(), crashed: None }
+        Sketch { simulation, until, labels: Map::new(), arrows: Vec::new(), markers: Vec::new(), crashed: None }
     }
 
     pub fn event(&mut self, time: u32, process: ProcessId, label: String) {
@@ -43,6 +45,12 @@ impl<'a> Sketch<'a> {
             self.labels.get_or_insert_with(point, || point.0.to_string());
         }
         self.arrows.push((from, to, label.to_owned()));
+    }
+
+    /// Adds a message that must look unlike the ones that carry data.
+    pub fn marker(&mut self, message: &MessageRow, label: &str) {
+        self.markers.push(self.arrows.len());
+        self.message(message, label);
     }
 
     /// The column of each time. A column is skipped if an arrow to it would run through an unrelated event.
@@ -84,7 +92,12 @@ impl<'a> Sketch<'a> {
             let event = RecordedEvent { process, words: label.as_str().into(), gap, ..RecordedEvent::default() };
             numbers.insert((time, process), builder.add_event(event));
         }
-        for (from, to, label) in self.arrows.iter().filter(|arrow| numbers.contains_key(&arrow.0)) {
+        let mut markers = Vec::new();
+        let drawn = self.arrows.iter().enumerate().filter(|(_, arrow)| numbers.contains_key(&arrow.0));
+        for (number, (index, (from, to, label))) in (0..).zip(drawn) {
+            if self.markers.contains(&index) {
+                markers.push(number);
+            }
             builder.add_message(RecordedMessage {
                 text: label.as_str().into(),
                 sent: numbers.get(from).copied(),
@@ -98,6 +111,6 @@ impl<'a> Sketch<'a> {
             let from = numbers.iter().filter(|(point, _)| point.1 == process).count() as u32;
             builder.run.spans.push(Span { process, words: "down".to_owned(), from, to: None, times: (None, None) });
         }
-        Some(Figure::Drawing(Rc::new(builder.build().ok()?)))
+        Some(Figure::Drawing(Rc::new(builder.build().ok()?), markers))
     }
 }
