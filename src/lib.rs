@@ -101,6 +101,9 @@ mod side_by_side;
 // Outside the browser, only tests and `link_check` open the page of the charts.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 mod charts;
+// Outside the browser, only tests export slides.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+mod deck;
 mod handout;
 mod assignment;
 // Outside the page, only the stills of the guides' openings need it.

@@ -3,6 +3,8 @@
 
 mod built_in;
 mod grade;
+#[cfg(any(test, target_arch = "wasm32"))]
+mod help;
 mod source;
 #[cfg(test)]
 mod tests;
@@ -11,6 +13,8 @@ pub use built_in::BUILT_IN;
 #[cfg(not(target_arch = "wasm32"))]
 pub use built_in::built_in;
 pub use grade::{grade_stages, run_document};
+#[cfg(target_arch = "wasm32")]
+pub use help::Help;
 #[cfg(target_arch = "wasm32")]
 pub use orrery_core::internal::Signature;
 pub use orrery_core::internal::{

@@ -14,6 +14,7 @@ use super::download::{OwnFiles, read_download, report_omissions, start_of_file};
 use super::error::CommandError;
 use super::files::{display_name, read_saved_text};
 use super::grade::grade_programs;
+use super::missed::summary_lines;
 use super::outcome::print_stderr;
 use super::outputs::check_table;
 
@@ -108,7 +109,8 @@ pub fn grade_submissions(
     write_grades(&gradebook, json, output_file, out)
 }
 
-/// Writes the table of grades as CSV or as JSON, to a file or to `out`.
+/// Writes the table of grades as CSV or as JSON, to a file or to `out`. After a CSV table, it says on standard error
+/// what the class missed, so that the table stays readable for scripts.
 pub fn write_grades(
     gradebook: &Gradebook,
     json: bool,
@@ -122,9 +124,15 @@ pub fn write_grades(
         (false, None) => gradebook.csv().replace("\r\n", "\n"),
     };
     match output_file {
-        Some(path) => fs::write(path, output).map_err(|error| CommandError::WriteFile { path: path.to_owned(), error }),
-        None => Ok(out.write_all(output.as_bytes())?),
+        Some(path) => {
+            fs::write(path, output).map_err(|error| CommandError::WriteFile { path: path.to_owned(), error })?
+        }
+        None => out.write_all(output.as_bytes()).and_then(|()| out.flush())?,
     }
+    if !json {
+        summary_lines(&gradebook.summary()).iter().for_each(|line| print_stderr(line));
+    }
+    Ok(())
 }
 
 fn json_line(row: &Row) -> serde_json::Result<String> {

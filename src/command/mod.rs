@@ -33,6 +33,7 @@ mod late;
 mod link;
 mod list;
 mod mark;
+mod missed;
 mod measures;
 mod memory;
 mod outputs;

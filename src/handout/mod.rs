@@ -2,15 +2,18 @@
 //!
 //! All text goes through [`tag`] or the SVG painter, which escape it.
 
+mod diagram;
 mod pages;
 
+use diagram::printed_picture;
 use pages::{
     Block, PAGE_WIDTH, TEXT_SIZE, paginate, rows_height, table_height, text_height, text_width, wrapped_height,
 };
 
 use crate::embedded::embedded_text;
+use crate::history::counted;
 use crate::lesson::practice::{Entry, Field, Figure, Problem, ProblemRef, Table};
-use crate::lesson::sheet::{Sheet, SheetError};
+use crate::lesson::sheet::{Sheet, SheetError, points_for};
 use crate::paint::colours::Colours;
 use crate::paint::svg::{SvgOptions, element, escape};
 use crate::scene::draw::theme::Theme;
@@ -18,7 +21,17 @@ use crate::scene::draw::theme::Theme;
 /// A line to write on.
 const BLANK: &str = "<span class=\"handout-line\"></span>";
 /// The back of an exam's last sheet of paper, if nothing else is printed there.
-const BLANK_PAGE: &str = "<p class=\"handout-blank\">This page is intentionally blank.</p>";
+const BLANK_PAGE: &str = "<p>This page is intentionally blank.</p>";
+/// The words of a problem that only make sense on a screen, and what is printed instead. A released problem keeps its
+/// own words, so they are replaced here.
+const PAPER_WORDS: [(&str, &str); 4] = [
+    ("Select the last", "Write down the last"),
+    ("Select ", "Circle "),
+    ("Then select ", "Then circle "),
+    ("leave the box blank", "leave the line blank"),
+];
+/// The size of the text in a solution's steps, in pixels.
+const STEP_TEXT_SIZE: f32 = 12.7;
 /// How much `static/handout.css` shrinks a picture.
 const PICTURE_ZOOM: f32 = 0.87;
 
@@ -46,52 +59,70 @@ impl Handout {
     pub fn of(versions: &[Sheet], is_double_sided: bool) -> Result<Handout, SheetError> {
         let mut handout = Handout::default();
         for version in versions {
-            let mut blocks = vec![header(&version.title, true, &version.student)];
-            let mut solutions = header(&format!("Answer key: {}", version.title), false, &version.student).html;
-            for (number, name) in (1..).zip(version.problems()?) {
+            let names = version.problems()?;
+            let total = names.iter().map(|name| points_for(name.kind)).sum();
+            let key_title = format!("Answer key: {}", version.title);
+            let mut questions = vec![header(&version.title, true, &version.student, total)];
+            let mut solutions = vec![header(&key_title, false, &version.student, total)];
+            for (number, name) in (1..).zip(names) {
                 let problem = name.generate();
-                let ask = format!("{number}. {}", problem.ask);
-                let heading = tag("h3", &ask);
-                // These labels identify a page that has come loose.
-                let owner = tag("small", &version.student);
-                let key = tag("small", "Answer key");
-                solutions += &format!("<section>{owner}{key}{heading}\n{}</section>\n", solution(&problem, name));
-
-                // The student's label takes some of the heading's room.
-                let heading_height = wrapped_height(
-                    text_width(&ask, 17.0),
-                    16.0,
-                    PAGE_WIDTH - 12.0 - text_width(&version.student, 11.0).min(0.4 * PAGE_WIDTH),
-                );
-                let Block { html, height } = question(&problem);
-                let html = format!("<section>{owner}{heading}\n{html}</section>\n");
-                blocks.push(Block { html, height: 18.0 + heading_height + height });
+                let heading = format!("{number}. {}", on_paper(&problem.ask));
+                let points = points_for(name.kind);
+                questions.push(section(&heading, points, question(&problem)));
+                solutions.push(section(&heading, points, solution(&problem, name)));
             }
-
-            let pages = paginate(blocks);
-            let padding = if is_double_sided && pages.len() % 2 == 1 { BLANK_PAGE } else { "" };
-            let pages: String = pages.iter().map(|page| format!("<div class=\"handout-page\">{page}</div>")).collect();
-            handout.sheets += &format!("<article class=\"handout\">{pages}{padding}</article>\n");
-            handout.keys += &format!("<article class=\"handout\">{solutions}</article>\n");
+            handout.sheets += &article(questions, "page", &version.title, &version.student, is_double_sided);
+            handout.keys += &article(solutions, "key", &key_title, &version.student, false);
         }
         Ok(handout)
     }
 }
 
-fn header(title: &str, has_name_line: bool, student: &str) -> Block {
+/// One student's sheet or key. The first line of each page says where it belongs, in case it comes loose. That line is
+/// ordinary text, because not every browser can print page numbers in the margin or restart them for each student.
+fn article(blocks: Vec<Block>, class: &str, title: &str, student: &str, is_padded: bool) -> String {
+    let id = if student.is_empty() { String::new() } else { format!("Student ID: {student}") };
+    let top_height = 4.0 + wrapped_height(text_width(&id, 12.0).max(1.0), 12.0, 0.6 * PAGE_WIDTH);
+    let mut pages: Vec<(&str, String)> = paginate(blocks, top_height).into_iter().map(|page| (class, page)).collect();
+    if is_padded && pages.len() % 2 == 1 {
+        pages.push(("blank", BLANK_PAGE.to_owned()));
+    }
+
+    let mut html = String::new();
+    for (number, (class, page)) in (1..).zip(&pages) {
+        let labels = [if number == 1 { "" } else { title }, &id, &format!("Page {number} of {}", pages.len())];
+        let top = labels.map(|label| tag("span", label)).concat();
+        html += &format!("<div class=\"handout-{class}\"><p class=\"handout-top\">{top}</p>\n{page}</div>");
+    }
+    format!("<article class=\"handout\">{html}</article>\n")
+}
+
+fn header(title: &str, has_name_line: bool, student: &str, points: usize) -> Block {
     let mut header = Block::default();
-    header.push(&format!("<header>{}", tag("h2", title)), 10.0 + text_height(title, 23.0));
+    header.push(&format!("<header>{}", tag("h2", title)), 50.0 + text_height(title, 23.0));
     if has_name_line {
-        header.push(&format!("<p class=\"handout-name\">Name: {BLANK}</p>"), 40.0);
+        header.push(&format!("<p class=\"handout-name\">Name: {BLANK}</p>"), 0.0);
     }
     if !student.is_empty() {
-        // A short ID fits beside the name.
+        // A short ID fits between the name and the total. A longer one may push the total to a third line.
         let id = format!("Student ID: {student}");
-        let is_short = text_width(&id, TEXT_SIZE) < PAGE_WIDTH / 2.0;
-        header.push(&tag("p", &id), if is_short { 0.0 } else { 20.0 + text_height(&id, TEXT_SIZE) });
+        let is_short = text_width(&id, TEXT_SIZE) < 0.4 * PAGE_WIDTH;
+        header.push(&tag("p", &id), if is_short { 0.0 } else { 60.0 + text_height(&id, TEXT_SIZE) });
     }
-    header.push("</header>\n", 0.0);
+    header.push(&format!("{}</header>\n", tag("p", &format!("Total: {}", counted(points, "point", "points")))), 0.0);
     header
+}
+
+/// A problem or its solution, under a heading with its points.
+fn section(heading: &str, points: usize, body: Block) -> Block {
+    let points = tag("small", &counted(points, "point", "points"));
+    let heading_height = wrapped_height(text_width(heading, 17.0), 16.0, PAGE_WIDTH - 80.0);
+    let html = format!("<section>{points}{}\n{}</section>\n", tag("h3", heading), body.html);
+    Block { html, height: 18.0 + heading_height + body.height }
+}
+
+fn on_paper(text: &str) -> String {
+    PAPER_WORDS.iter().fold(text.to_owned(), |text, (screen, paper)| text.replace(screen, paper))
 }
 
 fn tag(name: &str, text: &str) -> String {
@@ -101,9 +132,12 @@ fn tag(name: &str, text: &str) -> String {
 /// A sheet doesn't name its problems, because a name leads straight to the solution in the app.
 fn question(problem: &Problem) -> Block {
     let mut block = Block::default();
-    block.push(&tag("p", &problem.situation), 4.0 + text_height(&problem.situation, TEXT_SIZE));
-    let conventions =
-        format!("\n<p class=\"handout-note\"><b>Conventions.</b> {}</p>\n", tag("span", &problem.conventions));
+    let situation = on_paper(&problem.situation);
+    block.push(&tag("p", &situation), 4.0 + text_height(&situation, TEXT_SIZE));
+    let conventions = format!(
+        "\n<p class=\"handout-note\"><b>Conventions.</b> {}</p>\n",
+        tag("span", &on_paper(&problem.conventions))
+    );
     block.push(&conventions, 4.0 + text_height(&format!("Conventions. {}", problem.conventions), 12.0));
     for Block { html, height } in problem.figures.iter().map(figure) {
         block.push(&html, height);
@@ -126,7 +160,7 @@ fn space_size(is_alone: bool) -> (f32, f32) {
 }
 
 /// The blanks in their own order, except that those of events are sorted by name.
-fn printed_fields(problem: &Problem) -> impl Iterator<Item = &Field> {
+pub(crate) fn printed_fields(problem: &Problem) -> impl Iterator<Item = &Field> {
     let mut fields: Vec<&Field> = Vec::new();
     for field in &problem.fields {
         fields.insert(fields.partition_point(|other| field.event.is_none() || other.label < field.label), field);
@@ -161,7 +195,7 @@ fn blank(field: &Field) -> (String, (f32, f32)) {
 }
 
 fn figure(figure: &Figure) -> Block {
-    let Some(picture) = figure.picture(PAGE_WIDTH) else {
+    let Some(picture) = printed_picture(figure) else {
         return figure.table().map(|it| Block { html: table(&it), height: table_height(&it) }).unwrap_or_default();
     };
     let options = SvgOptions { title: "Diagram", description: &figure.description(), ..SvgOptions::default() };
@@ -179,19 +213,37 @@ fn table(table: &Table) -> String {
     format!("<table>{}{}{body}</table>\n", tag("caption", &table.caption), row(&table.header, table.header.len()))
 }
 
-fn solution(problem: &Problem, name: ProblemRef) -> String {
+/// The right answer to a blank, as a key prints it.
+pub(crate) fn printed_answer(field: &Field) -> String {
+    match (field.answer(), &field.entry) {
+        (answer, _) if answer.is_empty() => "none".to_owned(),
+        (answer, Entry::Number(unit)) => format!("{answer} {unit}").trim_end().to_owned(),
+        (answer, Entry::Vector(_)) => format!("({answer})"),
+        (_, Entry::Order(_)) => field.accepted.join(" or "),
+        (answer, _) => answer,
+    }
+}
+
+fn solution(problem: &Problem, name: ProblemRef) -> Block {
+    let mut block = Block::default();
+    let source = format!("{} ({})", name.kind.title, name.link());
+    block.push(&format!("<p class=\"handout-note\">{}</p>", tag("span", &source)), 4.0 + text_height(&source, 12.0));
+
     let answer = |field: &Field| {
-        let text = match (field.answer(), &field.entry) {
-            (answer, _) if answer.is_empty() => "none".to_owned(),
-            (answer, Entry::Number(unit)) => format!("{answer} {unit}"),
-            (answer, Entry::Vector(_)) => format!("({answer})"),
-            (_, Entry::Order(_)) => field.accepted.join(" or "),
-            (answer, _) => answer,
-        };
-        format!("<li>{} {}</li>", tag("span", &format!("{}:", field.label)), tag("strong", text.trim_end()))
+        let label = format!("{}:", field.label);
+        let answer = printed_answer(field);
+        // The answer is bold, and it moves below its label if the two don't fit on one line.
+        let width = text_width(&label, TEXT_SIZE) + 6.0 + text_width(&answer, TEXT_SIZE + 2.0);
+        let lines = if width > PAGE_WIDTH { width + PAGE_WIDTH } else { width };
+        let size = (width.min(PAGE_WIDTH), 4.0 + wrapped_height(lines, TEXT_SIZE, PAGE_WIDTH));
+        (format!("<li>{} {}</li>", tag("span", &label), tag("strong", &answer)), size)
     };
-    let answers: String = printed_fields(problem).map(answer).collect();
-    let steps: String = problem.steps.iter().map(|step| tag("li", &step.text)).collect();
-    let source = tag("span", &format!("{} ({})", name.kind.title, name.link()));
-    format!("<p class=\"handout-note\">{source}</p><ul class=\"handout-answers\">{answers}</ul>\n<ol>{steps}</ol>\n")
+    let (answers, sizes): (String, Vec<(f32, f32)>) = printed_fields(problem).map(answer).unzip();
+    block.push(&format!("<ul class=\"handout-answers\">{answers}</ul>\n<ol>"), rows_height(&sizes) + 6.0);
+    for step in &problem.steps {
+        let height = wrapped_height(text_width(&step.text, STEP_TEXT_SIZE), STEP_TEXT_SIZE, PAGE_WIDTH - 24.0);
+        block.push(&tag("li", &step.text), height);
+    }
+    block.push("</ol>\n", 0.0);
+    block
 }

@@ -1,4 +1,4 @@
-//! Divides an exam into pages, so that each exam can begin on a new sheet of paper.
+//! Divides an exam or a key into pages, so that they can be numbered and each exam can begin on a new sheet of paper.
 //!
 //! Browsers treat `break-before: right` as an ordinary page break, and a style sheet can't count pages. So we choose
 //! the breaks ourselves, from heights that are a little too generous. All lengths are in pixels and follow
@@ -73,12 +73,14 @@ pub fn rows_height(blanks: &[(f32, f32)]) -> f32 {
     bottom
 }
 
-/// The HTML of each page, with as many whole blocks as fit on it.
-pub fn paginate(blocks: Vec<Block>) -> Vec<String> {
+/// The HTML of each page, with as many whole blocks as fit below a first line of this height.
+pub fn paginate(blocks: Vec<Block>, top_height: f32) -> Vec<String> {
     let mut pages: Vec<Block> = Vec::new();
     for block in blocks {
         match pages.last_mut() {
-            Some(page) if page.height + block.height <= PAGE_HEIGHT => page.push(&block.html, block.height),
+            Some(page) if top_height + page.height + block.height <= PAGE_HEIGHT => {
+                page.push(&block.html, block.height)
+            }
             _ => pages.push(block),
         }
     }

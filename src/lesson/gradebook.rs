@@ -10,6 +10,7 @@ use super::grading::{Grade, Work};
 use super::homework::Homework;
 use super::lessons::{ALL_LESSON_IDS, Lessons};
 use super::mail::{FoundLink, find_links};
+use super::missed::{Findings, Slip};
 use super::mistakes::ProblemRecord;
 use super::packed::inflate_start;
 use super::report::{GradedBeat, SubmissionReport};
@@ -68,6 +69,8 @@ pub struct Graded {
     pub report: SubmissionReport,
     /// For each part, its first try; `None` if it wasn't tried, or if the link doesn't say.
     pub first_tries: Vec<Option<FirstTry>>,
+    /// For each part, what the summary of the class takes from it.
+    pub findings: Vec<Findings>,
     /// Present if some part is a generated problem.
     pub problems: Option<ProblemRecord>,
     /// The source code, if the submission is a program. Then each part is a stage, and there are no tries.
@@ -88,6 +91,11 @@ pub struct FirstTry {
 type KnownGrades = BTreeMap<(String, usize, String), Grade>;
 
 impl Graded {
+    /// Whether the link records the tries at any part.
+    pub fn has_tries(&self) -> bool {
+        self.first_tries.iter().any(Option::is_some)
+    }
+
     /// The number of parts that were right on the first try, and the number of all tries. Returns `None` if the link
     /// has work whose tries weren't counted.
     pub fn first_try_totals(&self) -> Option<(usize, u64)> {
@@ -255,11 +263,19 @@ fn grade(
     known: &mut KnownGrades,
 ) -> Graded {
     let (mut beats, mut first_tries) = (Vec::new(), Vec::new());
+    let mut findings = Vec::new();
+    let is_personal = homework.and_then(Homework::sheet).is_some_and(|sheet| sheet.personal);
     for (index, beat) in lesson.beats_set_for(hand_in.work.len()).iter().enumerate() {
+        let mut slips = Vec::new();
         let mut assess = |work: &Work| {
             let key = (lesson.id.clone(), index, serde_json::to_string(work).unwrap_or_default());
             let mark = *known.entry(key).or_insert_with(|| beat.grade_in(homework, work, questions));
-            (beat.work_text(work, questions), mark)
+            let answer = beat.work_text(work, questions);
+            // Students with different versions of a problem can't be compared by their answers.
+            if mark == Grade::Wrong && !is_personal && work.is_spelled_out() && !answer.is_empty() {
+                slips.push(Slip::Answer(answer.clone()));
+            }
+            (answer, mark)
         };
         let part = hand_in.work.get(index).and_then(Option::as_ref);
         let work = part.and_then(|part| part.work.as_ref());
@@ -270,10 +286,20 @@ fn grade(
             let (answer, mark) = assess(&tries.first);
             FirstTry { answer, mark, tries: tries.count }
         }));
+        slips.dedup();
+        findings.push(Findings { problem_type: beat.problem().map(|problem| problem.kind.title), slips });
     }
     let right = beats.iter().filter(|beat| beat.mark == Grade::Right).count();
     let title = homework.map_or_else(|| lesson.title.clone(), Homework::label);
     let problems = ProblemRecord::of(&lesson.beats[..beats.len()], &hand_in.work, homework);
+
+    // A misconception says more than the answer that it leads to.
+    for mistake in problems.iter().flat_map(|record| &record.mistakes) {
+        let slips = &mut findings[mistake.part - 1].slips;
+        let misconception = Slip::Misconception(mistake.name);
+        slips.retain(|slip| matches!(slip, Slip::Misconception(_)) && *slip != misconception);
+        slips.push(misconception);
+    }
     let report = SubmissionReport { name: hand_in.name.clone(), lesson: title, right, beats };
-    Graded { report, first_tries, problems, program: None, program_warnings: Vec::new() }
+    Graded { report, first_tries, findings, problems, program: None, program_warnings: Vec::new() }
 }

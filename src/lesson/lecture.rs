@@ -25,6 +25,8 @@ use crate::question::QuestionRef;
 
 /// Beginning of the fragment that holds a lecture.
 const LINK_PREFIX: &str = "#own-lecture=";
+/// What a text slide has in place of a link. Its lines follow.
+pub(crate) const TEXT_SLIDE_PREFIX: &str = "#text=";
 /// Longest file, in bytes.
 const MAX_FILE_BYTES: usize = 1 << 20;
 const MAX_STEPS: usize = 60;
@@ -67,6 +69,12 @@ impl PlannedStep {
     pub fn new(show: LectureItem, minutes: u16) -> PlannedStep {
         PlannedStep { show, title: String::new(), ask: String::new(), minutes, note: String::new() }
     }
+
+    /// The title and the body, if this is a text slide. As for any slide, the step's own title comes first.
+    pub fn titled_text(&self) -> Option<(&str, &str)> {
+        let (title, body) = self.show.slide_text()?;
+        Some((if self.title.trim().is_empty() { title } else { &self.title }, body))
+    }
 }
 
 /// What a step shows.
@@ -81,12 +89,24 @@ pub enum LectureItem {
     Run(RunExcerpt),
     /// Part of a lesson: `lesson/number`.
     Lesson(String),
-    /// The speaker's own run, drawing, question, lab, comparison, or charts: a title and a share link.
+    /// The speaker's own text, run, experiment, drawing, question, lab, comparison, or charts: a title and a link.
     #[serde(rename = "own")]
     SharedLink {
         title: String,
         link: String,
     },
+}
+
+impl LectureItem {
+    pub(crate) fn of_text(title: &str, body: &str) -> LectureItem {
+        LectureItem::SharedLink { title: title.to_owned(), link: format!("{TEXT_SLIDE_PREFIX}{body}") }
+    }
+
+    /// The title and the body, if this is a text slide.
+    pub(crate) fn slide_text(&self) -> Option<(&str, &str)> {
+        let LectureItem::SharedLink { title, link } = self else { return None };
+        Some((title, link.strip_prefix(TEXT_SLIDE_PREFIX)?))
+    }
 }
 
 /// Scenario from one event to another.
@@ -197,10 +217,13 @@ impl LecturePlan {
         if self.steps.is_empty() || self.steps.len() > MAX_STEPS {
             return Err(LectureError::Steps { given: self.steps.len() });
         }
-        let is_long = |text: &String| text.chars().count() > MAX_TEXT_CHARS;
-        let long_step =
-            self.steps.iter().position(|step| [&step.title, &step.ask, &step.note].into_iter().any(is_long));
-        let is_head_long = [&self.title, &self.ask, &self.remember].into_iter().any(is_long);
+        let is_long = |text: &str| text.chars().count() > MAX_TEXT_CHARS;
+        let has_long_field = |step: &PlannedStep| {
+            let (title, body) = step.show.slide_text().unwrap_or_default();
+            [title, body, &step.title, &step.ask, &step.note].into_iter().any(is_long)
+        };
+        let long_step = self.steps.iter().position(has_long_field);
+        let is_head_long = [self.title.as_str(), &self.ask, &self.remember].into_iter().any(is_long);
         match long_step.or(is_head_long.then_some(0)) {
             Some(index) => Err(LectureError::LongText { step: index + 1 }),
             None => Ok(self),
@@ -242,6 +265,9 @@ mod tests {
             "n".repeat(1_001)
         );
         assert_eq!(LecturePlan::read(&long), Err(LectureError::LongText { step: 1 }));
+        let steps = vec![PlannedStep::new(LectureItem::of_text("x", &"n".repeat(1_001)), 0)];
+        let long_text = LecturePlan { steps, ..LecturePlan::default() }.to_json();
+        assert_eq!(LecturePlan::read(&long_text), Err(LectureError::LongText { step: 1 }));
         assert!(matches!(LecturePlan::read("{}"), Err(LectureError::Json { .. })));
     }
 }

@@ -53,7 +53,7 @@ impl Row {
 }
 
 impl Gradebook {
-    /// Whether the table needs the extra columns.
+    /// Whether the CSV table needs the extra columns.
     pub fn has_generated_problems(&self) -> bool {
         self.rows.iter().any(|row| row.problem_record().is_some())
     }

@@ -36,6 +36,7 @@ mod part;
 pub(crate) mod practice;
 mod problem_beat;
 mod mistakes;
+pub(crate) mod missed;
 pub(crate) mod sheet;
 mod table;
 
@@ -60,7 +61,7 @@ pub use grading::{Grade, Work};
 pub(crate) use homework::HOMEWORK_LINK_PREFIX;
 pub(crate) use homework::{Homework, HomeworkError};
 pub use lecture::{LectureError, LectureItem, RunExcerpt, parse_lesson_step};
-pub(crate) use lecture::{LecturePlan, PlannedStep};
+pub(crate) use lecture::{LecturePlan, PlannedStep, TEXT_SLIDE_PREFIX};
 pub use lessons::{ALL_LESSON_IDS, ALL_LESSON_TITLES, Lessons};
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use mistakes::ProblemRecord;

@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use super::gradebook::{Gradebook, Graded, RowState};
 use super::grading::Grade;
+use super::missed::{Findings, Slip};
 use super::packed::{PackedError, pack_link, unpack_body};
 use super::report::{GradedBeat, SubmissionReport};
 use super::submission::{HandIn, clean_learner_name};
@@ -22,6 +23,7 @@ const OWN: &str = "own.";
 /// The longest link to an assignment, in characters. It leaves room for the program in the link that a student submits.
 const MAX_LINK_CHARS: usize = 10_000;
 
+const REJECTED: &str = "Rejected because of an error in the program.";
 const OTHER_ASSIGNMENT: &str =
     "this link was made for a different assignment or version, but its program was graded against yours";
 const SHARED_CODE: &str = "links with this version code contain different assignments, so at least one was altered; \
@@ -89,7 +91,8 @@ impl ProgramWork {
                     errors[0].location.line,
                     errors[0].sentence()
                 );
-                Some(self.graded_row(name, &assignment, &[(Grade::Wrong, answer)], &[]))
+                let slip = Slip::Error(REJECTED.to_owned());
+                Some(self.graded_row(name, &assignment, &[(Grade::Wrong, answer)], Some(&slip), &[]))
             }
             Err(problem) => Some(RowState::Problem(problem)),
         }
@@ -100,6 +103,7 @@ impl ProgramWork {
         name: &str,
         assignment: &Assignment,
         marks: &[(Grade, String)],
+        slip: Option<&Slip>,
         warnings: &[String],
     ) -> RowState {
         let right = marks.iter().take(assignment.stages.len()).take_while(|(mark, _)| *mark == Grade::Right).count();
@@ -110,14 +114,29 @@ impl ProgramWork {
             beats.push(GradedBeat { situation: stage.description.clone(), ask: stage.title.clone(), answer, mark });
         }
         let (lesson, first_tries) = (self.assignment.label(&assignment.title), vec![None; beats.len()]);
+        let mut findings = vec![Findings::default(); beats.len()];
+        if let Some(failed_stage) = findings.get_mut(right) {
+            failed_stage.slips.extend(slip.cloned());
+        }
         RowState::Graded(Graded {
             report: SubmissionReport { name: name.to_owned(), lesson, right, beats },
             first_tries,
+            findings,
             problems: None,
             program: Some(self.source.clone()),
             program_warnings: warnings.to_vec(),
         })
     }
+}
+
+/// Why a stage failed, without the line or the number of steps, which differ from one student to the next.
+fn reason_of_failure(outcome: &StageOutcome) -> Option<Slip> {
+    let failure = outcome.failure.as_ref()?;
+    Some(match (&failure.error, &failure.property) {
+        (Some(error), _) => Slip::Error(error.clone()),
+        (None, Some(property)) => Slip::Property(property.clone()),
+        (None, None) => Slip::Error(outcome.sentence()),
+    })
 }
 
 impl Gradebook {
@@ -186,7 +205,8 @@ impl Gradebook {
         let sentence = |warning: ProgramWarning| with_full_stop(capital(&warning.to_string()));
         let slips: Vec<String> =
             unsent.into_iter().chain(assignment.submission_warnings(&work.source).into_iter().map(sentence)).collect();
-        self.settle(work, &|name| work.graded_row(name, &assignment, &marks, &slips));
+        let reason = outcomes.iter().find_map(reason_of_failure);
+        self.settle(work, &|name| work.graded_row(name, &assignment, &marks, reason.as_ref(), &slips));
 
         // Note what may have let a faulty program pass.
         let label = work.assignment.label(&assignment.title);

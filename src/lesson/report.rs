@@ -95,6 +95,13 @@ impl Beat {
     }
 }
 
+impl Work {
+    /// Whether its words tell it from other answers. Those for a cut, a message, or a list of moves don't.
+    pub(super) fn is_spelled_out(&self) -> bool {
+        !matches!(self, Work::Acts(_) | Work::Cut(_) | Work::Answer(GivenAnswer::Message(_) | GivenAnswer::Cut(_)))
+    }
+}
+
 fn answer_text(given: &GivenAnswer, question: &Question) -> String {
     match given {
         GivenAnswer::Choice(index) => {

@@ -74,6 +74,11 @@ pub enum SheetError {
     Students,
 }
 
+/// The points that a problem is worth on an exam: one for each minute that its type takes.
+pub fn points_for(kind: &ProblemKind) -> usize {
+    kind.minutes.into()
+}
+
 /// An ID in the form in which it is hashed.
 fn student_id(text: &str) -> Result<String, SheetError> {
     let id = text.trim().to_lowercase();

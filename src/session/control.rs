@@ -3,7 +3,8 @@
 use crate::model::Time;
 use crate::session::field::{FieldControl, FieldView, MS_DECIMALS, format_decimal, parse_decimal};
 use crate::session::message::{
-    FieldId, LinkField, PanelMessage, RunMessage, ScriptMessage, SelectionMessage, SessionMessage, SetupMessage,
+    ExportField, FieldId, LinkField, PanelMessage, RunMessage, ScriptMessage, SelectionMessage, SessionMessage,
+    SetupMessage,
 };
 
 #[derive(Clone, Debug, PartialEq)]
@@ -97,14 +98,20 @@ impl Quantity {
 
 impl From<&FieldView> for Setting {
     fn from(field: &FieldView) -> Setting {
-        use FieldId::{Links, OneWay};
+        use FieldId::{Figure, Links, OneWay};
         let id = field.id();
         let set = |id, text: &str| SessionMessage::Field(id, text.to_owned());
         let control = match (&field.control, id) {
             (
                 FieldControl::Choice { chosen, .. },
-                OneWay | Links(_, LinkField::Order | LinkField::Senders | LinkField::Flap),
+                OneWay
+                | Links(_, LinkField::Order | LinkField::Senders | LinkField::Flap)
+                | Figure(ExportField::Words | ExportField::Legend | ExportField::Ground),
             ) => Control::Switch(chosen == "1", set(id, if chosen == "1" { "0" } else { "1" })),
+            // Its first value is the one with the table.
+            (FieldControl::Choice { chosen, .. }, Figure(ExportField::Views)) => {
+                Control::Switch(chosen == "0", set(id, if chosen == "0" { "1" } else { "0" }))
+            }
             (FieldControl::Choice { options, chosen }, _) => {
                 let choice = |(value, name): &(String, String)| Choice {
                     value: value.clone(),
@@ -112,7 +119,12 @@ impl From<&FieldView> for Setting {
                     is_chosen: value == chosen,
                     message: set(id, value),
                 };
-                Control::List(options.iter().map(choice).collect())
+                let choices = options.iter().map(choice).collect();
+                if matches!(id, Figure(ExportField::Ink | ExportField::Sharpness)) {
+                    Control::Segments(choices)
+                } else {
+                    Control::List(choices)
+                }
             }
             (FieldControl::Many(processes), _) => {
                 let toggles = processes.iter().map(|&(process, is_chosen)| {
@@ -143,6 +155,8 @@ fn quantity(id: FieldId, text: &str) -> Quantity {
         Stretch => ("%", Some((100, 10_000))),
         Links(_, LinkField::Bandwidth) => ("per second", None),
         Offset(_) => ("ms", None),
+        Figure(ExportField::Width | ExportField::Height) => ("px", None),
+        Figure(ExportField::Pace) => ("steps a second", None),
         Drift(_) | Rate => ("ppm", None),
         _ => ("", None),
     };

@@ -151,9 +151,11 @@ pub(crate) use lecture::place::Bookmark;
 pub(crate) use lesson::homework::homework_of;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use lesson::sheet::SheetForm;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use message::DeckSource;
 pub(crate) use message::PlayButton;
 #[cfg(target_arch = "wasm32")]
-pub(crate) use message::{ChartsCommand, SideBySideCommand};
+pub(crate) use message::{ChartsCommand, EditorCommand, SideBySideCommand};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use message::{
     Drawer, ItemKind, PinMessage, ProblemMessage, ScenarioMessage, SheetMessage, Sight, SpeakerMessage, WorkMessage,
@@ -166,6 +168,7 @@ pub(crate) use tools::{enable_drawer, enable_links, enable_tools};
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use update::figure::figure_speed;
 pub(crate) use update::figure::session_of_figure;
+pub(crate) use update::rehearsal::Rehearsal;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use update::storage::{connect_store, save_changes};
 #[cfg(target_arch = "wasm32")]

@@ -18,7 +18,7 @@ use crate::session::lab::Labs;
 use crate::session::lecture::desk::LectureLibrary;
 use crate::session::lesson::learning::Learning;
 use crate::session::message::route::Route;
-use crate::session::message::{ChartsCommand, SideBySideCommand};
+use crate::session::message::{ChartsCommand, EditorCommand, SideBySideCommand};
 use crate::session::opening::reading::ReadingPanel;
 use crate::session::run::branches::UndoStack;
 use crate::session::run::stage::{Feedback, RunChanges, Stage};
@@ -47,6 +47,8 @@ pub struct Session {
     pub(crate) side_by_side_command: Cell<Option<SideBySideCommand>>,
     /// A command that the page of the charts hasn't taken yet.
     pub(crate) charts_command: Cell<Option<ChartsCommand>>,
+    /// A command that the editor hasn't taken yet.
+    pub(crate) editor_command: Cell<Option<EditorCommand>>,
     pub workspace: Workspace,
     pub feedback: Feedback,
 }
@@ -87,6 +89,7 @@ impl From<Shown> for Session {
             navigation: Navigation::default(),
             side_by_side_command: Cell::new(None),
             charts_command: Cell::new(None),
+            editor_command: Cell::new(None),
             workspace: Workspace::new(shown),
             feedback: Feedback::default(),
         }

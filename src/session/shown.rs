@@ -140,6 +140,8 @@ pub(super) struct Caches {
     pub incident: IncidentCache,
     /// Events that ran the selected line of the program, keyed by branch, its length and playhead.
     pub line_events: LineCache,
+    /// The warnings about the program, keyed by its text.
+    pub warnings: Cache<String, Vec<orrery_core::internal::ProgramWarning>>,
     /// What a failed run of a program didn't send, keyed by branch, its length, and step.
     pub unsent: Cache<(usize, u32, u32), Option<String>>,
     /// Clock stamps and folded stretches of the pictures.

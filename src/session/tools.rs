@@ -180,6 +180,7 @@ fn dispatch_input(session: &mut Session, input: Input) {
         Input::FileArrived => return session.resume_pending_lesson(),
         Input::GuidesArrived(files) => return features.explore.set_guides(&files),
         Input::Charts(command) => return session.charts_command.set(Some(command)),
+        Input::Editor(command) => return session.pass_to_editor(command),
         Input::ShowWhy(property) => {
             stage.causality.explained = None;
             return toggle_explanation(stage, property);
@@ -192,6 +193,7 @@ fn dispatch_input(session: &mut Session, input: Input) {
         Input::Problem(message) => features.learning.update_problem(message, stage),
         Input::Sheet(message) => features.learning.update_sheet(message, stage),
         Input::ShowLessonIdea => features.learning.show_idea(),
+        Input::FirstProgram(index) => features.writing.open_step(index, stage, features.learning),
         Input::SideBySide(command) => return session.side_by_side_command.set(Some(command)),
         Input::PlayOnTo(text) => {
             set_draft_ending(stage, text);

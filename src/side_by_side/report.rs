@@ -7,6 +7,7 @@ use orrery_core::internal::RunVerdict;
 
 use super::setup::{Setup, time_of};
 use crate::model::{IndicationKind, ProcessId, Time};
+use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::words::sentence::{capital, with_full_stop};
 use crate::sim::{Effect, LivenessProgress, PropertyKind, PropertyStatus, World};
 use crate::trace::Recording;
@@ -51,6 +52,17 @@ pub enum Status {
     Waiting,
     Blocked,
     Violated,
+}
+
+impl Status {
+    pub fn glyph(self) -> GlyphKind {
+        match self {
+            Status::Holds => GlyphKind::IconTick,
+            Status::Waiting => GlyphKind::IconDelay,
+            Status::Blocked => GlyphKind::IconLock,
+            Status::Violated => GlyphKind::Violation,
+        }
+    }
 }
 
 /// A run up to one step.

@@ -51,9 +51,17 @@ pub fn top_bar(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     })
 }
 
-/// The header of any other page, with that page's own buttons.
-pub fn header(shown: &Shown, route: &Route, actions: Html, dispatch: &Callback<Input>) -> Html {
-    draw(&Header::new(shown, route.clone()), actions, html! {}, dispatch)
+/// The header of any other page, with that page's own buttons. `place` overrides the one that the page belongs to.
+pub fn header(
+    shown: &Shown,
+    route: &Route,
+    place: Option<&'static str>,
+    actions: Html,
+    dispatch: &Callback<Input>,
+) -> Html {
+    let mut header = Header::new(shown, route.clone());
+    header.place = place.unwrap_or(header.place);
+    draw(&header, actions, html! {}, dispatch)
 }
 
 /// The header of charts or a comparison, which ends with the button that closes them.

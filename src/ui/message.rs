@@ -43,7 +43,6 @@ pub enum AppMessage {
     /// Files of one recorded run.
     OpenFiles(Vec<web_sys::File>),
     SaveRun,
-    PrintSlides,
     WriteAddress,
     /// The separately downloaded part of the program has loaded, or failed to.
     ToolsLoaded(Result<(), String>),

@@ -7,7 +7,6 @@ use super::audience::{self, screen};
 use super::browser::{browser, clipboard};
 use super::canvas::export::{self, ExportCommand};
 use super::canvas::film::Film;
-use super::canvas::slides;
 use super::charts::Charts;
 use super::input::listeners;
 use super::run_page::panels;
@@ -64,6 +63,7 @@ pub fn overlays(app: &App, ctx: &Context<App>, dispatch: &Callback<Input>) -> Ht
         <>
             <SideBySide session={app.session.clone()} dispatch={dispatch.clone()} on_leave={ctx.link().callback(|()| AppMessage::ChangedByScript)} />
             <Charts session={app.session.clone()} dispatch={dispatch.clone()} on_leave={ctx.link().callback(|()| AppMessage::ChangedByScript)} />
+            { learn::preview::preview(&app.session, dispatch) }
             { progress_notice(&full_session, dispatch) }
             if full_session.view.panel.is_modal() { { work::warning(&full_session, dispatch) } }
             { panels::panel(&full_session, ctx.link(), dispatch, key_settings, app.film.as_ref().map(Film::progress), &app.session) }
@@ -106,16 +106,6 @@ pub fn update(app: &mut App, ctx: &Context<App>, message: AppMessage) -> bool {
         AppMessage::OpenFiles(files) => {
             listeners::open_files(files, ctx.link().callback(AppMessage::Session));
             false
-        }
-        AppMessage::PrintSlides => {
-            let is_filled = slides::fill_sheet(&app.session.borrow()).is_some();
-            if !is_filled || web_sys::window().is_none_or(|window| window.print().is_err()) {
-                app.perform(
-                    ctx,
-                    PanelMessage::Say("The browser didn't allow the slides to be printed.".to_owned()).into(),
-                );
-            }
-            true
         }
         AppMessage::SaveRun => {
             let notice = export::save_file(&app.session.borrow());

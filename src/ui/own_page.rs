@@ -15,9 +15,11 @@ use super::canvas::surface::Surface;
 use super::header::closable_header;
 use super::widgets::buttons::on_click_send;
 use super::widgets::icon::{icon, sized_icon};
+use crate::lesson::LectureItem;
 use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::{Theme, Tone};
+pub(super) use crate::session::lecture::link::split_address;
 use crate::session::lecture::presentation::presenter_key;
 use crate::session::route::Page;
 use crate::session::run_page::picture::arena;
@@ -66,12 +68,6 @@ pub fn has_own_panel(session: &Session) -> bool {
 /// Whether the user is looking at the session's run, so that closing a page that opens now should lead back to it.
 pub fn is_at_run(session: &Session) -> bool {
     !browser::has_own_page() && session.current_route().page == Page::Run
-}
-
-/// The value and the fragment of `?NAME=VALUE#FRAGMENT`.
-pub fn split_address(address: &str) -> (&str, &str) {
-    let (query, fragment) = address.split_once('#').unwrap_or((address, ""));
-    (query.split(['=', '&']).nth(1).unwrap_or_default(), fragment)
 }
 
 /// The number and the address of the lecture's current step, if that address begins with `prefix`.
@@ -128,7 +124,9 @@ pub fn add_to_lecture(
     address: Result<String, impl ToString>,
 ) {
     match address {
-        Ok(link) => ctx.props().dispatch.emit(Input::Speaker(SpeakerMessage::AddPage { title, link })),
+        Ok(link) => {
+            ctx.props().dispatch.emit(Input::Speaker(SpeakerMessage::AddSlide(LectureItem::SharedLink { title, link })))
+        }
         Err(error) => say(ctx, &error.to_string()),
     }
 }

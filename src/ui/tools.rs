@@ -229,8 +229,10 @@ pub fn install_tools() {
     session::enable_tools();
     sheets::adopt_styles(embedded_text!("static/work.css"));
     sheets::adopt_styles(embedded_text!("static/places.css"));
+    sheets::adopt_styles(embedded_text!("static/lecture.css"));
     sheets::adopt_styles(embedded_text!("static/practice.css"));
     sheets::adopt_styles(embedded_text!("static/sheet-maker.css"));
+    sheets::adopt_styles(embedded_text!("static/missed.css"));
     sheets::adopt_styles(crate::handout::styles());
     sheets::adopt_styles(embedded_text!("static/assignment.css"));
     sheets::adopt_styles(embedded_text!("static/search.css"));

@@ -41,8 +41,9 @@ globalThis.orreryGuideProgram = (() => {
     // A browser sends only six requests at a time over HTTP/1.1, so the small files go first.
     const page = text("./");
     const hinted = hint?.getAttribute("content")?.split(" ") ?? [];
-    const scripts = hint ? ["xz.js", hint.getAttribute("data-script") ?? ""] : [];
-    scripts.forEach((name) => import(address(name)).catch(() => {}));
+    const preload = (/** @type {string} */ name) => import(address(name)).catch(() => {});
+    if (hinted.some((name) => name.endsWith(".xz"))) preload("xz.js");
+    if (hint) preload(hint.getAttribute("data-script") ?? "");
     const packed = earlyDownloads((address) => fetch(address));
     // A service worker may have stored the site, which then lacks the parts of single algorithms.
     if (!navigator.serviceWorker?.controller) hinted.map(address).forEach(packed.start);

@@ -245,22 +245,26 @@ test("a teacher writes an assignment, is warned about it, and grades a link and 
   await goTo(teacher, "Teach");
   const files = { "s1.orr": ENDLESS, "s2/main.orr": Buffer.from(`\ufeff${RELAY.replaceAll("\n", "\r\n")}`, "utf16le"), "s3.orr": "on on", "README.md": "Week 5", "task.orr": own, ".DS_Store": "" };
   await teacher.getByLabel("Choose a folder").setInputFiles(folderOf(t, files));
-  await teacher.getByRole("table").waitFor();
-  const rows = await teacher.locator("tbody tr").allInnerTexts();
+  await teacher.getByRole("table", { name: "Students" }).waitFor();
+  const rows = await teacher.locator("table.class tbody tr").allInnerTexts();
   const summary = (row) => [row.match(/\S+/)[0], row.match(/\d of 5|Not graded/)[0]];
   assert.deepEqual(rows.map(summary), [["README", "Not graded"], ["s1", "0 of 5"], ["s2/main", "5 of 5"], ["s3", "0 of 5"], ["task", "Not graded"]]);
   assert.match(rows[3], /Rejected because of an error on line 1/);
   await teacher.getByRole("heading", { name: "4 submitted" }).waitFor();
   await teacher.getByText("1 submission could not be graded.").waitFor();
+  const missed = teacher.getByRole("region", { name: "What the class missed" });
+  assert.deepEqual(await missed.getByRole("columnheader").allTextContents(), ["Stage", "Stopped here", "Most common reason"]);
+  assert.match(await missed.getByRole("row", { name: /Most missed/ }).innerText(), /^1\. .*\s2\s/s);
+  await missed.getByText("The counts leave out 1 submission that couldn't be graded.").waitFor();
 });
 
 test("every student in a zip file from Moodle gets a row, and skipped files are named in it", async (t) => {
   const teacher = await visit(t, "/?page=teach");
   await teacher.getByLabel("Assignment to grade").selectOption({ label: "Reliable broadcast" });
   await teacher.getByLabel("Choose programs").setInputFiles(join(import.meta.dirname, "../data/moodle-download.zip"));
-  await teacher.getByRole("table").waitFor();
-  assert.deepEqual(await teacher.getByRole("rowheader").allTextContents(), ["Student 1", "Student 2", "Student 3"]);
-  const [first, second, third] = await teacher.locator("tbody tr").allInnerTexts();
+  await teacher.getByRole("table", { name: "Students" }).waitFor();
+  assert.deepEqual(await teacher.locator("table.class").getByRole("rowheader").allTextContents(), ["Student 1", "Student 2", "Student 3"]);
+  const [first, second, third] = await teacher.locator("table.class tbody tr").allInnerTexts();
   assert.match(first, /Skipped Student 1_101_assignsubmission_file\/report\.pdf[^]*2 of 4/);
   assert.match(second, /hw1\.zip\/src\/broadcast\.orr[^]*2 of 4/);
   assert.match(third, /Not graded: no program was found[^]*broadcast\.docx/);

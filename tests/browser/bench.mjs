@@ -9,6 +9,7 @@ import { gzipSync } from "node:zlib";
 import { command, DIST, HAS_GPU_PROCESS, SINGLE_FILE, onDisk, jsonLines, marks as pointed, open, openTool, orrery, painted, serve, start } from "./harness.mjs";
 import { shippedTitles } from "./texts.mjs";
 import { assignments } from "./bench-assignments.mjs";
+import { typing } from "./bench-typing.mjs";
 import { playgroundFrames } from "./bench-playground.mjs";
 import { checksOnCores } from "./bench-workers.mjs";
 import { problems } from "./bench-problems.mjs";
@@ -858,6 +859,7 @@ const MEASURES = [
   watching,
   playground,
   assignments,
+  typing,
   workers,
   problems,
   sweep,

@@ -42,7 +42,7 @@ for (const [name, screen] of [
   ["cache-after-reconnect", { width: 390, height: 844 }],
 ]) {
   test(`the whole handler that is to blame is in sight at a width of ${screen.width} pixels`, async (t) => {
-    const numbers = (await visit(t, name, screen)).locator(".script .is-lit > button");
+    const numbers = (await visit(t, name, screen)).locator(".script-numbers .for-lit");
     await until(async () => {
       assert.ok(await numbers.first().evaluate(isInSight));
       assert.ok(await numbers.last().evaluate(isInSight));

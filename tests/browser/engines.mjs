@@ -112,6 +112,11 @@ async function connect(engine, programs) {
   return driver;
 }
 
+/** WebDriver's character for a key, given the name that `KeyboardEvent.key` has for it. */
+function keyCode(key) {
+  return key.length > 1 ? Key[key.replace(/(?<=.)[A-Z]/g, "_$&").toUpperCase()] : key;
+}
+
 /** A page of one of these browsers, with as much as the tests need. */
 class Page {
   #driver;
@@ -161,10 +166,22 @@ class Page {
   /** Presses keys one after the other, by the names that `KeyboardEvent.key` has for them. */
   async press(...keys) {
     for (const key of keys) {
-      const name = key.replace(/(?<=.)[A-Z]/g, "_$&").toUpperCase();
-      await this.#driver.actions().sendKeys(key.length > 1 ? Key[name] : key).perform();
+      await this.#driver.actions().sendKeys(keyCode(key)).perform();
       await this.#painted();
     }
+  }
+
+  /** Types a text, in which a line break is `Enter`. */
+  async type(text) {
+    await this.#driver.actions().sendKeys(text.replaceAll("\n", Key.RETURN)).perform();
+    await this.#painted();
+  }
+
+  /** Presses a key while `Control`, `Shift`, or `Alt` is down. */
+  async chord(modifier, key) {
+    const held = Key[modifier.toUpperCase()];
+    await this.#driver.actions().keyDown(held).sendKeys(keyCode(key)).keyUp(held).perform();
+    await this.#painted();
   }
 
   /** Clicks the button with this text. */

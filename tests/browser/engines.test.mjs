@@ -1,4 +1,4 @@
-// What matters most, in Firefox and in WebKit: the first question, steps, a crash, a shared link, a drawing, the single file.
+// What matters most, in Firefox and in WebKit: the first question, steps, a crash, a shared link, the editor, a drawing, the single file.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -106,6 +106,49 @@ for (const name of NAMES) {
         return [verdict, answers > 0];
       });
       assert.deepEqual(search, ["violated", true]);
+      await fine();
+    });
+
+    test("a program is typed with indentation, brackets, and a suggestion, and edits of a selection are undone", async () => {
+      await page.visit("", "#assignment=reliable-broadcast");
+      await page.run(() => document.getElementById("program").focus());
+      await page.chord("Control", "a");
+      await page.press("Delete");
+      const field = () =>
+        page.run(() => {
+          const { value, selectionStart, selectionEnd } = document.getElementById("program");
+          const drawn = [...document.querySelectorAll(".script-lines code")].map((line) => line.textContent).join("\n");
+          return { text: value, selected: value.slice(selectionStart, selectionEnd), isDrawn: drawn === value };
+        });
+
+      await page.type('on start:\nif len([me]) > 0:\nsay "hi"\nelse:\nsend GO to oth');
+      await page.says('[role="option"] code', "others");
+      await page.press("Tab");
+      const text = 'on start:\n    if len([me]) > 0:\n        say "hi"\n    else:\n        send GO to others';
+      assert.deepEqual(await field(), { text, selected: "", isDrawn: true });
+
+      for (const [act, changed] of [
+        [() => page.press("Tab"), "            send GO to others"],
+        [() => page.chord("Control", "/"), "        # send GO to others"],
+        [() => page.type("("), "        (send GO to others)"],
+      ]) {
+        await page.run(() => document.getElementById("program").setSelectionRange(1000, 1000));
+        await page.chord("Shift", "Home");
+        await act();
+        const now = await field();
+        assert.deepEqual([now.text.split("\n").at(-1), now.selected.endsWith("send GO to others"), now.isDrawn], [changed, true, true]);
+        await page.chord("Control", "z");
+        assert.equal((await field()).text, text);
+      }
+
+      // An edit of several lines is one step too.
+      await page.chord("Control", "a");
+      await page.press("Tab");
+      assert.equal((await field()).selected, text.replaceAll(/^/gm, "    "));
+      await page.chord("Control", "z");
+      assert.equal((await field()).text, text);
+      await page.press("Escape");
+      assert.notEqual(await page.run(() => document.activeElement.id), "program");
       await fine();
     });
 

@@ -84,8 +84,13 @@ test("what a class has handed in is marked at once", async () => {
   const links = readFileSync(new URL("../../examples/handed-in.txt", import.meta.url), "utf8");
   await page.getByLabel("Paste the submission links, or the emails that contain them").fill(links);
   await button(page, "Grade submissions").click();
-  await page.getByRole("row", { name: "Berta All or nothing 1 of 11 unknown unknown" }).getByRole("button").click();
-  await page.getByRole("row", { name: "Carl All or nothing 0 of 11 unknown unknown" }).waitFor();
+  await page.getByRole("row", { name: "Berta All or nothing 1 of 11", exact: true }).getByRole("button").click();
+  await page.getByRole("row", { name: "Carl All or nothing 0 of 11", exact: true }).waitFor();
+  const missed = page.getByRole("region", { name: "What the class missed" });
+  assert.deepEqual(await missed.getByRole("columnheader").allTextContents(), ["Question", "Wrong", "Left out", "Most common mistake"]);
+  assert.deepEqual((await missed.locator("tbody tr").first().getByRole("cell").allInnerTexts()).slice(0, 2).map(Number), [1, 0]);
+  assert.equal(await missed.getByRole("rowheader").count(), 11);
+  await missed.getByText("0 of 2 students got every question right.").waitFor();
   assert.deepEqual(await axe(page), []);
   assert.deepEqual(await faults(), []);
   await context.close();

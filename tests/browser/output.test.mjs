@@ -23,7 +23,7 @@ const size = (bytes) => [bytes.readUInt32BE(16), bytes.readUInt32BE(20)];
 test("an SVG holds the picture on screen, with or without its table and its legend, in the theme asked for", async () => {
   const { page, context, faults } = await open(site);
   await press(page, "Shift+Y");
-  await dialog(page).getByLabel("colors").selectOption({ label: "dark" });
+  await dialog(page).getByRole("button", { name: "Dark", exact: true }).click();
   const { name, bytes } = await saved(page, () => dialog(page).getByRole("button", { name: "Save as SVG" }).click());
   const event = await orrery(page, "event");
   assert.equal(name, `raft-two-crowns-step-${event}.svg`);
@@ -37,14 +37,14 @@ test("an SVG holds the picture on screen, with or without its table and its lege
     return parsed.querySelector("parsererror")?.textContent ?? "";
   }, text.replace(/ style="[^"]*"/, ""));
   assert.equal(broken, "");
-  await dialog(page).getByLabel("legend").selectOption({ label: "no" });
+  await dialog(page).getByRole("switch", { name: "Legend" }).uncheck();
   const bare = await saved(page, () => dialog(page).getByRole("button", { name: "Save as SVG" }).click());
   assert.ok(!bare.bytes.toString("utf8").includes(">in flight<") && bare.bytes.toString("utf8").includes(">log<"));
   await press(page, "Escape");
   await page.getByRole("button", { name: "Network", exact: true }).click();
   await press(page, "Shift+Y");
-  assert.deepEqual(await dialog(page).getByLabel("content").locator("option").allTextContents(), ["with the state table", "without the state table"]);
-  await dialog(page).getByLabel("content").selectOption({ label: "without the state table" });
+  assert.equal(await dialog(page).getByRole("switch", { name: "State table" }).isChecked(), true);
+  await dialog(page).getByRole("switch", { name: "State table" }).uncheck();
   const network = (await saved(page, () => dialog(page).getByRole("button", { name: "Save as SVG" }).click())).bytes.toString("utf8");
   assert.deepEqual([">now<", ">commit", ">leader in term "].map((part) => network.includes(part)), [false, false, true]);
   assert.deepEqual(await axe(page), []);
@@ -65,8 +65,7 @@ test("a PNG has the size and the sharpness that the keyboard or a script chooses
   await page.keyboard.press("Control+A");
   await page.keyboard.type("640");
   await page.keyboard.press("Tab");
-  await dialog(page).getByLabel("resolution").focus();
-  await page.keyboard.type("3");
+  await dialog(page).getByRole("button", { name: "3×" }).press("Enter");
   await dialog(page).getByRole("button", { name: "Save as PNG" }).focus();
   const { name, bytes } = await saved(page, () => page.keyboard.press("Enter"));
   assert.match(name, /^raft-two-crowns-step-\d+\.png$/);
@@ -142,7 +141,7 @@ test("a film of a few steps is a WebM, it can be given up, and a browser that ca
     await page.keyboard.press("Tab");
     await painted(page);
   };
-  await dialog(page).getByLabel("resolution").selectOption({ label: "1×" });
+  await dialog(page).getByRole("button", { name: "1×" }).click();
   await field("width", "640");
   await field("height", "360");
   await field("from step", "2");

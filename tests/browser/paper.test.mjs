@@ -41,7 +41,7 @@ test("a worksheet is printed with its solution on a second sheet of paper", asyn
   await context.close();
 });
 
-test("on both sides of A4 or Letter, every exam and the answer key begin on new paper", async () => {
+test("on both sides of A4 or Letter, every exam and the answer key begin on new paper, and every page has its number", async () => {
   const program = executable();
   const types = execFileSync(program, ["help", "practice"], { encoding: "utf8" }).match(/possible values: ([^\]]+)/)[1].split(/,\s+/);
   assert.ok(types.length >= 16, types.join());
@@ -50,13 +50,10 @@ test("on both sides of A4 or Letter, every exam and the answer key begin on new 
     await page.setContent(execFileSync(program, ["practice", ...chosen, "--students", "-"], { input: "ann\nbo\ncy", encoding: "utf8", maxBuffer: 1e8 }));
     const planned = await page.locator("article:has(.handout-page)").evaluateAll((exams) => exams.map((exam) => exam.childElementCount));
     assert.deepEqual(planned.map((count) => count % 2), [0, 0, 0]);
-    // With one page in place of the keys, the length of the printout shows whether any page has overflowed.
-    await page.locator("article:not(:has(.handout-page))").evaluateAll(([first, ...others]) => {
-      first.textContent = "Answer key";
-      others.forEach((key) => key.remove());
-    });
+    // If any page overflowed, the printout would have more pages than there are page numbers.
+    const numbered = await page.getByText(/^Page \d+ of \d+$/).count();
     for (const format of ["A4", "Letter"]) {
-      assert.equal(words(await page.pdf({ format })).length, planned[0] + planned[1] + planned[2] + 1, `${chosen} on ${format}`);
+      assert.equal(words(await page.pdf({ format })).length, numbered, `${chosen} on ${format}`);
     }
   }
   await page.close();

@@ -190,7 +190,7 @@ test("a run is saved as it is shown: as a picture, on a transparent background, 
   const { page, context, faults } = await watch("raft", "cold-start", 7);
   await press(page, "Shift+Y");
   const dialog = page.getByRole("dialog");
-  assert.equal(await dialog.getByLabel(/^content/).locator("option:checked").textContent(), "with the state table");
+  assert.equal(await dialog.getByRole("switch", { name: "State table" }).isChecked(), true);
   const save = async () => {
     const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save as SVG").click()]);
     return readFile(await download.path(), "utf8");
@@ -199,7 +199,7 @@ test("a run is saved as it is shown: as a picture, on a transparent background, 
   const filled = await save();
   assert.match(filled, /becomes the leader of term 1/);
   assert.match(filled, background);
-  await dialog.getByLabel(/^background/).selectOption({ label: "transparent" });
+  await dialog.getByRole("switch", { name: "Transparent background" }).check();
   assert.doesNotMatch(await save(), background);
   for (const [label, value] of [["width", "640"], ["height", "360"], ["from step", "6"], ["to step", "7"], ["speed", "4"]]) {
     await dialog.getByLabel(label).fill(value);

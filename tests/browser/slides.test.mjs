@@ -1,8 +1,9 @@
 // What a teacher takes to class: a run as slides, and a lecture with named steps that opens on its title.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { goTo, open, painted, press, start } from "./harness.mjs";
+import { axe, goTo, open, overflow, painted, press, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -10,28 +11,97 @@ after(() => site?.close());
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 
-test("the key events print as one 16:9 page each, and the now line stays in place", async () => {
-  const { page, context, faults } = await open(site, { path: "/?algorithm=paxos" });
+/** Saves the PDF that the preview shows, and returns its name and its number of 16:9 pages. */
+async function savePdf(page) {
+  const save = button(page, "Save the PDF");
+  const { y, height } = await save.boundingBox();
+  assert.ok(y >= 0 && y + height <= page.viewportSize().height, "the button is in view");
+  const [download] = await Promise.all([page.waitForEvent("download"), save.click()]);
+  const pdf = readFileSync(await download.path(), "latin1");
+  assert.match(pdf, /^%PDF-[^]*\/ToUnicode[^]*%%EOF\n$/);
+  return [download.suggestedFilename(), pdf.match(/\/MediaBox \[0 0 960 540\]/g).length];
+}
+
+test("the key events are previewed and saved as one 16:9 page each, and the table stays in place", async () => {
+  const { page, context, faults } = await open(site, { path: "/?algorithm=paxos", width: 1366, height: 657 });
   const keyEvents = (await page.getByRole("list", { name: "Key events" }).getByRole("button").count()) - 1;
-  await page.evaluate(() => (window.print = () => (window.wasPrinted = true)));
   await press(page, "Shift+Y");
-  await button(page, "Save the slides as a PDF").click();
-  await page.waitForFunction(() => window.wasPrinted);
-  const slides = await page.$$eval("#slides > svg", (all) =>
+  const opener = button(page, "Save the slides as a PDF");
+  assert.ok((await opener.boundingBox()).y < 600, "the button is in view");
+  await opener.click();
+  await page.locator(".deck-pages svg").first().waitFor();
+  const slides = await page.$$eval(".deck-pages > li > svg", (all) =>
     all.map((slide) => ({
       title: slide.querySelector("title").textContent,
-      table: [...slide.querySelectorAll("text")].filter((text) => text.textContent === "chosen").map((text) => text.outerHTML),
+      texts: [...slide.querySelectorAll("text")].map((text) => text.textContent),
+      table: [...slide.querySelectorAll("text")].filter((text) => text.textContent === "promised").map((text) => text.outerHTML),
     })),
   );
   assert.equal(slides.length, keyEvents);
   assert.match(slides[0].title, /sends PREPARE/);
   assert.match(slides.at(-1).title, /is chosen/);
   assert.equal(slides[0].table.length, 1);
-  for (const slide of slides) assert.deepEqual(slide.table, slides[0].table);
+  for (const [index, slide] of slides.entries()) {
+    assert.deepEqual(slide.table, slides[0].table);
+    assert.ok(slide.texts.includes(`${index + 1} / ${keyEvents}`) && !slide.texts.includes("More"));
+  }
+  assert.equal((await savePdf(page))[1], keyEvents);
+  await press(page, "Escape");
+  await page.locator(".deck").waitFor({ state: "detached" });
+  assert.ok(await opener.evaluate((element) => element === document.activeElement), "only the preview has closed");
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
 
-  const pdf = (await page.pdf({ preferCSSPageSize: true })).toString("latin1");
-  assert.equal(pdf.match(/\/MediaBox \[0 0 960 540\]/g).length, keyEvents);
-  assert.equal(await page.locator("#slides").count(), 0, "the next printout is the current step again");
+test("a lecture is built in its editor, saved as a PDF, and presented", async () => {
+  const { page, context, faults } = await open(site, { path: "/?page=teach", view: null, width: 1366, height: 657 });
+  const titles = () => page.locator(".lecture li > b").allTextContents();
+  await button(page, "Build your own lecture").click();
+  await page.getByLabel("Title", { exact: true }).fill("Week 5");
+  await page.getByLabel("Slide title", { exact: true }).fill("Agenda");
+  await page.getByLabel("Text (start a line").fill("- Terms\n- 共识");
+  await page.getByLabel("Algorithm", { exact: true }).selectOption("raft");
+  for (const kind of ["experiment", "question", "comparison"]) await button(page, `Add the ${kind}`).click();
+  await button(page, "Add a text slide").click();
+  await page.locator("#slide-5 input:focus").fill("Too much");
+  await page.locator("#slide-5").getByLabel("Text (start a line").fill("- A line\n".repeat(30));
+  await page.getByText("This text is now too small for the back row.").waitFor();
+  await page.locator("#slide-2").getByLabel("Custom slide title").fill("Watch the leader");
+
+  // The comparison moves up, and a removed slide comes back.
+  await page.getByLabel("Move slide 4", { exact: true }).selectOption({ label: "3" });
+  await page.locator("#slide-3 > select:focus").waitFor();
+  const before = await titles();
+  assert.match(before[2], /^Two-phase and three-phase commit/);
+  await button(page, "Remove slide 1").click();
+  await button(page, "Restore the removed slide").click();
+  await page.locator("#slide-1 > select:focus").waitFor();
+  assert.deepEqual(await titles(), before);
+  await page.waitForFunction(() => document.querySelectorAll(".lecture-thumbnail > svg").length === 5);
+  assert.deepEqual(await axe(page), []);
+  assert.equal(await overflow(page), 0);
+
+  await button(page, "Save as a PDF").click();
+  await page.getByRole("alert").getByText(/^Page 2: .* boxes: 共 识$/).waitFor();
+  const pageCount = await page.locator(".deck-pages > li").count();
+  assert.ok(pageCount >= 9, `${pageCount}`);
+  assert.deepEqual(await axe(page), []);
+  assert.deepEqual(await savePdf(page), ["week-5.pdf", pageCount]);
+  await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
+
+  await button(page, "Present from slide 1").click();
+  assert.deepEqual(await page.locator(".room-slide").getByRole("listitem").allTextContents(), ["Terms", "共识"]);
+  for (const [shown, title] of [[".play-foot", "Watch the leader"], [".sbs-stage", before[2]]]) {
+    while (!(await page.locator(shown).isVisible())) await press(page, "PageDown");
+    assert.equal(await page.locator(".room-title").innerText(), title);
+    const bar = await page.locator(".room-foot progress").boundingBox();
+    assert.equal(bar.y + bar.height, 657);
+    assert.equal(await page.locator(".top:visible").count(), 0);
+    if (shown === ".play-foot") await page.locator(shown).getByRole("button", { name: "Pause" }).waitFor();
+  }
+  while (!(await page.locator(".room-slide").isVisible())) await press(page, "PageDown");
+  const last = await page.locator(".room-slide li").last().boundingBox();
+  assert.ok(last.y + last.height < 657, "long text shrinks");
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -45,6 +115,7 @@ test("a step keeps the name that it was given, and a link with present=1 opens o
   await page.getByLabel("Speaker notes").fill("Only for me");
   await painted(page);
   assert.equal(await page.locator(".lecture li > b").textContent(), "Why B wins");
+  await page.locator(".lecture-thumbnail > svg").waitFor();
   assert.ok((await page.locator(".lecture-thumbnail path").count()) > 3, "the step has a picture");
   await button(page, "Copy the link").click();
   const { hash } = new URL(await page.evaluate(() => navigator.clipboard.readText()));

@@ -25,7 +25,7 @@ const button = async (page, name) => {
   await painted(page);
 };
 const heading = (page) => page.locator(".ask h1").innerText();
-const lit = (page) => page.locator(".script .is-lit > button").allInnerTexts();
+const lit = (page) => page.locator(".script-numbers .for-lit").allInnerTexts();
 
 /** Leaves the editor and goes to this step. */
 async function seek(page, step) {

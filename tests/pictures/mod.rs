@@ -10,6 +10,7 @@ mod elsewhere;
 mod exported;
 mod glance;
 mod landmarks;
+mod letters;
 mod layouts;
 mod legend;
 mod levels;

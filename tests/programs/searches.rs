@@ -66,7 +66,7 @@ fn lessons() -> Vec<&'static str> {
 #[test]
 fn the_tutorial_is_right_about_what_goes_wrong() {
     let lessons = lessons();
-    let (lock, vote) = (lessons[1], lessons[2]);
+    let (lock, vote) = (lessons[0], lessons[1]);
     let asks = Budget::default().set(BudgetItem::Requests, 2).set(BudgetItem::Timers, 1);
     assert_eq!(search(lock, "one at a time", asks), None);
     assert!(search(&lock.replace("holder == None and ", ""), "one at a time", asks).is_some());

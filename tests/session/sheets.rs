@@ -41,6 +41,28 @@ fn each_student_gets_a_sheet_without_answers_and_a_labeled_key() {
 }
 
 #[test]
+fn a_sheet_and_its_key_have_points_numbered_pages_and_no_words_for_a_screen() {
+    let help = shell::answer(&["help", "practice"]);
+    let types: Vec<&str> = between(&help, "possible values: ", "]").split(',').map(str::trim).collect();
+    let ids = shell::file("numbered-ids.txt", "ann\nbo\ncy");
+    let html = shell::answer(&[&["practice", "--students", &ids], &types[..]].concat());
+    for (article, id) in pages(&html).iter().zip(["ann", "bo", "cy"].repeat(2)) {
+        let points = article.split("<small>").skip(1).map(|rest| between(rest, "", " point").parse().unwrap());
+        let points: Vec<usize> = points.collect();
+        assert_eq!(points.len(), types.len());
+        assert_eq!(between(article, "Total: ", " points"), points.iter().sum::<usize>().to_string());
+
+        let printed: Vec<&str> = article.split("<div class=\"handout-").skip(1).collect();
+        for (number, page) in (1..).zip(&printed) {
+            let top = format!("Student ID: {id}</span><span>Page {number} of {}<", printed.len());
+            assert!(printed.len() > 1 && page.contains(&top), "{top}");
+        }
+        let text = article.to_lowercase();
+        assert_eq!(["select", "click", "the box"].map(|word| text.contains(word)), [false; 3]);
+    }
+}
+
+#[test]
 fn a_class_list_with_columns_gives_the_sheets_of_its_ids() {
     let print = |name: &str, list: &[u8]| {
         let path = shell::file(name, "");
@@ -110,7 +132,13 @@ fn a_submission_is_graded_against_the_version_that_was_printed_for_its_id() {
     );
     assert_eq!(rows[0]["mistakes"], json!([{"part": 1, "id": "from-send", "name": "when a timeout starts"}]));
     assert_eq!(rows[0]["lesson"], rows[1]["lesson"], "all versions have one code");
-    let table = shell::answer(&["mark", &links]);
+    let output = shell::orrery(&["mark", &links]);
+    let summary = String::from_utf8(output.stderr).unwrap();
+    let counts =
+        "Wrong  Right on a retry  Left out  Question\n    1                 1         0  1.  Detecting a crash\n";
+    assert!(summary.contains("1 of 2 students got every question right.") && summary.contains(counts), "{summary}");
+    assert!(summary.contains("Most common mistake: Misconception: when a timeout starts (1 student"), "{summary}");
+    let table = String::from_utf8(output.stdout).unwrap();
     assert!(table.contains("\"tries 1\",\"student ID\",\"mistakes\"\n"), "{table}");
     assert!(table.contains("\"2\",\"ann\",\"part 1: when a timeout starts\"\n"), "{table}");
     let newer = shell::orrery(&["mark", &shell::file("newer-sheet.txt", &link("ann", "detection/9/1"))]);
@@ -120,7 +148,10 @@ fn a_submission_is_graded_against_the_version_that_was_printed_for_its_id() {
 #[test]
 fn work_without_generated_problems_gets_no_new_columns() {
     let links = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/handed-in.txt");
-    assert!(shell::answer(&["mark", links]).lines().next().unwrap().ends_with("\"tries 11\""));
+    let output = shell::orrery(&["mark", links]);
+    assert!(String::from_utf8_lossy(&output.stdout).lines().next().unwrap().ends_with("\"tries 11\""));
+    assert!(String::from_utf8_lossy(&output.stderr).contains("\nWrong  Left out  Question\n"));
+    assert_eq!((output.status.code(), shell::orrery(&["mark", links, "--json"]).stderr.len()), (Some(0), 0));
     let row = shell::json(&["mark", links, "--json"], 0).remove(0);
     assert_eq!((row.get("student_id"), row.get("mistakes")), (None, None));
 }

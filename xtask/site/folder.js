@@ -39,6 +39,9 @@ export function meta(/** @type {Files} */ files, /** @type {string} */ name) {
 /** Whether this file only serves to open a link early. The part "everything" has the same content. */
 export const isOnlyForLinks = (/** @type {string} */ name) => name.startsWith("parts/algorithm-") || name.startsWith("titles/");
 
+/** Whether this file is for an editor or a language model. The page never reads it. */
+export const isForOtherTools = (/** @type {string} */ name) => ["llms.txt", "orrery.tmLanguage.json"].includes(name);
+
 /** A digest for the name of a file. */
 export const digest = (/** @type {Buffer | string} */ content) => createHash("sha256").update(content).digest("hex").slice(0, 16);
 

@@ -3,7 +3,7 @@
 import { renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { transformSync } from "esbuild";
-import { PAGE, SERVICE_WORKER, VERSION_FILE, checksum, digest, isOnlyForLinks, meta, read, readFolder, staticScript } from "./folder.js";
+import { PAGE, SERVICE_WORKER, VERSION_FILE, checksum, digest, isForOtherTools, isOnlyForLinks, meta, read, readFolder, staticScript } from "./folder.js";
 import { xzScript } from "./xz.js";
 
 /** Sets a `<meta name="orrery:NAME">` of the page. */
@@ -31,7 +31,7 @@ export function prepareForOffline(/** @type {string} */ folder) {
 
   // The texts are stored as one file instead of a thousand.
   const texts = JSON.parse(String(read(files, meta(files, "texts"))));
-  const stored = [...files].filter(([name]) => !Object.hasOwn(texts, name) && !isOnlyForLinks(name));
+  const stored = [...files].filter(([name]) => !Object.hasOwn(texts, name) && !isOnlyForLinks(name) && !isForOtherTools(name));
   const list = Object.fromEntries(stored.map(([name, bytes]) => [name, checksum(bytes)]));
   const script = `const VERSION = "${version}", FILES = ${JSON.stringify(list)};\n${xzScript(files)}${staticScript(SERVICE_WORKER)}`;
   writeFileSync(join(folder, SERVICE_WORKER), transformSync(script, { minify: true }).code);

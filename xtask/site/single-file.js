@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress, constants, gzipSync } from "node:zlib";
 import { transformSync } from "esbuild";
-import { LICENSES, PAGE, SINGLE_FILE, checksum, isOnlyForLinks, meta, packageFile, read, readFolder, staticScript } from "./folder.js";
+import { LICENSES, PAGE, SINGLE_FILE, checksum, isForOtherTools, isOnlyForLinks, meta, packageFile, read, readFolder, staticScript } from "./folder.js";
 import { withoutXz } from "./xz.js";
 
 /** @typedef {import("./folder.js").Files} Files */
@@ -94,7 +94,7 @@ export async function writeSingleFile(/** @type {string} */ folder, /** @type {{
   };
   const [programScript, workerScript, texts] = ["program", "worker", "texts"].map((name) => meta(files, name));
   // The archive has each text by itself, and a file has no link preview.
-  [PAGE, texts, "preview.png", ...[...files.keys()].filter(isOnlyForLinks)].forEach(take);
+  [PAGE, texts, "preview.png", ...[...files.keys()].filter((name) => isOnlyForLinks(name) || isForOtherTools(name))].forEach(take);
 
   const styles = namedBy(html, /<link rel="stylesheet" href="([^"]*)"/g).map(take).join("\n");
   const withFonts = styles.replace(/url\("?(fonts\/[^")]*)"?\)/g, (_, name) => `url(${dataUrl("font/woff2", take(name))})`);

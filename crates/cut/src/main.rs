@@ -6,6 +6,7 @@
 //! and `xtask/site/parts.js` makes the published files from the pieces.
 
 mod guides;
+mod language;
 mod texts;
 
 use std::error::Error;
@@ -56,6 +57,7 @@ fn main() -> Done {
     } else {
         texts::write_embedded(&source, &staging)?;
     }
+    language::write(&source, &staging)?;
     let texts = texts::write(&source, &staging)?;
     if !xtask_serves {
         name_in_page(&staging, "texts", &texts::write_bundle(&texts, &staging)?)?;

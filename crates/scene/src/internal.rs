@@ -1,5 +1,6 @@
 //! Items that Orrery's other crates need, but that are not part of the public API.
 
+pub use crate::paint::pdf_pages::PdfPages;
 pub use crate::paint::variables::css_variable_colors;
 pub use crate::scene::draw::color::{Color, Extra};
 pub use crate::scene::draw::flip::upward;

@@ -64,6 +64,11 @@ enum Work {
 }
 
 impl Origin {
+    /// The course website's key for the student, which all of that student's files share.
+    pub fn account(&self) -> Option<&str> {
+        Some(owner_of(&self.file)?.key)
+    }
+
     /// The skipped files as one text.
     pub fn skipped_text(&self) -> String {
         self.skipped.iter().map(|(path, skip)| format!("{path} ({skip})")).collect::<Vec<_>>().join("; ")
@@ -89,7 +94,7 @@ impl Submitted {
     /// The course website's key for the student, if this is a program in a file of its own.
     fn author_of_program(&self) -> Option<&str> {
         let Work::Program(_) = self.work else { return None };
-        Some(owner_of(&self.origin.file)?.key)
+        self.origin.account()
     }
 }
 

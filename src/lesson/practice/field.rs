@@ -101,7 +101,7 @@ impl Field {
         Some(match self.entry {
             Entry::Number(_) => format!("Enter a whole number in the “{}” box.", self.label),
             Entry::Vector(length) => {
-                format!("Enter {length} numbers for {}, separated by commas or spaces.", self.label)
+                format!("Enter {length} numbers for {}, separated by commas, periods, or spaces.", self.label)
             }
             _ => format!("Answer “{}” first.", self.label),
         })
@@ -179,7 +179,7 @@ mod tests {
         for text in ["None", "empty", "never", "–", "{ }"] {
             assert_eq!(Entry::Number("ms").read(text).as_deref(), Some(""), "{text}");
         }
-        for text in ["[2,0,1]", "2 0 1", "201"] {
+        for text in ["[2,0,1]", "2 0 1", "2.0.1", "201"] {
             assert_eq!(Entry::Vector(3).read(text).as_deref(), Some("2, 0, 1"), "{text}");
         }
         for text in ["7.5", "7 s", "7 0", "1.000", "$", "--7", "(2)", "18446744073709551615 0 0"] {

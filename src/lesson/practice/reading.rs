@@ -3,7 +3,7 @@
 use super::{Problem, ProblemKind};
 
 /// A type of problem or a misconception, by its id, with a guide and one of its headings.
-const SECTIONS: [(&str, &str, &str); 22] = [
+const SECTIONS: [(&str, &str, &str); 21] = [
     ("lamport", "lamport-clock", "Updating the clock"),
     ("vector", "vector-clock", "Keep the larger value in each entry"),
     ("concurrent", "lamport-clock", "The happened-before relation"),
@@ -11,7 +11,6 @@ const SECTIONS: [(&str, &str, &str); 22] = [
     ("cut", "chandy-lamport", "What a snapshot means"),
     ("offset", "ntp-offset", "Four timestamps"),
     ("snapshot", "chandy-lamport", "The marker rules"),
-    ("at-start", "chandy-lamport", "What a snapshot means"),
     ("detection", "heartbeat-fd", "Push and pull"),
     ("causal", "causal-broadcast", "The delivery condition"),
     ("sending-order", "causal-broadcast", "Concurrent messages"),

@@ -100,6 +100,8 @@ pub struct Desk {
     pub errors: Vec<AssignmentError>,
     /// The warnings about the program, which has none while either file has an error.
     pub warnings: Vec<ProgramWarning>,
+    /// The warnings about the teacher's file, which only its author sees.
+    pub specification_warnings: Vec<ProgramWarning>,
     /// The fragment that opens it. It is kept here so that the code which writes it stays out of a link's download.
     pub address: String,
     pub pane: Pane,
@@ -270,6 +272,7 @@ impl Desk {
             assignment: None,
             errors: Vec::new(),
             warnings: Vec::new(),
+            specification_warnings: Vec::new(),
             address: String::new(),
             pane: Pane::Task,
             check: None,
@@ -377,11 +380,15 @@ impl Desk {
     fn read_specification(&mut self) {
         let shared = self.solution.assignment.as_shared();
         self.address = address_of(&shared);
+        self.specification_warnings.clear();
         match Assignment::read(self.solution.specification()) {
             Ok(assignment) => {
                 self.solution.title = shared.label(&assignment.title);
                 if self.solution.program.trim().is_empty() {
                     self.solution.program.clone_from(&assignment.starter);
+                }
+                if self.solution.is_author {
+                    self.specification_warnings = assignment.warnings();
                 }
                 self.assignment = Some(assignment);
                 self.read_program();

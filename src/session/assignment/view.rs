@@ -9,10 +9,11 @@ use crate::model::Map;
 use crate::scene::words::sentence::{capital, with_full_stop};
 use crate::session::message::StageNews;
 use crate::session::shown::Shown;
-use crate::session::write::colours::ColouredNames;
 use crate::session::write::difference::LineMapping;
-use crate::session::write::lines::{executed_lines, program};
+use crate::session::write::editing::explain::{Problem, Severity};
+use crate::session::write::lines::executed_lines;
 use crate::session::write::view::{EditorView, LineTone, LineView, ProgramErrorView, highlighted_line};
+use crate::session::write::vocabulary::Language;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StageStatus {
@@ -216,6 +217,7 @@ impl Desk {
         match self.solution.score {
             Some(_) => format!("{}.", self.solution.status()),
             None if self.is_outdated() => "Your changes haven't been checked yet.".to_owned(),
+            None if self.solution.is_author => "Check a solution before you send the link.".to_owned(),
             None => "You can submit your solution at any time.".to_owned(),
         }
     }
@@ -224,14 +226,25 @@ impl Desk {
     pub fn editor_view(&self, shown: &Shown) -> EditorView {
         let (file, text) = self.edited();
         let errors = || self.errors.iter().filter(|error| error.file == file);
-        let warned = self.edited_warnings().iter().filter_map(ProgramWarning::location);
         let checked = self.run().map(|(_, checked)| checked).filter(|_| file == SourceFile::Submission);
-        let definition = checked.and_then(|_| program(shown));
+        let mut problems: Vec<Problem> =
+            errors().map(|it| Problem::at(it.location, Severity::Error, &it.sentence())).collect();
+        let (language, specification) = match file {
+            SourceFile::Submission => {
+                problems.extend(Problem::of_warnings(&self.warnings));
+                (Language::Program, self.solution.specification())
+            }
+            SourceFile::Assignment => {
+                problems.extend(Problem::of_warnings(&self.specification_warnings));
+                (Language::Assignment, "")
+            }
+        };
         EditorView {
             text: text.to_owned(),
-            coloured_names: definition.map(|it| ColouredNames::of_definition(&it)).unwrap_or_default(),
+            language,
+            specification: specification.to_owned(),
             lines: checked.map(|checked| self.marked_lines(shown, checked)).unwrap_or_default(),
-            error_locations: errors().map(|error| error.location).chain(warned).collect(),
+            problems,
             first_error: errors().next().map(|error| ProgramErrorView {
                 line: error.location.line,
                 sentence: error.sentence(),

@@ -116,12 +116,7 @@ fn compose(
         false => DisplayList::new(0.0, 0.0),
     };
     let (top, run_height) = (header.height, (height - header.height - footer.height).max(MIN_RUN_HEIGHT));
-    let mut input = shown.scene_input(moment, None, 1.0);
-    input.selection = Selection::Nothing;
-
-    let draw = if shown.picture() == Picture::Timeline { timeline_with_tools } else { Shown::draw_picture };
-    let options = RunOptions { is_exported: true, ..options.clone() };
-    let mut run = draw(shown, &input, &outline_at(shown, input.event), &options, (width, run_height)).list;
+    let mut run = run_picture(shown, options, moment, (width, run_height));
     if export.clear {
         remove_background(&mut run);
     }
@@ -130,6 +125,15 @@ fn compose(
     list.group(ItemGroup::Clip(Rect::new(0.0, top, width, run_height)), |list| list.place(run, pt(0.0, top)));
     list.place(footer, pt(0.0, top + run_height));
     list
+}
+
+/// The run's picture at a moment, without anything that only works on the screen.
+pub(super) fn run_picture(shown: &Shown, options: &RunOptions, moment: f32, size: (f32, f32)) -> DisplayList {
+    let mut input = shown.scene_input(moment, None, 1.0);
+    input.selection = Selection::Nothing;
+    let draw = if shown.picture() == Picture::Timeline { timeline_with_tools } else { Shown::draw_picture };
+    let options = RunOptions { is_exported: true, ..options.clone() };
+    draw(shown, &input, &outline_at(shown, input.event), &options, size).list
 }
 
 /// What the page says above the picture right now.

@@ -3,10 +3,12 @@
 use orrery_core::internal::compact_sort;
 
 use crate::catalog;
-use crate::lesson::{ALL_LESSON_IDS, CHALLENGES_FILE_ID, Lesson};
+use crate::lesson::{ALL_LESSON_IDS, CHALLENGES_FILE_ID, LectureItem, Lesson};
 use crate::question::QuestionRef;
 use crate::session::explore::cards::algorithms_in_search;
+use crate::session::lecture::view::asked_algorithms;
 use crate::session::message::Panel;
+use crate::session::message::route::Page;
 use crate::session::session::Session;
 
 /// Loading screen: what will be shown once its files have arrived.
@@ -102,8 +104,32 @@ impl Session {
             .into_iter()
             .chain(self.workspace.learning.algorithms_of_lessons(self))
             .chain(of_lecture)
+            .chain(self.algorithms_of_lecture_page())
             .chain(self.algorithms_to_practice())
             .collect()
+    }
+
+    /// The algorithms whose questions a lecture's page needs: those on its slides, and the one that it offers.
+    fn algorithms_of_lecture_page(&self) -> Vec<String> {
+        if self.navigation.route.page != Page::Lecture {
+            return Vec::new();
+        }
+        let lectures = &self.workspace.lectures;
+        let steps = lectures.selected_lecture(&self.workspace.learning).into_iter().flat_map(|lecture| lecture.steps);
+        let asked = steps.flat_map(|step| asked_algorithms(&step.show, &self.workspace.learning));
+        asked.chain([lectures.offered_algorithm.clone()]).filter(|id| catalog::find(id).is_some()).collect()
+    }
+
+    /// Whether this slide of the selected lecture can't be drawn until a file has arrived.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+    pub(crate) fn awaits_files_of(&self, item: &LectureItem) -> bool {
+        let is_awaited = |id: &String| {
+            catalog::find(id).is_some()
+                && !self.view.questions.has(id)
+                && !self.waiting.failed_question_files.contains(id)
+        };
+        matches!(item, LectureItem::Lesson(_)) && !self.wanted_lessons().is_empty()
+            || asked_algorithms(item, &self.workspace.learning).iter().any(is_awaited)
     }
 
     /// The algorithms whose questions Practice needs: those that it scores, and the one that it is limited to.

@@ -23,6 +23,8 @@ pub(crate) mod spoken_state;
 #[cfg(test)]
 mod landmark_tests;
 #[cfg(test)]
+mod lecture_tests;
+#[cfg(test)]
 mod playground_tests;
 #[cfg(test)]
 mod steady_tests;

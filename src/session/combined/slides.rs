@@ -1,65 +1,97 @@
-//! A run's key events as slides, in which the picture doesn't jump from one to the next.
+//! The words and the pictures of a run on slides, in the projector's type sizes. `deck` arranges them on pages.
 
-use orrery_scene::internal::{Figure, RunOptions, Screen, heading};
+use orrery_scene::internal::{Figure, RunOptions, Screen};
 
 use crate::model::{ProcessId, Set};
-use crate::scene::draw::display_list::{DisplayList, ItemGroup};
-use crate::scene::draw::path::{Rect, pt};
+use crate::scene::draw::display_list::DisplayList;
 use crate::scene::input::scene_input::Selection;
-use crate::session::combined::export::{MAX_BOLD_NAMES, figure_title};
-use crate::session::combined::picture::landmarks_at;
+use crate::session::combined::export::{MAX_BOLD_NAMES, figure_title, run_picture};
+use crate::session::combined::heading::Heading;
+use crate::session::combined::picture::{is_playhead_away_from, landmarks_at, run_options};
 use crate::session::run_page::footer::stops::story_milestones;
 use crate::session::run_page::heading::narration::watched_text_at;
 use crate::session::run_page::picture::outline::outline_at;
-use crate::session::{Picture, Shown};
+use crate::session::run_page::playground::{experiment, headline};
+use crate::session::session::Session;
+use crate::session::{ExerciseView, Picture, Shown};
 
-/// The width and the height of a slide, px.
-pub const SLIDE_SIZE: (f32, f32) = (1280.0, 720.0);
-/// A longer run gives only its last key events.
-const MAX_SLIDES: usize = 40;
 /// Slides share a diagram as long as it spans no more events than this, so that its labels have room.
 const MAX_DIAGRAM_EVENTS: u32 = 28;
 
-/// A slide with its headline.
-pub struct Slide {
+/// What a page says around its picture.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct PageWords {
+    pub title: String,
     pub headline: String,
-    pub list: DisplayList,
+    pub detail: String,
+    /// The names of the processes, which are set in bold.
+    pub names: Vec<String>,
+    /// The choices of a question, and for each whether it has turned out to be right.
+    pub choices: Vec<(String, bool)>,
 }
 
-/// One slide for each key event after the start. While a question is open, they end where the question stops.
-pub(crate) fn slides(shown: &Shown, screen: Screen) -> Vec<Slide> {
-    let (events, (width, height)) = (key_events(shown), SLIDE_SIZE);
-    let processes = ProcessId::all(shown.recording().plan().processes.min(MAX_BOLD_NAMES));
-    let names: Vec<String> = processes.map(|process| process.to_string()).collect();
-    let title = figure_title(shown, &shown.subject());
-    let texts: Vec<(String, String)> = events.iter().map(|event| watched_text_at(shown, *event)).collect();
-    let headings: Vec<DisplayList> =
-        texts.iter().map(|(headline, detail)| heading([&title, headline, detail], &names, screen, width)).collect();
-    // The longest text decides where all pictures begin.
-    let top = headings.iter().map(|heading| heading.height).fold(0.0, f32::max).min(0.5 * height);
-    let pictures = pictures(shown, &events, screen, (width, height - top));
-    let compose = |(((headline, _), heading), picture)| {
-        let mut list = DisplayList::new(width, height);
-        list.place(heading, pt(0.0, 0.0));
-        list.group(ItemGroup::Clip(Rect::new(0.0, top, width, height - top)), |list| list.place(picture, pt(0.0, top)));
-        Slide { headline, list }
-    };
-    texts.into_iter().zip(headings).zip(pictures).map(compose).collect()
+fn process_names(shown: &Shown) -> Vec<String> {
+    ProcessId::all(shown.recording().plan().processes.min(MAX_BOLD_NAMES)).map(|process| process.to_string()).collect()
 }
 
-fn key_events(shown: &Shown) -> Vec<u32> {
+/// The key events after the start. While a question is open, they end where the question stops.
+pub(crate) fn key_events(shown: &Shown) -> Vec<u32> {
     let mut events = story_milestones(shown);
     events.retain(|event| *event > 0 && shown.reveal_limit().is_none_or(|limit| *event <= limit));
     if events.is_empty() {
         events.push(shown.playback.event);
     }
-    events.split_off(events.len().saturating_sub(MAX_SLIDES))
+    events
 }
 
-fn pictures(shown: &Shown, events: &[u32], screen: Screen, size: (f32, f32)) -> Vec<DisplayList> {
+/// The narration of one event.
+pub(crate) fn event_words(shown: &Shown, event: u32) -> PageWords {
+    let (headline, detail) = watched_text_at(shown, event);
+    let title = figure_title(shown, &shown.subject());
+    PageWords { title, headline, detail, names: process_names(shown), choices: Vec::new() }
+}
+
+/// What the audience reads right now, whether the run is a question, an exercise, a playground, or a scenario.
+pub(crate) fn current_words(session: &Session) -> PageWords {
+    let shown = session.visible();
+    let mut choices = Vec::new();
+    let heading = if let Some(question) = shown.question_view() {
+        if !is_playhead_away_from(shown, &question) {
+            choices.extend(question.answers.iter().map(|answer| (answer.text.clone(), answer.happened)));
+        }
+        Heading::of_question(session, &question)
+    } else if let Some(beat) = session.beat_view() {
+        if let ExerciseView::Fill(blanks) = &beat.exercise {
+            let value = |text: &str| if text.is_empty() { "____" } else { text }.to_owned();
+            choices.extend(blanks.iter().map(|blank| (format!("{}: {}", blank.label, value(&blank.text)), false)));
+        }
+        Heading::of_exercise(session, &beat)
+    } else if session.is_live() {
+        let (headline, detail) = headline::text(session);
+        let title = experiment::title_and_question(session).map_or(session.run.title.clone(), |(title, _)| title);
+        Heading { title: vec![title], verdict: None, headline, detail }
+    } else {
+        session.watch_view().map(|view| Heading::of_run(session, &view)).unwrap_or_default()
+    };
+
+    // On the screen, a verdict can stand in for the headline, but no one answers a page.
+    let title = [vec![shown.card().name.to_owned()], heading.title.clone()].concat().join(" · ");
+    let Heading { headline, detail, .. } =
+        if heading.headline.is_empty() { Heading::of_sentences(&heading.detail) } else { heading };
+    PageWords { title, headline, detail, names: process_names(shown), choices }
+}
+
+/// The picture that the audience sees right now.
+pub(crate) fn current_picture(session: &Session, size: (f32, f32)) -> DisplayList {
+    let shown = session.calm_run();
+    run_picture(shown, &run_options(session, Screen::Room), shown.playback.event as f32, size)
+}
+
+/// A picture for each event. They share their layout, so that nothing jumps from one page to the next.
+pub(crate) fn steady_pictures(shown: &Shown, events: &[u32], size: (f32, f32)) -> Vec<DisplayList> {
     let outline = outline_at(shown, events.last().copied().unwrap_or_default());
     if shown.picture() != Picture::Timeline {
-        let options = RunOptions { screen, is_exported: true, ..RunOptions::default() };
+        let options = RunOptions { screen: Screen::Room, is_exported: true, ..RunOptions::default() };
         let draw = |event: &u32| {
             let mut input = shown.scene_input(*event as f32, None, 1.0);
             input.selection = Selection::Nothing;
@@ -82,7 +114,7 @@ fn pictures(shown: &Shown, events: &[u32], screen: Screen, size: (f32, f32)) -> 
             is_to_scale: false,
         };
         let last = steps.last().copied().unwrap_or(previous);
-        pictures.extend(figure.slides(landmarks_at(shown, last), screen, size));
+        pictures.extend(figure.slides(landmarks_at(shown, last), Screen::Room, size));
         // The next diagram repeats this event, because the messages that it sent arrive there.
         previous = last;
     }
@@ -92,30 +124,8 @@ fn pictures(shown: &Shown, events: &[u32], screen: Screen, size: (f32, f32)) -> 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::catalog;
     use crate::question::QuestionRef;
-    use crate::scene::draw::display_list::DrawItem;
-    use crate::session::{QuestionMessage, Session};
-
-    fn places_of(text: &str, list: &DisplayList) -> Vec<(i32, i32)> {
-        let place = |item: &DrawItem| match item {
-            DrawItem::Text(drawn) if drawn.text == text => Some((drawn.at.x as i32, drawn.at.y as i32)),
-            _ => None,
-        };
-        list.items.iter().filter_map(place).collect()
-    }
-
-    #[test]
-    fn every_key_event_has_a_slide_and_the_table_stays_in_place() {
-        for entry in catalog::loaded().iter().step_by(7) {
-            let mut shown = Shown::shipped(entry, (entry.scenarios)().remove(0));
-            shown.view.set_narration(true);
-            let (all, stops) = (slides(&shown, Screen::Laptop), story_milestones(&shown));
-            assert_eq!(all.len(), stops.iter().filter(|stop| **stop > 0).count(), "{}", entry.card.id);
-            let now: Set<_> = all.iter().map(|slide| places_of("now", &slide.list)).collect();
-            assert_eq!(now.len(), 1, "{}: {now:?}", entry.card.id);
-        }
-    }
+    use crate::session::QuestionMessage;
 
     #[test]
     fn the_slides_of_an_open_question_end_where_it_stops() {

@@ -43,7 +43,9 @@ impl SpeakerNotes {
             }
         };
         let mut sections = note_sections(&note);
+        let (_, body) = session.workspace.lectures.lecture_text().unwrap_or_default();
         sections.extend([
+            ("On the slide", body.trim().to_owned()),
             ("Correct answer", answer),
             ("Explanation", explanation),
             ("Page Down", next_press),

@@ -5,8 +5,8 @@
 use crate::lesson::practice::{MIX_LINK, NEXT_LINK};
 use crate::session::message::route::Page;
 use crate::session::message::{
-    AssignmentMessage, Input, LessonMessage, LinkFor, Panel, PanelMessage, Picture, PinMessage, ProblemMessage,
-    ScenarioMessage, SideBySideCommand, SpeakerMessage, Tool, WorkMessage,
+    AssignmentMessage, DeckSource, Input, LessonMessage, LinkFor, Panel, PanelMessage, Picture, PinMessage,
+    ProblemMessage, ScenarioMessage, SideBySideCommand, SpeakerMessage, Tool, WorkMessage,
 };
 
 /// A command that sends any message, released or not.
@@ -66,6 +66,11 @@ pub fn input_commands() -> Vec<InputCommand> {
             input: Input::ShowLessonIdea,
         },
         InputCommand {
+            name: "Write your first program",
+            synonyms: &["tutorial", "learn the language", "writing an algorithm"],
+            input: Input::FirstProgram(0),
+        },
+        InputCommand {
             name: "Show your saved work",
             synonyms: &["my programs", "my drawings", "unfinished questions", "storage"],
             input: WorkMessage::Show.into(),
@@ -110,19 +115,37 @@ pub fn input_commands() -> Vec<InputCommand> {
             synonyms: &["submissions", "gradebook"],
             input: Input::Go(Page::Teach.into()),
         },
-        InputCommand {
-            name: "Continue the lecture from the next slide",
-            synonyms: &["next slide", "stop improvising"],
-            input: Input::Speaker(SpeakerMessage::NextStep),
-        },
     ]
     .into_iter()
+    .chain(lecture_commands())
     .chain(playground_commands())
     .chain(side_by_side_commands())
     .chain(charts_commands())
     .chain(problem_commands())
     .chain(assignment_commands())
+    .chain(editor_commands())
     .collect()
+}
+
+fn lecture_commands() -> [InputCommand; 3] {
+    let command = |name, synonyms, message| InputCommand { name, synonyms, input: Input::Speaker(message) };
+    [
+        command(
+            "Continue the lecture from the next slide",
+            &["next slide", "stop improvising"][..],
+            SpeakerMessage::NextStep,
+        ),
+        command(
+            "Add a text slide to your lecture",
+            &["bullet points", "agenda slide"],
+            SpeakerMessage::AddText { is_new_lecture: false },
+        ),
+        command(
+            "Save the lecture as a PDF",
+            &["export a lecture", "print a lecture"],
+            SpeakerMessage::Preview(Some(DeckSource::Lecture)),
+        ),
+    ]
 }
 
 fn playground_commands() -> [InputCommand; 10] {
@@ -188,6 +211,21 @@ fn assignment_commands() -> [InputCommand; 5] {
         command("Replay with my changes", AssignmentMessage::Replay),
         command("Restore my best version", AssignmentMessage::RestoreBest),
         command("Copy the submission link for my solution", AssignmentMessage::CopyLink(LinkFor::Teacher)),
+    ]
+}
+
+fn editor_commands() -> [InputCommand; 8] {
+    use crate::session::message::EditorCommand::*;
+    let command = |name, synonyms, command| InputCommand { name, synonyms, input: Input::Editor(command) };
+    [
+        command("Find and replace in the editor", &["rename a variable"][..], Find),
+        command("Complete the word at the cursor", &["autocomplete", "suggestions"], Complete),
+        command("Explain the keyword at the cursor", &[], Explain),
+        command("Comment or uncomment the selected lines", &[], ToggleComment),
+        command("Indent the selected lines", &[], Indent),
+        command("Unindent the selected lines", &["dedent", "outdent"], Unindent),
+        command("Move the selected lines up", &[], MoveUp),
+        command("Move the selected lines down", &[], MoveDown),
     ]
 }
 

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use crate::lesson::LecturePlan;
+use crate::lesson::{LecturePlan, PlannedStep};
 use crate::session::lecture::edit::StepSources;
 use crate::session::lecture::place::{PausedLecture, RunIdentity, StepProgress};
 use crate::session::lecture::votes::Votes;
 use crate::session::lesson::learning::Learning;
 use crate::session::message::route::Page;
-use crate::session::message::{LectureId, LectureMessage, Panel};
+use crate::session::message::{DeckSource, LectureId, LectureMessage, Panel};
 use crate::session::response::Response;
 use crate::session::shown::Shown;
 
@@ -45,6 +45,12 @@ pub struct LectureLibrary {
     pub(in crate::session) interrupted: Option<PausedLecture>,
     /// The lecture that was deleted last and its index, for undo.
     pub(in crate::session) last_deleted: Option<(usize, LecturePlan)>,
+    /// The slide that was removed last from the selected lecture, and its index, for undo.
+    pub(crate) last_removed: Option<(usize, Box<PlannedStep>)>,
+    /// The algorithm whose slides the editor offers, or nothing.
+    pub(crate) offered_algorithm: String,
+    /// What the preview of a PDF shows, while it is open.
+    pub(crate) previewed: Option<DeckSource>,
     pub(in crate::session) votes: Votes,
 }
 
@@ -106,6 +112,7 @@ impl LectureLibrary {
             LectureMessage::Import(text) => self.import_lecture(&text),
             LectureMessage::Select(lecture_id) => {
                 self.selected = lecture_id;
+                self.last_removed = None;
                 Response::go_to(Page::Lecture)
             }
             LectureMessage::Present(lecture_id) => match self.lecture(&lecture_id, sources.learning) {
@@ -155,6 +162,7 @@ impl LectureLibrary {
         self.own.retain(|own| *own != lecture);
         self.own.insert(0, lecture);
         self.selected = Some(LectureId::Own(0));
+        self.last_removed = None;
         self.bump_revision();
         Response::go_to(Page::Lecture)
     }

@@ -7,6 +7,7 @@ use crate::scene::drawing::{Blanks, DrawingOptions, drawing};
 use crate::session::DrawingPanel;
 use crate::session::drawing::saved::SavedDrawing;
 use crate::session::lecture::desk::LectureLibrary;
+use crate::session::lecture::link::LinkKind;
 
 /// Size at which a drawing is laid out, px. Enlarged from there to the smallest projector, its text is 22 px high.
 const SLIDE_SIZE: (f32, f32) = (580.0, 340.0);
@@ -15,18 +16,25 @@ impl LectureLibrary {
     /// URL fragment of the drawing that the current step shows.
     pub(crate) fn lecture_drawing_link(&self) -> Option<&str> {
         let LectureItem::SharedLink { link, .. } = &self.lecture_step()?.show else { return None };
-        DrawingPanel::is_link(link).then_some(link)
+        (LinkKind::of(link) == LinkKind::Drawing).then_some(link)
     }
 
     /// Title and picture of the drawing that the current step shows. The picture is small, and is to be enlarged.
     pub(crate) fn lecture_drawing(&self) -> Option<(&str, DisplayList)> {
-        let LectureItem::SharedLink { title, link } = &self.lecture_step()?.show else { return None };
-        let panel = DrawingPanel::from_link(link)?;
-        let (stamps, blanks) = (panel.sheet(false).stamps, panel.blanks);
-        let options =
-            DrawingOptions { stamps, blanks, letters: blanks != Blanks::None, cuts: true, ..DrawingOptions::default() };
-        Some((title, drawing(&panel.run, &options, &FontTable, SLIDE_SIZE).0))
+        let step = self.lecture_step()?;
+        let LectureItem::SharedLink { title, .. } = &step.show else { return None };
+        let title = if step.title.trim().is_empty() { title } else { &step.title };
+        Some((title, drawing_picture(self.lecture_drawing_link()?)?))
     }
+}
+
+/// The picture of the drawing with this link, which is to be enlarged.
+pub(crate) fn drawing_picture(link: &str) -> Option<DisplayList> {
+    let panel = DrawingPanel::from_link(link)?;
+    let (stamps, blanks) = (panel.sheet(false).stamps, panel.blanks);
+    let options =
+        DrawingOptions { stamps, blanks, letters: blanks != Blanks::None, cuts: true, ..DrawingOptions::default() };
+    Some(drawing(&panel.run, &options, &FontTable, SLIDE_SIZE).0)
 }
 
 /// The drawing that the *Draw* panel shows, or would show if it were opened, as a lecture item.

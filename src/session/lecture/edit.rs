@@ -6,13 +6,16 @@ use crate::session::drawing::draw::DrawingPanel;
 use crate::session::drawing::saved::SavedDrawing;
 use crate::session::lecture::desk::LectureLibrary;
 use crate::session::lecture::drawing::drawing_item;
-use crate::session::lecture::view::step_title;
+use crate::session::lecture::experiment::experiment_item;
+use crate::session::lecture::view::{playground_title, step_title};
 use crate::session::lesson::learning::Learning;
-use crate::session::message::{LectureField, LectureId, LectureMessage, Panel};
+use crate::session::message::route::Page;
+use crate::session::message::{DeckSource, LectureField, LectureId, LectureMessage, Panel, QuestionMessage};
 use crate::session::questions::sharing::{linkable_question, question_fragment};
 use crate::session::response::Response;
 use crate::session::run::branches::UndoStack;
 use crate::session::run::sharing::fragment_to_share;
+use crate::session::run_page::playground::experiment::scripted;
 use crate::session::shown::Shown;
 
 /// Longest text that is written into a field, in characters.
@@ -44,6 +47,7 @@ impl LectureLibrary {
             LectureMessage::Copy(id) => self.lecture(&id, learning).map(|lecture| self.add_own_lecture(lecture)).into(),
             LectureMessage::Delete(index) if usize::from(index) < self.own.len() => {
                 let removed = self.own.remove(usize::from(index));
+                self.last_removed = None;
                 let text = format!("Deleted “{}”.", removed.title);
                 (self.last_deleted, self.selected) = (Some((usize::from(index), removed)), None);
                 self.bump_revision();
@@ -62,11 +66,7 @@ impl LectureLibrary {
             LectureMessage::AddDrawing => {
                 self.add_lecture_step(drawing_item(sources.drawing, sources.saved_drawings), false, shown, learning)
             }
-            LectureMessage::RemoveStep(index) => self.with_selected_lecture(|lecture| {
-                if usize::from(index) < lecture.steps.len() && lecture.steps.len() > 1 {
-                    lecture.steps.remove(usize::from(index));
-                }
-            }),
+            LectureMessage::RemoveStep(index) => self.remove_step(usize::from(index)),
             LectureMessage::MoveStep(index, by) => self.with_selected_lecture(|lecture| {
                 let from = usize::from(index);
                 let to = from.saturating_add_signed(isize::from(by)).min(lecture.steps.len().saturating_sub(1));
@@ -88,6 +88,73 @@ impl LectureLibrary {
                 step.title = title.chars().take(MAX_FIELD_CHARS).collect();
             }
         })
+    }
+
+    pub(super) fn set_slide_text(&mut self, index: u16, title: &str, body: &str) -> Response {
+        let [title, body] = [title, body].map(|text| text.chars().take(MAX_FIELD_CHARS).collect::<String>());
+        self.with_selected_lecture(|lecture| {
+            if let Some(step) = lecture.steps.get_mut(usize::from(index)) {
+                step.show = LectureItem::of_text(&title, &body);
+                step.title.clear();
+            }
+        })
+    }
+
+    /// Adds an empty text slide, and opens the editor so that it can be filled in.
+    pub(super) fn add_text_slide(&mut self, is_new_lecture: bool, shown: &Shown, learning: &Learning) -> Response {
+        let added = self.add_lecture_step(Ok(LectureItem::of_text("", "")), is_new_lecture, shown, learning);
+        if !matches!(self.selected, Some(LectureId::Own(_))) {
+            self.selected = Some(LectureId::Own(0));
+        }
+        Response::go_to(Page::Lecture).and(added)
+    }
+
+    fn remove_step(&mut self, index: usize) -> Response {
+        let mut removed = None;
+        let response = self.with_selected_lecture(|lecture| {
+            if index < lecture.steps.len() && lecture.steps.len() > 1 {
+                removed = Some((index, Box::new(lecture.steps.remove(index))));
+            }
+        });
+        self.last_removed = removed;
+        response
+    }
+
+    pub(super) fn restore_step(&mut self) -> Response {
+        let Some((index, step)) = self.last_removed.take() else {
+            return Response::refuse("You haven't removed a slide.".to_owned());
+        };
+        self.insert_step(index, *step).map_or_else(|refusal| refusal, |_| Response::default())
+    }
+
+    /// Opens or closes the preview of a PDF. A lecture's preview opens over its page, which loads the slides' files.
+    pub(super) fn preview_deck(&mut self, source: Option<DeckSource>) -> Response {
+        if source == Some(DeckSource::Lecture) && self.selected.is_none() {
+            if self.own.is_empty() {
+                return Response::refuse("To save a lecture as a PDF, first click its title under Teach.".to_owned());
+            }
+            self.selected = Some(LectureId::Own(0));
+        }
+        self.previewed = source;
+        (source == Some(DeckSource::Lecture))
+            .then(|| Response::send(QuestionMessage::RetryLoading).and(Response::go_to(Page::Lecture)))
+            .into()
+    }
+
+    /// Puts a step into the selected lecture, at this index or else at the end. Returns where it is now, in words.
+    fn insert_step(&mut self, index: usize, step: PlannedStep) -> Result<String, Response> {
+        let mut place = None;
+        _ = self.with_selected_lecture(|lecture| {
+            let index = index.min(lecture.steps.len());
+            lecture.steps.insert(index, step);
+            // A lecture that fails to parse again would be lost at the next visit.
+            match LecturePlan::read(&lecture.to_json()) {
+                Ok(_) => place = Some(format!("Slide {} of “{}”", index + 1, lecture.title)),
+                Err(_) => _ = lecture.steps.remove(index),
+            }
+        });
+        place
+            .ok_or_else(|| Response::refuse("This lecture is full. Remove a slide, or start a new lecture.".to_owned()))
     }
 
     /// Changes the selected lecture, or refuses if the user doesn't have one.
@@ -128,20 +195,9 @@ impl LectureLibrary {
             });
         }
         let title = step_title(shown, learning, &step);
-        let mut success_notice = None;
-        _ = self.with_selected_lecture(|lecture| {
-            lecture.steps.push(step);
-            // A lecture that fails to parse again would be lost at the next visit.
-            match LecturePlan::read(&lecture.to_json()) {
-                Ok(_) => {
-                    success_notice = Some(format!("Slide {} of “{}”: {title}", lecture.steps.len(), lecture.title))
-                }
-                Err(_) => _ = lecture.steps.pop(),
-            }
-        });
-        match success_notice {
-            Some(text) => Response::notify(text),
-            None => Response::refuse("This lecture is full. Remove a slide, or start a new lecture.".to_owned()),
+        match self.insert_step(usize::MAX, step) {
+            Ok(place) => Response::notify(format!("{place}: {title}")),
+            Err(refusal) => refusal,
         }
     }
 }
@@ -170,8 +226,22 @@ fn current_lecture_item(shown: &Shown, sources: &StepSources<'_>) -> Result<Lect
     if let Some(place) = linkable_question(shown, undo_stack, shares_undone) {
         return Ok(LectureItem::Question(place.to_path()));
     }
+    let too_large = "This run is too large for a lecture. Save it as a file and open it separately.";
+    let section = shown.playground_section();
+    if let Some(declared) = scripted(shown).and_then(|experiment| section.experiments.get(experiment.index)) {
+        // Only a user's program has to travel with its experiment.
+        let is_own = shown.recording().plan().program.is_some();
+        let playground = if is_own { fragment_to_share(shown, undo_stack, shares_undone) } else { String::new() };
+        if is_own && playground.is_empty() {
+            return Err(too_large);
+        }
+        return Ok(experiment_item(shown.run.entry.card.id, shown.card().name, declared, &playground));
+    }
     let (title, link) = match (shown.question_view(), &shown.run.shipped) {
         (Some(question), _) => (question.ask, question_fragment(shown).unwrap_or_default()),
+        (None, _) if shown.is_live() => {
+            (playground_title(shown.card().name), fragment_to_share(shown, undo_stack, shares_undone))
+        }
         (None, Some(shipped)) if shown.is_as_shipped() && shown.pins.columns.is_empty() => {
             let of = format!("{}/{}", shown.run.entry.card.id, shipped.id);
             // With the playhead at the end, the whole run is added.
@@ -181,7 +251,7 @@ fn current_lecture_item(shown: &Shown, sources: &StepSources<'_>) -> Result<Lect
         (None, _) => (shown.run.title.clone(), fragment_to_share(shown, undo_stack, shares_undone)),
     };
     match link.is_empty() {
-        true => Err("This run is too large for a lecture. Save it as a file and open it separately."),
+        true => Err(too_large),
         false => Ok(LectureItem::SharedLink { title, link }),
     }
 }

@@ -1,10 +1,11 @@
 //! Giving a lecture: from one step to the next, with the two keys of a remote control.
 
 use crate::catalog;
-use crate::lab::{LAB_LINK_PREFIX, TOO_LATE_LINK};
 use crate::lesson::{LectureItem, PlannedStep, RunExcerpt, parse_lesson_step};
 use crate::question::{Question, QuestionRef};
 use crate::session::lecture::desk::{LectureLibrary, OpenLecture};
+use crate::session::lecture::experiment::{experiment_stops, show_experiment, start_experiment};
+use crate::session::lecture::link::{LinkKind, is_page_link};
 use crate::session::lecture::place::{RunIdentity, StepProgress};
 use crate::session::lecture::presentation::{begin_presentation, change_presentation};
 use crate::session::lesson::learning::Learning;
@@ -41,7 +42,12 @@ impl LectureLibrary {
 
     /// Whether the current step shows something in place of the session's run.
     pub(in crate::session) fn is_run_covered(&self) -> bool {
-        self.lecture_drawing_link().or(self.lecture_page_link()).is_some()
+        self.lecture_drawing_link().or(self.lecture_page_link()).is_some() || self.lecture_text().is_some()
+    }
+
+    /// The title and the body of the current step, if it is a text slide.
+    pub(crate) fn lecture_text(&self) -> Option<(&str, &str)> {
+        self.lecture_step()?.titled_text()
     }
 
     /// Number of the step that is shown, from 1, and of all; `None` while no lecture is given.
@@ -88,7 +94,11 @@ impl LectureLibrary {
             response = response.and(SessionChange::ShowRunAlone).and(PlaybackChange::SetPlaying(false));
         }
         (self.open, self.interrupted) = (Some(open), None);
-        response.and(SessionChange::SetPanel(Panel::None)).and(LectureContinuation::ShowStep)
+        // Files that failed to load for the lecture's page get another chance.
+        response
+            .and(SessionChange::SetPanel(Panel::None))
+            .then(QuestionMessage::RetryLoading)
+            .and(LectureContinuation::ShowStep)
     }
 
     pub(in crate::session) fn continue_with(
@@ -101,6 +111,10 @@ impl LectureLibrary {
         let Some(open) = &mut self.open else { return Response::default() };
         match next {
             LectureContinuation::ShowStep => self.show_waiting_step(shown, learning),
+            LectureContinuation::StartExperiment => match self.lecture_step().map(|step| &step.show) {
+                Some(LectureItem::SharedLink { link, .. }) => start_experiment(link, shown),
+                _ => Response::default(),
+            },
             // The step's lesson is still loading, so the step keeps waiting.
             LectureContinuation::RestoreQuestion if shown.waiting.pending_beat.is_some() => Response::default(),
             LectureContinuation::RestoreQuestion => Response::of(QuestionChange::Refresh)
@@ -209,9 +223,10 @@ impl LectureLibrary {
             (_, Some(next)) => QuestionChange::GoToOwn(next.index).into(),
             _ if has_open_blanks(shown, learning) => LessonContinuation::RevealBlanks.into(),
             _ if let Some(end) = self.end_still_to_come(shown) => {
-                let next = remote_control_stops(shown).into_iter().find(|step| *step > event && *step <= end);
-                Response::of(PlaybackChange::RecordThrough(end))
-                    .and(PlaybackChange::JumpTo(next.unwrap_or(end)))
+                let next = stops(shown).into_iter().find(|step| *step > event && *step <= end).unwrap_or(end);
+                // A playground records no further than it shows.
+                Response::of(PlaybackChange::RecordThrough(if shown.is_live() { next } else { end }))
+                    .and(PlaybackChange::JumpTo(next))
                     // The run may end before the excerpt does.
                     .and(LectureContinuation::LeaveIfStillAt(event))
             }
@@ -223,7 +238,7 @@ impl LectureLibrary {
     pub(in crate::session) fn end_still_to_come(&self, shown: &Shown) -> Option<u32> {
         let end = match &self.lecture_step()?.show {
             LectureItem::Run(RunExcerpt { to: Some(to), .. }) => *to,
-            _ => shown.story_end(),
+            _ => experiment_stops(shown).and_then(|stops| stops.last().copied()).unwrap_or_else(|| shown.story_end()),
         };
         // Unless the speaker's own question says where it ends, the audience also sees the rest of its run.
         let plays_to_end =
@@ -247,13 +262,12 @@ impl LectureLibrary {
                 // Back before the answer, the question is open again.
                 Some(question) if question.phase == Phase::Open => shown.playback.event,
                 Some(_) => return Continuation::PreviousStoryStep.into(),
-                None => 0,
+                None => experiment_stops(shown).map_or(0, |stops| stops[0]),
             },
             None => shown.playback.event,
         };
         if shown.playback.event > from {
-            let earlier =
-                remote_control_stops(shown).into_iter().rfind(|step| *step < shown.playback.event).unwrap_or(0);
+            let earlier = stops(shown).into_iter().rfind(|step| *step < shown.playback.event).unwrap_or(0);
             return PlaybackChange::JumpTo(earlier.max(from)).into();
         }
         step_number.checked_sub(1).map(|previous| self.go_to_lecture_step(previous, shown)).into()
@@ -266,9 +280,9 @@ fn own_question(shown: &Shown) -> Option<&Question> {
     (question.scenario.is_empty() && !shown.is_in_lesson()).then_some(question)
 }
 
-fn is_page_link(link: &str) -> bool {
-    // "When was it too late?" is a run, unlike the other labs.
-    link != TOO_LATE_LINK && ["?compare=", "?charts=", LAB_LINK_PREFIX].iter().any(|prefix| link.starts_with(prefix))
+/// The events at which the remote stops in the current step's run.
+fn stops(shown: &Shown) -> Vec<u32> {
+    experiment_stops(shown).unwrap_or_else(|| remote_control_stops(shown))
 }
 
 /// Shows the content of a step. If that fails, a notice says why.
@@ -284,21 +298,23 @@ fn show_item(item: &LectureItem, shown: &Shown) -> Response {
             let (id, beat) = parse_lesson_step(path);
             Response::send(LessonMessage::OpenAt(id.to_owned(), beat))
         }
-        LectureItem::SharedLink { link, .. } if link.starts_with(LAB_LINK_PREFIX) => {
-            Response::of(SessionChange::LeaveQuestion).then(LabMessage::Open(link.clone()))
-        }
-        // Comparisons and charts follow the lecture by themselves.
-        LectureItem::SharedLink { link, .. } if is_page_link(link) => {
-            Response::of(SessionChange::LeaveQuestion).and(PlaybackChange::SetPlaying(false))
-        }
-        LectureItem::SharedLink { link, .. } if DrawingPanel::is_link(link) => {
+        LectureItem::SharedLink { link, .. } => show_link(link),
+    }
+}
+
+fn show_link(link: &str) -> Response {
+    // Whatever covers the run must keep digit keys from answering the run's question.
+    let cover_run = || Response::of(SessionChange::LeaveQuestion).and(PlaybackChange::SetPlaying(false));
+    match LinkKind::of(link) {
+        LinkKind::Lab => cover_run().then(LabMessage::Open(link.to_owned())),
+        // The page shows these by itself.
+        LinkKind::Text | LinkKind::Comparison | LinkKind::Charts => cover_run(),
+        LinkKind::Drawing => {
             let refusal = "This slide's drawing is corrupted. Add it to the lecture again.";
-            // The drawing covers the run, so digit keys must not answer the run's question.
-            Response::of(SessionChange::LeaveQuestion)
-                .and(PlaybackChange::SetPlaying(false))
-                .and(DrawingPanel::from_link(link).is_none().then(|| Response::refuse(refusal.to_owned())))
+            cover_run().and(DrawingPanel::from_link(link).is_none().then(|| Response::refuse(refusal.to_owned())))
         }
-        LectureItem::SharedLink { link, .. } => Response::send(RunMessage::Open(link.clone()))
+        LinkKind::Experiment => show_experiment(link),
+        LinkKind::Run => Response::send(RunMessage::Open(link.to_owned()))
             .and(PlaybackChange::RecordAhead)
             .and(SessionChange::ShowRunAlone),
     }

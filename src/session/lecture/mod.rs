@@ -1,13 +1,15 @@
 //! Lectures: what a room is shown, in which order, and what the speaker notes beside it.
 
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(crate) mod choices;
 pub(in crate::session) mod desk;
-pub(in crate::session) mod drawing;
+pub(crate) mod drawing;
 pub(in crate::session) mod edit;
+mod experiment;
 pub(in crate::session) mod give;
+pub(crate) mod link;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(in crate::session) mod place;
 pub(crate) mod presentation;
-#[cfg(target_arch = "wasm32")]
-pub(crate) mod thumbnail;
-pub(in crate::session) mod view;
+pub(crate) mod view;
 pub(in crate::session) mod votes;

@@ -157,9 +157,15 @@ impl LectureLibrary {
                 Response::send(LectureMessage::Resume)
             }
             SpeakerMessage::RenameStep(index, title) => self.rename_step(index, &title),
-            SpeakerMessage::AddPage { title, link } => {
-                self.add_lecture_step(Ok(LectureItem::SharedLink { title, link }), false, shown, learning)
+            SpeakerMessage::AddSlide(item) => self.add_lecture_step(Ok(item), false, shown, learning),
+            SpeakerMessage::AddText { is_new_lecture } => self.add_text_slide(is_new_lecture, shown, learning),
+            SpeakerMessage::SetText { index, title, body } => self.set_slide_text(index, &title, &body),
+            SpeakerMessage::RestoreStep => self.restore_step(),
+            SpeakerMessage::OfferSlidesOf(algorithm) => {
+                self.offered_algorithm = algorithm;
+                Response::default()
             }
+            SpeakerMessage::Preview(source) => self.preview_deck(source),
             SpeakerMessage::Restore(text) => match Bookmark::read(&text) {
                 Some(bookmark) => self.restore_bookmark(bookmark, shown),
                 None => Response::refuse(

@@ -1,12 +1,13 @@
 //! Lectures as the page shows them.
 
-use crate::catalog;
 use crate::lesson::{Lecture, LectureItem, LecturePlan, PlannedStep, parse_lesson_step};
 use crate::question::QuestionRef;
 use crate::session::lecture::desk::LectureLibrary;
+use crate::session::lecture::link::LinkKind;
 use crate::session::lesson::learning::Learning;
 use crate::session::message::LectureId;
 use crate::session::shown::Shown;
+use crate::{catalog, document};
 
 /// Lecture in the list.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -66,7 +67,6 @@ impl LectureLibrary {
     }
 
     /// The same lecture with everything that a [`LectureView`] has no place for.
-    #[cfg(target_arch = "wasm32")]
     pub(crate) fn selected_lecture(&self, learning: &Learning) -> Option<LecturePlan> {
         self.lecture(self.selected.as_ref()?, learning)
     }
@@ -88,6 +88,21 @@ impl LectureLibrary {
     #[cfg(target_arch = "wasm32")]
     pub(crate) fn current_lecture(&self) -> Option<&LecturePlan> {
         self.open.as_ref().or(self.interrupted.as_ref().map(|paused| &paused.open)).map(|open| &*open.lecture)
+    }
+
+    /// The title in the band above the current slide. Text slides and drawings show their titles themselves.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(crate) fn band_title(&self) -> Option<&str> {
+        let step = self.lecture_step()?;
+        if step.show.slide_text().is_some() || self.lecture_drawing_link().is_some() {
+            return None;
+        }
+        match &step.show {
+            _ if !step.title.trim().is_empty() => Some(&step.title),
+            // Every other slide has a heading of its own.
+            LectureItem::SharedLink { title, link } if LinkKind::of(link) == LinkKind::Comparison => Some(title),
+            _ => None,
+        }
     }
 
     /// Whether a lecture was deleted last, and can be put back.
@@ -125,7 +140,7 @@ impl LectureLibrary {
 }
 
 /// Title of a step. The text of a question is known only once its file is loaded.
-pub(in crate::session) fn step_title(shown: &Shown, learning: &Learning, step: &PlannedStep) -> String {
+pub(crate) fn step_title(shown: &Shown, learning: &Learning, step: &PlannedStep) -> String {
     if !step.title.trim().is_empty() {
         return step.title.clone();
     }
@@ -151,11 +166,62 @@ pub(in crate::session) fn step_title(shown: &Shown, learning: &Learning, step: &
             let beat = lesson.and_then(|lesson| lesson.beats.get(usize::from(part)));
             beat.map(|beat| beat.situation_and_prompt(&shown.view.questions).1).filter(|ask| !ask.is_empty())
         }
-        LectureItem::SharedLink { title, .. } => Some(title.clone()),
+        LectureItem::SharedLink { title, .. } if let Some((_, body)) = step.show.slide_text() => {
+            let first_line = [title.as_str()].into_iter().chain(body.lines()).find(|line| !line.trim().is_empty());
+            Some(first_line.unwrap_or("Empty text slide").to_owned())
+        }
+        // Earlier releases gave every playground the same name.
+        LectureItem::SharedLink { title, link } if title == "Playground" => playground_name(link).map(playground_title),
+        LectureItem::SharedLink { .. } => None,
     };
     known_title.unwrap_or_else(|| match &step.show {
         LectureItem::Question(path) | LectureItem::QuestionTurn(path) | LectureItem::Lesson(path) => path.clone(),
         LectureItem::Run(excerpt) => excerpt.of.clone(),
         LectureItem::SharedLink { title, .. } => title.clone(),
     })
+}
+
+pub(super) fn playground_title(algorithm: &str) -> String {
+    format!("{algorithm}: Playground")
+}
+
+/// The name of the algorithm, if the link opens a playground.
+fn playground_name(link: &str) -> Option<&'static str> {
+    let document = document::open(link).ok()?.document;
+    document.is_playground().then_some(document.entry().ok()?.card.name)
+}
+
+/// What kind of slide this is, in a word or two.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(crate) fn kind_name(item: &LectureItem) -> &'static str {
+    match item {
+        LectureItem::Question(_) => "Question",
+        LectureItem::QuestionTurn(_) => "Change",
+        LectureItem::Run(_) => "Scenario",
+        LectureItem::Lesson(_) => "Lesson",
+        LectureItem::SharedLink { link, .. } => match LinkKind::of(link) {
+            LinkKind::Text => "Text",
+            LinkKind::Experiment => "Experiment",
+            LinkKind::Drawing => "Drawing",
+            LinkKind::Lab => "Lab",
+            LinkKind::Comparison => "Comparison",
+            LinkKind::Charts => "Charts",
+            LinkKind::Run if playground_name(link).is_some() => "Playground",
+            LinkKind::Run => "Your run",
+        },
+    }
+}
+
+/// The algorithms whose questions it takes to show a slide, as far as its lesson is loaded.
+pub(in crate::session) fn asked_algorithms(item: &LectureItem, learning: &Learning) -> Vec<String> {
+    match item {
+        LectureItem::Question(path) | LectureItem::QuestionTurn(path) => {
+            QuestionRef::parse(path).and_then(|question| question.algorithm).into_iter().collect()
+        }
+        LectureItem::Lesson(path) => {
+            let lesson = learning.lessons().get(parse_lesson_step(path).0);
+            lesson.into_iter().flat_map(|lesson| lesson.question_algorithms()).collect()
+        }
+        LectureItem::Run(_) | LectureItem::SharedLink { .. } => Vec::new(),
+    }
 }

@@ -207,8 +207,17 @@ impl Learning {
             Exercise::Fill(_, blanks) => {
                 (view.situation, view.told, view.hint) =
                     (blanks.situation.clone(), told(&blanks.told), hint(&blanks.hint));
+                // A speaker reveals the solution without typing it.
+                let is_revealed = open.phase == Phase::Told && shown.view.presenting.is_some();
+                let solutions = is_revealed.then(|| blanks.solutions(shown.recording())).flatten().unwrap_or_default();
                 let blank = |(index, blank): (usize, &crate::lesson::Blank)| {
-                    blank_view(open, index, blanks.label(index), &blank.rule)
+                    let view = blank_view(open, index, blanks.label(index), &blank.rule);
+                    match solutions.get(index) {
+                        Some(solution) if view.is_right != Some(true) => {
+                            BlankView { text: solution.clone(), is_right: None, rule: None, ..view }
+                        }
+                        _ => view,
+                    }
                 };
                 view.exercise = ExerciseView::Fill(blanks.blanks.iter().enumerate().map(blank).collect());
             }

@@ -52,6 +52,8 @@ pub enum ChallengeContinuation {
 pub enum LectureContinuation {
     /// Shows the step that is waiting, if its files are loaded.
     ShowStep,
+    /// The step's playground has been opened, so its experiment can start.
+    StartExperiment,
     /// The step's run has been opened, so its question can return to where the speaker left it.
     RestoreQuestion,
     /// The question is in place, so the step can return to the speaker's event.

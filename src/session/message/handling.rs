@@ -65,7 +65,9 @@ impl Input {
                 Handling { keeps_notice: true, ..FULL_PAGE }
             }
             Input::Work(_) | Input::Speaker(_) | Input::Scenario(_) | Input::PlayOnTo(_) => FULL_PAGE,
-            Input::SideBySide(_) | Input::Charts(_) => Handling { changes_address: false, ..FULL_PAGE },
+            Input::SideBySide(_) | Input::Charts(_) | Input::Editor(_) => {
+                Handling { changes_address: false, ..FULL_PAGE }
+            }
             Input::Assignment(AssignmentMessage::News(_)) => {
                 Handling { keeps_notice: true, changes_address: false, ..SEARCH }
             }
@@ -120,6 +122,7 @@ impl Input {
             | Input::Problem(_)
             | Input::Sheet(_)
             | Input::ShowLessonIdea
+            | Input::FirstProgram(_)
             | Input::Show { .. }
             | Input::EditText(..)
             | Input::ShowWhy(_)

@@ -48,8 +48,11 @@ macro_rules! input_with {
             /// The files that describe the guides and the comparisons have been fetched.
             GuidesArrived(Box<GuideFiles>),
             Charts(ChartsCommand),
+            Editor(EditorCommand),
             /// Shows the idea that the open lesson started with.
             ShowLessonIdea,
+            /// Opens the editor with this step of the first program, counted from 0.
+            FirstProgram(usize),
             /// Shows a page in place of the run, which stays as it is but pauses.
             Go(route::Route),
         }

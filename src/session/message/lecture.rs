@@ -1,5 +1,7 @@
 //! Messages that present a run, and put together and give a lecture.
 
+use crate::lesson::LectureItem;
+
 /// Messages of a presentation.
 #[derive(Clone, Debug, PartialEq)]
 pub enum PresentMessage {
@@ -81,15 +83,34 @@ pub enum LectureField {
     Minutes(u16),
 }
 
-/// Messages about the speaker's place and notes.
+/// What a PDF of slides is made from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DeckSource {
+    /// The selected lecture.
+    Lecture,
+    /// The key events of the shown run.
+    Run,
+}
+
+/// Messages about the speaker's slides, place, and notes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SpeakerMessage {
     /// Presents a lecture from the step with this index.
     PresentFrom(LectureId, u16),
     /// Names the step with this index of the selected lecture. Empty text restores its usual name.
     RenameStep(u16, String),
-    /// Adds a comparison or charts, by their address, to the same lecture as `AddShown` would.
-    AddPage { title: String, link: String },
+    /// Adds a slide to the same lecture as `AddShown` would.
+    AddSlide(LectureItem),
+    /// Adds an empty text slide to that lecture or to a new one, and opens the editor.
+    AddText { is_new_lecture: bool },
+    /// Rewrites the text slide with this index.
+    SetText { index: u16, title: String, body: String },
+    /// Puts back the slide that was removed last.
+    RestoreStep,
+    /// Lists the ready-made slides of the algorithm with this id in the editor.
+    OfferSlidesOf(String),
+    /// Opens the preview of a PDF. `None` closes it.
+    Preview(Option<DeckSource>),
     /// Restores the `Bookmark` that the tab stored before it was reloaded.
     Restore(String),
     /// The notes window was closed, or the browser refused to open it.

@@ -12,6 +12,7 @@ mod challenge;
 mod continuation;
 mod drawer;
 mod drawing;
+mod editor;
 mod events;
 mod explore;
 // Only the page uses all of it.
@@ -64,12 +65,13 @@ pub(super) use continuation::{
 };
 pub use drawer::{Drawer, Sight, Tool};
 pub use drawing::DrawMessage;
+pub use editor::EditorCommand;
 pub use events::{CausalityMessage, EventFilterMessage};
 pub use explore::{ExploreMessage, ExplorePage};
 pub use input::Input;
 pub use interfere::{ActMessage, FORM_ACTIONS, FormAction, QuickAction, SelectionMessage, SplitMessage};
 pub use lab::{LabMessage, TooLateMessage};
-pub use lecture::{LectureField, LectureId, LectureMessage, PresentMessage, SpeakerMessage};
+pub use lecture::{DeckSource, LectureField, LectureId, LectureMessage, PresentMessage, SpeakerMessage};
 pub use lesson::LessonMessage;
 pub use opening::ReadMessage;
 pub use playground::{PlayButton, PlayMessage};

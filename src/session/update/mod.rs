@@ -3,12 +3,16 @@
 //! Only this folder and `tools.rs` know all features. The features never call back.
 
 mod assignments;
+mod editor;
 pub(in crate::session) mod figure;
 mod files;
 mod kinds;
 mod limits;
 mod navigation;
 mod panels;
+// Outside the browser, only tests export slides.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(in crate::session) mod rehearsal;
 mod respond;
 mod route;
 mod sights;

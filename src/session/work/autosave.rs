@@ -62,6 +62,7 @@ impl SavedWork {
             }
             // An example stays an example, even if the user has a draft that began as the same text.
             Input::Write(_)
+            | Input::FirstProgram(_)
             | Input::Check(_)
             | Input::KeepSearching
             | Input::Work(WorkMessage::Open(..) | WorkMessage::Delete(..)) => Response::default(),

@@ -10,14 +10,15 @@ use crate::program::{MAX_SOURCE_BYTES, ProgramError, is_program};
 use crate::session::analysis::check_panel::CheckPanel;
 use crate::session::lesson::learning::Learning;
 use crate::session::message::{
-    BranchMessage, CausalityMessage, FieldId, LessonMessage, LinkField, Panel, RunMessage, SessionMessage,
-    WriteContinuation, WriteMessage,
+    BranchMessage, CausalityMessage, FieldId, LessonMessage, LinkField, Panel, PlaybackMessage, RunMessage,
+    SessionMessage, WriteContinuation, WriteMessage,
 };
 use crate::session::response::{PlaybackChange, Response, SessionChange, ViewChange};
 use crate::session::shown::Shown;
 use crate::session::write::bug::explain_at_playhead;
 use crate::session::write::difference::LineMapping;
 use crate::session::write::examples::{EXAMPLE_PROGRAMS, algorithm_name_in};
+use crate::session::write::first_program;
 use crate::session::write::follow::with_other_program;
 use crate::session::write::kept::{SavedPrograms, StoredProgram};
 use crate::sim::Plan;
@@ -183,6 +184,23 @@ impl WritingPanel {
         } else {
             self.open_saved_program(0, shown)
         }
+    }
+
+    /// Opens a step of the first program at the end of its run, where an edit shows at once.
+    /// A step that the user has changed opens as they left it.
+    pub(in crate::session) fn open_step(&mut self, index: usize, shown: &Shown, learning: &Learning) -> Response {
+        let Some(step) = first_program::steps().nth(index) else { return Response::default() };
+        self.is_choosing_program = false;
+        if let Some(edited) = self.saved.list.iter().position(|saved| saved.name == algorithm_name_in(step.program)) {
+            return leave_lesson(learning).and(self.open_saved_program(edited, shown));
+        }
+        let saved = self.leave_program(shown);
+        self.saved.open_name = None;
+        saved
+            .and(leave_lesson(learning))
+            .and(SessionChange::OpenDocument(step.program.to_owned()))
+            .and(self.show_program())
+            .then(PlaybackMessage::Newest)
     }
 
     /// Opens an example with its initial run, and offers the other programs beside it.

@@ -60,6 +60,11 @@ pub fn all() -> impl Iterator<Item = &'static ExampleProgram> {
     EXAMPLE_PROGRAMS.iter().chain(EXTRA_EQUIVALENT_PROGRAMS)
 }
 
+/// Whether this is an unchanged example, or an unchanged step of the first program.
+pub(super) fn is_shipped(text: &str) -> bool {
+    all().any(|example| example.text == text) || super::first_program::steps().any(|step| step.program == text)
+}
+
 /// Program that does the same as the algorithm with this id, if there is one.
 pub fn equivalent_program(algorithm: &str) -> Option<&'static ExampleProgram> {
     all().find(|program| program.equivalent_to == Some(algorithm))

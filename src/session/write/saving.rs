@@ -75,7 +75,7 @@ impl WritingPanel {
                     self.mark_open(name);
                     return Response::default();
                 }
-                None if examples::all().any(|example| example.text == text) => return Response::default(),
+                None if examples::is_shipped(&text) => return Response::default(),
                 None => {}
             }
         }

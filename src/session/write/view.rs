@@ -2,7 +2,9 @@
 
 use std::rc::Rc;
 
-use orrery_core::internal::{Definition, LineRole, RunVerdict, TracedLine, listed, program_warnings, with_commas};
+use orrery_core::internal::{
+    Definition, LineRole, ProgramWarning, RunVerdict, TracedLine, listed, program_warnings, with_commas,
+};
 use orrery_scene::internal::{last_crash, violation_heading};
 
 use crate::document::scenario_errors;
@@ -16,9 +18,11 @@ use crate::session::shown::Shown;
 use crate::session::write::act::{EMPTY_PROGRAM, WritingPanel, is_writing, program_text};
 use crate::session::write::colours::ColouredNames;
 use crate::session::write::difference::LineMapping;
+use crate::session::write::editing::explain::{Problem, Severity};
 use crate::session::write::examples;
 use crate::session::write::lines::{self, events_of_line, executed_lines, unused_lines};
 use crate::session::write::unsent::unsent_explanation;
+use crate::session::write::vocabulary::Language;
 use crate::session::{PropertyView, StatusTone};
 use crate::sim::{NO_PROCESS, PropertyStatus, World};
 
@@ -101,19 +105,30 @@ pub struct WriteView {
     pub can_undo: bool,
 }
 
-/// What an editor shows, here or in an assignment.
+/// What an editor shows, here, in an assignment, or under a drawing.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct EditorView {
     pub text: String,
-    pub coloured_names: ColouredNames,
+    pub language: Language,
+    /// The teacher's file, if the text is a student's program.
+    pub specification: String,
     pub lines: Vec<LineView>,
-    pub error_locations: Vec<SourceLocation>,
+    /// The errors, or else the warnings.
+    pub problems: Vec<Problem>,
     pub first_error: Option<ProgramErrorView>,
 }
 
-impl From<WriteView> for EditorView {
-    fn from(WriteView { text, coloured_names, lines, error_locations, first_error, .. }: WriteView) -> EditorView {
-        EditorView { text, coloured_names, lines, error_locations, first_error }
+impl EditorView {
+    /// A text without any marks.
+    pub fn plain(text: String, language: Language) -> EditorView {
+        EditorView {
+            text,
+            language,
+            specification: String::new(),
+            lines: Vec::new(),
+            problems: Vec::new(),
+            first_error: None,
+        }
     }
 }
 
@@ -309,7 +324,32 @@ fn errors_in(text: &str, parsed: &[ProgramError]) -> (Option<ProgramErrorView>, 
     (first, errors.iter().map(|error| whole_line(error.line)).collect())
 }
 
+/// Every render needs the warnings, and finding them goes through the whole program many times.
+fn warnings_of(program: &Definition, shown: &Shown) -> Rc<Vec<ProgramWarning>> {
+    shown.caches.warnings.get_or_compute(program.text.clone(), || program_warnings(program))
+}
+
 impl WritingPanel {
+    /// What the editor shows of this page.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+    pub(crate) fn editor_view(&self, view: WriteView, shown: &Shown) -> EditorView {
+        let WriteView { text, lines, first_error, .. } = view;
+        let problems = match self.invalid_draft(shown) {
+            Some(draft) if !draft.errors.is_empty() => draft
+                .errors
+                .iter()
+                .map(|it| Problem::at(it.location, Severity::Error, &it.problem.to_string()))
+                .collect(),
+            _ if first_error.is_some() => {
+                let errors = scenario_errors(&text).into_iter();
+                errors.map(|it| Problem::in_line(it.line, Severity::Error, &it.problem.to_string())).collect()
+            }
+            Some(_) => Vec::new(),
+            None => lines::program(shown).map(|it| Problem::of_warnings(&warnings_of(&it, shown))).unwrap_or_default(),
+        };
+        EditorView { lines, problems, first_error, ..EditorView::plain(text, Language::Program) }
+    }
+
     /// The page *Write*, while it is shown.
     pub(in crate::session) fn write_view(
         &self,
@@ -414,10 +454,10 @@ impl WritingPanel {
         let unused: Vec<u16> =
             lines.iter().filter(|view| view.tone == LineTone::Unused).map(|view| view.line).collect();
         let does_nothing = program.lines_of_handlers().is_empty();
-        let is_known = self.saved.open_name.is_some() || examples::all().any(|known| known.text == program.text);
+        let is_known = self.saved.open_name.is_some() || examples::is_shipped(&program.text);
         // The lines that a counterexample never ran matter more than a warning.
         let has_room = error.is_none() && unused.is_empty() && !self.is_choosing_program && !does_nothing;
-        if has_room && let Some(warning) = program_warnings(program).first() {
+        if has_room && let Some(warning) = warnings_of(program, shown).first() {
             return format!("Warning: {warning}.");
         }
         match (error, unused.len()) {

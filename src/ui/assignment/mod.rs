@@ -1,6 +1,7 @@
 //! The page of a programming assignment: the task and its stages, the editor, and a counterexample beside it.
 
 mod counterexample;
+mod help;
 mod lists;
 mod task;
 
@@ -47,7 +48,7 @@ pub fn page(shared: &SharedSession, dispatch: &Callback<Input>) -> Html {
             if let Some((run, _)) = desk.run() {
                 { counterexample::pane(shared, desk, run, dispatch) }
             } else {
-                <section class="assignment-task is-beside" aria-label="Requirements" tabindex="0">{ task::requirements(desk) }</section>
+                <section class="assignment-task is-beside" aria-label="Requirements" tabindex="0">{ task::requirements(desk, dispatch) }</section>
             }
         </div>
     }
@@ -112,7 +113,8 @@ fn code(shared: &SharedSession, desk: &Desk, dispatch: &Callback<Input>) -> Html
         None => "",
     };
     let editor = html! {
-        <Editor key={format!("{}-{is_program}", assignments.opened)} view={desk.editor_view(session)} {is_read_only} {on_action} />
+        <Editor key={format!("{}-{is_program}", assignments.opened)} view={desk.editor_view(session)} {is_read_only}
+            listed_problems={desk.edited_warnings().len()} command={session.editor_command.take()} {on_action} />
     };
     html! {
         <section class="script" aria-label="Program">
@@ -167,11 +169,19 @@ fn footer(session: &Session, desk: &Desk, dispatch: &Callback<Input>) -> Html {
                 <button type="button" class="wide primary" onclick={on_click_send(dispatch, message)}>{ label }</button>
             </div>
             <p class="foot-hint">{ desk.progress_text() }</p>
+            if !desk.solution.is_author { { submission(session, desk, dispatch) } }
+        </div>
+    }
+}
+
+fn submission(session: &Session, desk: &Desk, dispatch: &Callback<Input>) -> Html {
+    html! {
+        <>
             if session.workspace.assignments.better_than(&desk.solution).is_some_and(|best| best.program != desk.solution.program) {
                 <p class="link-caveat">{ "The link submits the program in the editor, not your best version." }</p>
             }
             { name_field(session, dispatch) }
             <button type="button" class="wide" onclick={on_click_send(dispatch, AssignmentMessage::CopyLink(LinkFor::Teacher))}>{ "Copy the submission link" }</button>
-        </div>
+        </>
     }
 }

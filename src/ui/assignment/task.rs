@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use super::help;
 use crate::assignment::Signature;
 use crate::session::analysis::check_verdict::explored_lists;
 use crate::session::assignment::desk::{Desk, Solution};
@@ -34,20 +35,22 @@ pub fn pane(desk: &Desk, best: Option<&Solution>, dispatch: &Callback<Input>) ->
                     <summary><h2>{ "Your task" }</h2></summary>
                     for paragraph in assignment.task.iter().chain([&assignment.system]) { <p>{ paragraph.clone() }</p> }
                 </details>
+                { help::hints(&desk.solution.assignment, assignment) }
                 <h2>{ "Stages" }</h2>
                 <ol class="stages" aria-label="Stages">{ for (1..).zip(desk.stage_rows()).map(stage) }</ol>
             }
-            { requirements(desk) }
+            { requirements(desk, dispatch) }
         </section>
     }
 }
 
 /// A wide window shows these where the counterexample will be, and under the stages once there is one.
-pub fn requirements(desk: &Desk) -> Html {
+pub fn requirements(desk: &Desk, dispatch: &Callback<Input>) -> Html {
     let violated = desk.failure().and_then(|failure| failure.property.as_ref());
     html! {
         <div class="requirements">
             if let Some(assignment) = &desk.assignment {
+                { help::example(&desk.solution.assignment, dispatch) }
                 <h2>{ "Required properties" }</h2>
                 for property in &assignment.properties {
                     <p>

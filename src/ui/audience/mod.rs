@@ -5,6 +5,7 @@ pub mod bookmark;
 mod drawing;
 pub mod notes;
 pub mod screen;
+mod text;
 
 use yew::prelude::*;
 
@@ -31,14 +32,12 @@ pub fn overlay(session: &Session, dispatch: &Callback<Input>) -> Html {
     let lecture = session.workspace.lectures.lecture_progress();
     let (number, count) = lecture.unwrap_or_else(|| question_progress(session));
     let progress_noun = if lecture.is_some() { "Slide" } else { "Question" };
-    let slide = session.workspace.lectures.lecture_slide(session).map(|slide| {
-        html! { <section class="room-slide" aria-live="polite"><p>{ slide.title }</p><h2>{ slide.sentence }</h2></section> }
-    });
     html! {
         <>
             { drawing::drawing_slide(session) }
             if presenting.code { { qr_figure(session) } }
-            { slide }
+            { text::title_band(session) }
+            { text::text_slide(session) }
             if let Some(view) = session.workspace.lectures.votes_view(session) { { vote_counter(&view, dispatch) } }
             if session.workspace.lectures.is_improvising(session) {
                 <button type="button" class="boxed room-continue" onclick={on_click_send(dispatch, Input::Speaker(SpeakerMessage::NextStep))}>{ "Continue the lecture" }</button>

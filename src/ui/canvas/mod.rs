@@ -6,5 +6,4 @@ pub mod export;
 pub mod film;
 pub mod motion;
 pub mod scrolled;
-pub mod slides;
 pub mod surface;

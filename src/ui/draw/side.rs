@@ -53,22 +53,24 @@ pub fn sidebar(session: &Session, shared: &SharedSession, colours: &Rc<Colours>,
                 <label class="tick"><input type="checkbox" checked={panel.cuts} onchange={on_toggle_cuts} /><span>{ "Show cuts" }</span></label>
             }
             if panel.blanks != Blanks::None { { score(panel, dispatch) } }
-            <h3>{ "Save as" }</h3>
-            <div class="verbs">
-                for (form, name) in DrawingForm::ALL {
-                    <button type="button" class="boxed" onclick={paper::save_callback(shared, colours, form)}>{ name }</button>
-                }
-                <button type="button" class="boxed" onclick={Callback::from(|_: MouseEvent| paper::print())}>
-                    { if panel.blanks == Blanks::None { "Print or save as PDF" } else { "Print or save as PDF, with the solution" } }
-                </button>
-            </div>
             <h3>{ "Use this drawing" }</h3>
             <div class="verbs">
                 if panel.blanks != Blanks::None {
                     <button type="button" class="boxed" onclick={paper::copy_link_callback(shared, dispatch)}>{ "Copy the link to this worksheet" }</button>
+                } else if !panel.run.events.is_empty() {
+                    { text_button(dispatch, DrawMessage::Blanks(Blanks::All).into(), "boxed", html! { "Let me fill in the timestamps" }) }
                 }
                 { text_button(dispatch, LectureMessage::AddDrawing.into(), "boxed", html! { "Add it to your lecture" }) }
                 { text_button(dispatch, DrawMessage::Ask.into(), "boxed", html! { "Write a question about it" }) }
+            </div>
+            <h3>{ "Save as" }</h3>
+            <div class="verbs draw-forms">
+                for (form, name) in DrawingForm::ALL {
+                    <button type="button" onclick={paper::save_callback(shared, colours, form)}>{ name }</button>
+                }
+                <button type="button" onclick={Callback::from(|_: MouseEvent| paper::print())}>
+                    { if panel.blanks == Blanks::None { "Print or save as PDF" } else { "Print or save as PDF, with the solution" } }
+                </button>
             </div>
             { work::item_list(session, ItemKind::Drawing, dispatch) }
         </aside>

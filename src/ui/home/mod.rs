@@ -24,7 +24,7 @@ pub fn page(session: &Session, dispatch: &Callback<Input>) -> Html {
     let [intro, cards] = TEXT.with(Clone::clone).map(|element| element.map(|element| Html::VRef(element.into())));
     html! {
         <>
-            { header(session, &Page::Home.into(), html! {}, dispatch) }
+            { header(session, &Page::Home.into(), None, html! {}, dispatch) }
             <main class="home">
                 { intro }
                 <Cluster dispatch={dispatch.clone()} is_covered={session.view.panel != Panel::None} />

@@ -14,7 +14,6 @@ use crate::ui::browser::browser;
 use crate::ui::browser::browser::{listen, listen_in_phase};
 use crate::ui::canvas::animation::AnimationLoop;
 use crate::ui::canvas::motion::is_playing_to_question;
-use crate::ui::canvas::slides::SLIDES_ID;
 use crate::ui::canvas::{colours, export};
 use crate::ui::run_page::picture::sheet::PictureCanvas;
 use crate::ui::run_page::playground::LiveFrames;
@@ -76,8 +75,7 @@ pub fn add_listeners(link: &Scope<App>, session: &SharedSession) -> Vec<Listener
         let print_session = session.clone();
         listeners.push(listen(&window, "beforeprint", move |_| {
             // Without a print sheet the page is printed as it is.
-            let tools = tools::loaded().filter(|_| browser::element(SLIDES_ID).is_none());
-            let _ = tools.and_then(|tools| (tools.fill_print_sheet)(&print_session.borrow()));
+            let _ = tools::loaded().and_then(|tools| (tools.fill_print_sheet)(&print_session.borrow()));
         }));
         listeners.push(listen(&window, "afterprint", |_| export::remove_print_sheet()));
     }

@@ -3,6 +3,8 @@
 mod figure;
 mod page;
 
+pub use page::header_actions;
+
 use std::cell::Cell;
 use std::rc::Rc;
 
@@ -43,6 +45,14 @@ impl PartialEq for Props {
     fn eq(&self, _: &Props) -> bool {
         false
     }
+}
+
+/// The labs' texts, which are fetched on first use.
+pub(super) async fn lab_texts() -> Option<&'static LabTexts> {
+    if LAB_TEXTS.get().is_none() {
+        load_texts_and_styles().await?;
+    }
+    LAB_TEXTS.get()
 }
 
 async fn load_texts_and_styles() -> Option<()> {

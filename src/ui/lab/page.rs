@@ -6,14 +6,17 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::figure::{Drag, figure};
-use super::{NARROW_WINDOW_QUERY, understood_badge};
+use super::{LAB_TEXTS, NARROW_WINDOW_QUERY, understood_badge};
 use crate::lab::{Button, ButtonAction, ButtonGroup, LabTexts, Screen, Slider};
 use crate::paint::qr::full_screen_qr_code;
+use crate::scene::draw::glyph::GlyphKind;
 use crate::session::{HistoryMessage, Input, LabMessage, PresentMessage, Session, SessionMessage};
 use crate::ui::audience::screen;
 use crate::ui::browser::{address, browser, clipboard};
+use crate::ui::run_page::overlay::vote::card_class;
 use crate::ui::run_page::panels::share;
 use crate::ui::widgets::buttons::on_click_send;
+use crate::ui::widgets::icon::icon;
 
 /// The open laboratory.
 pub fn page(session: &Session, texts: &LabTexts, drag: &Rc<Drag>, dispatch: &Callback<Input>) -> Html {
@@ -43,10 +46,8 @@ pub fn page(session: &Session, texts: &LabTexts, drag: &Rc<Drag>, dispatch: &Cal
             <div class="lab-head">
                 <p><b>{ title }</b>{ understood_badge(texts, lab.kind.is_completed(badges)) }{ " " }{ screen.context_line.clone() }</p>
                 <h1>{ screen.headline.clone() }</h1>
-                <div>
-                    <button type="button" onclick={copy_link_callback(lab.link(), texts, dispatch)}>{ texts.get("copy") }</button>
-                    <button type="button" aria-pressed={is_presenting.to_string()} onclick={on_click_send(dispatch, LabMessage::TogglePresentation)}>{ texts.get("present") }</button>
-                </div>
+                // A presentation has no header.
+                if is_presenting { <div>{ header_actions(session, dispatch) }</div> }
             </div>
             <div class="lab-paper">
                 { figure(&screen.figure, screen.announcement.clone(), drag, dispatch) }
@@ -72,9 +73,23 @@ pub fn page(session: &Session, texts: &LabTexts, drag: &Rc<Drag>, dispatch: &Cal
     }
 }
 
-fn copy_link_callback(link: String, texts: &LabTexts, dispatch: &Callback<Input>) -> Callback<MouseEvent> {
-    let (dispatch, notice) = (dispatch.clone(), texts.nth("copied", 0));
-    Callback::from(move |_| clipboard::copy(browser::share_address() + &link, notice, &dispatch))
+/// The buttons that stand where a run has Share and Present.
+pub fn header_actions(session: &Session, dispatch: &Callback<Input>) -> Html {
+    let Some(lab) = &session.workspace.labs.open else { return Html::default() };
+    let link = lab.link();
+    let notify = dispatch.clone();
+    let on_copy = move |_| {
+        let notice = LAB_TEXTS.get().map_or("Copied the link.", |texts| texts.nth("copied", 0));
+        clipboard::copy(browser::share_address() + &link, notice, &notify);
+    };
+    html! {
+        <>
+            <button type="button" onclick={on_copy}>{ icon(GlyphKind::IconShare) }{ "Copy link" }</button>
+            <button type="button" aria-pressed={session.view.presenting.is_some().to_string()} onclick={on_click_send(dispatch, LabMessage::TogglePresentation)}>
+                { icon(GlyphKind::IconPresent) }{ "Present" }
+            </button>
+        </>
+    }
 }
 
 fn action_message(action: ButtonAction) -> Option<SessionMessage> {
@@ -126,18 +141,18 @@ fn button_group(index: usize, group: &ButtonGroup, dispatch: &Callback<Input>) -
 
 /// Buttons, keyed by their text, so that a focused element is never reused for a different button.
 fn buttons(buttons: &[Button], dispatch: &Callback<Input>) -> Html {
-    let button = |button: &Button| {
+    let button = |(index, button): (usize, &Button)| {
         let onclick = action_message(button.action.clone()).map(|message| on_click_send(dispatch, message));
         html! {
             <button key={button.text.clone()} type="button" class={classes!("l-button", button.class)} title={button.shortcut} aria-keyshortcuts={button.shortcut}
                 aria-pressed={button.pressed.map(|is_pressed| is_pressed.to_string())} aria-disabled={(button.action == ButtonAction::Disabled).then_some("true")} {onclick}>
-                <kbd aria-hidden="true">{ button.shortcut.unwrap_or_default() }</kbd>
+                <span class={classes!("answer-key", card_class(index))} aria-hidden="true"></span>
                 <b>{ button.text.clone() }</b>
                 for (class, note) in &button.notes { <small class={*class}>{ note.clone() }</small> }
             </button>
         }
     };
-    buttons.iter().map(button).collect()
+    buttons.iter().enumerate().map(button).collect()
 }
 
 fn slider(slider: &Slider, dispatch: &Callback<Input>) -> Html {

@@ -3,6 +3,7 @@
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
+use super::missed::class_summary;
 use crate::lesson::{FirstTry, Grade, Gradebook, Graded, GradedBeat, Row, RowState};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::route::Page;
@@ -14,6 +15,32 @@ use crate::ui::widgets::icon::icon;
 
 /// The columns that generated problems add.
 const PROBLEM_COLUMNS: [&str; 2] = ["Student ID", "Mistakes"];
+
+/// The columns of the class's table after the score. Each one appears only if some row has something to put in it.
+#[derive(Clone, Copy, PartialEq)]
+struct Columns {
+    has_tries: bool,
+    /// Whether each of the [`PROBLEM_COLUMNS`] appears.
+    problems: [bool; 2],
+}
+
+impl Columns {
+    fn of(gradebook: &Gradebook) -> Columns {
+        let graded = || gradebook.rows.iter().filter_map(Row::graded);
+        let is_filled = |column: usize| graded().any(|graded| !problem_cells(graded)[column].is_empty());
+        Columns { has_tries: graded().any(Graded::has_tries), problems: [0, 1].map(is_filled) }
+    }
+
+    /// Those of a row's cells for generated problems that appear.
+    fn shown<T>(self, cells: [T; 2]) -> impl Iterator<Item = T> {
+        cells.into_iter().zip(self.problems).filter_map(|(cell, is_shown)| is_shown.then_some(cell))
+    }
+
+    fn headings(self) -> Vec<&'static str> {
+        let tries: &[&str] = if self.has_tries { &["Correct on first try", "Tries"] } else { &[] };
+        tries.iter().copied().chain(self.shown(PROBLEM_COLUMNS)).collect()
+    }
+}
 
 pub fn page(gradebook: &Gradebook, dispatch: &Callback<Input>) -> Html {
     let (done, count) = (gradebook.rows.iter().filter(|row| row.waiting().is_none()).count(), gradebook.rows.len());
@@ -143,10 +170,12 @@ fn class_table(gradebook: &Gradebook) -> Html {
     let has_files = gradebook.rows.iter().any(|row| row.origin.is_some());
     let is_programming =
         gradebook.rows.iter().filter_map(Row::graded).map(|graded| graded.program.is_some()).min().unwrap_or(has_files);
-    let (noun, columns): (_, &[&str]) = match is_programming {
-        true if has_files => ("submission", &["Assignment", "Stages passed"]),
-        true => ("program", &["Assignment", "Stages passed"]),
-        false => ("link", &["Lesson", "Correct", "Correct on first try", "Tries"]),
+    let has_programs = gradebook.rows.iter().filter_map(Row::graded).any(|graded| graded.program.is_some());
+    let (noun, work_headings) = match is_programming {
+        true if has_files => ("submission", ["Assignment", "Stages passed"]),
+        true => ("program", ["Assignment", "Stages passed"]),
+        false if has_programs => ("link", ["Lesson or assignment", "Score"]),
+        false => ("link", ["Lesson", "Correct"]),
     };
     let problems = match problem_count {
         0 if submissions().next().is_none() => "No submissions were found.".to_owned(),
@@ -159,15 +188,16 @@ fn class_table(gradebook: &Gradebook) -> Html {
         1 => " 1 link is a duplicate, so it isn't listed separately.".to_owned(),
         count => format!(" {count} links are duplicates, so they aren't listed separately."),
     };
-    let extra_columns = if gradebook.has_generated_problems() { PROBLEM_COLUMNS.len() } else { 0 };
+    let columns = Columns::of(gradebook);
+    let headings = [&work_headings[..], &columns.headings()].concat();
     let row = |row: &Row| match &row.state {
         RowState::Graded(graded) => {
-            html! { <StudentRow graded={graded.clone()} name={shown_name(row)} remarks={row.remarks()} has_tries={!is_programming} {extra_columns} /> }
+            html! { <StudentRow graded={graded.clone()} name={shown_name(row)} remarks={row.remarks()} {columns} /> }
         }
         RowState::Problem(problem) => html! {
             <tr class={classes!(row.is_submission().then_some("is-unread"))}>
                 <th scope="row">if row.is_submission() { { icon(GlyphKind::IconClose) } }{ shown_name(row) }</th>
-                <td colspan={(columns.len() + extra_columns).to_string()}>{ format!("Not graded: {problem}.") }{ remark_lines(&row.remarks()) }</td>
+                <td colspan={headings.len().to_string()}>{ format!("Not graded: {problem}.") }{ remark_lines(&row.remarks()) }</td>
             </tr>
         },
         RowState::Waiting(_) => html! {},
@@ -177,10 +207,10 @@ fn class_table(gradebook: &Gradebook) -> Html {
             <h2>{ format!("{} submitted", submissions().count()) }</h2>
             <p role="status">{ problems }{ repeats }</p>
             { grading_warnings(gradebook) }
-            <table class="class">
+            { class_summary(&gradebook.summary()) }
+            <table class="class" aria-label="Students">
                 <thead><tr>
-                    for heading in ["Name"].iter().chain(columns) { <th scope="col">{ *heading }</th> }
-                    for heading in &PROBLEM_COLUMNS[..extra_columns] { <th scope="col">{ *heading }</th> }
+                    for heading in ["Name"].iter().chain(&headings) { <th scope="col">{ *heading }</th> }
                 </tr></thead>
                 <tbody>{ for gradebook.rows.iter().map(row) }</tbody>
             </table>
@@ -215,18 +245,18 @@ struct StudentProps {
     graded: Graded,
     name: String,
     remarks: Vec<String>,
-    has_tries: bool,
-    extra_columns: usize,
+    columns: Columns,
 }
 
 /// A student's totals. The answers are only drawn on request, because a large class has a great many of them.
 #[function_component]
-fn StudentRow(StudentProps { graded, name, remarks, has_tries, extra_columns }: &StudentProps) -> Html {
+fn StudentRow(StudentProps { graded, name, remarks, columns }: &StudentProps) -> Html {
     let is_open = use_state(|| false);
     let toggled = is_open.clone();
     let onclick = Callback::from(move |_: MouseEvent| toggled.set(!*toggled));
     let report = &graded.report;
     let (right_at_first, tries) = match graded.first_try_totals() {
+        _ if graded.program.is_some() => Default::default(),
         Some((right, tries)) => (format!("{right} of {}", report.beats.len()), tries.to_string()),
         None => ("unknown".to_owned(), "unknown".to_owned()),
     };
@@ -242,10 +272,10 @@ fn StudentRow(StudentProps { graded, name, remarks, has_tries, extra_columns }: 
                     { warning_count(graded) }
                 </td>
                 <td>{ format!("{} of {}", report.right, report.beats.len()) }</td>
-                if *has_tries { <td>{ right_at_first }</td><td>{ tries }</td> }
-                for text in problem_cells(graded).into_iter().take(*extra_columns) { <td class="wraps">{ text }</td> }
+                if columns.has_tries { <td>{ right_at_first }</td><td>{ tries }</td> }
+                for text in columns.shown(problem_cells(graded)) { <td class="wraps">{ text }</td> }
             </tr>
-            if *is_open { <tr><td colspan={(5 + extra_columns).to_string()}>{ answers(graded) }</td></tr> }
+            if *is_open { <tr><td colspan={(3 + columns.headings().len()).to_string()}>{ answers(graded) }</td></tr> }
         </>
     }
 }

@@ -2,8 +2,13 @@
 
 mod beat;
 pub mod gradebook;
+mod missed;
 mod idea;
 pub mod lectures;
+pub mod preview;
+mod slide_menu;
+mod slide_pictures;
+mod slide_row;
 mod parts;
 pub mod summary;
 

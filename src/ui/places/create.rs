@@ -13,6 +13,7 @@ use crate::ui::app::{App, AppMessage};
 use crate::ui::widgets::buttons::{on_follow_send, text_button};
 use crate::ui::widgets::fields::on_change;
 use crate::ui::work;
+use crate::ui::write::first_program_button;
 
 pub fn page(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
     let tile = |title: &'static str, text: &'static str, button: Html| {
@@ -24,8 +25,11 @@ pub fn page(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) ->
             { heading("Create", "Everything that you create here opens as a run that you can step through.", html! {}) }
             <div class="open-run">
                 <div class="cols">
-                    { tile("Write an algorithm", "Start from an example, run it, and let the checker look for bugs.", html! {
-                        <a class="boxed" href={WRITE_FRAGMENT} onclick={on_follow_send(dispatch, WriteMessage::Show)}>{ "Open the editor" }</a>
+                    { tile("Write an algorithm", "Learn the language in five minutes, or start from an example and let the checker look for bugs.", html! {
+                        <>
+                            <a class="boxed" href={WRITE_FRAGMENT} onclick={on_follow_send(dispatch, WriteMessage::Show)}>{ "Open the editor" }</a>
+                            { first_program_button(dispatch) }
+                        </>
                     }) }
                     { tile("Draw a run", "Sketch a diagram or a worksheet, and Orrery will compute the timestamps.", html! {
                         <a class="boxed" href={draw.query()} onclick={on_follow_send(dispatch, Input::Go(draw.clone()))}>{ "Start drawing" }</a>

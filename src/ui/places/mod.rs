@@ -34,16 +34,21 @@ pub fn page(app: &App, route: &Route, link: &Scope<App>, dispatch: &Callback<Inp
         Page::Assignment => assignment::page(&app.session, dispatch),
         Page::Lab => lab::page(&app.session, dispatch),
         Page::Teach => teach::page(session, link, dispatch),
-        Page::Lecture => lectures::page(session, link, dispatch),
+        Page::Lecture => lectures::page(&app.session, link, dispatch),
         Page::Grades => gradebook::page(&session.workspace.learning.submissions, dispatch),
         Page::Sheet => sheet::page(session, link, dispatch),
         Page::StudentId => sheet::student_page(session, dispatch),
         Page::Create => create::page(session, link, dispatch),
         Page::Draw => draw::page(session, (&app.session, &app.palette.colours), dispatch),
     };
+
+    // A teacher's draft of an assignment belongs to Teach.
+    let is_author = session.workspace.assignments.open.as_ref().is_some_and(|desk| desk.solution.is_author);
+    let place = if route.page == Page::Assignment && is_author { Page::Teach.place() } else { None };
+    let actions = if route.page == Page::Lab { lab::header_actions(session, dispatch) } else { Html::default() };
     html! {
         <>
-            { header(session, route, html! {}, dispatch) }
+            { header(session, route, place, actions, dispatch) }
             if let Some(tabs) = hub::above_page(session, route, dispatch) { { tabs } }
             // The key keeps one page from reusing the fields of another.
             <main key={route.page as usize} class="page">{ contents }</main>
@@ -97,12 +102,19 @@ fn algorithm_choice(page: Page, chosen: Option<&str>, dispatch: &Callback<Input>
     html! {
         <select aria-label="Algorithm" data-now={chosen.unwrap_or_default().to_owned()} {onchange}>
             <option value="">{ if page == Page::Practice { "All algorithms" } else { "Choose an algorithm" } }</option>
-            for chapter in chapters() {
-                <optgroup label={chapter.title}>
-                    for id in chapter.algorithms { <option value={*id}>{ name_and_purpose(id).map_or(*id, |(name, _)| name) }</option> }
-                </optgroup>
-            }
+            { algorithm_options() }
         </select>
+    }
+}
+
+/// An option for each algorithm, grouped by chapter.
+pub fn algorithm_options() -> Html {
+    html! {
+        for chapter in chapters() {
+            <optgroup label={chapter.title}>
+                for id in chapter.algorithms { <option value={*id}>{ name_and_purpose(id).map_or(*id, |(name, _)| name) }</option> }
+            </optgroup>
+        }
     }
 }
 

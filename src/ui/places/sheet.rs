@@ -161,7 +161,7 @@ fn output(form: &SheetForm, link: &Scope<App>, dispatch: &Callback<Input>) -> Ht
                 }
             </div>
             <p class="sheet-status" role="status">{ status }</p>
-            if let Some(sheet) = first { <Preview {sheet} /> }
+            if let Some(sheet) = first { <Preview {sheet} is_double_sided={form.is_double_sided} /> }
         </div>
     }
 }
@@ -174,12 +174,13 @@ fn print_part(is_key: bool) {
 #[derive(PartialEq, Properties)]
 struct PreviewProps {
     sheet: Sheet,
+    is_double_sided: bool,
 }
 
 /// As a component, it is laid out again only when the sheet changes.
 #[function_component]
-fn Preview(PreviewProps { sheet }: &PreviewProps) -> Html {
-    let handout = Handout::of(std::slice::from_ref(sheet), false).ok();
+fn Preview(PreviewProps { sheet, is_double_sided }: &PreviewProps) -> Html {
+    let handout = Handout::of(std::slice::from_ref(sheet), *is_double_sided).ok();
     let pages = handout.and_then(|Handout { sheets, keys }| element(&(sheets + &keys), "")).map(Html::VRef);
     html! { <section class="sheet-preview" aria-label="Preview" tabindex="0">{ pages }</section> }
 }

@@ -35,6 +35,7 @@ pub fn page(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) ->
                         </div>
                     </div>
                     { super::sheet::tile(dispatch) }
+                    <h3 class="list-title">{ "Lessons to assign" }</h3>
                     if rows.is_empty() { { missing_list(session, "lessons") } } else { <ul class="rows">{ for rows }</ul> }
                 </section>
                 <div class="stacked-columns">

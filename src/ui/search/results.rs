@@ -144,10 +144,12 @@ pub fn needs_no_run(command: &Input) -> bool {
         Input::Go(_)
         | Input::Problem(_)
         | Input::Assignment(_)
+        | Input::Editor(_)
         | Input::Work(_)
         | Input::Lesson(_)
         | Input::Challenge(_)
         | Input::Draw(_)
+        | Input::FirstProgram(_)
         | Input::Read(_) => true,
         Input::Lab(message) => !matches!(message, LabMessage::TooLate(_)),
         Input::Panel(message) => {

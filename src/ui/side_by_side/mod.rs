@@ -177,7 +177,8 @@ impl Component for SideBySide {
             Message::Repaint => {
                 self.pictures.canvases.invalidate();
                 self.paint(ctx);
-                return false;
+                // A slide has no canvas, and is laid out for the window when it is rendered.
+                return self.lecture_step.is_some();
             }
         }
         true
@@ -194,6 +195,7 @@ impl Component for SideBySide {
                 if let Some(page) = &self.page {
                     <div class="own-page sbs" inert={session.view.panel != Panel::None}>{
                         match page {
+                            Page::Comparison(viewer) if self.lecture_step.is_some() => page::slide(&frame, viewer),
                             Page::Comparison(viewer) => page::comparison(&frame, viewer, &self.pictures),
                             Page::List(error) => page::list(&frame, error.as_ref()),
                         }

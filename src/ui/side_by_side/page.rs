@@ -5,7 +5,9 @@ use yew::prelude::*;
 
 use super::picture::{Pictures, STAGE_ID};
 use super::{HEADING_ID, Message};
-use crate::scene::draw::glyph::GlyphKind;
+use crate::deck;
+use crate::paint::colours::Colours;
+use crate::paint::svg::SvgOptions;
 use crate::session::{Input, Shown, SideBySideCommand};
 use crate::side_by_side::builtin::{self, Builtin};
 use crate::side_by_side::error::ComparisonError;
@@ -13,11 +15,15 @@ use crate::side_by_side::link::LIST_ID;
 use crate::side_by_side::report::{Report, Status};
 use crate::side_by_side::viewer::{Viewer, ViewerMessage};
 use crate::ui::browser::browser;
+use crate::ui::canvas::export::svg_node;
 use crate::ui::own_page::{self, Playback};
 use crate::ui::widgets::icon::icon;
 
 /// Up to this many notes are shown without a click.
 const MAX_OPEN_NOTES: usize = 2;
+
+/// The height of a slide's title and the lecture's progress bar, px. `static/lecture.css` has the same.
+const SLIDE_FRAME_HEIGHT: f32 = 56.0;
 
 /// What every part of the page needs.
 pub struct Frame<'a> {
@@ -76,9 +82,6 @@ pub fn comparison(frame: &Frame<'_>, viewer: &Viewer, pictures: &Pictures) -> Ht
         }
     };
     let reports = comparison.reports(viewer.step());
-    let spoken = |side: usize| {
-        format!("{}: {} {}.", comparison.sides[side].name(), reports[side].headline, reports[side].outcome)
-    };
     let on_seek = frame.send.reform(|event: MouseEvent| Message::ClickAt(event.offset_x() as f32));
     html! {
         <>
@@ -92,11 +95,51 @@ pub fn comparison(frame: &Frame<'_>, viewer: &Viewer, pictures: &Pictures) -> Ht
                     { controls(frame, viewer) }
                 </div>
                 // No one could follow two sentences for each step that goes by.
-                <p class="unseen" role="status">if !viewer.is_playing { { format!("{} {}", spoken(0), spoken(1)) } }</p>
+                <p class="unseen" role="status">if !viewer.is_playing { { spoken(viewer, &reports) } }</p>
                 { explanation(viewer) }
             </main>
         </>
     }
+}
+
+/// The comparison as a slide of the lecture that is being given. The lecture shows the title above it.
+pub fn slide(frame: &Frame<'_>, viewer: &Viewer) -> Html {
+    let comparison = &viewer.comparison;
+    let text = spoken(viewer, &comparison.reports(viewer.step()));
+    let options = SvgOptions { title: &text, ..SvgOptions::default() };
+    let picture = svg_node(
+        &deck::comparison::picture(viewer, slide_size()),
+        &Colours::of(frame.shown.view.looks.theme),
+        &options,
+    );
+    html! {
+        <main id={STAGE_ID} class="sbs-stage is-slide">
+            <h1 id={HEADING_ID} class="unseen" tabindex="-1">{ &comparison.title }</h1>
+            <div>{ picture.map(Html::VRef) }</div>
+            { controls(frame, viewer) }
+            <p class="unseen" role="status">if !viewer.is_playing { { text } }</p>
+        </main>
+    }
+}
+
+/// The size at which a slide is laid out. It has the shape of the window's free part, and about the size of a page.
+fn slide_size() -> (f32, f32) {
+    let root = browser::document().and_then(|page| page.document_element());
+    let (width, height) =
+        root.map_or(deck::page::PAGE_SIZE, |root| (root.client_width() as f32, root.client_height() as f32));
+    let height = (height - SLIDE_FRAME_HEIGHT).max(1.0);
+    let zoom =
+        (width / deck::page::PAGE_SIZE.0).min((height / (deck::page::PAGE_SIZE.1 - SLIDE_FRAME_HEIGHT)).max(1.0));
+    (width / zoom, height / zoom)
+}
+
+/// Both runs at the current step, for screen readers.
+fn spoken(viewer: &Viewer, reports: &[Report; 2]) -> String {
+    let sides = viewer.comparison.sides.iter().zip(reports);
+    sides
+        .map(|(side, report)| format!("{}: {} {}.", side.name(), report.headline, report.outcome))
+        .collect::<Vec<_>>()
+        .join(" ")
 }
 
 fn header(frame: &Frame<'_>, has_link: bool) -> Html {
@@ -142,11 +185,11 @@ fn run(
         let piece = |(piece, is_name): (&str, bool)| html! { if is_name { <b translate="no">{ piece.to_owned() }</b> } else { { piece.to_owned() } } };
         split_names(text, &names).into_iter().map(piece).collect()
     };
-    let (class, glyph) = match report.status {
-        Status::Holds => ("is-good", GlyphKind::IconTick),
-        Status::Waiting => ("is-waiting", GlyphKind::IconDelay),
-        Status::Blocked => ("is-blocked", GlyphKind::IconLock),
-        Status::Violated => ("is-bad", GlyphKind::Violation),
+    let class = match report.status {
+        Status::Holds => "is-good",
+        Status::Waiting => "is-waiting",
+        Status::Blocked => "is-blocked",
+        Status::Violated => "is-bad",
     };
     let is_earlier = report.narrated_at < viewer.step().at;
     html! {
@@ -156,7 +199,7 @@ fn run(
                     <h2>{ name.clone() }</h2>
                     <button type="button" class="boxed" aria-label={format!("Open run: {name}")} onclick={frame.send.reform(move |_| Message::OpenAlone(index))}>{ "Open run" }</button>
                 </div>
-                <p class={classes!("sbs-outcome", class)}>{ icon(glyph) }{ &report.outcome }</p>
+                <p class={classes!("sbs-outcome", class)}>{ icon(report.status.glyph()) }{ &report.outcome }</p>
                 <p class="sbs-detail">{ marked(&report.detail) }</p>
                 <dl>for (label, value) in report.figures.iter() { <div><dt>{ label }</dt><dd>{ value }</dd></div> }</dl>
                 if !is_earlier { <p class="sbs-reason">{ marked(&report.reason) }</p> }

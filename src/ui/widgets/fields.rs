@@ -18,20 +18,37 @@ pub fn on_change<M: Into<Input>>(
 
 /// A collapsible group, with `extra_content` under its fields.
 pub fn group(view: &GroupView, dispatch: &Callback<Input>, open: bool, extra_content: Html) -> Html {
-    let refusal = view.acts.first().and_then(|action| action.refused.clone());
     html! {
         <details key={view.name} class="fold" {open}>
             <summary><b>{ view.name }</b><span>{ view.state.clone() }</span></summary>
             if !view.hint.is_empty() { <p class="hint">{ view.hint }</p> }
             { fields(&view.fields, dispatch) }
             { extra_content }
-            if !view.acts.is_empty() {
-                <div class="verbs">
-                    for action in view.acts.iter() { { action_button(action, dispatch) } }
-                </div>
-                if let Some(refusal) = refusal { <p class="hint">{ refusal }</p> }
-            }
+            { actions(view, dispatch) }
         </details>
+    }
+}
+
+/// A group that is always open: what it does on one side, and its controls on the other.
+pub fn row(view: &GroupView, dispatch: &Callback<Input>) -> Html {
+    html! {
+        <div key={view.name} class="form-row" role="group" aria-label={view.name}>
+            <div>
+                <h3>{ view.name }<span>{ view.state.clone() }</span></h3>
+                if !view.hint.is_empty() { <p class="hint">{ view.hint }</p> }
+            </div>
+            <div>{ fields(&view.fields, dispatch) }{ actions(view, dispatch) }</div>
+        </div>
+    }
+}
+
+fn actions(view: &GroupView, dispatch: &Callback<Input>) -> Html {
+    let refusal = view.acts.first().and_then(|action| action.refused.clone());
+    html! {
+        if !view.acts.is_empty() {
+            <div class="verbs">for action in view.acts.iter() { { action_button(action, dispatch) } }</div>
+            if let Some(refusal) = refusal { <p class="hint">{ refusal }</p> }
+        }
     }
 }
 

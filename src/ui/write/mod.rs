@@ -1,19 +1,20 @@
 //! Write: a program at the left, and at the right its run as it is watched, which follows each change.
 
 mod editor;
+mod first_program;
 mod reference;
 mod run;
 mod scenarios;
 mod start;
 
 pub use editor::{EditAction, Editor};
-pub use reference::Reference;
+pub use first_program::first_program_button;
+pub use reference::{Reference, inline};
 pub use run::{mark_program_events, watch_parts};
 
 use yew::prelude::*;
 
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::write::view::EditorView;
 use crate::session::{Input, WorkMessage, WriteMessage, WriteView};
 use crate::ui::app::App;
 use crate::ui::widgets::buttons::on_click_send;
@@ -24,6 +25,7 @@ pub fn program_editor(app: &App, dispatch: &Callback<Input>) -> Option<Html> {
     let session = app.session.borrow();
     let view = run::visible_write_view(&session)?;
     let foot = footer(&view, dispatch);
+    let step = first_program::step(&view, dispatch);
     // This is always one node. Otherwise Yew would rebuild the editor when it appears, and the editor would lose focus.
     let controls = if view.is_choosing_program { Html::default() } else { scenarios::controls(&session, dispatch) };
     let send = dispatch.clone();
@@ -40,7 +42,8 @@ pub fn program_editor(app: &App, dispatch: &Callback<Input>) -> Option<Html> {
     });
     Some(html! {
         <section key="script" class="script" aria-label="Program">
-            <Editor view={EditorView::from(view)} is_read_only=false {on_action} />
+            { step }
+            <Editor view={session.workspace.writing.editor_view(view, &session)} command={session.editor_command.take()} {on_action} />
             { controls }
             { foot }
         </section>

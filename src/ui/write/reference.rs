@@ -87,7 +87,7 @@ fn block(text: &str) -> Html {
 }
 
 /// Sets code in its own font, and leaves out emphasis and the addresses of links.
-fn inline(text: &str) -> Html {
+pub fn inline(text: &str) -> Html {
     let piece = |(index, piece): (usize, &str)| {
         let piece = piece.replace("\\|", "|");
         let mut parts = piece.split("](");

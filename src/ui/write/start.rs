@@ -4,6 +4,7 @@
 use yew::prelude::*;
 
 use super::editor::EDITOR_ID;
+use super::first_program::first_program_button;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::write::lines::run_thumbnail;
 use crate::session::{
@@ -40,6 +41,7 @@ pub fn program_list(session: &Session, dispatch: &Callback<Input>) -> Html {
     };
     html! {
         <div key="programs" class="programs">
+            <p class="language-offer">{ "New to the language? It takes five minutes to learn." }{ first_program_button(dispatch) }</p>
             if !stored.list.is_empty() {
                 <h2>{ "Your programs" }</h2>
                 <ul>{ for ItemList::of(session, ItemKind::Program).rows.into_iter().enumerate().map(own_program) }</ul>

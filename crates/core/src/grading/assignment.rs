@@ -29,6 +29,8 @@ pub struct Assignment {
     pub title: String,
     /// The paragraphs of the task.
     pub task: Vec<String>,
+    /// The teacher's hints, in the order in which a student gets them.
+    pub hints: Vec<String>,
     /// The processes and the assumptions, in sentences.
     pub system: String,
     pub requests: Vec<Signature>,
@@ -91,6 +93,7 @@ impl Assignment {
             id: specification.id.clone(),
             title: specification.definition.name.clone(),
             task: specification.task.clone(),
+            hints: specification.hints.clone(),
             system: describe_system(&specification),
             requests: specification.declared_as(true).map(signature).collect(),
             indications: specification.declared_as(false).map(signature).collect(),

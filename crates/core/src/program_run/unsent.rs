@@ -52,9 +52,9 @@ impl UnsentMessages {
 fn fix_for(text: &str, skipped: &SkippedSend) -> Option<String> {
     // Find the statement, which ends with its line.
     let lines = tokenise(text, &mut Vec::new());
-    let statement = lines.iter().find_map(|line| {
+    let (has_own_line, statement) = lines.iter().find_map(|line| {
         let start = line.tokens.iter().position(|(_, location)| *location == skipped.location)?;
-        line.tokens.get(start..)
+        Some((start == 0, line.tokens.get(start..)?))
     })?;
     let to = statement.iter().rposition(|(token, _)| *token == Token::Name("to"))?;
 
@@ -64,7 +64,11 @@ fn fix_for(text: &str, skipped: &SkippedSend) -> Option<String> {
         [(Token::Name(receiver), _)] => {
             let test = if skipped.is_to_collection { format!("me in {receiver}") } else { format!("{receiver} == me") };
             let start = source_between(text, [skipped.location, statement[to].1]);
-            format!("add “if {test}: {start} myself” after that statement")
+            if has_own_line {
+                format!("add “if {test}: {start} myself” after that statement")
+            } else {
+                format!("move the “send” to an indented line of its own, and add “if {test}: {start} myself” below it")
+            }
         }
         _ => "test whether “me” is a receiver, and send the message “to myself” in that case".to_owned(),
     })

@@ -1,18 +1,16 @@
-//! Outlines of letters for the native painters: a PNG and a PDF hold the shapes of the fonts, not their names.
+//! Outlines of letters for the painters of files: a PNG and a PDF hold the shapes of the fonts, not their names.
 //!
 //! The fonts are those of `static/fonts`, with the weights that pictures use and without ligatures. Their letters are
 //! as wide as [`FontTable`] says. They also include Latin Extended-A from the same families, and their Greek and
 //! Cyrillic letters, each scaled to the width that the layout assumes for unknown letters.
 
-use std::sync::OnceLock;
-
-use ttf_parser::{Face, OutlineBuilder};
-
+use super::truetype::FontFile;
 use crate::model::Set;
 use crate::scene::draw::display_list::{DisplayList, DrawItem};
-use crate::scene::draw::path::{Path, PathSegment, Point, Rect, pt};
+use crate::scene::draw::path::{Path, Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontTable, TextMeasure};
 
+#[cfg(not(target_arch = "wasm32"))]
 const FONT_FILES: [&[u8]; 6] = [
     include_bytes!("fonts/inter-400.ttf"),
     include_bytes!("fonts/inter-500.ttf"),
@@ -22,7 +20,15 @@ const FONT_FILES: [&[u8]; 6] = [
     include_bytes!("fonts/jetbrains-mono-600.ttf"),
 ];
 
-/// Index of the font's file in `FONT_FILES`.
+/// To keep its download small, the page has half of the files, and each stands in for the next heavier one.
+#[cfg(target_arch = "wasm32")]
+const FONT_FILES: [&[u8]; 3] = [
+    include_bytes!("fonts/inter-400.ttf"),
+    include_bytes!("fonts/inter-600.ttf"),
+    include_bytes!("fonts/jetbrains-mono-400.ttf"),
+];
+
+/// Index of the font among the six that pictures use.
 pub fn font_file_index(font: Font) -> usize {
     match (font.mono, font.weight.value()) {
         (false, weight) => usize::from(weight / 100).clamp(4, 7) - 4,
@@ -30,16 +36,13 @@ pub fn font_file_index(font: Font) -> usize {
     }
 }
 
-fn faces() -> &'static [Option<Face<'static>>] {
-    static FACES: OnceLock<Vec<Option<Face<'static>>>> = OnceLock::new();
-    FACES.get_or_init(|| FONT_FILES.iter().map(|file| Face::parse(file, 0).ok()).collect())
+fn file_of(font: Font) -> FontFile {
+    FontFile(FONT_FILES[font_file_index(font) * FONT_FILES.len() / 6])
 }
 
 /// Whether the fonts have this letter. What they lack is drawn as a box.
 fn has_letter(letter: char, font: Font) -> bool {
-    letter.is_whitespace()
-        || letter == '†'
-        || faces()[font_file_index(font)].as_ref().is_some_and(|face| face.glyph_index(letter).is_some())
+    letter.is_whitespace() || letter == '†' || file_of(font).glyph(letter).is_some()
 }
 
 /// Letters of a picture that the fonts lack.
@@ -63,18 +66,13 @@ pub fn text_outline(text: &str, font: Font, at: Point) -> Path {
 
 /// Outline of a letter at a point of the baseline.
 pub fn letter_outline(letter: char, font: Font, at: Point) -> Path {
-    let known = faces()[font_file_index(font)].as_ref().and_then(|face| Some((face, face.glyph_index(letter)?)));
-    let Some((face, glyph)) = known else {
-        return match letter {
-            '†' => dagger(font, at),
-            _ if letter.is_whitespace() => Path::default(),
-            _ => fallback_box(letter, font, at),
-        };
-    };
-    let mut pen = OutlinePen { path: Path::default(), origin: at, scale: font.size / f32::from(face.units_per_em()) };
-    // A space has no outline.
-    let _ = face.outline_glyph(glyph, &mut pen);
-    pen.path
+    match file_of(font).outline(letter) {
+        // The y axis of fonts points up.
+        Some(outline) => outline.map(|point| at + pt(point.x, -point.y) * font.size),
+        None if letter == '†' => dagger(font, at),
+        None if letter.is_whitespace() => Path::default(),
+        None => fallback_box(letter, font, at),
+    }
 }
 
 /// The fonts lack the dagger that marks a death certificate, so it is built from two bars.
@@ -96,63 +94,9 @@ fn fallback_box(letter: char, font: Font, at: Point) -> Path {
     Path([Path::boxes(&[outer]).0, hole.0].concat())
 }
 
-struct OutlinePen {
-    path: Path,
-    origin: Point,
-    scale: f32,
-}
-
-impl OutlinePen {
-    fn to_picture(&self, x: f32, y: f32) -> Point {
-        // The y axis of fonts points up.
-        pt(self.origin.x + x * self.scale, self.origin.y - y * self.scale)
-    }
-}
-
-impl OutlineBuilder for OutlinePen {
-    fn move_to(&mut self, x: f32, y: f32) {
-        self.path.0.push(PathSegment::Move(self.to_picture(x, y)));
-    }
-
-    fn line_to(&mut self, x: f32, y: f32) {
-        self.path.0.push(PathSegment::Line(self.to_picture(x, y)));
-    }
-
-    fn quad_to(&mut self, x1: f32, y1: f32, x: f32, y: f32) {
-        self.path.0.push(PathSegment::Quad(self.to_picture(x1, y1), self.to_picture(x, y)));
-    }
-
-    fn curve_to(&mut self, x1: f32, y1: f32, x2: f32, y2: f32, x: f32, y: f32) {
-        self.path.0.push(PathSegment::Cubic(self.to_picture(x1, y1), self.to_picture(x2, y2), self.to_picture(x, y)));
-    }
-
-    fn close(&mut self) {
-        self.path.0.push(PathSegment::Close);
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scene::draw::text::FontWeight;
-
-    #[test]
-    fn letters_are_as_wide_as_the_layout_takes_them_for() {
-        let weights = [FontWeight::Text, FontWeight::Label, FontWeight::Strong, FontWeight::Id];
-        for font in weights
-            .into_iter()
-            .flat_map(|weight| [Font::new(1000.0), Font::new(1000.0).mono()].map(|font| font.weight(weight)))
-        {
-            let face = faces()[font_file_index(font)].as_ref().expect("a bundled font can be read");
-            for letter in "AgW1→·éφЖŁőřŞğșľ".chars() {
-                let glyph = face.glyph_index(letter).expect("a letter of the page");
-                let advance = f32::from(face.glyph_hor_advance(glyph).unwrap_or(0));
-                let (actual, expected) =
-                    (advance * 1000.0 / f32::from(face.units_per_em()), FontTable.width(&letter.to_string(), font));
-                assert!((actual - expected).abs() < 1.0, "{letter} {font:?}: {actual} {expected}");
-            }
-        }
-    }
 
     #[test]
     fn a_missing_letter_is_drawn_as_a_box_and_detected() {

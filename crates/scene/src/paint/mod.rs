@@ -1,11 +1,17 @@
 //! Painters: a display list on a canvas, as SVG, PNG or PDF.
 //!
 //! All walk the same list in the same order and decide nothing: geometry and colours come from the scene. The browser
-//! has a canvas for pixels and a printer for paper, so what writes PNG and PDF is no part of the page.
+//! has a canvas for pixels, so what writes PNG is no part of the page.
 
 pub mod colours;
+mod flat;
+pub mod letters;
+pub mod pdf;
+mod pdf_file;
+pub(crate) mod pdf_pages;
 pub mod qr;
 pub mod svg;
+mod truetype;
 pub(crate) mod variables;
 pub mod webm;
 
@@ -14,12 +20,6 @@ pub mod canvas;
 #[cfg(target_arch = "wasm32")]
 mod pen;
 
-#[cfg(not(target_arch = "wasm32"))]
-mod flat;
-#[cfg(not(target_arch = "wasm32"))]
-pub mod letters;
-#[cfg(not(target_arch = "wasm32"))]
-pub mod pdf;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod png;
 

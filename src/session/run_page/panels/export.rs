@@ -44,17 +44,17 @@ pub enum ExportColours {
 }
 
 const CONTENT_LABELS: [&str; 2] = ["with the state table", "without the state table"];
-const COLOUR_LABELS: [&str; 4] = ["light", "dark", "projector", "grayscale, for print"];
+const COLOUR_LABELS: [&str; 4] = ["Light", "Dark", "Projector", "Grayscale"];
 
 const SHARPNESS_LABELS: [&str; 3] = ["1×", "2×", "3×"];
 
 /// Preset sizes: label, width and height in px.
 const SIZE_PRESETS: [(&str, u32, u32); 5] = [
-    ("text column", 1046, 640),
-    ("slide (16:9)", 1280, 720),
-    ("slide (4:3)", 1024, 768),
-    ("full screen", 1920, 1080),
-    ("landscape page", 1120, 760),
+    ("Text column", 1046, 640),
+    ("Slide (16:9)", 1280, 720),
+    ("Slide (4:3)", 1024, 768),
+    ("Full screen", 1920, 1080),
+    ("Landscape page", 1120, 760),
 ];
 
 /// Range of width and height, px. Smaller pictures show nothing; larger ones exceed a canvas at the highest sharpness.
@@ -135,65 +135,30 @@ pub(crate) fn figure_fields(shown: &Shown) -> Vec<FieldView> {
     let options = &shown.view.picture;
     let format = SIZE_PRESETS.iter().position(|format| (format.1, format.2) == (options.width, options.height));
     let mut formats: Vec<String> = SIZE_PRESETS.iter().map(|format| format.0.to_owned()).collect();
-    formats.push("other".to_owned());
+    formats.push("Other".to_owned());
     let field_id = FieldId::Figure;
     let ink = match options.ink {
         ExportColours::Theme(theme) => theme as usize,
         ExportColours::Greys => 3,
     };
-    let no_yes = ["no", "yes"];
-    let content = usize::from(shown.view.exports_tools_view);
+    let choice = |name: &str, field: ExportField, options: &[&str], chosen: usize| {
+        choice_field(name, "", field_id(field), to_strings(options), chosen)
+    };
+    let switch = |name: &str, field: ExportField, is_on: bool| choice(name, field, &["no", "yes"], is_on.into());
     vec![
-        choice_field(
-            "content",
-            "what the image includes",
-            field_id(ExportField::Views),
-            to_strings(&CONTENT_LABELS),
-            content,
-        ),
-        choice_field(
-            "colors",
-            "symbols differ in shape as well as color",
-            field_id(ExportField::Ink),
-            to_strings(&COLOUR_LABELS),
-            ink,
-        ),
-        choice_field(
-            "size",
-            "depends on where you'll use the image",
-            field_id(ExportField::Format),
-            formats,
-            format.unwrap_or(SIZE_PRESETS.len()),
-        ),
-        number_field("width", "in pixels (200 to 4000)", field_id(ExportField::Width), i64::from(options.width), 0),
-        number_field("height", "in pixels (200 to 4000)", field_id(ExportField::Height), i64::from(options.height), 0),
-        choice_field(
-            "resolution",
-            "for PNG and video",
-            field_id(ExportField::Sharpness),
-            to_strings(&SHARPNESS_LABELS),
+        choice("Colors", ExportField::Ink, &COLOUR_LABELS, ink),
+        choice_field("Size", "", field_id(ExportField::Format), formats, format.unwrap_or(SIZE_PRESETS.len())),
+        number_field("Width", "", field_id(ExportField::Width), i64::from(options.width), 0),
+        number_field("Height", "", field_id(ExportField::Height), i64::from(options.height), 0),
+        switch("Title and step", ExportField::Words, options.words),
+        switch("Legend", ExportField::Legend, options.legend),
+        choice("State table", ExportField::Views, &CONTENT_LABELS, shown.view.exports_tools_view.into()),
+        switch("Transparent background", ExportField::Ground, options.clear),
+        choice(
+            "Resolution of PNG and video",
+            ExportField::Sharpness,
+            &SHARPNESS_LABELS,
             options.sharpness as usize - 1,
-        ),
-        choice_field(
-            "title and step",
-            "above the image",
-            field_id(ExportField::Words),
-            to_strings(&no_yes),
-            options.words.into(),
-        ),
-        choice_field(
-            "legend",
-            "below the image",
-            field_id(ExportField::Legend),
-            to_strings(&no_yes),
-            options.legend.into(),
-        ),
-        choice_field(
-            "background",
-            "behind the image",
-            field_id(ExportField::Ground),
-            to_strings(&["filled", "transparent"]),
-            options.clear.into(),
         ),
     ]
 }
@@ -203,15 +168,9 @@ pub(crate) fn film_fields(shown: &Shown) -> Vec<FieldView> {
     let (from, to) = film_range(shown);
     let field_id = FieldId::Figure;
     vec![
-        number_field("from step", "the first step of the video", field_id(ExportField::From), i64::from(from), 0),
-        number_field("to step", "the last step of the video", field_id(ExportField::To), i64::from(to), 0),
-        number_field(
-            "speed",
-            "events per second (0.1 to 60)",
-            field_id(ExportField::Pace),
-            i64::from(shown.view.picture.pace),
-            TWO_DECIMALS,
-        ),
+        number_field("From step", "", field_id(ExportField::From), i64::from(from), 0),
+        number_field("To step", "", field_id(ExportField::To), i64::from(to), 0),
+        number_field("Speed", "", field_id(ExportField::Pace), i64::from(shown.view.picture.pace), TWO_DECIMALS),
     ]
 }
 

@@ -16,8 +16,8 @@ use yew::prelude::*;
 
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::interfere::fault_form::{fault_form_groups, target_field};
-use crate::session::{Input, Panel, PanelMessage, Session, Shown};
-use crate::ui::app::{App, AppMessage, SharedSession};
+use crate::session::{DeckSource, Input, Panel, PanelMessage, Session, Shown, SpeakerMessage};
+use crate::ui::app::{App, SharedSession};
 use crate::ui::canvas::export;
 use crate::ui::run_page::drawer;
 use crate::ui::search;
@@ -54,9 +54,10 @@ pub fn panel(
         Panel::Keys => ("Keyboard shortcuts", keys::panel(session, link, uses_single_keys, shows_all_keys)),
         Panel::Exercise => ("Write a question", exercise::panel(session, dispatch)),
         Panel::Share => ("Share or save this run", share::panel(session, shared, link)),
-        Panel::Picture => {
-            ("Export or print", html! { <>{ export::panel(visible, link, film_progress) }{ slides_section(link) }</> })
-        }
+        Panel::Picture => (
+            "Export or print",
+            html! { <>{ slides_section(dispatch) }{ export::panel(visible, link, film_progress) }</> },
+        ),
         Panel::Legend => ("Legend", legend::legend_panel(session)),
     };
     let wide = matches!(session.view.panel, Panel::Card | Panel::Interfere | Panel::Legend);
@@ -107,12 +108,12 @@ pub fn result(app: &App, dispatch: &Callback<Input>) -> Option<Html> {
     })
 }
 
-fn slides_section(link: &Scope<App>) -> Html {
+fn slides_section(dispatch: &Callback<Input>) -> Html {
+    let onclick = on_click_send(dispatch, Input::Speaker(SpeakerMessage::Preview(Some(DeckSource::Run))));
     html! {
-        <div class="output">
-            <h3>{ "Slides" }</h3>
-            <p class="hint">{ "Each key event gets one 16:9 page, and the layout stays the same from page to page. In the print dialog, choose “Save as PDF.”" }</p>
-            <div class="verbs"><button type="button" class="boxed" onclick={link.callback(|_| AppMessage::PrintSlides)}>{ "Save the slides as a PDF" }</button></div>
+        <div class="slides-export">
+            <p>{ "Each key event can have its own 16:9 slide." }</p>
+            <button type="button" class="boxed" {onclick}>{ icon(GlyphKind::IconPresent) }{ "Save the slides as a PDF" }</button>
         </div>
     }
 }
@@ -122,9 +123,7 @@ fn fault_forms(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     html! {
         <div class="interfere">
             { fields::fields(&[target_field(shown)], dispatch) }
-            <div class="folds">
-                for group in fault_form_groups(shown).iter() { { fields::group(group, dispatch, true, html! {}) } }
-            </div>
+            for group in fault_form_groups(shown).iter() { { fields::row(group, dispatch) } }
         </div>
     }
 }

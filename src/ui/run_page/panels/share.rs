@@ -15,6 +15,7 @@ use crate::session::{ExerciseMessage, LectureMessage, Panel, PanelMessage, RunMe
 use crate::ui::app::{App, AppMessage, SharedSession};
 use crate::ui::browser::{address, browser, reach};
 use crate::ui::canvas::export;
+use crate::ui::places::{Choosing, file_button};
 use crate::ui::single_file::{self, Opens};
 use crate::ui::widgets::buttons::text_button;
 use crate::ui::widgets::icon::icon;
@@ -55,17 +56,28 @@ pub fn panel(session: &Session, shared: &SharedSession, link: &Scope<App>) -> Ht
                     { copy_field(link, "HTML to embed", "Copy the HTML", &iframe_html(session), false) }
                 </details>
             }
-            { text_button(&dispatch, LectureMessage::AddShown.into(), "boxed", html! { "Add to lecture" }) }
-            { text_button(&dispatch, PanelMessage::Show(Panel::Exercise).into(), "boxed", html! { "Write a question for others" }) }
-            <button type="button" class="boxed" onclick={link.callback(|_: MouseEvent| AppMessage::SaveRun)}>
-                { icon(GlyphKind::IconSave) }{ "Save as a file" }
-            </button>
-            { single_file::share_section(session, shared, &dispatch) }
-            { export::panel_button(&dispatch) }
-            <hr/>
-            { open_fields(link) }
+            { row("Teach", html! {
+                <div class="verbs">
+                    { text_button(&dispatch, LectureMessage::AddShown.into(), "boxed", html! { "Add to lecture" }) }
+                    { text_button(&dispatch, PanelMessage::Show(Panel::Exercise).into(), "boxed", html! { "Write a question for others" }) }
+                </div>
+            }) }
+            { row("Save", html! {
+                <div class="verbs">
+                    <button type="button" class="boxed" onclick={link.callback(|_: MouseEvent| AppMessage::SaveRun)}>
+                        { icon(GlyphKind::IconSave) }{ "Save as a file" }
+                    </button>
+                    { export::panel_button(&dispatch) }
+                    { single_file::share_section(session, shared, &dispatch) }
+                </div>
+            }) }
+            { row("Open", open_fields(link)) }
         </div>
     }
+}
+
+fn row(title: &'static str, controls: Html) -> Html {
+    html! { <div class="form-row"><h3>{ title }</h3><div>{ controls }</div></div> }
 }
 
 /// The link that sets the run's own questions as homework, if it has any.
@@ -217,22 +229,16 @@ fn iframe_html(session: &Session) -> String {
 
 /// Fields that open a run from a file or from pasted text.
 fn open_fields(link: &Scope<App>) -> Html {
-    let on_file_chosen = link.callback(|event: Event| {
-        let input = event.target_dyn_into::<HtmlInputElement>();
-        let file = input.and_then(|input| input.files()).and_then(|files| files.get(0));
-        AppMessage::OpenFile(file)
-    });
+    let on_file_chosen = link.callback(|files: Vec<_>| AppMessage::OpenFile(files.into_iter().next()));
     let on_paste = link.callback(|event: Event| {
         let text = browser::field_text(&event);
         AppMessage::Session(RunMessage::Open(text).into())
     });
     html! {
         <>
-            <label class="file"><span class="label">{ "Open a file (.orrery.json)" }</span>
-                <input type="file" accept=".json,application/json" onchange={on_file_chosen} />
-            </label>
+            <div class="verbs">{ file_button("Open a file (.orrery.json)", Choosing::OneFile, on_file_chosen) }</div>
             <label><span class="label">{ "Or paste a link or a file's text" }</span>
-                <textarea class="field mono" rows="3" onchange={on_paste} spellcheck="false" />
+                <textarea class="field mono" rows="2" onchange={on_paste} spellcheck="false" />
             </label>
         </>
     }

@@ -55,6 +55,8 @@ fn fix_for_operands(sign: &str, left: Type, right: Type) -> Option<&'static str>
     Some(match (sign, left, right) {
         ("+", Set | Map, Set | Map) => "join sets or maps with “|”",
         ("+", List, Set) => "convert the set with list(…)",
+        ("+", Set, List) => "write x | set(…), or x.add(element) for one tuple",
+        ("-", List, List) => "write [e for e in x if e not in y]",
         (_, Set, List) | (_, List, Set) => "convert the list with set(…)",
         ("+" | "|", Set, _) => "to add one element, write x.add(element)",
         ("-", Set, _) => "to leave out one element, put it in braces, as in others - {q}",

@@ -56,6 +56,10 @@ fn reword(text: &str, indications: &[String], errors: &mut Vec<ProgramError>) {
         let number = on_line[0].location.line;
         let source = text.lines().nth(usize::from(number).saturating_sub(1)).unwrap_or_default();
         let line = Line::new(source, number, &vocabulary);
+        if is_continuation(text, number) {
+            reworded.extend_from_slice(on_line);
+            continue;
+        }
 
         // A line's other errors usually follow from the habit, so they are reported only once it is fixed.
         match advice_for(&line, &on_line[0]) {
@@ -64,6 +68,23 @@ fn reword(text: &str, indications: &[String], errors: &mut Vec<ProgramError>) {
         }
     }
     *errors = reworded;
+}
+
+/// Whether this line begins inside parentheses or square brackets, where the patterns for whole lines don't apply.
+/// Braces don't count, because they may be meant as a block.
+fn is_continuation(text: &str, number: u16) -> bool {
+    let mut depth = 0u32;
+    for line in text.lines().take(usize::from(number).saturating_sub(1)) {
+        let outside_strings = line.split('"').step_by(2).flat_map(str::chars);
+        for letter in outside_strings.take_while(|letter| *letter != '#') {
+            match letter {
+                '(' | '[' => depth += 1,
+                ')' | ']' => depth = depth.saturating_sub(1),
+                _ => {}
+            }
+        }
+    }
+    depth > 0
 }
 
 fn advice_for(line: &Line<'_>, error: &ProgramError) -> Option<ProgramError> {
@@ -106,7 +127,8 @@ fn names_for(line: &Line<'_>, error: &ProgramError) -> &'static [(&'static str, 
 /// Adds advice to an error that follows `//`, which may be a division after all.
 fn possible_comment(line: &Line<'_>, error: &ProgramError) -> Option<ProgramError> {
     // A known correction is more likely to be right, and the editor offers it.
-    if error.correction().is_some() || !line.matches("// … @ANY", error.location) {
+    let is_division = line.matches("// NUMBER", error.location);
+    if error.correction().is_some() || is_division || !line.matches("// … @ANY", error.location) {
         return None;
     }
     let message = format!("{}; if this is a comment, start it with “#” instead of “//”", error.problem);

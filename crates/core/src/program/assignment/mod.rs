@@ -24,6 +24,7 @@ pub struct Specification {
     pub definition: Definition,
     pub id: String,
     pub task: Vec<String>,
+    pub hints: Vec<String>,
     /// The requests and the indications, in the order of the text.
     pub interface: Vec<Declared>,
     /// The `after` blocks, and the conditions of the requests.

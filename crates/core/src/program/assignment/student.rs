@@ -82,7 +82,7 @@ fn problem_with_section(word: &str) -> Option<AssignmentProblem> {
         "observer" | "after" => "the observer",
         "clients" => "what clients see",
         "request" | "indication" => "the requests and indications",
-        "algorithm" | "assignment" | "task" => "the title and the task",
+        "algorithm" | "assignment" | "task" | "hint" => "the title and the task",
         "scenario" | "stage" | "graded" => "which runs are graded",
         "parameters" | "rule" | "gauge" | "picture" | "layout" | "starter" => {
             return Some(AssignmentProblem::NotInSubmission { word: word.to_owned() });

@@ -100,6 +100,16 @@ fn parse_fields(cursor: &mut Cursor<'_, '_>) -> ParseResult<Vec<Local>> {
     if cursor.eat("(") && !cursor.eat(")") { cursor.parse_locals_until(")") } else { Ok(Vec::new()) }
 }
 
+/// Parses one or more strings.
+fn parse_paragraphs(cursor: &mut Cursor<'_, '_>, paragraphs: &mut Vec<String>) -> ParseResult<()> {
+    loop {
+        paragraphs.push(cursor.expect_quoted()?.name);
+        if cursor.is_at_end() {
+            return Ok(());
+        }
+    }
+}
+
 /// The local that holds a count in a condition. No other local can have such a name.
 fn count_local(counted: &Name) -> Local {
     Local::named(Name { name: format!("times({})", counted.name), location: counted.location })
@@ -127,7 +137,8 @@ impl TeacherParser<'_, '_> {
         let parsed = match (word.as_str(), pass) {
             (word, 0) if ORDINARY_SECTIONS.contains(&word) => return self.sections.parse_section(line),
             ("role", 0) => self.parse_role(cursor),
-            ("task", 0) => self.parse_task(cursor),
+            ("task", 0) => parse_paragraphs(cursor, &mut self.specification.task),
+            ("hint", 0) => parse_paragraphs(cursor, &mut self.specification.hints),
             ("always", 0) => self.parse_property(cursor, TemporalOperator::Always),
             ("eventually", 0) => self.parse_property(cursor, TemporalOperator::Eventually),
             ("request", 1) => self.parse_request(cursor),
@@ -154,15 +165,6 @@ impl TeacherParser<'_, '_> {
             return fail(cursor.location(), Problem::Message(message));
         }
         Ok(())
-    }
-
-    fn parse_task(&mut self, cursor: &mut Cursor<'_, '_>) -> ParseResult<()> {
-        loop {
-            self.specification.task.push(cursor.expect_quoted()?.name);
-            if cursor.is_at_end() {
-                return Ok(());
-            }
-        }
     }
 
     fn parse_property(&mut self, cursor: &mut Cursor<'_, '_>, kind: TemporalOperator) -> ParseResult<()> {

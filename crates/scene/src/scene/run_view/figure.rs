@@ -133,7 +133,8 @@ impl<'a> Figure<'a> {
     /// Draws one picture of this size for each step. Everything stays in its place, and what comes later is left out.
     pub fn slides(&self, landmarks: Landmarks, screen: Screen, size: (f32, f32)) -> Vec<DisplayList> {
         with_process_names(self.recording.process_names(), || {
-            let (input, options) = (self.input(self.last_event()), RunOptions { landmarks, ..self.options(screen) });
+            let input = self.input(self.last_event());
+            let options = RunOptions { landmarks, is_exported: true, ..self.options(screen) };
             let (geometry, plan) = Geometry::new(&input, self.outline, &options, false, size);
             let mut base = DisplayList::new(size.0, size.1);
             base.fill_rect(Rect::new(0.0, 0.0, size.0, size.1), Fill::Solid(Tone::Panel));

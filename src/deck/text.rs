@@ -1,0 +1,137 @@
+//! Slides that have only text: the speaker's own, the title slide, and the takeaway.
+
+use super::page::{PAGE_SIZE, Page, fitting_scale};
+use crate::scene::draw::display_list::{DisplayList, Fill, Text};
+use crate::scene::draw::path::pt;
+use crate::scene::draw::text::{Font, FontTable, FontWeight, TextMeasure};
+use crate::scene::draw::theme::Tone;
+
+/// `static/lecture.css` has the same distances, in px or in ems.
+const SIDE_MARGIN: f32 = 96.0;
+const TOP_MARGIN: f32 = 64.0;
+const GAP: f32 = 28.0;
+const LINE_SPACING: f32 = 1.25;
+const PARAGRAPH_GAP: f32 = 0.45;
+const INDENT: f32 = 1.1;
+const WIDTH: f32 = PAGE_SIZE.0 - 2.0 * SIDE_MARGIN;
+const HEIGHT: f32 = PAGE_SIZE.1 - 2.0 * TOP_MARGIN;
+
+/// A slide without a body is one large sentence, with an optional small line above it.
+#[derive(Clone, Copy)]
+pub struct TextSlide<'a> {
+    pub lead: &'a str,
+    pub title: &'a str,
+    pub body: &'a str,
+}
+
+/// One line of a body, as it was typed.
+#[derive(Debug, PartialEq, Eq)]
+pub struct BodyLine<'a> {
+    /// This is 0 for plain text, 1 for a bullet, and 2 for an indented bullet.
+    pub depth: u8,
+    pub text: &'a str,
+}
+
+/// The type sizes at which a slide fits on a page, px.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct TypeSizes {
+    pub lead: f32,
+    pub title: f32,
+    pub body: f32,
+}
+
+impl<'a> TextSlide<'a> {
+    /// The lines that aren't blank. One that starts with a dash or an asterisk is a bullet.
+    pub fn body_lines(self) -> Vec<BodyLine<'a>> {
+        let read = |line: &'a str| match ["- ", "* ", "• "].iter().find_map(|mark| line.trim().strip_prefix(mark)) {
+            Some(text) => BodyLine { depth: if line.starts_with([' ', '\t']) { 2 } else { 1 }, text: text.trim() },
+            None => BodyLine { depth: 0, text: line.trim() },
+        };
+        self.body.lines().map(read).filter(|line| !line.text.is_empty()).collect()
+    }
+
+    /// Each part shrinks by itself, so that a long body leaves the title as large as on the other slides.
+    pub fn sizes(self) -> TypeSizes {
+        let largest = |size: f32, room: f32, draw: &dyn Fn(f32) -> DisplayList| {
+            size * fitting_scale(|scale| draw(size * scale).height <= room)
+        };
+        let lead = largest(32.0, 120.0, &|size| self.draw_lead(size));
+        let room = HEIGHT - with_gap(&self.draw_lead(lead));
+        let (usual, title_room) = if self.body.trim().is_empty() { (76.0, room) } else { (54.0, 140.0) };
+        let title = largest(usual, title_room, &|size| self.draw_title(size));
+        let body = largest(40.0, room - with_gap(&self.draw_title(title)), &|size| self.draw_body(size));
+        TypeSizes { lead, title, body }
+    }
+
+    pub fn page(self) -> Page {
+        let sizes = self.sizes();
+        let parts = [self.draw_lead(sizes.lead), self.draw_title(sizes.title), self.draw_body(sizes.body)];
+        let height = parts.iter().map(with_gap).sum::<f32>() - GAP;
+        let mut top = if self.body.trim().is_empty() { (PAGE_SIZE.1 - height) / 2.0 } else { TOP_MARGIN };
+        let mut list = DisplayList::new(PAGE_SIZE.0, PAGE_SIZE.1);
+        for part in parts {
+            let next = top + with_gap(&part);
+            list.place(part, pt(SIDE_MARGIN, top));
+            top = next;
+        }
+        Page { headline: [self.lead, self.title, self.body].join(" ").trim().to_owned(), list }
+    }
+
+    fn draw_lead(self, size: f32) -> DisplayList {
+        paragraph(self.lead, Font::new(size), Tone::Ink1, WIDTH)
+    }
+
+    fn draw_title(self, size: f32) -> DisplayList {
+        paragraph(self.title, Font::new(size).weight(FontWeight::Strong), Tone::Ink0, WIDTH)
+    }
+
+    fn draw_body(self, size: f32) -> DisplayList {
+        let mut list = DisplayList::new(WIDTH, 0.0);
+        for (index, BodyLine { depth, text }) in self.body_lines().into_iter().enumerate() {
+            let top = if index == 0 { 0.0 } else { list.height + PARAGRAPH_GAP * size };
+            let indent = f32::from(depth) * INDENT * size;
+            if depth > 0 {
+                let center = pt(indent - 0.7 * size, top + 0.54 * LINE_SPACING * size);
+                list.circle(center, 0.14 * size, Some(Fill::Solid(Tone::Ink0)), None);
+            }
+            let lines = paragraph(text, Font::new(size), Tone::Ink0, WIDTH - indent);
+            list.height = top + lines.height;
+            list.place(lines, pt(indent, top));
+        }
+        list
+    }
+}
+
+/// The height of a part and the gap under it, unless it is empty.
+fn with_gap(part: &DisplayList) -> f32 {
+    if part.height > 0.0 { part.height + GAP } else { 0.0 }
+}
+
+/// A text in lines of at most this width. A word that is wider, such as a long URL, continues on the next line.
+pub(super) fn paragraph(text: &str, font: Font, tone: Tone, width: f32) -> DisplayList {
+    let mut lines: Vec<String> = Vec::new();
+    let mut used = f32::INFINITY;
+    for word in text.split_whitespace() {
+        let mut piece = format!(" {word}");
+        if used + FontTable.width(&piece, font) > width {
+            piece.remove(0);
+            used = f32::INFINITY;
+        }
+        for letter in piece.chars() {
+            let advance = FontTable.width(letter.encode_utf8(&mut [0; 4]), font);
+            if used + advance > width + 0.5 {
+                lines.push(String::new());
+                used = 0.0;
+            }
+            lines.last_mut().into_iter().for_each(|line| line.push(letter));
+            used += advance;
+        }
+    }
+    let mut list = DisplayList::new(width, 0.0);
+    for line in lines {
+        let baseline = list.height + 0.5 * LINE_SPACING * font.size + font.baseline_offset();
+        list.text(Text::new(line, pt(0.0, baseline), font, tone));
+        list.height += LINE_SPACING * font.size;
+    }
+    list
+}

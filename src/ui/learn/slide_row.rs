@@ -1,0 +1,134 @@
+//! One slide on a lecture's page, with the fields that edit it if the lecture is the user's own.
+
+use gloo_timers::callback::Timeout;
+use yew::prelude::*;
+
+use super::lectures::text_field;
+use super::slide_pictures::{SameSession, Thumbnail};
+use crate::deck::page::READABLE_SIZE;
+use crate::deck::text::TextSlide;
+use crate::history::counted;
+use crate::lesson::{LectureItem, PlannedStep};
+use crate::scene::draw::glyph::GlyphKind;
+use crate::session::lecture::view::kind_name;
+use crate::session::{
+    Input, LectureField, LectureId, LectureMessage, LectureView, MAX_FIELD_CHARS, SpeakerMessage, note_sections,
+};
+use crate::ui::app::SharedSession;
+use crate::ui::browser::browser;
+use crate::ui::widgets::buttons::on_click_send;
+use crate::ui::widgets::icon::icon;
+use crate::ui::widgets::text_field::{TextField, TextKind};
+
+pub const RESTORE_ID: &str = "slide-restore";
+
+/// Moves the focus to an element, once the page shows the change that is being sent.
+pub fn focus_after_render(selector: String) {
+    let focus = move || {
+        let element = browser::document().and_then(|page| page.query_selector(&selector).ok().flatten());
+        // If it isn't there, the focus stays where it is.
+        _ = element.map(|element| wasm_bindgen::JsCast::unchecked_into::<web_sys::HtmlElement>(element).focus());
+    };
+    Timeout::new(0, focus).forget();
+}
+
+pub fn slide_row(
+    shared: &SharedSession,
+    view: &LectureView,
+    index: u16,
+    step: &PlannedStep,
+    dispatch: &Callback<Input>,
+) -> Html {
+    let session = shared.borrow();
+    let title = view.step_titles.get(usize::from(index)).cloned().unwrap_or_default();
+    let number = index + 1;
+    let kind = kind_name(&step.show);
+    let on_present = on_click_send(dispatch, Input::Speaker(SpeakerMessage::PresentFrom(view.id.clone(), index)));
+    let is_own = matches!(view.id, LectureId::Own(_));
+    html! {
+        <li key={index} id={format!("slide-{number}")}>
+            if is_own { { position_list(index, view.step_titles.len(), dispatch) } } else { <span class="lecture-number">{ number }</span> }
+            <b>{ title }</b>
+            if is_own {
+                <small>{ kind }</small>
+                { remove_button(index, view.step_titles.len() == 1, dispatch) }
+                <div class="lecture-fields">{ fields(index, step, dispatch) }</div>
+            } else {
+                <small>{ format!("{kind} · {}", counted(step.minutes.into(), "minute", "minutes")) }</small>
+                <div class="lecture-fields">
+                    if !step.ask.is_empty() { <p>{ step.ask.clone() }</p> }
+                    for (label, text) in note_sections(&step.note) { <p class="lecture-note"><b>{ label }{ ": " }</b>{ text }</p> }
+                </div>
+            }
+            <div class="lecture-aside">
+                <Thumbnail session={SameSession(shared.clone())} item={step.show.clone()} is_ready={!session.awaits_files_of(&step.show)} theme={session.view.looks.theme} />
+                <button type="button" class="boxed" onclick={on_present}>{ format!("Present from slide {number}") }</button>
+            </div>
+        </li>
+    }
+}
+
+/// The slide's number, as a list that moves the slide. The focus goes along with it.
+fn position_list(index: u16, count: usize, dispatch: &Callback<Input>) -> Html {
+    let onchange = dispatch.reform(move |event: Event| {
+        let to = browser::field_number::<i16>(&event).unwrap_or(index as i16);
+        focus_after_render(format!("#slide-{} > select", to + 1));
+        LectureMessage::MoveStep(index, i8::try_from(to - index as i16).unwrap_or(0)).into()
+    });
+    let label = format!("Move slide {}", index + 1);
+    html! {
+        <select class="lecture-number" aria-label={label.clone()} title={label} data-now={index.to_string()} {onchange}>
+            for position in 0..count { <option value={position.to_string()}>{ position + 1 }</option> }
+        </select>
+    }
+}
+
+fn remove_button(index: u16, is_only_slide: bool, dispatch: &Callback<Input>) -> Html {
+    let label = format!("Remove slide {}", index + 1);
+    let onclick = dispatch.reform(move |_: MouseEvent| {
+        focus_after_render(format!("#{RESTORE_ID}"));
+        LectureMessage::RemoveStep(index).into()
+    });
+    html! {
+        <button type="button" class="lecture-remove" disabled={is_only_slide} aria-label={label.clone()} title={label} {onclick}>{ icon(GlyphKind::IconClose) }</button>
+    }
+}
+
+fn fields(index: u16, step: &PlannedStep, dispatch: &Callback<Input>) -> Html {
+    let rename = dispatch.reform(move |title: String| Input::Speaker(SpeakerMessage::RenameStep(index, title)));
+    html! {
+        <>
+            if let Some((title, body)) = step.titled_text() {
+                { text_slide_fields(index, title, body, dispatch) }
+            } else {
+                <TextField label="Custom slide title" value={step.title.clone()} on_text={rename} limit={MAX_FIELD_CHARS} />
+            }
+            if matches!(step.show, LectureItem::Run(_)) {
+                { text_field("Question to ask before the run", &step.ask, LectureField::StepQuestion(index), dispatch) }
+            }
+            <div class="lecture-minutes">
+                { text_field("Speaker notes (hidden from the audience)", &step.note, LectureField::Note(index), dispatch) }
+                { text_field("Minutes", &step.minutes.to_string(), LectureField::Minutes(index), dispatch) }
+            </div>
+        </>
+    }
+}
+
+fn text_slide_fields(index: u16, title: &str, body: &str, dispatch: &Callback<Input>) -> Html {
+    let set_text = move |title: String, body: String| Input::Speaker(SpeakerMessage::SetText { index, title, body });
+    let [kept_title, kept_body] = [title, body].map(str::to_owned);
+    let on_title = dispatch.reform(move |title| set_text(title, kept_body.clone()));
+    let on_body = dispatch.reform(move |body| set_text(kept_title.clone(), body));
+    let sizes = TextSlide { lead: "", title, body }.sizes();
+    html! {
+        <>
+            <TextField label="Slide title" value={title.to_owned()} on_text={on_title} limit={MAX_FIELD_CHARS} />
+            <div class="lecture-body">
+                <TextField label="Text (start a line with “- ” for a bullet)" value={body.to_owned()} on_text={on_body} limit={MAX_FIELD_CHARS} kind={TextKind::Paragraph} />
+                <p role="status">
+                    if sizes.body.min(sizes.title) < READABLE_SIZE { { "This text is now too small for the back row. Move some of it to another slide." } }
+                </p>
+            </div>
+        </>
+    }
+}

@@ -1,0 +1,83 @@
+// Learning the language in the page: the first program, an assignment's example and hints, and the files for other tools.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { button, editor, write } from "./assignments.mjs";
+import { IS_SINGLE_FILE, axe, open, overflow, painted, ready, start, until } from "./harness.mjs";
+
+let site;
+before(async () => (site = await start()));
+after(() => site?.close());
+
+async function visit(t, options) {
+  const { page, context, faults } = await open(site, { view: null, height: 657, ...options });
+  t.after(async () => {
+    assert.deepEqual(await faults(), []);
+    await context.close();
+  });
+  return page;
+}
+
+test("the five steps of the first program each run, survive an edit and a reload, and lead to the assignments", async (t) => {
+  const page = await visit(t, { path: "/?page=create" });
+  const step = page.locator(".program-step");
+  await button(page, "Write your first program").click();
+  await step.getByRole("heading", { name: /^Step 1 of 5/ }).waitFor();
+  await until(async () => assert.equal(await step.locator("h2:focus").count(), 1));
+  assert.deepEqual(await axe(page), []);
+
+  const edited = `${await editor(page).inputValue()}# mine\n`;
+  await write(page, edited);
+  await page.reload();
+  await ready(page);
+  await step.getByRole("heading", { name: /^Step 1 of 5/ }).waitFor();
+  assert.equal(await editor(page).inputValue(), edited);
+
+  for (let number = 2; number <= 5; number++) {
+    await step.getByRole("button", { name: "Next" }).press("Enter");
+    await step.getByRole("heading", { name: new RegExp(`^Step ${number} of 5`) }).waitFor();
+    assert.match(await step.locator(".try-it").textContent(), /^Try it:/);
+    assert.equal(await page.locator(".script-strip").textContent(), "");
+    assert.ok(await page.locator(".sheet canvas").first().isVisible());
+  }
+  await button(page, "Choose an assignment").click();
+  await page.getByText("Mutual exclusion", { exact: true }).first().waitFor();
+});
+
+test("an assignment starts with an example, unfolds its hints one at a time, and links to its guide", async (t) => {
+  const page = await visit(t, { path: "/#assignment=mutual-exclusion" });
+  const example = page.getByRole("group", { name: "Example" });
+  const box = await example.boundingBox();
+  assert.ok(box.y + box.height < 600, "it's on the first screen");
+  assert.match(await example.textContent(), /state:[^]*send /);
+
+  const hints = page.getByRole("list", { name: "Hints", includeHidden: true }).getByRole("listitem");
+  const more = page.getByRole("button", { name: /^Show hint/ });
+  const count = Number((await more.textContent()).match(/^Show hint 1 of (\d)$/)[1]);
+  for (let shown = 0; shown < count; shown++) {
+    assert.equal(await hints.count(), shown);
+    await more.press("Enter");
+    await painted(page);
+  }
+  assert.equal(await hints.count(), count);
+  assert.deepEqual([await axe(page), await overflow(page)], [[], 0]);
+  await page.keyboard.press("Enter");
+  await until(async () => assert.equal(await hints.count(), 0));
+  assert.match(await page.getByRole("link", { name: /^Read the guide/ }).getAttribute("href"), /guides\/ricart-agrawala\/$/);
+});
+
+test("the site has llms.txt without dead links, and a grammar whose patterns find the language's words", { skip: IS_SINGLE_FILE }, async () => {
+  const text = await (await fetch(`${site.origin}/llms.txt`)).text();
+  for (const title of ["Your first program", "Language reference", "All words of the language"]) assert.ok(text.includes(`\n# ${title}\n`), title);
+  assert.deepEqual(text.match(/\]\((#|[\w-]+\.md)/g), null);
+
+  const grammar = await (await fetch(`${site.origin}/orrery.tmLanguage.json`)).json();
+  const rules = [...grammar.patterns, ...grammar.repository.values.patterns].filter((rule) => !rule.include);
+  const scopeAtStart = (line) => {
+    const rule = rules.find(({ match, begin }) => line.search(new RegExp(match ?? begin)) === 0);
+    return rule?.name ?? rule?.beginCaptures[1].name;
+  };
+  const scopes = ["send PING to others", "durable: term = 0", "role = candidate", "20 ms", "majority", "# send"].map(scopeAtStart);
+  const expected = ["keyword.control", "keyword.control", undefined, "constant.numeric", "variable.language", "comment.line.number-sign"];
+  assert.deepEqual(scopes, expected.map((scope) => scope && `${scope}.orrery`));
+});
