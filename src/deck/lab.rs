@@ -33,6 +33,7 @@ pub(super) fn pages(title: &str, link: &str, texts: Option<&LabTexts>) -> Result
             detail: screen.context_line.clone(),
             names: Vec::new(),
             choices: buttons.filter(is_answer).map(|answer| (answer.text.clone(), false)).collect(),
+            keeps_letters: false,
         };
         framed_pages(title, &[words], MIN_HEIGHT, |size| vec![centered(picture(&screen.figure), size)])
     };

@@ -2,10 +2,10 @@
 
 use orrery_scene::internal::{Screen, heading, magnify};
 
-use crate::scene::draw::display_list::{DisplayList, Fill, ItemGroup, Text};
-use crate::scene::draw::path::{Rect, pt};
+use crate::scene::draw::display_list::{Anchor, DisplayList, DrawItem, Fill, ItemGroup, Text};
+use crate::scene::draw::path::{Path, Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontWeight};
-use crate::scene::draw::theme::Tone;
+use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::overview::page_frame;
 use crate::session::combined::slides::PageWords;
 
@@ -19,6 +19,25 @@ pub const READABLE_SIZE: f32 = 22.0;
 /// The room that the first lines of a page leave for its number.
 const NUMBER_WIDTH: f32 = 100.0;
 const BAND_FONT: Font = Font::new(26.0).weight(FontWeight::Strong);
+/// The width of the shape before a choice, px.
+const SHAPE_SIZE: f32 = 26.0;
+/// The corners of two of these shapes, in percent of that width.
+const CROSS: [(u8, u8); 12] = [
+    (34, 0),
+    (66, 0),
+    (66, 34),
+    (100, 34),
+    (100, 66),
+    (66, 66),
+    (66, 100),
+    (34, 100),
+    (34, 66),
+    (0, 66),
+    (0, 34),
+    (34, 34),
+];
+const STAR: [(u8, u8); 10] =
+    [(50, 0), (63, 34), (100, 37), (72, 60), (81, 96), (50, 76), (19, 96), (28, 60), (0, 37), (37, 34)];
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Page {
@@ -85,7 +104,40 @@ fn header(title: &str, words: &PageWords, width: f32) -> DisplayList {
 
 fn footer(words: &PageWords, width: f32) -> DisplayList {
     let choices: Vec<(&str, bool)> = words.choices.iter().map(|(text, is_right)| (text.as_str(), *is_right)).collect();
-    page_frame::answers(&choices, width, READABLE_SIZE)
+    let mut list = page_frame::answers(&choices, width, READABLE_SIZE);
+    if words.keeps_letters {
+        return list;
+    }
+
+    // Each choice begins with its box, and its letter is the only text that is centered.
+    let mut box_count = 0;
+    for item in &mut list.items {
+        match item {
+            DrawItem::Rect { .. } => box_count += 1,
+            DrawItem::Text(letter) if letter.anchor == Anchor::Middle => {
+                *item = choice_shape(box_count - 1, letter.at - pt(0.0, letter.face.baseline_offset()));
+            }
+            _ => {}
+        }
+    }
+    list
+}
+
+/// The colored shape that stands for the choice with this index, as `static/run-page.css` draws it on the screen.
+fn choice_shape(index: usize, center: Point) -> DrawItem {
+    let polygon = |percents: &[(u8, u8)]| {
+        let place = |percent: u8| (f32::from(percent) / 100.0 - 0.5) * SHAPE_SIZE;
+        Path::polygon(&percents.iter().map(|&(x, y)| center + pt(place(x), place(y))).collect::<Vec<_>>())
+    };
+    let (path, tone) = match index % 6 {
+        0 => (Path::circle(center, SHAPE_SIZE / 2.0), Tone::Hue(Hue::Blue)),
+        1 => (polygon(&[(50, 4), (100, 94), (0, 94)]), Tone::Hue(Hue::Amber)),
+        2 => (polygon(&[(6, 6), (94, 6), (94, 94), (6, 94)]), Tone::Hue(Hue::Green)),
+        3 => (polygon(&[(50, 0), (100, 50), (50, 100), (0, 50)]), Tone::Hue(Hue::Magenta)),
+        4 => (polygon(&CROSS), Tone::Hue(Hue::Slate)),
+        _ => (polygon(&STAR), Tone::TextHue(Hue::Amber)),
+    };
+    DrawItem::Path { path, fill: Some(Fill::Solid(tone)), stroke: None }
 }
 
 /// A page for each of these words, under a slide's title. `draw` gets the size of the pictures, which is the same on

@@ -12,6 +12,7 @@ use crate::session::Session;
 use crate::session::combined::slides::PageWords;
 use crate::session::lecture::drawing::drawing_picture;
 use crate::session::lecture::link::{LinkKind, is_page_link};
+use crate::session::lecture::view::shortened;
 
 /// The pages of a slide. There is always at least one.
 #[derive(Debug)]
@@ -55,8 +56,9 @@ impl SlideJob {
         // Opening a run renames the processes, and the session's own run must get its names back.
         let job = with_process_names(Default::default(), || SlideJob::try_start(step, name, materials, extent));
         job.unwrap_or_else(|reason| {
+            let reason = shortened(&reason);
             let page = TextSlide { lead: name, title: "This slide couldn't be drawn.", body: &reason }.page();
-            SlideJob::Done(SlidePages { pages: vec![page], remark: Some(format!("It couldn't be drawn. {reason}")) })
+            SlideJob::Done(SlidePages { pages: vec![page], remark: Some(reason) })
         })
     }
 

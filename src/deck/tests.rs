@@ -85,10 +85,11 @@ fn a_question_has_a_page_with_its_choices_and_then_one_with_the_answer() {
         |item: &&DrawItem| matches!(item, DrawItem::Glyph(it) if it.kind == GlyphKind::IconTick && it.size > 40.0);
     assert_eq!(pages.iter().map(|page| page.list.items.iter().filter(is_tick).count()).collect::<Vec<_>>(), [0, 1]);
     assert_eq!(pages[0].headline, "What can B do now?");
+    assert!(texts(&pages[0]).iter().all(|text| text.text != "a"), "the choices have shapes instead of letters");
     let session = Session::landing();
     let question = session.view.questions.of_scenario("two-phase-commit", "both-voted-yes").next().unwrap();
     for page in &pages {
-        assert!(words(page).starts_with("In doubt"));
+        assert!(words(page).starts_with("In doubt") && !words(page).contains("you answered"));
         assert!(question.answers.iter().all(|answer| words(page).contains(&answer.text)), "{}", words(page));
     }
 }
@@ -102,6 +103,7 @@ fn an_experiment_goes_from_its_question_to_its_ending() {
     let slide = draw(&own(&format!("#experiment=raft/{id}")));
     assert_eq!(slide.remark, None);
     assert!(slide.pages.len() > 2);
+    assert!(slide.pages.iter().all(|page| !words(page).contains("Experiment 1 of")));
     assert_eq!(slide.pages[0].headline, section.question);
     assert_eq!(slide.pages[slide.pages.len() - 1].headline, scenario.ending);
 }
@@ -159,6 +161,17 @@ fn a_slide_that_cannot_be_drawn_gets_a_page_and_a_remark() {
         assert!(words(page).starts_with("Its name This slide couldn't be drawn."), "{remark}");
     }
     assert!(deck.remarks[4].starts_with("Slide 5 (page 6)") && deck.remarks[4].contains("raft/none"));
+}
+
+#[test]
+fn bold_text_loses_its_asterisks_and_stays_in_its_line() {
+    let drawn = texts(&TextSlide { lead: "", title: "", body: "- If **R + W > N**, reads are fresh" }.page());
+    assert_eq!(drawn.iter().map(|it| it.text.as_str()).collect::<Vec<_>>(), ["If ", "R + W > N", ", reads are fresh"]);
+    assert!(drawn[0].face == drawn[2].face && drawn[0].face != drawn[1].face);
+    for pair in drawn.windows(2) {
+        let end = pair[0].at + pt(FontTable.width(&pair[0].text, pair[0].face), 0.0);
+        assert!(end.distance(pair[1].at) < 0.1);
+    }
 }
 
 #[test]

@@ -5,6 +5,7 @@ use crate::scene::draw::display_list::{DisplayList, Fill, Text};
 use crate::scene::draw::path::pt;
 use crate::scene::draw::text::{Font, FontTable, FontWeight, TextMeasure};
 use crate::scene::draw::theme::Tone;
+use crate::session::lecture::emphasis::{spans, without_marks};
 
 /// `static/lecture.css` has the same distances, in px or in ems.
 const SIDE_MARGIN: f32 = 96.0;
@@ -74,7 +75,7 @@ impl<'a> TextSlide<'a> {
             list.place(part, pt(SIDE_MARGIN, top));
             top = next;
         }
-        Page { headline: [self.lead, self.title, self.body].join(" ").trim().to_owned(), list }
+        Page { headline: without_marks([self.lead, self.title, self.body].join(" ").trim()), list }
     }
 
     fn draw_lead(self, size: f32) -> DisplayList {
@@ -82,7 +83,7 @@ impl<'a> TextSlide<'a> {
     }
 
     fn draw_title(self, size: f32) -> DisplayList {
-        paragraph(self.title, Font::new(size).weight(FontWeight::Strong), Tone::Ink0, WIDTH)
+        paragraph(&without_marks(self.title), Font::new(size).weight(FontWeight::Strong), Tone::Ink0, WIDTH)
     }
 
     fn draw_body(self, size: f32) -> DisplayList {
@@ -94,7 +95,7 @@ impl<'a> TextSlide<'a> {
                 let center = pt(indent - 0.7 * size, top + 0.54 * LINE_SPACING * size);
                 list.circle(center, 0.14 * size, Some(Fill::Solid(Tone::Ink0)), None);
             }
-            let lines = paragraph(text, Font::new(size), Tone::Ink0, WIDTH - indent);
+            let lines = mixed_paragraph(&spans(text), Font::new(size), Tone::Ink0, WIDTH - indent);
             list.height = top + lines.height;
             list.place(lines, pt(indent, top));
         }
@@ -109,29 +110,49 @@ fn with_gap(part: &DisplayList) -> f32 {
 
 /// A text in lines of at most this width. A word that is wider, such as a long URL, continues on the next line.
 pub(super) fn paragraph(text: &str, font: Font, tone: Tone, width: f32) -> DisplayList {
-    let mut lines: Vec<String> = Vec::new();
+    mixed_paragraph(&[(text, false)], font, tone, width)
+}
+
+/// A [`paragraph`] of several pieces, each of which may be bold.
+fn mixed_paragraph(spans: &[(&str, bool)], font: Font, tone: Tone, width: f32) -> DisplayList {
+    let styled = |&(text, is_bold): &(&str, bool)| -> Vec<(char, Font)> {
+        let font = if is_bold { font.weight(FontWeight::Strong) } else { font };
+        text.chars().map(|letter| (letter, font)).collect()
+    };
+    let letters: Vec<(char, Font)> = spans.iter().flat_map(styled).collect();
+    let advance = |&(letter, font): &(char, Font)| FontTable.width(letter.encode_utf8(&mut [0; 4]), font);
+
+    let mut list = DisplayList::new(width, 0.0);
+    let mut texts: Vec<Text> = Vec::new();
     let mut used = f32::INFINITY;
-    for word in text.split_whitespace() {
-        let mut piece = format!(" {word}");
-        if used + FontTable.width(&piece, font) > width {
-            piece.remove(0);
-            used = f32::INFINITY;
+    for word in letters.split(|(letter, _)| letter.is_whitespace()).filter(|word| !word.is_empty()) {
+        // A space belongs to the text before it, because SVG drops one at the beginning.
+        if let Some(last) = texts.last_mut() {
+            used += advance(&(' ', last.face));
+            if used + word.iter().map(advance).sum::<f32>() > width {
+                used = f32::INFINITY;
+            } else {
+                last.text.push(' ');
+            }
         }
-        for letter in piece.chars() {
-            let advance = FontTable.width(letter.encode_utf8(&mut [0; 4]), font);
-            if used + advance > width + 0.5 {
-                lines.push(String::new());
+
+        // Each new line and each change of font begins another text.
+        for letter @ &(character, face) in word {
+            let is_new_line = used + advance(letter) > width + 0.5;
+            if is_new_line {
+                list.height += LINE_SPACING * font.size;
                 used = 0.0;
             }
-            lines.last_mut().into_iter().for_each(|line| line.push(letter));
-            used += advance;
+            match texts.last_mut() {
+                Some(last) if !is_new_line && last.face == face => last.text.push(character),
+                _ => {
+                    let baseline = list.height - 0.5 * LINE_SPACING * font.size + font.baseline_offset();
+                    texts.push(Text::new(character, pt(used, baseline), face, tone));
+                }
+            }
+            used += advance(letter);
         }
     }
-    let mut list = DisplayList::new(width, 0.0);
-    for line in lines {
-        let baseline = list.height + 0.5 * LINE_SPACING * font.size + font.baseline_offset();
-        list.text(Text::new(line, pt(0.0, baseline), font, tone));
-        list.height += LINE_SPACING * font.size;
-    }
+    texts.into_iter().for_each(|text| list.text(text));
     list
 }

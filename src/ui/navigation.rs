@@ -13,11 +13,13 @@ impl App {
     pub(super) fn open_address(&mut self, ctx: &Context<Self>) {
         self.awaited_cut = None;
         let is_presenting = self.session.borrow().view.presenting.is_some();
-        let names_page = address::has_home_query() || address::named_route().is_some();
+        // Leaving a lecture may change the address.
+        let named_route = address::named_route();
+        let names_page = address::has_home_query() || named_route.is_some();
         if is_presenting && names_page && browser::run_in_address().is_empty() {
             self.arrive(ctx, PresentMessage::Toggle.into());
         }
-        if let Some(route) = address::named_route() {
+        if let Some(route) = named_route {
             return self.arrive(ctx, Input::Go(route));
         }
         let is_still_open = self.address.is_back_at_run(&self.session.borrow());

@@ -29,7 +29,7 @@ test("the key events are previewed and saved as one 16:9 page each, and the tabl
   const opener = button(page, "Save the slides as a PDF");
   assert.ok((await opener.boundingBox()).y < 600, "the button is in view");
   await opener.click();
-  await page.locator(".deck-pages svg").first().waitFor();
+  await page.locator(".deck-pages > li:last-child > svg").waitFor();
   const slides = await page.$$eval(".deck-pages > li > svg", (all) =>
     all.map((slide) => ({
       title: slide.querySelector("title").textContent,
@@ -59,7 +59,7 @@ test("a lecture is built in its editor, saved as a PDF, and presented", async ()
   await button(page, "Build your own lecture").click();
   await page.getByLabel("Title", { exact: true }).fill("Week 5");
   await page.getByLabel("Slide title", { exact: true }).fill("Agenda");
-  await page.getByLabel("Text (start a line").fill("- Terms\n- 共识");
+  await page.getByLabel("Text (start a line").fill("- **Terms**\n- 共识");
   await page.getByLabel("Algorithm", { exact: true }).selectOption("raft");
   for (const kind of ["experiment", "question", "comparison"]) await button(page, `Add the ${kind}`).click();
   await button(page, "Add a text slide").click();
@@ -91,6 +91,7 @@ test("a lecture is built in its editor, saved as a PDF, and presented", async ()
 
   await button(page, "Present from slide 1").click();
   assert.deepEqual(await page.locator(".room-slide").getByRole("listitem").allTextContents(), ["Terms", "共识"]);
+  assert.equal(await page.locator(".room-slide strong").textContent(), "Terms");
   for (const [shown, title] of [[".play-foot", "Watch the leader"], [".sbs-stage", before[2]]]) {
     while (!(await page.locator(shown).isVisible())) await press(page, "PageDown");
     assert.equal(await page.locator(".room-title").innerText(), title);
@@ -102,6 +103,37 @@ test("a lecture is built in its editor, saved as a PDF, and presented", async ()
   while (!(await page.locator(".room-slide").isVisible())) await press(page, "PageDown");
   const last = await page.locator(".room-slide li").last().boundingBox();
   assert.ok(last.y + last.height < 657, "long text shrinks");
+  assert.deepEqual(await faults(), []);
+  await context.close();
+});
+
+test("a scenario's slide is trimmed, Escape returns to the lecture's page, and Back closes the preview", async () => {
+  const { page, context, faults } = await open(site, { path: "/?page=teach", view: null, width: 1366, height: 657 });
+  await button(page, "Build your own lecture").click();
+  const text = page.getByLabel("Text (start a line");
+  await text.fill("- A line\n".repeat(9));
+  assert.ok(await text.evaluate((box) => box.scrollHeight <= box.clientHeight), "the box grows with its text");
+  await page.getByLabel("Algorithm", { exact: true }).selectOption("raft");
+  await button(page, "Add the scenario").click();
+  await page.getByLabel("First key event").selectOption({ index: 2 });
+  await page.getByLabel("Last key event").selectOption({ index: 3 });
+  await page.getByText(/^This slide shows 2 of the scenario's \d+ key events/).waitFor();
+  await page.getByLabel("Takeaway").fill("Terms only grow.");
+  await page.getByText("4 slides, including the title slide and the takeaway").waitFor();
+  assert.deepEqual(await axe(page), []);
+
+  await button(page, "Present").click();
+  await press(page, "PageDown", "PageDown", "PageDown", "PageDown");
+  await page.getByRole("heading", { name: "Terms only grow." }).waitFor();
+  await press(page, "Escape");
+  await page.locator(".lecture").getByText(/ready to use offline|hasn't finished loading/).waitFor();
+
+  await button(page, "All lectures").click();
+  await button(page, "Slides and notes: My lecture").click();
+  await button(page, "Save as a PDF").click();
+  await page.locator(".deck-pages > li:nth-child(5):last-child > svg").waitFor();
+  await page.goBack();
+  await page.locator(".deck").waitFor({ state: "detached" });
   assert.deepEqual(await faults(), []);
   await context.close();
 });

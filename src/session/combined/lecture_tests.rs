@@ -1,9 +1,11 @@
 //! Text slides, experiments, and playgrounds in a lecture of one's own.
 
-use crate::lesson::{Lecture, LectureItem};
+use crate::lesson::{Lecture, LectureItem, LecturePlan, PlannedStep, RunExcerpt};
 use crate::session::combined::speaker::SpeakerNotes;
 use crate::session::lecture::choices::slide_choices;
+use crate::session::lecture::excerpt::excerpt_stops;
 use crate::session::lecture::view::kind_name;
+use crate::session::message::route::Page;
 use crate::session::message::{Input, LectureId, LectureMessage, PlayMessage, PresentMessage, SpeakerMessage};
 use crate::session::run_page::playground::experiment::scripted;
 use crate::session::{RunMessage, Session};
@@ -108,4 +110,95 @@ playground:
     send(&mut other, SpeakerMessage::PresentFrom(LectureId::Own(0), 0));
     assert_eq!(scripted(&other).map(|experiment| experiment.scenario.ending.as_str()), Some("B never hears from A."));
     assert!(other.playback.playing);
+}
+
+fn own_lecture(session: &mut Session, title: &str, items: Vec<LectureItem>) {
+    let steps = items.into_iter().map(|item| PlannedStep::new(item, 2)).collect();
+    let lecture = LecturePlan { title: title.to_owned(), steps, remember: "Done".to_owned(), ..LecturePlan::default() };
+    session.update(LectureMessage::Import(lecture.to_json()));
+}
+
+fn texts(count: usize) -> Vec<LectureItem> {
+    (1..=count).map(|number| LectureItem::of_text(&number.to_string(), "")).collect()
+}
+
+#[test]
+fn leaving_a_slide_that_has_only_text_returns_to_the_lectures_page() {
+    for presses in 0..3 {
+        let mut session = Session::landing();
+        own_lecture(&mut session, "Given", texts(1));
+        own_lecture(&mut session, "Other", texts(2));
+        session.update(LectureMessage::Present(LectureId::Own(1)));
+        (0..presses).for_each(|_| session.update(PresentMessage::On));
+        send(&mut session, SpeakerMessage::Escape);
+        assert_eq!((session.current_route().page, session.view.presenting), (Page::Lecture, None));
+        assert_eq!(session.lecture_view().unwrap().lecture.title, "Given");
+        assert_eq!(session.workspace.lectures.interrupted_lecture(), (presses == 1).then_some(("Given", 1)));
+    }
+}
+
+#[test]
+fn a_scenarios_slide_runs_from_its_first_key_event_to_its_last() {
+    let mut session = Session::landing();
+    let whole = RunExcerpt { of: "raft/two-crowns".to_owned(), from: 0, to: None };
+    let stops: Vec<u32> = excerpt_stops(&whole).unwrap().stops.iter().map(|stop| stop.0).collect();
+    own_lecture(&mut session, "Trimmed", vec![LectureItem::Run(whole)]);
+    let excerpt = |session: &Session| match &session.lecture_view().unwrap().lecture.steps[0].show {
+        LectureItem::Run(excerpt) => excerpt.clone(),
+        other => panic!("{other:?}"),
+    };
+    send(&mut session, SpeakerMessage::SetLastEvent(0, Some(stops[1])));
+    send(&mut session, SpeakerMessage::SetFirstEvent(0, stops[2]));
+    assert_eq!(excerpt(&session).to, Some(stops[2]), "the end never comes before the beginning");
+    send(&mut session, SpeakerMessage::SetLastEvent(0, Some(stops[4])));
+    let summary = format!("This slide shows 3 of the scenario's {} key events.", stops.len() - 1);
+    assert_eq!(excerpt_stops(&excerpt(&session)).unwrap().summary, summary);
+
+    send(&mut session, SpeakerMessage::PresentFrom(LectureId::Own(0), 0));
+    for stop in &stops[2..=4] {
+        assert_eq!((session.playback.event, session.lecture_slide()), (*stop, None));
+        session.update(PresentMessage::On);
+    }
+    assert!(session.lecture_slide().is_some());
+}
+
+#[test]
+fn a_removed_slide_waits_for_room_and_returns_to_its_own_lecture() {
+    let mut session = Session::landing();
+    own_lecture(&mut session, "Full", texts(60));
+    own_lecture(&mut session, "Deleted", texts(1));
+    session.update(LectureMessage::Delete(0));
+    session.update(LectureMessage::Select(Some(LectureId::Own(0))));
+    session.update(LectureMessage::RemoveStep(0));
+    send(&mut session, SpeakerMessage::AddText { is_new_lecture: false });
+    send(&mut session, SpeakerMessage::RestoreStep);
+    assert!(session.feedback.notice.as_ref().is_some_and(|notice| notice.bad));
+    assert!(session.workspace.lectures.last_removed.is_some());
+
+    session.update(LectureMessage::RemoveStep(0));
+    session.update(LectureMessage::UndoDelete);
+    send(&mut session, SpeakerMessage::RestoreStep);
+    let view = session.lecture_view().unwrap();
+    assert_eq!((view.lecture.title.as_str(), view.step_titles[0].as_str()), ("Full", "2"));
+    assert_eq!(session.workspace.lectures.own[0].steps.len(), 1);
+}
+
+#[test]
+fn a_huge_name_is_kept_but_shown_shortened() {
+    let mut session = Session::landing();
+    let item = LectureItem::SharedLink { title: "é".repeat(200_000), link: "?compare=missing".to_owned() };
+    own_lecture(&mut session, "Old", vec![item.clone()]);
+    let view = session.lecture_view().unwrap();
+    assert_eq!(view.step_titles, ["é".repeat(999) + "…"]);
+    assert!(view.lecture.steps[0].show == item);
+}
+
+#[test]
+fn only_the_speaker_learns_whether_the_page_works_offline() {
+    let mut session = Session::landing();
+    session.update(LectureMessage::Present(LectureId::Shipped(0)));
+    send(&mut session, SpeakerMessage::Prefetched { is_complete: true });
+    assert_eq!(session.feedback.notice, None);
+    let status = ("Offline use", "Orrery is ready to use offline.".to_owned());
+    assert!(SpeakerNotes::of(&session).sections.contains(&status));
 }

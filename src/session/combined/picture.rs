@@ -238,10 +238,15 @@ fn events_to_keep(shown: &Shown) -> Vec<u32> {
 
 fn question_options(shown: &Shown, question: &QuestionView, screen: Screen) -> RunOptions {
     let answers = question.answers.iter().map(|answer| answer.text.as_str());
+    let is_answered = matches!(question.phase, Phase::Running | Phase::Told);
+
+    // In a presentation the run may go on without an answer. The picture says “you answered here” once the run has
+    // passed the stop, so such a question gets a stop that is never passed.
+    let is_only_revealed =
+        is_answered && shown.view.presenting.is_some() && !question.answers.iter().any(|answer| answer.chosen);
     let marks = QuestionMarks {
-        stop: question.stop,
-        // In a presentation the run may go on without an answer.
-        is_answered: matches!(question.phase, Phase::Running | Phase::Told),
+        stop: if is_only_revealed { shown.recording().last() } else { question.stop },
+        is_answered,
         about: question.about,
         text: [question.situation.as_str(), &question.ask].into_iter().chain(answers).collect::<Vec<_>>().join(" "),
         choices: question.answer_marks(),
@@ -252,6 +257,7 @@ fn question_options(shown: &Shown, question: &QuestionView, screen: Screen) -> R
         screen,
         notes: question.notes.iter().cloned().collect(),
         question: Some(marks),
+        kept_in_view: is_only_revealed.then_some(question.stop).into_iter().collect(),
         cuts: question.cut.iter().map(|cut| question_cut(cut, question.phase)).collect(),
         highlighted: question.lit.iter().copied().filter(is_shown).collect(),
         ..RunOptions::default()

@@ -28,6 +28,8 @@ pub(crate) struct PageWords {
     pub names: Vec<String>,
     /// The choices of a question, and for each whether it has turned out to be right.
     pub choices: Vec<(String, bool)>,
+    /// Whether the choices have letters instead of shapes, as the blanks of an exercise do.
+    pub keeps_letters: bool,
 }
 
 fn process_names(shown: &Shown) -> Vec<String> {
@@ -48,7 +50,7 @@ pub(crate) fn key_events(shown: &Shown) -> Vec<u32> {
 pub(crate) fn event_words(shown: &Shown, event: u32) -> PageWords {
     let (headline, detail) = watched_text_at(shown, event);
     let title = figure_title(shown, &shown.subject());
-    PageWords { title, headline, detail, names: process_names(shown), choices: Vec::new() }
+    PageWords { title, headline, detail, names: process_names(shown), ..PageWords::default() }
 }
 
 /// What the audience reads right now, whether the run is a question, an exercise, a playground, or a scenario.
@@ -57,7 +59,13 @@ pub(crate) fn current_words(session: &Session) -> PageWords {
     let mut choices = Vec::new();
     let heading = if let Some(question) = shown.question_view() {
         if !is_playhead_away_from(shown, &question) {
-            choices.extend(question.answers.iter().map(|answer| (answer.text.clone(), answer.happened)));
+            // An answer that is marked in the picture needs the letter that it has there.
+            let marks = question.answer_marks();
+            for ((answer, number), letter) in question.answers.iter().zip(1..).zip(('a'..='z').cycle()) {
+                let is_marked = marks.iter().any(|(_, marked)| *marked == number);
+                let text = if is_marked { format!("({letter}) {}", answer.text) } else { answer.text.clone() };
+                choices.push((text, answer.happened));
+            }
         }
         Heading::of_question(session, &question)
     } else if let Some(beat) = session.beat_view() {
@@ -78,7 +86,14 @@ pub(crate) fn current_words(session: &Session) -> PageWords {
     let title = [vec![shown.card().name.to_owned()], heading.title.clone()].concat().join(" · ");
     let Heading { headline, detail, .. } =
         if heading.headline.is_empty() { Heading::of_sentences(&heading.detail) } else { heading };
-    PageWords { title, headline, detail, names: process_names(shown), choices }
+    PageWords {
+        title,
+        headline,
+        detail,
+        names: process_names(shown),
+        choices,
+        keeps_letters: shown.questions.active.is_none(),
+    }
 }
 
 /// The picture that the audience sees right now.

@@ -51,6 +51,12 @@ impl SpeakerNotes {
             ("Page Down", next_press),
             ("Next slide", next),
         ]);
+
+        // Good news would only distract the speaker once the lecture is under way.
+        let lectures = &session.workspace.lectures;
+        if lectures.lecture_step().is_none() || lectures.is_ready_offline == Some(false) {
+            sections.extend(lectures.offline_status().map(|status| ("Offline use", status.to_owned())));
+        }
         sections.retain(|(_, text)| !text.is_empty());
         SpeakerNotes { progress, title, sections }
     }

@@ -51,6 +51,8 @@ pub struct LectureLibrary {
     pub(crate) offered_algorithm: String,
     /// What the preview of a PDF shows, while it is open.
     pub(crate) previewed: Option<DeckSource>,
+    /// Whether the page works without a network. This is known soon after a presentation begins.
+    pub(in crate::session) is_ready_offline: Option<bool>,
     pub(in crate::session) votes: Votes,
 }
 
@@ -77,6 +79,9 @@ impl LectureLibrary {
             self.own.iter().position(|lecture| lecture == selected).or_else(|| self.own.iter().position(is_edited))
         });
         self.selected = new_index.and_then(|index| u16::try_from(index).ok()).map(LectureId::Own);
+        if self.selected.is_none() {
+            self.last_removed = None;
+        }
     }
 
     pub(in crate::session) fn bump_revision(&mut self) {

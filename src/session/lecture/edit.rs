@@ -55,8 +55,7 @@ impl LectureLibrary {
             }
             LectureMessage::UndoDelete => {
                 if let Some((index, lecture)) = self.last_deleted.take() {
-                    self.own.insert(index.min(self.own.len()), lecture);
-                    self.bump_revision();
+                    self.restore_lecture(index.min(self.own.len()), lecture);
                 }
                 Response::default()
             }
@@ -80,6 +79,17 @@ impl LectureLibrary {
             }
             _ => Response::default(),
         }
+    }
+
+    /// Puts a deleted lecture back. The same lecture stays selected, so a removed slide still belongs to it.
+    fn restore_lecture(&mut self, index: usize, lecture: LecturePlan) {
+        self.own.insert(index, lecture);
+        match &mut self.selected {
+            Some(LectureId::Own(selected)) => *selected += u16::from(usize::from(*selected) >= index),
+            // Edits now go to whichever lecture is first.
+            _ => self.last_removed = None,
+        }
+        self.bump_revision();
     }
 
     pub(super) fn rename_step(&mut self, index: u16, title: &str) -> Response {
@@ -116,15 +126,19 @@ impl LectureLibrary {
                 removed = Some((index, Box::new(lecture.steps.remove(index))));
             }
         });
-        self.last_removed = removed;
+        self.last_removed = removed.or(self.last_removed.take());
         response
     }
 
     pub(super) fn restore_step(&mut self) -> Response {
-        let Some((index, step)) = self.last_removed.take() else {
+        let Some((index, step)) = self.last_removed.clone() else {
             return Response::refuse("You haven't removed a slide.".to_owned());
         };
-        self.insert_step(index, *step).map_or_else(|refusal| refusal, |_| Response::default())
+        if let Err(refusal) = self.insert_step(index, *step) {
+            return refusal;
+        }
+        self.last_removed = None;
+        Response::default()
     }
 
     /// Opens or closes the preview of a PDF. A lecture's preview opens over its page, which loads the slides' files.
@@ -158,7 +172,7 @@ impl LectureLibrary {
     }
 
     /// Changes the selected lecture, or refuses if the user doesn't have one.
-    fn with_selected_lecture(&mut self, change: impl FnOnce(&mut LecturePlan)) -> Response {
+    pub(super) fn with_selected_lecture(&mut self, change: impl FnOnce(&mut LecturePlan)) -> Response {
         let own = match self.selected {
             Some(LectureId::Own(index)) => self.own.get_mut(usize::from(index)),
             _ => self.own.first_mut(),

@@ -4,6 +4,7 @@ use crate::catalog;
 use crate::lesson::{LectureItem, PlannedStep, RunExcerpt, parse_lesson_step};
 use crate::question::{Question, QuestionRef};
 use crate::session::lecture::desk::{LectureLibrary, OpenLecture};
+use crate::session::lecture::excerpt::excerpt_run;
 use crate::session::lecture::experiment::{experiment_stops, show_experiment, start_experiment};
 use crate::session::lecture::link::{LinkKind, is_page_link};
 use crate::session::lecture::place::{RunIdentity, StepProgress};
@@ -332,13 +333,9 @@ fn show_question_turn(shown: &Shown, question_id: QuestionRef) -> Response {
 }
 
 fn show_excerpt(excerpt: &RunExcerpt) -> Response {
-    let target = QuestionRef::parse(&excerpt.of);
-    let entry = target.as_ref().and_then(|target| catalog::find(target.algorithm.as_deref()?));
-    let shipped = entry.zip(target).and_then(|(entry, target)| Some((entry, entry.scenario(&target.scenario)?)));
-    let Some((entry, shipped)) = shipped else {
+    let Some(mut run) = excerpt_run(excerpt) else {
         return Response::refuse(format!("The run “{}” wasn't found.", excerpt.of));
     };
-    let mut run = Shown::shipped(entry, shipped);
     run.recording_mut().record_to(excerpt.from.saturating_add(1));
     run.playback.event = excerpt.from.min(run.recording().last());
     SessionChange::OpenRun(Box::new(run)).into()

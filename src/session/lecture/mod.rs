@@ -5,6 +5,9 @@ pub(crate) mod choices;
 pub(in crate::session) mod desk;
 pub(crate) mod drawing;
 pub(in crate::session) mod edit;
+pub(crate) mod emphasis;
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(crate) mod excerpt;
 mod experiment;
 pub(in crate::session) mod give;
 pub(crate) mod link;

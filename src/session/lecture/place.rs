@@ -5,13 +5,14 @@ use std::rc::Rc;
 use serde::{Deserialize, Serialize};
 
 use crate::lab::LAB_LINK_PREFIX;
-use crate::lesson::{LectureItem, LecturePlan};
+use crate::lesson::{LectureItem, LecturePlan, parse_lesson_step};
 use crate::session::Phase;
 use crate::session::lecture::desk::{LectureLibrary, OpenLecture};
 use crate::session::lecture::presentation::change_presentation;
 use crate::session::lecture::votes::Votes;
 use crate::session::lesson::learning::Learning;
-use crate::session::message::{LectureMessage, QuestionMessage, SpeakerMessage};
+use crate::session::message::route::Page;
+use crate::session::message::{LectureId, LectureMessage, QuestionMessage, SpeakerMessage};
 use crate::session::response::{PlaybackChange, QuestionChange, Response};
 use crate::session::shown::Shown;
 use crate::sim::Plan;
@@ -160,6 +161,12 @@ impl LectureLibrary {
             SpeakerMessage::AddSlide(item) => self.add_lecture_step(Ok(item), false, shown, learning),
             SpeakerMessage::AddText { is_new_lecture } => self.add_text_slide(is_new_lecture, shown, learning),
             SpeakerMessage::SetText { index, title, body } => self.set_slide_text(index, &title, &body),
+            SpeakerMessage::SetFirstEvent(index, event) => self.set_first_event(index, event),
+            SpeakerMessage::SetLastEvent(index, event) => self.set_last_event(index, event),
+            SpeakerMessage::Prefetched { is_complete } => {
+                self.is_ready_offline = Some(is_complete);
+                Response::default()
+            }
             SpeakerMessage::RestoreStep => self.restore_step(),
             SpeakerMessage::OfferSlidesOf(algorithm) => {
                 self.offered_algorithm = algorithm;
@@ -182,7 +189,7 @@ impl LectureLibrary {
                 Some(open) => self.go_to_lecture_step(open.step_number + 1, shown),
                 None => Response::refuse("That only works while you're giving a lecture.".to_owned()),
             },
-            SpeakerMessage::Escape => self.leave_presentation(shown),
+            SpeakerMessage::Escape => self.leave_presentation(shown, learning),
         }
     }
 
@@ -203,17 +210,47 @@ impl LectureLibrary {
         Response::default()
     }
 
-    /// Pauses the lecture when the presentation ends, so that it can be continued.
-    pub(in crate::session) fn leave_lecture(&mut self, shows_notes: bool, shown: &Shown) -> Response {
+    /// Pauses the lecture when the presentation ends, so that it can be continued. A slide that has only text leaves
+    /// no run to look at, so the lecture's page takes its place.
+    pub(in crate::session) fn leave_lecture(
+        &mut self,
+        shows_notes: bool,
+        shown: &Shown,
+        learning: &Learning,
+    ) -> Response {
+        let is_text = self.lecture_text().is_some();
         let Some(open) = self.open.take() else { return Response::default() };
         if !(1..=open.lecture.steps.len()).contains(&open.step_number) {
-            return Response::default();
+            return self.return_to_page_of(&open.lecture, learning);
         }
-        let text = format!("The lecture is paused at slide {}. Press Shift+P to continue.", open.step_number);
+        let response = match is_text {
+            true => self.return_to_page_of(&open.lecture, learning),
+            false => Response::notify(format!(
+                "The lecture is paused at slide {}. Press Shift+P to continue.",
+                open.step_number
+            )),
+        };
         let progress = step_progress(shown, &open);
         let run_serial = Some(shown.run.opened + u32::from(shown.run.is_placeholder));
         self.interrupted = Some(PausedLecture { open, progress, run_serial, shows_notes });
-        Response::notify(text)
+        response
+    }
+
+    /// Goes to a lecture's page, or to Teach if the lecture isn't in any list, as after it was deleted.
+    fn return_to_page_of(&self, lecture: &LecturePlan, learning: &Learning) -> Response {
+        let own = (0..).take(self.own.len()).map(LectureId::Own);
+        let shipped = (0..).take(self.shipped().len()).map(LectureId::Shipped);
+        let lesson = lecture.steps.first().and_then(|step| match &step.show {
+            LectureItem::Lesson(path) => Some(LectureId::Lesson(parse_lesson_step(path).0.to_owned())),
+            _ => None,
+        });
+        let mut candidates = self.selected.clone().into_iter().chain(own).chain(shipped).chain(lesson);
+        let page = match candidates.find(|id| self.lecture(id, learning).as_ref() == Some(lecture)) {
+            None => Response::go_to(Page::Teach),
+            id if id == self.selected => Response::go_to(Page::Lecture),
+            id => Response::send(LectureMessage::Select(id)),
+        };
+        Response::of(PlaybackChange::SetPlaying(false)).and(page)
     }
 
     /// Whether the run is still the one that was shown when a lecture was paused.

@@ -61,23 +61,23 @@ impl LectureLibrary {
         }
     }
 
-    pub(in crate::session) fn toggle_presentation(&mut self, shown: &Shown) -> Response {
+    pub(in crate::session) fn toggle_presentation(&mut self, shown: &Shown, learning: &Learning) -> Response {
         let Some(presenting) = shown.view.presenting else { return begin_presentation(shown, false) };
         let (theme, density) = presenting.previous_view;
         Response::of(ViewChange::SetPresentation(None))
             .and(ViewChange::SetTheme(theme))
             .and(SessionChange::RestoreDensity(density))
-            .and(self.leave_lecture(presenting.shows_notes, shown))
+            .and(self.leave_lecture(presenting.shows_notes, shown, learning))
     }
 
     /// Leaves the presentation, or first closes what lies over it.
-    pub(in crate::session) fn leave_presentation(&mut self, shown: &Shown) -> Response {
+    pub(in crate::session) fn leave_presentation(&mut self, shown: &Shown, learning: &Learning) -> Response {
         match shown.view.presenting {
             None => Response::default(),
             Some(Presentation { curtain: true, .. }) => toggle_blank_screen(shown),
             Some(Presentation { counts_votes: true, .. }) => change_presentation(shown, |it| it.counts_votes = false),
             Some(Presentation { code: true, .. }) => change_presentation(shown, |it| it.code = false),
-            Some(_) => self.toggle_presentation(shown),
+            Some(_) => self.toggle_presentation(shown, learning),
         }
     }
 
@@ -90,7 +90,7 @@ impl LectureLibrary {
         let is_presenting = shown.view.presenting.is_some();
         match message {
             PresentMessage::Toggle if !is_presenting && self.is_at_paused_lecture(shown) => self.resume_lecture(shown),
-            PresentMessage::Toggle => self.toggle_presentation(shown),
+            PresentMessage::Toggle => self.toggle_presentation(shown, learning),
             PresentMessage::Curtain => toggle_blank_screen(shown),
             PresentMessage::Spotlight if !is_presenting => Response::refuse(
                 "The spotlight only works while you're presenting. Press Shift+P to present.".to_owned(),

@@ -3,6 +3,8 @@
 use crate::lesson::{Lecture, LectureItem, LecturePlan, PlannedStep, parse_lesson_step};
 use crate::question::QuestionRef;
 use crate::session::lecture::desk::LectureLibrary;
+use crate::session::lecture::edit::MAX_FIELD_CHARS;
+use crate::session::lecture::emphasis::without_marks;
 use crate::session::lecture::link::LinkKind;
 use crate::session::lesson::learning::Learning;
 use crate::session::message::LectureId;
@@ -105,6 +107,14 @@ impl LectureLibrary {
         }
     }
 
+    /// Whether the speaker can present without a network, in words, once that is known.
+    pub(crate) fn offline_status(&self) -> Option<&'static str> {
+        Some(match self.is_ready_offline? {
+            true => "Orrery is ready to use offline.",
+            false => "Orrery hasn't finished loading. Stay online until you've tested your lecture.",
+        })
+    }
+
     /// Whether a lecture was deleted last, and can be put back.
     pub(crate) fn has_deleted_lecture(&self) -> bool {
         self.last_deleted.is_some()
@@ -139,6 +149,23 @@ impl LectureLibrary {
     }
 }
 
+/// A text as it is drawn. Earlier releases didn't limit some names in a file, and fitting a huge one takes seconds.
+pub(crate) fn shortened(text: &str) -> String {
+    match text.chars().nth(MAX_FIELD_CHARS) {
+        Some(_) => text.chars().take(MAX_FIELD_CHARS - 1).chain(['…']).collect(),
+        None => text.to_owned(),
+    }
+}
+
+/// How many slides the audience sees, in words.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+pub(crate) fn slide_count_text(lecture: &LecturePlan) -> String {
+    match lecture.remember.is_empty() {
+        true => format!("{} slides, including the title slide", lecture.steps.len() + 1),
+        false => format!("{} slides, including the title slide and the takeaway", lecture.steps.len() + 2),
+    }
+}
+
 /// Title of a step. The text of a question is known only once its file is loaded.
 pub(crate) fn step_title(shown: &Shown, learning: &Learning, step: &PlannedStep) -> String {
     if !step.title.trim().is_empty() {
@@ -168,16 +195,16 @@ pub(crate) fn step_title(shown: &Shown, learning: &Learning, step: &PlannedStep)
         }
         LectureItem::SharedLink { title, .. } if let Some((_, body)) = step.show.slide_text() => {
             let first_line = [title.as_str()].into_iter().chain(body.lines()).find(|line| !line.trim().is_empty());
-            Some(first_line.unwrap_or("Empty text slide").to_owned())
+            Some(without_marks(first_line.unwrap_or("Empty text slide")))
         }
         // Earlier releases gave every playground the same name.
         LectureItem::SharedLink { title, link } if title == "Playground" => playground_name(link).map(playground_title),
         LectureItem::SharedLink { .. } => None,
     };
     known_title.unwrap_or_else(|| match &step.show {
-        LectureItem::Question(path) | LectureItem::QuestionTurn(path) | LectureItem::Lesson(path) => path.clone(),
-        LectureItem::Run(excerpt) => excerpt.of.clone(),
-        LectureItem::SharedLink { title, .. } => title.clone(),
+        LectureItem::Question(path) | LectureItem::QuestionTurn(path) | LectureItem::Lesson(path) => shortened(path),
+        LectureItem::Run(excerpt) => shortened(&excerpt.of),
+        LectureItem::SharedLink { title, .. } => shortened(title),
     })
 }
 

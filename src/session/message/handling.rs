@@ -64,6 +64,9 @@ impl Input {
             | Input::Speaker(SpeakerMessage::Restore(_) | SpeakerMessage::NotesClosed { .. }) => {
                 Handling { keeps_notice: true, ..FULL_PAGE }
             }
+            Input::Speaker(SpeakerMessage::Prefetched { .. }) => {
+                Handling { keeps_notice: true, changes_address: false, ..FULL_PAGE }
+            }
             Input::Work(_) | Input::Speaker(_) | Input::Scenario(_) | Input::PlayOnTo(_) => FULL_PAGE,
             Input::SideBySide(_) | Input::Charts(_) | Input::Editor(_) => {
                 Handling { changes_address: false, ..FULL_PAGE }

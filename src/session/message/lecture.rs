@@ -105,6 +105,12 @@ pub enum SpeakerMessage {
     AddText { is_new_lecture: bool },
     /// Rewrites the text slide with this index.
     SetText { index: u16, title: String, body: String },
+    /// Makes the scenario's slide with this index begin at an event.
+    SetFirstEvent(u16, u32),
+    /// Makes it end at an event. `None` is the end of the scenario.
+    SetLastEvent(u16, Option<u32>),
+    /// The page has tried to store everything that a presentation needs without a network.
+    Prefetched { is_complete: bool },
     /// Puts back the slide that was removed last.
     RestoreStep,
     /// Lists the ready-made slides of the algorithm with this id in the editor.

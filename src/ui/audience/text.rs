@@ -6,6 +6,8 @@ use crate::deck::page::band_type_size;
 use crate::deck::text::{BodyLine, TextSlide};
 use crate::paint::svg_number;
 use crate::session::Session;
+use crate::session::lecture::emphasis::{spans, without_marks};
+use crate::session::lecture::view::shortened;
 use crate::ui::browser::browser;
 
 const SLIDE_ID: &str = "room-text";
@@ -22,28 +24,36 @@ pub fn text_slide(session: &Session) -> Option<Html> {
     let sizes = slide.sizes();
     let sizes = vec![("--lead", sizes.lead), ("--title", sizes.title), ("--body", sizes.body)];
     let lines = slide.body_lines();
-    let item = |line: &BodyLine<'_>| html! { <li class={(line.depth > 1).then_some("is-nested")}>{ line.text.to_owned() }</li> };
+    let item = |line: &BodyLine<'_>| html! { <li class={(line.depth > 1).then_some("is-nested")}>{ with_bold(line.text) }</li> };
     let block = |lines: &[BodyLine<'_>]| match lines[0].depth {
-        0 => html! { <p>{ lines[0].text.to_owned() }</p> },
+        0 => html! { <p>{ with_bold(lines[0].text) }</p> },
         _ => html! { <ul>{ for lines.iter().map(item) }</ul> },
     };
     Some(html! {
         <section id={SLIDE_ID} class={classes!("room-slide", "is-text", (!lines.is_empty()).then_some("has-body"))} aria-live="polite">
             if !slide.lead.is_empty() { <p>{ slide.lead.to_owned() }</p> }
-            if !slide.title.is_empty() { <h2>{ slide.title.to_owned() }</h2> }
+            if !slide.title.is_empty() { <h2>{ without_marks(slide.title) }</h2> }
             if !lines.is_empty() { <div>{ for lines.chunk_by(|line, next| line.depth > 0 && next.depth > 0).map(block) }</div> }
             <TypeSizes id={SLIDE_ID} {sizes} />
         </section>
     })
 }
 
+fn with_bold(line: &str) -> Html {
+    let span = |(text, is_bold): (&str, bool)| match is_bold {
+        true => html! { <strong>{ text.to_owned() }</strong> },
+        false => html! { <span>{ text.to_owned() }</span> },
+    };
+    spans(line).into_iter().map(span).collect()
+}
+
 /// The band with the title of the current slide, if it has one.
 pub fn title_band(session: &Session) -> Option<Html> {
-    let title = session.workspace.lectures.band_title()?;
+    let title = shortened(session.workspace.lectures.band_title()?);
     Some(html! {
         <div id={BAND_ID} class="room-title" role="note" aria-label="Slide title">
-            <span>{ title.to_owned() }</span>
-            <TypeSizes id={BAND_ID} sizes={vec![("--title", band_type_size(title))]} />
+            <span>{ title.clone() }</span>
+            <TypeSizes id={BAND_ID} sizes={vec![("--title", band_type_size(&title))]} />
         </div>
     })
 }

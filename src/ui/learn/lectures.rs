@@ -8,6 +8,7 @@ use super::slide_row::{RESTORE_ID, focus_after_render, slide_row};
 use crate::history::counted;
 use crate::lesson::LecturePlan;
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::lecture::view::slide_count_text;
 use crate::session::route::Page;
 use crate::session::{
     DeckSource, Input, LectureField, LectureId, LectureMessage, LectureRow, LectureView, MAX_FIELD_CHARS, Session,
@@ -103,9 +104,10 @@ pub fn page(shared: &SharedSession, link: &Scope<App>, dispatch: &Callback<Input
     }
     html! {
         <section class="lecture">
-            { heading(if lecture.title.is_empty() { "Untitled lecture" } else { &lecture.title }, &counted(count, "slide", "slides"), html! {}) }
+            { heading(if lecture.title.is_empty() { "Untitled lecture" } else { &lecture.title }, &slide_count_text(lecture), html! {}) }
             { continue_button(session, dispatch) }
             { actions(view, lecture, link, dispatch) }
+            <p class="hint" role="status">{ session.workspace.lectures.offline_status().unwrap_or_default() }</p>
             if is_own { { field("Title", &lecture.title, LectureField::Title) } }
             { field("Opening question", &lecture.ask, LectureField::Question) }
             if is_own { <p class="hint">{ "The title and the opening question appear on a title slide, before slide 1." }</p> }

@@ -1,17 +1,20 @@
 //! The dialog that shows the pages of a lecture or a run, and saves them as a PDF.
 
+use std::rc::Rc;
+
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
 use super::lectures::file_name;
-use super::slide_pictures::{Cancellation, SameSession, draw_slide, page_picture};
+use super::slide_pictures::{Cancellation, SLICE_MS, SameSession, draw_slide, page_picture};
 use crate::deck::Deck;
 use crate::deck::slide::Extent;
 use crate::history::counted;
 use crate::paint::colours::Colours;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Theme;
+use crate::session::route::Route;
 use crate::session::{DeckSource, Input, SpeakerMessage};
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
@@ -35,13 +38,16 @@ pub fn preview(shared: &SharedSession, dispatch: &Callback<Input>) -> Html {
     let is_ready = source == DeckSource::Run
         || lecture.iter().flat_map(|lecture| &lecture.steps).all(|step| !session.awaits_files_of(&step.show));
     let on_close = dispatch.reform(|()| Input::Speaker(SpeakerMessage::Preview(None)));
-    html! { <Preview session={SameSession(shared.clone())} {source} {is_ready} {on_close} /> }
+    let place = (session.current_route(), (source == DeckSource::Run).then_some(session.run.opened));
+    html! { <Preview session={SameSession(shared.clone())} {source} {place} {is_ready} {on_close} /> }
 }
 
 #[derive(Properties, PartialEq)]
 struct Props {
     session: SameSession,
     source: DeckSource,
+    /// The page under the dialog, and the serial number of its run if that is what the dialog shows.
+    place: (Route, Option<u32>),
     /// Whether the files that the slides need have arrived.
     is_ready: bool,
     on_close: Callback<()>,
@@ -50,6 +56,8 @@ struct Props {
 enum Message {
     Progress(String),
     Drawn(Deck),
+    /// The pictures of some pages, each with the index of its page.
+    Pictures(Vec<(usize, Html)>),
     SetColors(usize),
     Save,
 }
@@ -59,10 +67,10 @@ struct Preview {
     dialog: NodeRef,
     task: Option<Cancellation>,
     status: String,
-    deck: Option<Deck>,
+    deck: Option<Rc<Deck>>,
     colors: usize,
-    /// The pages in those colors.
-    pictures: Html,
+    /// The pages in those colors, as far as they are drawn.
+    pictures: Vec<Html>,
 }
 
 async fn draw_deck(
@@ -96,11 +104,30 @@ fn save(deck: &Deck, colors: &Colours) -> Option<String> {
     browser::download_blob(&name, &blob).map(|()| name)
 }
 
+/// Sends the pictures of the pages a few at a time, so that a long lecture doesn't hold up the page.
+async fn draw_pictures(deck: &Deck, colors: &Colours, task: &Cancellation, send: &Callback<Message>) -> Option<()> {
+    let mut pages = deck.pages.iter().enumerate().peekable();
+    while pages.peek().is_some() {
+        task.pause().await?;
+        let deadline = browser::now_ms() + SLICE_MS;
+        let mut batch = Vec::new();
+        while let Some((index, page)) = pages.next_if(|_| batch.is_empty() || browser::now_ms() < deadline) {
+            batch.push((index, page_picture(page, colors)));
+        }
+        send.emit(Message::Pictures(batch));
+    }
+    Some(())
+}
+
 impl Preview {
-    fn draw_pictures(&mut self) {
+    /// Begins to draw the pages in the chosen colors. The old pictures stay until they are replaced.
+    fn start_pictures(&mut self, ctx: &Context<Self>) {
+        let Some(deck) = self.deck.clone() else { return };
+        self.task.iter().for_each(Cancellation::cancel);
+        let task = self.task.insert(Cancellation::default()).clone();
         let colors = chosen_colors(self.colors);
-        let pages = self.deck.iter().flat_map(|deck| &deck.pages);
-        self.pictures = pages.map(|page| html! { <li>{ page_picture(page, &colors) }</li> }).collect();
+        let send = ctx.link().callback(|message| message);
+        spawn_local(async move { _ = draw_pictures(&deck, &colors, &task, &send).await });
     }
 }
 
@@ -112,17 +139,19 @@ impl Component for Preview {
         Preview { status: "Drawing the pages …".to_owned(), ..Preview::default() }
     }
 
-    fn update(&mut self, _: &Context<Self>, message: Message) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
         match message {
             Message::Progress(text) => self.status = text,
             Message::Drawn(deck) => {
                 self.status = counted(deck.pages.len(), "page", "pages");
-                self.deck = Some(deck);
-                self.draw_pictures();
+                self.pictures = vec![Html::default(); deck.pages.len()];
+                self.deck = Some(Rc::new(deck));
+                self.start_pictures(ctx);
             }
+            Message::Pictures(batch) => batch.into_iter().for_each(|(index, picture)| self.pictures[index] = picture),
             Message::SetColors(choice) => {
                 self.colors = choice;
-                self.draw_pictures();
+                self.start_pictures(ctx);
             }
             Message::Save => {
                 let Some(deck) = &self.deck else { return false };
@@ -131,6 +160,14 @@ impl Component for Preview {
                     None => "The browser didn't allow the file to be saved.".to_owned(),
                 };
             }
+        }
+        true
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
+        // The browser's Back button works even while the dialog is open.
+        if ctx.props().place != old.place {
+            self.dialog.cast::<HtmlDialogElement>().iter().for_each(HtmlDialogElement::close);
         }
         true
     }
@@ -162,7 +199,7 @@ impl Component for Preview {
                     <div role="alert">
                         if !remarks.is_empty() { <ul class="deck-remarks">for remark in remarks { <li>{ remark.clone() }</li> }</ul> }
                     </div>
-                    <ol class="deck-pages" translate="no">{ self.pictures.clone() }</ol>
+                    <ol class="deck-pages" translate="no">for picture in &self.pictures { <li>{ picture.clone() }</li> }</ol>
                 </div>
             </dialog>
         }

@@ -51,7 +51,7 @@ fn ready_made_slides(Offer(algorithm, questions): &Offer, dispatch: &Callback<In
                 <label for="slide-algorithm">{ "Algorithm" }</label>
                 <select id="slide-algorithm" data-now={algorithm.clone()} {onchange}>
                     <option value="" selected=true>{ "Choose one to see its experiments, questions, and scenarios" }</option>
-                    { algorithm_options() }
+                    { algorithm_options(|name, purpose| format!("{name}: {purpose}")) }
                 </select>
             </div>
             // The key keeps a list from staying at its position when the algorithm changes.

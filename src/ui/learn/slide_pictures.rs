@@ -21,8 +21,8 @@ use crate::ui::browser::browser;
 use crate::ui::canvas::export::svg_node;
 use crate::ui::lab;
 
-/// The time for which charts are worked on before the page gets a turn, ms.
-const SLICE_MS: f64 = 20.0;
+/// The time for which slides are worked on before the page gets a turn, ms.
+pub const SLICE_MS: f64 = 20.0;
 
 /// The session as a component's property. It stays the same session, whatever changes in it.
 #[derive(Clone)]

@@ -8,8 +8,9 @@ use super::slide_pictures::{SameSession, Thumbnail};
 use crate::deck::page::READABLE_SIZE;
 use crate::deck::text::TextSlide;
 use crate::history::counted;
-use crate::lesson::{LectureItem, PlannedStep};
+use crate::lesson::{LectureItem, PlannedStep, RunExcerpt};
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::lecture::excerpt::{ExcerptStops, excerpt_stops};
 use crate::session::lecture::view::kind_name;
 use crate::session::{
     Input, LectureField, LectureId, LectureMessage, LectureView, MAX_FIELD_CHARS, SpeakerMessage, note_sections,
@@ -17,6 +18,7 @@ use crate::session::{
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
 use crate::ui::widgets::buttons::on_click_send;
+use crate::ui::widgets::cached::cached;
 use crate::ui::widgets::icon::icon;
 use crate::ui::widgets::text_field::{TextField, TextKind};
 
@@ -103,7 +105,8 @@ fn fields(index: u16, step: &PlannedStep, dispatch: &Callback<Input>) -> Html {
             } else {
                 <TextField label="Custom slide title" value={step.title.clone()} on_text={rename} limit={MAX_FIELD_CHARS} />
             }
-            if matches!(step.show, LectureItem::Run(_)) {
+            if let LectureItem::Run(excerpt) = &step.show {
+                { cached((index, excerpt.clone()), dispatch, excerpt_fields) }
                 { text_field("Question to ask before the run", &step.ask, LectureField::StepQuestion(index), dispatch) }
             }
             <div class="lecture-minutes">
@@ -111,6 +114,36 @@ fn fields(index: u16, step: &PlannedStep, dispatch: &Callback<Input>) -> Html {
                 { text_field("Minutes", &step.minutes.to_string(), LectureField::Minutes(index), dispatch) }
             </div>
         </>
+    }
+}
+
+/// The lists that choose where a scenario's slide begins and ends.
+fn excerpt_fields((index, excerpt): &(u16, RunExcerpt), dispatch: &Callback<Input>) -> Html {
+    let index = *index;
+    let Some(ExcerptStops { stops, end, summary }) = excerpt_stops(excerpt) else {
+        return html! { <p>{ "This scenario wasn't found." }</p> };
+    };
+    let list = |label: &'static str, chosen: u32, on_event: Callback<u32>| {
+        let id = format!("slide-{}-{}", index + 1, label.to_lowercase().replace(' ', "-"));
+        let onchange = on_event.reform(move |event: Event| browser::field_number(&event).unwrap_or(chosen));
+        html! {
+            <div>
+                <label class="label" for={id.clone()}>{ label }</label>
+                <select {id} data-now={chosen.to_string()} {onchange}>
+                    for (event, name) in &stops { <option value={event.to_string()} selected={*event == chosen}>{ name.clone() }</option> }
+                </select>
+            </div>
+        }
+    };
+    let on_first = dispatch.reform(move |event| Input::Speaker(SpeakerMessage::SetFirstEvent(index, event)));
+    let on_last = dispatch
+        .reform(move |event| Input::Speaker(SpeakerMessage::SetLastEvent(index, (event != end).then_some(event))));
+    html! {
+        <div class="lecture-excerpt">
+            { list("First key event", excerpt.from, on_first) }
+            { list("Last key event", excerpt.to.unwrap_or(end), on_last) }
+            <p role="status">{ summary }</p>
+        </div>
     }
 }
 
@@ -124,7 +157,7 @@ fn text_slide_fields(index: u16, title: &str, body: &str, dispatch: &Callback<In
         <>
             <TextField label="Slide title" value={title.to_owned()} on_text={on_title} limit={MAX_FIELD_CHARS} />
             <div class="lecture-body">
-                <TextField label="Text (start a line with “- ” for a bullet)" value={body.to_owned()} on_text={on_body} limit={MAX_FIELD_CHARS} kind={TextKind::Paragraph} />
+                <TextField label="Text (start a line with “- ” for a bullet, and write **bold** for bold)" rows={body.lines().count().clamp(4, 30) + 1} value={body.to_owned()} on_text={on_body} limit={MAX_FIELD_CHARS} kind={TextKind::Paragraph} />
                 <p role="status">
                     if sizes.body.min(sizes.title) < READABLE_SIZE { { "This text is now too small for the back row. Move some of it to another slide." } }
                 </p>

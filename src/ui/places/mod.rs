@@ -102,17 +102,17 @@ fn algorithm_choice(page: Page, chosen: Option<&str>, dispatch: &Callback<Input>
     html! {
         <select aria-label="Algorithm" data-now={chosen.unwrap_or_default().to_owned()} {onchange}>
             <option value="">{ if page == Page::Practice { "All algorithms" } else { "Choose an algorithm" } }</option>
-            { algorithm_options() }
+            { algorithm_options(|name, _| name.to_owned()) }
         </select>
     }
 }
 
-/// An option for each algorithm, grouped by chapter.
-pub fn algorithm_options() -> Html {
+/// An option for each algorithm, grouped by chapter. `label` gets its name and its purpose.
+pub fn algorithm_options(label: fn(&str, &str) -> String) -> Html {
     html! {
         for chapter in chapters() {
             <optgroup label={chapter.title}>
-                for id in chapter.algorithms { <option value={*id}>{ name_and_purpose(id).map_or(*id, |(name, _)| name) }</option> }
+                for id in chapter.algorithms { <option value={*id}>{ name_and_purpose(id).map_or_else(|| (*id).to_owned(), |(name, purpose)| label(name, purpose)) }</option> }
             </optgroup>
         }
     }

@@ -23,6 +23,9 @@ pub struct TextFieldProps {
     pub limit: usize,
     #[prop_or_default]
     pub kind: TextKind,
+    /// The height of a paragraph's box, in lines.
+    #[prop_or(3)]
+    pub rows: usize,
     /// Id of a `<datalist>` with suggestions.
     #[prop_or_default]
     pub list: Option<AttrValue>,
@@ -62,7 +65,7 @@ pub fn TextField(props: &TextFieldProps) -> Html {
         <div class="text-field">
             <label><span class="label">{ props.label.clone() }</span>
                 if props.kind == TextKind::Paragraph {
-                    <textarea class="field" rows="3" value={text} aria-invalid={invalid} {oninput} {onblur} />
+                    <textarea class="field" rows={props.rows.to_string()} value={text} aria-invalid={invalid} {oninput} {onblur} />
                 } else {
                     <input class="field" type="text" inputmode={(props.kind == TextKind::Number).then_some("numeric")} value={text}
                         aria-invalid={invalid} list={props.list.clone()} placeholder={props.placeholder.clone()} autocomplete="off" {oninput} {onblur} />

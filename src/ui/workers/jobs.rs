@@ -10,7 +10,7 @@ use yew::Callback;
 use super::check_runner::CheckRunner;
 use super::stage_runner::StageRunners;
 use super::sweep_runner::SweepRunner;
-use crate::session::{Input, OpenMessage, PanelMessage, RunMessage};
+use crate::session::{Input, OpenMessage, PanelMessage, RunMessage, SpeakerMessage};
 use crate::ui::api::check_api;
 use crate::ui::app::SharedSession;
 use crate::ui::audience::bookmark::StoredBookmark;
@@ -97,14 +97,11 @@ impl BackgroundJobs {
     }
 }
 
-/// Loads whatever a lecture may need, and shows a notice on whether the page now works offline.
+/// Loads whatever a lecture may need, and tells the session whether the page now works offline.
 fn prefetch_for_lecture(dispatch: Callback<Input>) {
     wasm_bindgen_futures::spawn_local(async move {
-        let notice = match texts::prefetch_all().await {
-            true => "Orrery is ready to use offline.",
-            false => "Orrery hasn't finished loading. Stay online until you've tested your lecture.",
-        };
-        dispatch.emit(PanelMessage::Say(notice.to_owned()).into());
+        let is_complete = texts::prefetch_all().await;
+        dispatch.emit(Input::Speaker(SpeakerMessage::Prefetched { is_complete }));
     });
 }
 

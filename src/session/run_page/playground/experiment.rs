@@ -106,7 +106,11 @@ pub(crate) fn labels_and_questions(shown: &Shown) -> Rc<Vec<(String, String)>> {
 pub(crate) fn title_and_question(shown: &Shown) -> Option<(String, String)> {
     let experiment = scripted(shown)?;
     let section = shown.playground_section();
-    let title = format!("Experiment {} of {}", experiment.index + 1, section.experiments.len());
+    let title = match section.experiments.get(experiment.index) {
+        // An audience may not get to see the other experiments.
+        Some(declared) if shown.view.presenting.is_some() => declared.label.clone(),
+        _ => format!("Experiment {} of {}", experiment.index + 1, section.experiments.len()),
+    };
     Some((title, question(&section, experiment.index, &experiment.scenario).to_owned()))
 }
 
