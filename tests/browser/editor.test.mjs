@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { check } from "./assignments.mjs";
 import { axe, goTo, open, overflow, painted, press, start, until } from "./harness.mjs";
 
 let site;
@@ -61,11 +62,8 @@ async function runFromSearch(page, name) {
 
 test("a program is typed key by key, and each editing key is one step of undo", async (t) => {
   const page = await editing(t, "");
-  // Backspace ends a block, except before `else`, which finds its place by itself.
-  for (const line of PROGRAM.trimEnd().split("\n")) {
-    if (line.includes("on timer")) await page.keyboard.press("Backspace");
-    await page.keyboard.type(`${line.trimStart()}\n`);
-  }
+  // A handler and an `else` find their places by themselves.
+  await page.keyboard.type(PROGRAM.replaceAll(/^ +/gm, ""));
   assert.equal(await marked(page), `${PROGRAM}            ¦`);
 
   const TEXT = "on start:\n    x = 1\n    y = 2";
@@ -85,6 +83,23 @@ test("a program is typed key by key, and each editing key is one step of undo", 
     await press(page, "Control+z");
     assert.equal(await page.locator("#program").inputValue(), TEXT, `undoing ${keys}`);
   }
+
+  // A word is one step, although its colors and its suggestions change with each letter.
+  await page.locator("#program").fill("");
+  await page.keyboard.type("on start");
+  for (const [key, expected] of [["Control+z", "on¦"], ["Control+z", "¦"], ["Control+Shift+Z", "on¦"], ["Control+y", "on start¦"]]) {
+    await press(page, key);
+    assert.equal(await marked(page), expected, key);
+  }
+  // A browser's menu sends no key.
+  const isCanceled = await page.locator("#program").evaluate((area) => !area.dispatchEvent(new InputEvent("beforeinput", { inputType: "historyUndo", cancelable: true })));
+  assert.deepEqual([isCanceled, await marked(page)], [true, "on¦"]);
+
+  await page.locator("#program").fill("x\na\nb\nc\nd\ne\n");
+  await press(page, "Control+Home", "ArrowDown", "Control+Shift+End", "Alt+ArrowDown");
+  assert.equal(await marked(page), "x\n‹a\nb\nc\nd\ne\n›");
+  await press(page, "Alt+ArrowUp", "Alt+ArrowDown", "Control+z", "Control+z", "Control+y");
+  assert.equal(await marked(page), "‹a\nb\nc\nd\ne\n›x\n");
 
   const long = "on start:\n\n\tx = 1 < 2  # &amp; \n".repeat(9);
   await page.locator("#program").fill(long);
@@ -107,6 +122,14 @@ test("a program is typed key by key, and each editing key is one step of undo", 
   }
   await device.send("Input.insertText", { text: "合意" });
   assert.equal(await marked(page), "x = [合意¦]");
+  await press(page, "Control+z");
+  assert.equal(await marked(page), "x = [¦]");
+
+  // The suggestions come once the word is composed.
+  await page.locator("#program").fill("on start: x = ");
+  await device.send("Input.imeSetComposition", { text: "oth", selectionStart: 3, selectionEnd: 3 });
+  await device.send("Input.insertText", { text: "oth" });
+  assert.deepEqual([await marked(page), await options(page)], ["on start: x = oth¦", ["others"]]);
 });
 
 test("the editor completes and explains words, and underlines errors and warnings", async (t) => {
@@ -207,6 +230,14 @@ test("text is found and replaced by key, by pointer, and from the search", async
   await press(page, "Escape", "Control+z");
   assert.deepEqual([await page.locator("#program").inputValue(), await bar.count()], [once, 0]);
 
+  // F3 goes on from the caret, whether or not the bar is open.
+  await press(page, "Control+End", "Shift+F3");
+  assert.match(await marked(page), /‹granted›\.add/);
+  await press(page, "Control+Home", "ArrowDown", "F3");
+  assert.match(await marked(page), /len\(‹granted›\)/);
+  await press(page, "Control+Home", "F3", "Escape");
+  assert.match(await marked(page), /len\(‹granted›\)/);
+
   await press(page, "Control+Home");
   await click("Find in the text");
   await click("Close the find bar");
@@ -218,6 +249,16 @@ test("text is found and replaced by key, by pointer, and from the search", async
   await goTo(page, "Teach");
   await runFromSearch(page, "Find and replace in the editor");
   await page.getByText("Open a program or a drawing under Create first.").first().waitFor();
+});
+
+test("the value of a long highlighted line stays in sight beside a counterexample", async (t) => {
+  const text = `on request broadcast(m):\n    if len(others) > 0${" and len(others) < 100".repeat(5)}:\n        indicate deliver(me, m)\n        indicate deliver(me, m)\n`;
+  const page = await editing(t, text, { path: "/#assignment=reliable-broadcast", view: null });
+  await check(page);
+  const value = page.locator(".script-lines > div").nth(1).locator("output");
+  const [box, room] = [await value.boundingBox(), await page.locator(".script-room").boundingBox()];
+  assert.ok(box.width > 20 && box.x > room.x && box.x + box.width <= room.x + room.width, JSON.stringify([box, room]));
+  assert.ok(room.width > 580 && (await page.locator(".assignment-run").boundingBox()).width > 480);
 });
 
 test("an assignment and a drawing have the same editor with their own words, also on a phone", async (t) => {
@@ -232,6 +273,12 @@ test("an assignment and a drawing have the same editor with their own words, als
   await press(page, "Tab", "Control+f");
   assert.match(await marked(page), /indicate decide¦$/);
   assert.equal(await overflow(page), 0);
+  for (const width of [390, 1100, 1366]) {
+    await page.setViewportSize({ width, height: 657 });
+    const bar = await page.locator(".script-find").boundingBox();
+    const field = await page.getByRole("textbox", { name: "Find", exact: true }).boundingBox();
+    assert.ok(bar.height < 3 * field.height && field.width > 80, `the find bar has two rows at ${width} px`);
+  }
 
   await page.setViewportSize({ width: 1366, height: 657 });
   await goTo(page, "Create", "Start drawing");

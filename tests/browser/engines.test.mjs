@@ -147,6 +147,12 @@ for (const name of NAMES) {
       assert.equal((await field()).selected, text.replaceAll(/^/gm, "    "));
       await page.chord("Control", "z");
       assert.equal((await field()).text, text);
+      await page.chord("Control", "End");
+      await page.type(" # hello world");
+      await page.chord("Control", "z");
+      assert.equal((await field()).text, `${text} # hello`);
+      await page.chord("Control", "y");
+      assert.equal((await field()).text, `${text} # hello world`);
       await page.press("Escape");
       assert.notEqual(await page.run(() => document.activeElement.id), "program");
       await fine();

@@ -114,7 +114,7 @@ pub static WORDS: &[Word] = words! {
         Declaration "charts" "charts:" "Chooses the charts that are drawn from the program's measures.";
 
         Statement "send" "send NAME(value) to receivers"
-            "Sends a message to a process or a set of processes, but not to the sender unless you add “including me”.";
+            "Sends a message to a process or a set of processes, but not to the sender unless you add “including me” or write “to myself”.";
         Statement "if" "if condition:" "Runs its block only if the condition is true.";
         Statement "elif" "elif condition:" "Tests another condition if all the earlier ones were false.";
         Statement "else" "else:" "Runs its block if all the conditions above it were false.";
@@ -137,7 +137,7 @@ pub static WORDS: &[Word] = words! {
         Statement "latency" "latency name = duration" "Records how long something took, for the charts.";
         Statement "draw" "draw cell(row, column, text)" "Adds a part to the program's picture.";
 
-        Modifier["on"] "start" "on start:" "Runs at every process when the run begins.";
+        Modifier["on"] "start" "on start:" "Runs at every process when the run begins, and again after a restart if there is no “on recover”.";
         Modifier["on"] "recover" "on recover:" "Runs when a process restarts after a crash.";
         Modifier["on"] "request" "on request name(argument):" "Runs when the application asks this process to do something.";
         Modifier["on" "cancel"] "timer" "on timer name:" "Runs when the timer with this name expires.";

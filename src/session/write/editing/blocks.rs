@@ -14,13 +14,13 @@ pub fn tab(buffer: &Buffer, selection: Selection) -> Option<Edit> {
         return indent(buffer, selection);
     }
     let (index, column) = buffer.locate(selection.head);
-    let unit = buffer.indent_unit();
+    let unit = buffer.indent_unit(index);
     let width = buffer.lines()[index].line.text[..column].chars().count();
     Some(Edit::replace(selection.range(), &unit[width % unit.len()..]))
 }
 
 pub fn indent(buffer: &Buffer, selection: Selection) -> Option<Edit> {
-    let unit = buffer.indent_unit();
+    let unit = buffer.indent_unit(buffer.locate(selection.range().start).0);
     change_lines(buffer, selection, |line| (selection.is_caret() || !line.trim().is_empty()).then_some((0..0, unit)))
 }
 
@@ -60,10 +60,11 @@ pub fn move_up(buffer: &Buffer, selection: Selection) -> Option<Edit> {
     })
 }
 
-/// Swaps the selected lines with the line below them.
+/// Swaps the selected lines with the line below them. The empty line after the final line break stays last.
 pub fn move_down(buffer: &Buffer, selection: Selection) -> Option<Edit> {
     let moved = span_of(selected_lines(buffer, selection));
-    let below = &buffer.lines().get(buffer.locate(moved.end).0 + 1)?.line.text;
+    let next = buffer.lines().get(buffer.locate(moved.end).0 + 1);
+    let below = &next.filter(|next| next.start < buffer.text().len())?.line.text;
     Some(Edit {
         range: moved.start..moved.end + 1 + below.len(),
         text: format!("{below}\n{}", &buffer.text()[moved]),

@@ -123,10 +123,13 @@ impl Buffer {
         (index, (offset - entry.start).min(entry.line.text.len()))
     }
 
-    /// One level of indentation. The language doesn't allow tabs and spaces to be mixed.
-    pub(super) fn indent_unit(&self) -> &'static str {
-        let mut indented = self.lines.iter().map(|entry| indentation(&entry.line.text)).filter(|it| !it.is_empty());
-        if indented.next().is_some_and(|first| first.starts_with('\t')) { "\t" } else { INDENT }
+    /// One level of indentation for this line. The language doesn't allow tabs and spaces to be mixed, so the line's
+    /// own indentation decides, or else that of the next indented code.
+    pub(super) fn indent_unit(&self, index: usize) -> &'static str {
+        let (above, rest) = self.lines.split_at(index);
+        let code = rest.iter().chain(above).filter(|entry| !is_blank(&entry.line.text));
+        let mut indents = rest.first().into_iter().chain(code).map(|entry| indentation(&entry.line.text));
+        if indents.find(|it| !it.is_empty()).is_some_and(|it| it.starts_with('\t')) { "\t" } else { INDENT }
     }
 
     /// The brackets of the statement that this line belongs to, in the order in which they begin.

@@ -6,12 +6,15 @@ use super::buffer::Buffer;
 use super::grammar::COMPOUND_STATEMENTS;
 use super::line::{Block, Line, Position, Shape, Slot};
 use super::names::{NameKind, Style};
+use super::scan::first_word;
 use super::{Edit, is_name_character};
 use crate::session::write::vocabulary::{Language, Word, WordKind, words_of};
 
 /// The declarations that a student's program can have.
 const STUDENT_DECLARATIONS: [&str; 11] =
     ["language", "role", "state", "durable", "on", "when", "def", "const", "record", "show", "phases"];
+/// The keywords that only one word can follow, each with that word.
+const PHRASES: [(&str, &str); 1] = [("including", "me")];
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Suggestion {
@@ -75,7 +78,7 @@ pub fn complete(buffer: &Buffer, caret: usize, is_requested: bool) -> Option<Com
     }
 
     let mut ranked = own_names(buffer, index, token.span.start, &position);
-    ranked.extend(vocabulary(buffer, &position));
+    ranked.extend(vocabulary(buffer, &position, after));
     let is_complete = ranked.iter().any(|(_, suggestion)| suggestion.name == typed);
     if is_complete && !is_requested {
         return None;
@@ -83,10 +86,12 @@ pub fn complete(buffer: &Buffer, caret: usize, is_requested: bool) -> Option<Com
     let suggestions = best_matches(ranked, typed);
     // A role can consist of `pass`, although that isn't suggested there.
     let is_keyword = words_of(buffer.language).any(|word| word.kind == WordKind::Statement && word.word == typed);
+    // In a drawing, any word can be a new name.
+    let is_drawing = buffer.language == Language::Drawing;
     (!suggestions.is_empty()).then(|| Completion {
         typed: caret - typed.len()..caret,
         suggestions,
-        takes_enter: !is_keyword && needs_more(&position),
+        takes_enter: !is_keyword && !is_drawing && needs_more(&position),
         declares_fields: matches!(position.place.head, "on" | "after")
             && matches!(position.slot, Slot::Names(_))
             && !after.starts_with('('),
@@ -111,6 +116,8 @@ fn best_matches(ranked: Vec<(usize, Suggestion)>, typed: &str) -> Vec<Suggestion
     let lowercase = typed.to_lowercase();
     let distance = |name: &str| match name.to_lowercase() {
         _ if name.starts_with(typed) => Some(0),
+        // A capital is typed on purpose, as in the name of a process.
+        small if small == name && typed != lowercase => None,
         name if name.starts_with(&lowercase) => Some(1),
         name if typed.len() > 1 && name.split(['_', '-', ' ']).any(|part| part.starts_with(&lowercase)) => Some(2),
         _ => None,
@@ -200,14 +207,14 @@ fn fields_after(line: &Line, index: usize) -> String {
     if names.is_empty() { String::new() } else { format!("({})", names.join(", ")) }
 }
 
-/// The words of the language that fit, each with its rank among the program's own names.
-fn vocabulary(buffer: &Buffer, position: &Position) -> impl Iterator<Item = (usize, Suggestion)> {
+/// The words of the language that fit, each with its rank among the program's own names. `after` follows the caret.
+fn vocabulary(buffer: &Buffer, position: &Position, after: &str) -> impl Iterator<Item = (usize, Suggestion)> {
     let is_allowed = |word: &Word| match word.kind {
         WordKind::Declaration if !buffer.specification.is_empty() => STUDENT_DECLARATIONS.contains(&word.word),
         WordKind::Operator => buffer.language != Language::Drawing,
         _ => true,
     };
-    words_of(buffer.language).filter(move |word| position.admits(word) && is_allowed(word)).map(|word| {
+    words_of(buffer.language).filter(move |word| position.admits(word) && is_allowed(word)).map(move |word| {
         let (rank, label) = match word.kind {
             WordKind::Name if position.keyword == "to" => (3, "built-in"),
             WordKind::Name => (11, "built-in"),
@@ -219,7 +226,8 @@ fn vocabulary(buffer: &Buffer, position: &Position) -> impl Iterator<Item = (usi
             WordKind::Operator => (30, "keyword"),
             _ => (1, "keyword"),
         };
-        let name = word.word.to_owned();
+        let phrase = PHRASES.iter().find(|(first, second)| *first == word.word && first_word(after) != *second);
+        let name = phrase.map_or_else(|| word.word.to_owned(), |(first, second)| format!("{first} {second}"));
         (rank, Suggestion { name, fields: String::new(), label, style: Style::of_word(word.kind), word: Some(word) })
     })
 }

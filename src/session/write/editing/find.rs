@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::{Edit, is_name_character};
+use super::{Edit, Selection, is_name_character};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Query {
@@ -53,6 +53,15 @@ impl Query {
 /// The index of the first match at or after an offset. After the last match comes the first one again.
 pub fn match_from(matches: &[Range<usize>], offset: usize) -> Option<usize> {
     matches.partition_point(|found| found.start < offset).checked_rem(matches.len())
+}
+
+/// The index of the match that follows the selection, or of the one before it. The search wraps around at both ends.
+pub fn match_beside(matches: &[Range<usize>], selection: Selection, is_back: bool) -> Option<usize> {
+    let Range { start, end } = selection.range();
+    match is_back {
+        true => match_from(matches, start).map(|index| (index + matches.len() - 1) % matches.len()),
+        false => match_from(matches, end),
+    }
 }
 
 /// Replaces all of these matches in one edit.

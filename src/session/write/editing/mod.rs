@@ -10,6 +10,7 @@ mod drawing;
 pub mod explain;
 pub mod find;
 mod grammar;
+pub mod history;
 pub mod line;
 mod names;
 pub mod rows;
@@ -75,6 +76,11 @@ impl Edit {
         let ends = old[prefix..].chars().rev().zip(new[prefix..].chars().rev());
         let suffix: usize = ends.map_while(length_if_same).sum();
         Edit::replace(prefix..old.len() - suffix, &new[prefix..new.len() - suffix])
+    }
+
+    /// The text that this edit makes of `old`, which must be the text that it was made for.
+    pub fn applied_to(&self, old: &str) -> String {
+        [&old[..self.range.start], &self.text, &old[self.range.end..]].concat()
     }
 
     pub fn changes_text(&self) -> bool {

@@ -83,10 +83,14 @@ impl Row {
         cuts.extend([0, text.len()]);
         cuts.sort_unstable();
         cuts.dedup();
-        let piece = |cut: &[usize]| {
-            let classes = classed.iter().filter(|(span, _)| span.contains(&cut[0])).map(|(_, class)| *class);
-            Some((text.get(cut[0]..cut[1])?, classes.collect::<Vec<_>>().join(" ")))
-        };
-        cuts.windows(2).filter_map(piece).collect()
+
+        // Each span adds its class to the pieces that it covers.
+        let mut classes: Vec<Vec<&str>> = vec![Vec::new(); cuts.len()];
+        let piece_at = |offset: usize| cuts.partition_point(|cut| *cut < offset);
+        for (span, class) in classed {
+            (piece_at(span.start)..piece_at(span.end)).for_each(|index| classes[index].push(class));
+        }
+        let pieces = cuts.windows(2).zip(classes);
+        pieces.filter_map(|(cut, classes)| Some((text.get(cut[0]..cut[1])?, classes.join(" ")))).collect()
     }
 }

@@ -3,7 +3,8 @@
 use super::buffer::Buffer;
 use super::complete::complete;
 use super::explain::{Problem, Severity, explain, underline_at, underlines};
-use super::find::{Query, match_from, replace};
+use super::find::{Query, match_beside, match_from, replace};
+use super::history::{Cause, History, Version};
 use super::rows::{Overlays, rows};
 use super::*;
 use crate::assignment::BUILT_IN;
@@ -16,6 +17,7 @@ use crate::session::write::vocabulary::Language;
 struct Desk {
     buffer: Buffer,
     selection: Selection,
+    history: History,
 }
 
 impl Desk {
@@ -23,7 +25,8 @@ impl Desk {
         let marked = marked.replace('¦', "‹›");
         let offset = |mark| marked.find(mark).map_or(0, |at| marked[..at].replace(['‹', '›'], "").len());
         let selection = Selection { anchor: offset('‹'), head: offset('›') };
-        Desk { buffer: Buffer::new(&marked.replace(['‹', '›'], ""), language, specification), selection }
+        let buffer = Buffer::new(&marked.replace(['‹', '›'], ""), language, specification);
+        Desk { buffer, selection, history: History::default() }
     }
 
     fn marked(&self) -> String {
@@ -36,10 +39,12 @@ impl Desk {
 
     /// Presses a key. Arrows and other signs that no program contains stand for the commands.
     fn press(&mut self, key: char) {
-        let Desk { buffer, selection } = &*self;
+        let Desk { buffer, selection, history } = self;
         let range = selection.range();
         let edit = match key {
             '\n' => Some(typing::break_line(buffer, *selection)),
+            '↶' => history.undo(),
+            '↷' => history.redo(),
             '\t' => blocks::tab(buffer, *selection),
             '⇥' => blocks::indent(buffer, *selection),
             '⇤' => blocks::unindent(buffer, *selection),
@@ -55,8 +60,17 @@ impl Desk {
             _ => typing::type_text(buffer, *selection, &key.to_string()).or(Some(Edit::replace(range, key))),
         };
         if let Some(edit) = edit {
-            let mut text = self.buffer.text().to_owned();
-            text.replace_range(edit.range, &edit.text);
+            let text = edit.applied_to(self.buffer.text());
+            let cause = match key {
+                '↶' | '↷' => None,
+                '⌫' => Some(Cause::Deleting),
+                ' '..='~' | 'é' => Some(Cause::Typing),
+                _ => Some(Cause::Command),
+            };
+            if let Some(cause) = cause {
+                let old = Version { text: self.buffer.text(), selection: self.selection };
+                self.history.record(old, Version { text: &text, selection: edit.selection }, cause);
+            }
             self.buffer.set_text(text);
             self.selection = edit.selection;
         }
@@ -155,6 +169,7 @@ fn lines_are_indented_commented_and_moved_and_stay_selected() {
         ("  ¦", "⌗", "  # ¦"),
         ("a\nb¦é\nc", "⇡⇡", "b¦é\na\nc"),
         ("‹a\nb\n›c", "⇣⇣", "c\n‹a\nb›"),
+        ("x\n‹a\nb›\n", "⇣", "x\n‹a\nb›\n"),
         ("a\n  b¦", "⇱", "a\n  ¦b"),
         ("a\n  b¦", "⇱⇱", "a\n¦  b"),
     ]);
@@ -182,6 +197,73 @@ fn enter_backspace_and_else_follow_the_blocks() {
             "on A:\n  if a:\n    if b: c()\n    else: d()\n  else:¦",
         ),
     ]);
+}
+
+#[test]
+fn a_declaration_leaves_the_block_that_it_was_begun_in() {
+    check_keys(&[
+        ("on A:\n    x = 1¦", "\n\non B(a, b) from q:", "on A:\n    x = 1\n\non B(a, b) from q:¦"),
+        ("on A:\n  if a:\n    b()¦", "\nwhen c[1:2] == d:", "on A:\n  if a:\n    b()\nwhen c[1:2] == d:¦"),
+        ("state:\n    x = 1¦", "\n\ndef f(a=1):", "state:\n    x = 1\n\ndef f(a=1):¦"),
+        ("role R:\n  on A:\n    b()¦", "\n\nstate:", "role R:\n  on A:\n    b()\n\n  state:¦"),
+        ("role R:\n  on A:\n    b()¦", "\n\nalways \"a\":", "role R:\n  on A:\n    b()\n\nalways \"a\":¦"),
+        ("role R:\n  on A: b()¦", "\nrole S:", "role R:\n  on A: b()\nrole S:¦"),
+        // These are variables that are named like a declaration.
+        ("state:\n    ¦", "run: a | b", "state:\n    run: a | b¦"),
+        ("on A:\n    ¦", "state[1:] = {a: b}", "on A:\n    state[1:] = {a: b}¦"),
+    ]);
+}
+
+#[test]
+fn indentation_follows_the_current_line() {
+    check_keys(&[
+        ("on A:\n    b()\non B:\n\tif c:¦", "\n", "on A:\n    b()\non B:\n\tif c:\n\t\t¦"),
+        ("on A:\n\tb()\non B:\n    if c:¦", "\n", "on A:\n\tb()\non B:\n    if c:\n        ¦"),
+        ("on A:\n\tb()\non B:\n    ¦c()", "\t", "on A:\n\tb()\non B:\n        ¦c()"),
+        ("\t# a\non A:¦\n    b()", "\n", "\t# a\non A:\n    ¦\n    b()"),
+    ]);
+}
+
+#[test]
+fn a_word_or_a_command_is_one_step_of_undo() {
+    check_keys(&[
+        ("¦", "héllo world↶", "héllo¦"),
+        ("¦", "héllo world↶↶↶", "¦"),
+        ("¦", "héllo world↶↶↷↷↷", "héllo world¦"),
+        ("¦", "a b↶c↷", "ac¦"),
+        ("¦", "ab⇱c↶", "¦ab"),
+        ("¦", "abc⌫⌫↶", "abc¦"),
+        ("a ›b‹ c", "xy↶", "a ›b‹ c"),
+        ("on A:¦", "\nf(x↶", "on A:\n    ¦"),
+        ("‹a\nb›", "\t\t↶", "‹    a\n    b›"),
+        ("‹a\nb\nc\nd\ne›\nx\n", "⇣⇡↶↶", "‹a\nb\nc\nd\ne›\nx\n"),
+        ("‹a\nb\nc\nd\ne›\nx\n", "⇣⇡↶↶↷", "x\n‹a\nb\nc\nd\ne›\n"),
+    ]);
+
+    // A composition is one step, and none if it is canceled.
+    let mut history = History::default();
+    let version = |text: &'static str| Version { text, selection: Selection::caret(text.len()) };
+    for texts in [["", "g", "go", "合意"], ["合意", "合意k", "合意か", "合意"]] {
+        history.end_step();
+        texts.windows(2).for_each(|pair| history.record(version(pair[0]), version(pair[1]), Cause::Composing));
+    }
+    assert_eq!((history.undo(), history.undo()), (Some(Edit::replace(0..6, "")), None));
+
+    let mut desk = program("¦");
+    "⌗".repeat(1001).chars().chain("↶".repeat(1001).chars()).for_each(|key| desk.press(key));
+    assert_eq!(desk.marked(), "# ¦", "the oldest step is forgotten");
+}
+
+#[test]
+fn a_long_line_is_cut_into_pieces_quickly() {
+    let desk = program(&"1,".repeat(64_000));
+    let highlighted = desk.buffer.lines()[0].highlighted.clone();
+    let row = rows::Row { highlighted, marks: vec![(1..3, "is-found")], tone: None, has_caret: false, value: None };
+    let start = std::time::Instant::now();
+    let pieces = row.pieces();
+    assert!(start.elapsed().as_secs() < 3, "comparing each piece with each span takes far longer");
+    let classes: Vec<&str> = pieces.iter().take(4).map(|(_, classes)| classes.as_str()).collect();
+    assert_eq!((pieces.len(), classes), (128_000, vec!["as-number", "is-found", "as-number is-found", ""]));
 }
 
 #[test]
@@ -290,6 +372,9 @@ fn suggestions_come_from_the_unfinished_text_and_fit_their_place() {
         ("p¦", &["pass", "payload", "peer", "pending", "phase", "period", "pick(among)"]),
         ("send PING t¦", &["to"]),
         ("send PING to s¦", &["sum", "sorted", "set", "Server"]),
+        ("send PING to others incl¦", &["including me"]),
+        ("send PING to others incl¦ me", &["including"]),
+        ("send PING to C¦", &["Client"]),
         ("pending.a¦", &["add", "append"]),
         ("x = Client.pr¦", &["private"]),
         ("x = peer¦", &[]),
@@ -320,6 +405,8 @@ fn suggestions_come_from_the_unfinished_text_and_fit_their_place() {
     );
     assert_eq!(program("assumes crash-stop, f¦").suggestions(false), ["fair-loss links", "fifo links"]);
     assert_eq!(Desk::new("A: a1 a2\nB: b1\nb1 -> a¦", Language::Drawing, "").suggestions(false), ["a1", "a2", "A"]);
+    let drawing = Desk::new("Alice: a1\nAl¦", Language::Drawing, "");
+    assert!(!complete(&drawing.buffer, drawing.selection.head, false).unwrap().takes_enter);
 }
 
 #[test]
@@ -358,6 +445,10 @@ fn matches_are_found_and_replaced() {
     assert_eq!((found("aa", false, false).len(), found("", false, false).len()), (1, 0));
     let matches = found("émile", false, true);
     assert_eq!([0, 1, 21].map(|offset| match_from(&matches, offset)), [Some(0), Some(1), Some(0)]);
+    let beside = |anchor, head| {
+        [false, true].map(|is_back| match_beside(&matches, Selection { anchor, head }, is_back).unwrap())
+    };
+    assert_eq!([beside(0, 0), beside(0, 6), beside(10, 10), beside(26, 20)], [[0, 1], [1, 1], [1, 0], [0, 0]]);
     assert_eq!(replace(text, &matches, "b"), Some(Edit::replace(0..26, "b émile_x aaa b")));
     assert_eq!((match_from(&[], 0), replace(text, &[], "b")), (None, None));
 }

@@ -5,12 +5,15 @@
 use std::ops::Range;
 
 use super::buffer::{BracketPair, Buffer, INDENT, closer_of, is_blank};
-use super::line::Block;
+use super::line::{Block, Line, Place};
 use super::{Edit, Selection, indentation, is_name_character};
-use crate::session::write::vocabulary::Language;
+use crate::session::write::vocabulary::{Language, WordKind};
 
 /// The statements after which a block can't go on.
 const FINAL_STATEMENTS: [&str; 4] = ["return", "pass", "break", "continue"];
+/// The declarations that a role can contain. Any other one ends that role.
+const ROLE_MEMBERS: [&str; 10] =
+    ["state", "durable", "on", "when", "def", "gauge", "show", "assumes", "const", "record"];
 
 /// The edit for a typed character, or `None` if it should simply replace the selection.
 pub fn type_text(buffer: &Buffer, selection: Selection, typed: &str) -> Option<Edit> {
@@ -31,7 +34,7 @@ pub fn type_text(buffer: &Buffer, selection: Selection, typed: &str) -> Option<E
             Some(Edit::select(Selection::caret(caret + 1)))
         }
         _ if line.is_prose_at(column) => None,
-        ":" => align_with_if(buffer, caret),
+        ":" => align_with_if(buffer, caret).or_else(|| align_declaration(buffer, caret)),
         "\"" if before.ends_with(|letter| is_name_character(letter) || letter == '"') => None,
         // An interval of a drawing can end on a later line, or never.
         "[" | "{" if buffer.language == Language::Drawing => None,
@@ -101,6 +104,37 @@ fn align_with_if(buffer: &Buffer, caret: usize) -> Option<Edit> {
     None
 }
 
+/// Unindents a declaration that was begun inside another one, as its colon is typed.
+fn align_declaration(buffer: &Buffer, caret: usize) -> Option<Edit> {
+    let (index, column) = buffer.locate(caret);
+    let entry = &buffer.lines()[index];
+    let place = entry.line.place;
+    let own = indentation(&entry.line.text);
+    let typed = entry.line.text.get(own.len()..column)?;
+
+    // Most keywords can also name a variable, so the line has to read as a header and as nothing else.
+    let header = Line::read(typed, Place::default(), buffer.language);
+    let keyword = header.tokens.first()?.word.filter(|word| word.kind == WordKind::Declaration)?.word;
+    let mut outermost = header.code().filter(|token| token.position.place.depth == 0);
+    let is_header = header.end.depth == 0 && !outermost.any(|it| matches!(header.text_of(it), ":" | "=" | "lambda"));
+    let is_misplaced = match place.block {
+        Block::Code | Block::Declarations => true,
+        Block::Variables => header.tokens.len() > 1,
+        Block::Expression => matches!(place.head, "always" | "eventually"),
+        Block::Script => false,
+    };
+    if !is_header || !is_misplaced || place.depth > 0 || buffer.language == Language::Drawing {
+        return None;
+    }
+
+    let sibling = match entry.ancestors.role {
+        Some(role) if !ROLE_MEMBERS.contains(&keyword) => role,
+        _ => entry.ancestors.declaration,
+    };
+    let indent = indentation(&buffer.lines()[sibling].line.text);
+    (indent != own).then(|| Edit::replace(entry.start..caret, format!("{indent}{typed}:")))
+}
+
 /// What `Enter` does. It indents the new line, and leaves no blanks at the end of the old one.
 pub fn break_line(buffer: &Buffer, selection: Selection) -> Edit {
     let Range { start, end } = selection.range();
@@ -119,7 +153,7 @@ pub fn break_line(buffer: &Buffer, selection: Selection) -> Edit {
     }
 
     // Inside brackets, the lines are one level deeper than the line that opened them.
-    let unit = buffer.indent_unit();
+    let unit = buffer.indent_unit(index);
     let is_around =
         |pair: &BracketPair| pair.open.is_some_and(|it| it < start) && pair.close.is_none_or(|it| it >= start);
     if let Some(pair) = buffer.brackets_around(index).into_iter().rfind(is_around) {

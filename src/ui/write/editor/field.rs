@@ -1,7 +1,4 @@
-//! The editor's text area. It holds the text and the selection, so undo, input methods, and screen readers are native.
-
-use std::cell::Cell;
-use std::rc::Rc;
+//! The editor's text area. It holds the text and the selection, so input methods and screen readers are native.
 
 use web_sys::HtmlTextAreaElement;
 use yew::NodeRef;
@@ -9,14 +6,9 @@ use yew::NodeRef;
 use crate::session::write::editing::{Edit, Selection, from_utf16, to_utf16};
 use crate::ui::browser::browser;
 
-/// The most lines that are inserted as plain text.
-const MAX_SLOW_LINES: usize = 3;
-
-#[derive(Clone, Default)]
+#[derive(Default)]
 pub struct Field {
     pub node: NodeRef,
-    /// Whether the editor itself is changing the text, which fires the same events as typing does.
-    is_applying: Rc<Cell<bool>>,
 }
 
 impl Field {
@@ -24,8 +16,8 @@ impl Field {
         self.node.cast()
     }
 
-    pub fn is_applying(&self) -> bool {
-        self.is_applying.get()
+    pub fn is_read_only(&self) -> bool {
+        self.area().is_some_and(|area| area.read_only())
     }
 
     pub fn has_focus(&self) -> bool {
@@ -43,7 +35,6 @@ impl Field {
         self.area().map(|area| area.value()).unwrap_or_default()
     }
 
-    /// Replaces the text, which can't be undone.
     pub fn set_text(&self, text: &str) {
         if let Some(area) = self.area() {
             area.set_value(text);
@@ -71,51 +62,22 @@ impl Field {
             area.set_selection_range_with_direction(to_utf16(text, range.start), to_utf16(text, range.end), direction);
     }
 
-    /// Makes an edit to the current text, `old`, so that the browser can undo it. Returns the new text.
+    /// Makes an edit to the current text, `old`, and takes the focus. Returns the new text.
     pub fn apply(&self, old: &str, edit: &Edit) -> String {
         self.focus();
         if let Some(area) = self.area()
             && edit.changes_text()
         {
-            self.is_applying.set(true);
-            let is_done = self.replace(old, edit);
-            if !is_done {
-                // A browser without these commands still gets the edit, but can't undo it.
-                let _ = area.set_range_text(&edit.text);
+            let Edit { range, text, .. } = edit;
+            // If the browser refuses this or does something else, the comparison below puts it right.
+            let _ = area.set_range_text_with_start_and_end(text, to_utf16(old, range.start), to_utf16(old, range.end));
+            let expected = edit.applied_to(old);
+            if area.value() != expected {
+                area.set_value(&expected);
             }
-            self.is_applying.set(false);
         }
         let new = self.text();
         self.select(&new, edit.selection);
         new
     }
-
-    /// Replaces the edit's range with an editing command. Returns whether the browser could do that.
-    fn replace(&self, old: &str, edit: &Edit) -> bool {
-        let Edit { range, text, .. } = edit;
-        let select = || self.select(old, Selection { anchor: range.start, head: range.end });
-        select();
-
-        // Chromium lays out the page again for each line of inserted text, which takes a second for 500 lines. It
-        // inserts the same text as HTML at once, but other browsers may refuse that or change the blanks.
-        let as_html = || text.replace('&', "&amp;").replace('<', "&lt;");
-        if text.lines().count() > MAX_SLOW_LINES && execute("insertHTML", &as_html()) {
-            let new = self.text();
-            if new == [&old[..range.start], text, &old[range.end..]].concat() {
-                return true;
-            }
-            if new != old {
-                execute("undo", "");
-            }
-            select();
-        }
-        if text.is_empty() { execute("delete", "") } else { execute("insertText", text) }
-    }
-}
-
-/// Runs one of the browser's editing commands, which are the only way to add a step to its undo history.
-fn execute(command: &str, text: &str) -> bool {
-    let Some(page) = browser::document() else { return false };
-    let result = browser::call_method(&page, "execCommand", &[&command.into(), &false.into(), &text.into()]);
-    result.is_ok_and(|is_done| is_done.is_truthy())
 }

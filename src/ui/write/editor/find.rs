@@ -10,7 +10,7 @@ use super::{Editor, Message};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::EditorCommand;
 use crate::session::write::editing::Selection;
-use crate::session::write::editing::find::{Query, match_from, replace};
+use crate::session::write::editing::find::{Query, match_beside, match_from, replace};
 use crate::ui::browser::browser;
 use crate::ui::widgets::icon::icon;
 
@@ -38,7 +38,17 @@ pub enum FindMessage {
     Replace,
     ReplaceAll,
     Close,
-    Key(KeyboardEvent),
+    /// Moves the focus to the field for the query.
+    Focus,
+}
+
+/// The keys that work both in the bar and in the text.
+pub fn find_key(event: &KeyboardEvent, is_open: bool) -> Option<FindMessage> {
+    let key = event.key();
+    if key == "F3" || has_command_key(event) && key.eq_ignore_ascii_case("g") {
+        return Some(if event.shift_key() { FindMessage::Previous } else { FindMessage::Next });
+    }
+    (is_open && key == "Escape").then_some(FindMessage::Close)
 }
 
 impl FindBar {
@@ -57,13 +67,6 @@ impl FindBar {
             // If this fails, the user can still click the field.
             let _ = field.focus();
             field.select();
-        }
-    }
-
-    /// Moves forward by this many matches, and starts over at the end.
-    fn advance(&mut self, count: usize) {
-        if let Some(current) = self.current() {
-            self.from = self.matches[(current + count) % self.matches.len()].start;
         }
     }
 }
@@ -102,20 +105,25 @@ impl Editor {
         self.find.matches.clear();
     }
 
-    /// Handles the keys that work both in the bar and in the text. Returns whether this was one of them.
-    pub(super) fn handle_find_key(&mut self, event: &KeyboardEvent) -> bool {
-        let key = event.key();
-        if !self.find.is_open {
-            return false;
-        } else if key == "Escape" {
-            self.close_find();
-        } else if key == "F3" || has_command_key(event) && key.eq_ignore_ascii_case("g") {
-            self.find.advance(if event.shift_key() { self.find.matches.len().saturating_sub(1) } else { 1 });
-            self.show_match();
-        } else {
-            return false;
+    /// Goes on from the caret if the user is in the text, and otherwise from the current match.
+    fn find_again(&mut self, is_back: bool) {
+        if !self.find.is_open && self.find.query.text.is_empty() {
+            return self.open_find();
         }
-        true
+        self.popup = None;
+        self.find.is_open = true;
+        self.find.search(self.buffer.text());
+        let matches = &self.find.matches;
+        let from = match self.find.current() {
+            Some(index) if !self.field.has_focus() => {
+                Selection { anchor: matches[index].start, head: matches[index].end }
+            }
+            _ => self.selection,
+        };
+        if let Some(index) = match_beside(matches, from, is_back) {
+            self.find.from = matches[index].start;
+        }
+        self.show_match();
     }
 
     pub(super) fn update_find(&mut self, ctx: &Context<Self>, message: FindMessage) {
@@ -124,21 +132,14 @@ impl Editor {
             FindMessage::SetReplacement(text) => return self.find.replacement = text,
             FindMessage::ToggleCase => self.find.query.matches_case ^= true,
             FindMessage::ToggleWholeWord => self.find.query.is_whole_word ^= true,
-            FindMessage::Next => self.find.advance(1),
-            FindMessage::Previous => self.find.advance(self.find.matches.len().saturating_sub(1)),
+            FindMessage::Next => return self.find_again(false),
+            FindMessage::Previous => return self.find_again(true),
             FindMessage::Replace => {
                 self.replace_matches(ctx, self.find.current().map_or(0..0, |index| index..index + 1))
             }
             FindMessage::ReplaceAll => self.replace_matches(ctx, 0..self.find.matches.len()),
             FindMessage::Close => return self.close_find(),
-            FindMessage::Key(event) => {
-                let is_find = has_command_key(&event) && event.key().eq_ignore_ascii_case("f");
-                self.find.wants_focus = is_find;
-                if !is_composing(&event) && (is_find || self.handle_find_key(&event)) {
-                    event.prevent_default();
-                }
-                return;
-            }
+            FindMessage::Focus => return self.find.wants_focus = true,
         }
         self.find.search(self.buffer.text());
         self.show_match();
@@ -152,7 +153,7 @@ impl Editor {
             if is_single { "Replaced 1 match.".to_owned() } else { format!("Replaced {} matches.", matches.len()) };
         self.find.from = edit.selection.head;
 
-        // The browser can only edit the field that has the focus.
+        // An edit takes the focus, but the user may want to go on replacing.
         let focused = browser::focused_element();
         self.apply(ctx, Some(edit));
         let _ = focused.map(|element| browser::call_method(&element, "focus", &[]));
@@ -179,21 +180,30 @@ impl Editor {
                 })
             })
         };
+        let onkeydown = link.batch_callback(|event: KeyboardEvent| {
+            if is_composing(&event) {
+                return None;
+            }
+            let is_find = has_command_key(&event) && event.key().eq_ignore_ascii_case("f");
+            let message = if is_find { FindMessage::Focus } else { find_key(&event, true)? };
+            event.prevent_default();
+            Some(Message::Find(message))
+        });
         let count = match self.find.current() {
             Some(index) => format!("{} of {}", index + 1, matches.len()),
             None if query.text.is_empty() => String::new(),
             None => "No matches".to_owned(),
         };
         html! {
-            <div class="script-find" role="group" aria-label="Find and replace" onkeydown={link.callback(|event| Message::Find(FindMessage::Key(event)))}>
+            <div class="script-find" role="group" aria-label="Find and replace" {onkeydown}>
                 <div>
                     <input ref={field.clone()} class="field" type="text" aria-label="Find" placeholder="Find" spellcheck="false" autocomplete="off" autocapitalize="off" value={query.text.clone()}
                         oninput={on_input(FindMessage::SetQuery)} onkeydown={on_enter(|is_back| if is_back { FindMessage::Previous } else { FindMessage::Next })} />
                     <span role="status">{ count }</span>
                     <button type="button" class="is-up" aria-label="Previous match" title="Previous match (Shift Enter)" onclick={on_click(|| FindMessage::Previous)}>{ icon(GlyphKind::IconDown) }</button>
                     <button type="button" aria-label="Next match" title="Next match (Enter)" onclick={on_click(|| FindMessage::Next)}>{ icon(GlyphKind::IconDown) }</button>
-                    <button type="button" aria-pressed={query.matches_case.to_string()} onclick={on_click(|| FindMessage::ToggleCase)}>{ "Match case" }</button>
-                    <button type="button" aria-pressed={query.is_whole_word.to_string()} onclick={on_click(|| FindMessage::ToggleWholeWord)}>{ "Whole word" }</button>
+                    <button type="button" aria-label="Match case" aria-pressed={query.matches_case.to_string()} onclick={on_click(|| FindMessage::ToggleCase)}><span class="if-wide">{ "Match case" }</span><span class="if-narrow">{ "Case" }</span></button>
+                    <button type="button" aria-label="Whole word" aria-pressed={query.is_whole_word.to_string()} onclick={on_click(|| FindMessage::ToggleWholeWord)}><span class="if-wide">{ "Whole word" }</span><span class="if-narrow">{ "Word" }</span></button>
                 </div>
                 if !ctx.props().is_read_only {
                     <div>

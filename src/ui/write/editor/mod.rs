@@ -21,6 +21,7 @@ use yew::prelude::*;
 use crate::embedded::embedded_text;
 use crate::session::write::editing::buffer::Buffer;
 use crate::session::write::editing::explain::{Severity, Underline, underline_at, underlines};
+use crate::session::write::editing::history::{Cause, History, Version};
 use crate::session::write::editing::rows::{Overlays, rows};
 use crate::session::write::editing::{Edit, Selection};
 use crate::session::write::view::EditorView;
@@ -31,6 +32,7 @@ use crate::ui::input::listeners::SizeObserver;
 use crate::ui::work;
 use field::Field;
 use find::{FindBar, FindMessage};
+use keys::{Action, cause_of, intercept};
 use layer::{LINE_ATTRIBUTE, Layer};
 use popups::{LIST_ID, Popup};
 
@@ -81,6 +83,7 @@ pub struct Editor {
     /// The text and the selection that the field has.
     buffer: Buffer,
     selection: Selection,
+    history: History,
     /// Where the lines of the session's text are in that text, and its problems.
     mapping: LineMapping,
     underlines: Vec<Underline>,
@@ -104,9 +107,11 @@ pub struct Editor {
 }
 
 pub enum Message {
-    Key(KeyboardEvent),
-    BeforeInput(InputEvent),
+    /// A key or an input has arrived with this selection. Without an action, it is left to the browser.
+    Pressed(Selection, Option<Action>),
     Input(InputEvent),
+    CompositionStarted,
+    CompositionEnded,
     SelectionChanged,
     Blurred,
     Command(EditorCommand),
@@ -142,6 +147,7 @@ impl Component for Editor {
             layer: Layer::default(),
             buffer: Buffer::new(&view.text, view.language, &view.specification),
             selection: Selection::default(),
+            history: History::default(),
             mapping: LineMapping::between("", ""),
             underlines: Vec::new(),
             popup: None,
@@ -163,9 +169,11 @@ impl Component for Editor {
         // Text that is typed but not yet submitted is newer than the session's.
         if self.submit_timer.is_none() && view.text != old_props.view.text && view.text != self.buffer.text() {
             if self.awaits_correction {
-                self.field.apply(self.buffer.text(), &Edit::between(self.buffer.text(), &view.text));
+                let text = self.field.apply(self.buffer.text(), &Edit::between(self.buffer.text(), &view.text));
+                self.record(&text, Cause::Command);
             } else {
                 self.field.set_text(&view.text);
+                self.history = History::default();
             }
             self.popup = None;
             self.adopt_text(ctx, self.field.text());
@@ -180,23 +188,29 @@ impl Component for Editor {
 
     fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
         match message {
-            Message::Key(event) => {
+            Message::Pressed(selection, action) => {
                 self.hover_timer = None;
                 self.announcement.clear();
-                let old_selection = self.selection;
-                if !self.handle_key(ctx, &event) {
-                    return self.selection != old_selection;
-                }
-                event.prevent_default();
-                event.stop_propagation();
+                let has_moved = self.follow_selection(selection);
+                let Some(action) = action else { return has_moved };
+                self.act(ctx, action);
             }
-            Message::BeforeInput(event) => return self.handle_input(ctx, &event),
             Message::Input(event) => {
-                self.edit_text(ctx, self.field.text());
+                self.edit_text(ctx, self.field.text(), Some(cause_of(&event)));
                 // An event that a script has made may have no type.
                 let is_typed = event.is_trusted() && !event.is_composing();
                 self.follow_typing(ctx, &if is_typed { event.input_type() } else { String::new() });
             }
+            Message::CompositionStarted => {
+                self.history.end_step();
+                return false;
+            }
+            // Some browsers send the composition's last input after this.
+            Message::CompositionEnded if self.field.has_focus() => {
+                self.edit_text(ctx, self.field.text(), Some(Cause::Composing));
+                self.suggest(ctx, false);
+            }
+            Message::CompositionEnded => return false,
             Message::SelectionChanged => return self.field.has_focus() && self.read_selection(),
             Message::Blurred => {
                 self.submit(ctx);
@@ -290,6 +304,8 @@ impl Component for Editor {
             let line = event.target_dyn_into::<Element>()?.get_attribute(LINE_ATTRIBUTE)?;
             line.parse().ok().map(EditAction::SelectLine)
         });
+        let scope = link.clone();
+        let on_key = link.batch_callback(move |event: KeyboardEvent| intercept(&scope, &event, Editor::action_for_key));
         let on_move = link.callback(|event: MouseEvent| {
             Message::Pointed((event.buttons() == 0).then(|| (event.client_x().into(), event.client_y().into())))
         });
@@ -304,7 +320,7 @@ impl Component for Editor {
                             <textarea {id} ref={self.field.node.clone()} aria-label={label} readonly={ctx.props().is_read_only}
                                 spellcheck="false" autocomplete="off" autocorrect="off" autocapitalize="off" wrap="off"
                                 aria-autocomplete="list" aria-controls={has_list.then_some(LIST_ID)} aria-activedescendant={self.popup.as_ref().and_then(Popup::active_option_id)}
-                                onkeydown={link.callback(Message::Key)} onblur={link.callback(|_| Message::Blurred)}
+                                onkeydown={on_key} onblur={link.callback(|_| Message::Blurred)}
                                 onmousemove={on_move} onmousedown={link.callback(|_| Message::Pointed(None))} />
                         </div>
                     </div>
@@ -329,16 +345,22 @@ impl Editor {
         let page = browser::document()?;
         let listen = |target: &web_sys::EventTarget, name, message: fn(JsValue) -> Message| {
             let link = ctx.link().clone();
-            let field = self.field.clone();
             // Scrolling doesn't bubble, and neither does a text area's `selectionchange` in every browser.
             browser::listen_in_phase(EventListenerPhase::Capture, target, name, move |event| {
-                if !field.is_applying() {
-                    link.send_message(message(event));
-                }
+                link.send_message(message(event));
             })
         };
+        let link = ctx.link().clone();
+        let before_input =
+            browser::listen_in_phase(EventListenerPhase::Capture, &area, "beforeinput", move |event: JsValue| {
+                if let Some(message) = intercept(&link, event.unchecked_ref::<InputEvent>(), Editor::action_for_input) {
+                    link.send_message(message);
+                }
+            });
         let listeners = [
-            listen(&area, "beforeinput", |event| Message::BeforeInput(event.unchecked_into())),
+            before_input,
+            listen(&area, "compositionstart", |_| Message::CompositionStarted),
+            listen(&area, "compositionend", |_| Message::CompositionEnded),
             listen(&area, "input", |event| Message::Input(event.unchecked_into())),
             listen(&area, "focus", |_| Message::SelectionChanged),
             listen(&page, "selectionchange", |_| Message::SelectionChanged),
@@ -348,9 +370,12 @@ impl Editor {
         Some(())
     }
 
-    /// Returns whether the selection has moved, which closes any popup.
     fn read_selection(&mut self) -> bool {
-        let selection = self.field.selection(self.buffer.text());
+        self.follow_selection(self.field.selection(self.buffer.text()))
+    }
+
+    /// Returns whether the selection has moved, which closes any popup.
+    fn follow_selection(&mut self, selection: Selection) -> bool {
         let has_moved = std::mem::replace(&mut self.selection, selection) != selection;
         if has_moved {
             self.popup = None;
@@ -358,17 +383,37 @@ impl Editor {
         has_moved
     }
 
-    /// Makes an edit that the user can undo, and shows the caret. A read-only editor only moves its selection.
+    /// Makes an edit that is one step of undo.
     fn apply(&mut self, ctx: &Context<Self>, edit: Option<Edit>) {
-        let Some(edit) = edit.filter(|edit| !(edit.changes_text() && ctx.props().is_read_only)) else { return };
-        self.popup = None;
-        let text = self.field.apply(self.buffer.text(), &edit);
-        self.edit_text(ctx, text);
+        if let Some(edit) = edit {
+            self.make_edit(ctx, &edit, Some(Cause::Command));
+        }
     }
 
-    /// Follows a change that the user has made, and passes it on to the session.
-    fn edit_text(&mut self, ctx: &Context<Self>, text: String) {
+    /// Makes an edit, and shows the caret. A read-only editor only moves its selection.
+    fn make_edit(&mut self, ctx: &Context<Self>, edit: &Edit, cause: Option<Cause>) {
+        // Another message may have changed the text since the listener chose this edit.
+        let fits = self.buffer.text().get(edit.range.clone()).is_some();
+        if !fits || edit.changes_text() && ctx.props().is_read_only {
+            return;
+        }
+        self.popup = None;
+        let text = self.field.apply(self.buffer.text(), edit);
+        self.edit_text(ctx, text, cause);
+    }
+
+    /// Adds the change from the buffer's text to this one, which the field has now, to the history.
+    fn record(&mut self, text: &str, cause: Cause) {
+        let old = Version { text: self.buffer.text(), selection: self.selection };
+        self.history.record(old, Version { text, selection: self.field.selection(text) }, cause);
+    }
+
+    /// Follows a change that the user has made, and passes it on to the session. An undo or a redo has no cause.
+    fn edit_text(&mut self, ctx: &Context<Self>, text: String, cause: Option<Cause>) {
         if text != self.buffer.text() {
+            if let Some(cause) = cause {
+                self.record(&text, cause);
+            }
             self.adopt_text(ctx, text);
             self.submit_later(ctx, SUBMIT_DELAY_MS);
             // A drawing has nothing to run, so its picture can follow every key.

@@ -7,6 +7,7 @@ use js_sys::Reflect;
 use web_sys::{Element, KeyboardEvent};
 use yew::prelude::*;
 
+use super::keys::Action;
 use super::{Editor, Message};
 use crate::session::write::editing::complete::{Completion, Suggestion, complete};
 use crate::session::write::editing::explain::{Explanation, Severity, explain};
@@ -73,7 +74,8 @@ impl Editor {
             Some(Popup::Suggestions { completion, is_requested, .. }) => Some((completion.typed.start, is_requested)),
             _ => None,
         };
-        if input_type != "insertText" && !(input_type == "deleteContentBackward" && open.is_some()) {
+        let is_inserted = matches!(input_type, "insertText" | "insertCompositionText" | "insertFromComposition");
+        if !is_inserted && !(input_type == "deleteContentBackward" && open.is_some()) {
             return;
         }
 
@@ -94,21 +96,27 @@ impl Editor {
         }
     }
 
-    /// Returns whether the key was meant for the popup.
-    pub(super) fn handle_popup_key(&mut self, ctx: &Context<Self>, event: &KeyboardEvent) -> bool {
-        if event.key() == "Escape" {
-            return self.popup.take().is_some();
+    pub(super) fn choose(&mut self, index: usize) {
+        if let Some(Popup::Suggestions { completion, chosen, .. }) = &mut self.popup {
+            *chosen = (index < completion.suggestions.len()).then_some(index);
         }
-        let Some(Popup::Suggestions { completion, chosen, .. }) = &mut self.popup else { return false };
+    }
+
+    /// What a key does, if it is meant for the popup.
+    pub(super) fn action_in_popup(&self, event: &KeyboardEvent) -> Option<Action> {
+        let popup = self.popup.as_ref()?;
+        if event.key() == "Escape" {
+            return Some(Action::ClosePopup);
+        }
+        let Popup::Suggestions { completion, chosen, .. } = popup else { return None };
         let count = completion.suggestions.len();
         match (event.key().as_str(), *chosen) {
-            _ if event.ctrl_key() || event.meta_key() || event.alt_key() || event.shift_key() => return false,
-            ("ArrowDown", old) => *chosen = Some(old.map_or(0, |index| (index + 1) % count)),
-            ("ArrowUp", old) => *chosen = Some((old.unwrap_or(0) + count - 1) % count),
-            ("Tab", index) | ("Enter", index @ Some(_)) => self.accept(ctx, index.unwrap_or(0)),
-            _ => return false,
+            _ if event.ctrl_key() || event.meta_key() || event.alt_key() || event.shift_key() => None,
+            ("ArrowDown", old) => Some(Action::Choose(old.map_or(0, |index| (index + 1) % count))),
+            ("ArrowUp", old) => Some(Action::Choose((old.unwrap_or(0) + count - 1) % count)),
+            ("Tab", index) | ("Enter", index @ Some(_)) => Some(Action::Accept(index.unwrap_or(0))),
+            _ => None,
         }
-        true
     }
 
     pub(super) fn explain_at_caret(&mut self) {
@@ -132,7 +140,10 @@ impl Editor {
             point.map(|point| Timeout::new(HOVER_DELAY_MS, move || link.send_message(Message::Hovered(point))));
         let Some(Popup::Explanation(shown)) = &self.popup else { return false };
         let has_left = point.and_then(|point| self.explanation_at(point)).as_ref() != Some(shown);
-        self.popup.take_if(|_| has_left).is_some()
+        if has_left {
+            self.popup = None;
+        }
+        has_left
     }
 
     /// Returns whether there is something to show.
