@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use orrery_core::internal::listed;
+
 use super::gradebook::{Gradebook, Graded, Row};
 use super::grading::Grade;
 use crate::history::counted;
@@ -101,7 +103,7 @@ impl WorkSummary {
     }
 
     /// The summary of some submissions of the same work, with one for each student.
-    fn of(counted_work: &[&Graded], submissions: usize) -> WorkSummary {
+    fn of(counted_work: &[&Graded]) -> WorkSummary {
         let first = counted_work[0];
         let is_program = first.program.is_some();
         let students = counted_work.len();
@@ -119,7 +121,8 @@ impl WorkSummary {
         // Among questions that are missed equally often, one that students tried says more than one that they skipped.
         let rank = |part: &PartSummary| (part.missed(), part.wrong + part.retried, part.wrong);
         let highest = parts.iter().map(rank).max().unwrap_or_default();
-        if parts.iter().any(|part| rank(part) < highest) {
+        let leaders = parts.iter().filter(|part| rank(part) == highest).count();
+        if 2 * leaders <= parts.len() {
             parts.iter_mut().for_each(|part| part.is_most_missed = rank(part) == highest);
         }
 
@@ -128,10 +131,6 @@ impl WorkSummary {
         let perfect = count(&|graded| graded.report.right == graded.report.beats.len());
         let feat = if is_program { "passed every stage" } else { "got every question right" };
         let mut notes = vec![format!("{perfect} of {students} students {feat}.")];
-        if submissions > students {
-            let others = counted(submissions - students, "other submission isn't", "other submissions aren't");
-            notes.push(format!("Only the best submission under each name or ID counts, so {others} counted."));
-        }
         let untracked = count(&|graded| !is_program && graded.first_try_totals().is_none());
         if untracked > 0 {
             let links = counted(untracked, "link doesn't", "links don't");
@@ -182,14 +181,14 @@ fn most_common(slips: &BTreeMap<&Slip, usize>) -> Option<String> {
         None => text.to_owned(),
     };
     let slip = match leaders.next()?.0 {
-        Slip::Misconception(name) => format!("Misconception: {name}"),
+        Slip::Misconception(name) => format!("A misconception about {name}"),
         Slip::Answer(answer) => format!("“{}”", shortened(answer)),
         Slip::Property(name) => format!("Violates “{}”", shortened(name)),
         Slip::Error(sentence) => shortened(sentence.trim_end_matches('.')),
     };
     let tie = match leaders.count() {
         0 => String::new(),
-        count => format!(", tied with {}", counted(count, "other", "others")),
+        count => format!(", tied with {}", counted(count, "other mistake", "other mistakes")),
     };
     Some(format!("{slip} ({}{tie})", counted(highest, "student", "students")))
 }
@@ -233,13 +232,29 @@ impl Gradebook {
         let mut summary = ClassSummary::default();
         let mut alone = 0;
         for students in by_work.values() {
-            let submissions = students.values().map(Vec::len).sum();
+            let submissions: usize = students.values().map(Vec::len).sum();
             let best = students.values().filter_map(|all| all.iter().copied().max_by_key(|it| it.report.right));
-            if students.len() > 1 {
-                summary.works.push(WorkSummary::of(&best.collect::<Vec<_>>(), submissions));
-            } else {
+            if students.len() == 1 {
                 alone += submissions;
+                continue;
             }
+
+            // Two students may have the same name, which only their teacher can know.
+            let mut work = WorkSummary::of(&best.collect::<Vec<_>>());
+            let repeated = students.values().filter(|all| all.len() > 1).map(|all| all[0].report.name.clone());
+            let repeated: Vec<String> = repeated
+                .map(|name| if name.is_empty() { "a student without a name".to_owned() } else { name })
+                .collect();
+            if !repeated.is_empty() {
+                let names = listed(&repeated);
+                work.notes.push(format!(
+                    "Only the best submission under each name or ID counts. There are several from {names}."
+                ));
+            }
+            if self.repeats > 0 && students.keys().any(|student| matches!(student, Student::Unnamed(_))) {
+                work.notes.push("Students who gave the same answers without a name count as one.".to_owned());
+            }
+            summary.works.push(work);
         }
         if summary.works.is_empty() {
             return summary;

@@ -37,15 +37,13 @@ impl Gradebook {
                 None => [row.name(), "", "0", "0"].map(str::to_owned).into(),
             };
             cells.resize(report_width, String::new());
-            // A program has no tries, so its cells for them stay empty.
-            let answers = row.graded().filter(|graded| graded.program.is_none());
-            cells.extend(match answers.map(|graded| graded.first_try_totals()) {
+            cells.extend(match row.graded().map(|graded| graded.first_try_totals()) {
                 Some(Some((right, tries))) => [right.to_string(), tries.to_string()],
                 Some(None) => [UNKNOWN.to_owned(), UNKNOWN.to_owned()],
                 None => Default::default(),
             });
             cells.extend([row.line.to_string(), row.problem().unwrap_or_default().to_owned()]);
-            let parts = answers.into_iter().flat_map(|graded| graded.report.beats.iter().zip(&graded.first_tries));
+            let parts = row.graded().into_iter().flat_map(|graded| graded.report.beats.iter().zip(&graded.first_tries));
             cells.extend(parts.flat_map(|(beat, first)| first_try_cells(beat.mark, first.as_ref())));
             cells.resize(tries_width, String::new());
             cells.extend(row.problem_record().into_iter().flat_map(|record| record.cells()));

@@ -16,7 +16,7 @@ use super::header::closable_header;
 use super::widgets::buttons::on_click_send;
 use super::widgets::icon::{icon, sized_icon};
 use crate::lesson::LectureItem;
-use crate::scene::draw::display_list::DisplayList;
+use crate::scene::draw::display_list::{DisplayList, HitTarget};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::{Theme, Tone};
 pub(super) use crate::session::lecture::link::split_address;
@@ -240,6 +240,13 @@ impl Canvases {
     /// The size of a canvas, if it is on the page. Its height may still be zero.
     pub fn size(&self, index: usize) -> Option<(f32, f32)> {
         self.surfaces[index].as_ref().map(|(_, surface)| surface.size()).filter(|(width, _)| *width > 0.0)
+    }
+
+    /// What a click on a canvas hits in its picture.
+    pub fn hit_test(&self, index: usize, click: &MouseEvent) -> Option<HitTarget> {
+        let (_, surface) = self.surfaces[index].as_ref()?;
+        let (left, top) = surface.top_left();
+        surface.list.hit_test(click.client_x() as f32 - left, click.client_y() as f32 - top)
     }
 
     pub fn show(&mut self, index: usize, list: DisplayList, background: Tone) {

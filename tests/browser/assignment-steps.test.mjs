@@ -77,6 +77,25 @@ test("a run that never finishes says what a crash cut off, kept, and lost, what 
   await page.getByRole("heading", { name: "“Everyone decides” never becomes true." }).waitFor();
 });
 
+test("a click on an earlier event of a counterexample goes to its step", async (t) => {
+  const page = await visit(t, "atomic-commit");
+  await story(page, COMMIT, 0);
+  const last = await page.evaluate(() => orrery.event());
+  // Where the events are depends on the layout, so this clicks from the left until it hits one.
+  const reached = await page.locator(".run-diagram canvas").evaluate(async (canvas, last) => {
+    const { left, top, right, bottom } = canvas.getBoundingClientRect();
+    for (let clientX = left; clientX < right && orrery.event() === last; clientX += 16) {
+      for (let clientY = top; clientY < bottom && orrery.event() === last; clientY += 16) {
+        canvas.dispatchEvent(new MouseEvent("click", { bubbles: true, clientX, clientY }));
+        await Promise.resolve();
+      }
+    }
+    return orrery.event();
+  }, last);
+  assert.ok(reached > 0 && reached < last, `${reached} of ${last}`);
+  await page.getByText(`Step ${reached} of ${last}`).waitFor();
+});
+
 test("a step lists what it sends and indicates, a variable leads to the step that set it, and a runtime error names its line", async (t) => {
   const page = await visit(t, "atomic-commit");
   const program = COMMIT.replace("tries = 0", "tries = 0, a = 0, b = 0, wait_list = []");

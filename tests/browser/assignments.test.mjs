@@ -89,6 +89,7 @@ test("a student finds a bug in its counterexample, replays the fix, and passes",
   assert.ok(!(await stages(page)).some((stage) => stage.includes(": passed")), "a replay passes nothing");
   assert.equal(await check(page), "Every stage passed.");
   const crashes = page.getByRole("list", { name: "Stages" }).locator("details").nth(2);
+  assert.equal(await page.getByRole("link", { name: "Next: Causal broadcast" }).getAttribute("href"), "#assignment=causal-broadcast");
   await crashes.locator("summary").click();
   assert.match(await crashes.innerText(), /Fully explored\n.*1 crash.*Partly explored\n.*NOT explored\n.*larger bounds/s);
   await reload(page);

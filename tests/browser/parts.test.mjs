@@ -106,7 +106,9 @@ async function linksTo(algorithms) {
 }
 
 test("a link to any algorithm can be stepped through with that algorithm's files alone", async () => {
-  const links = (await linksTo()).filter((_, index) => process.env.ORRERY_ALL || index % 5 === 0);
+  // These two also need a part that only a few programs share.
+  const isWanted = ({ algorithm }, index) => process.env.ORRERY_ALL || index % 5 === 0 || ["file-leases", "cops"].includes(algorithm);
+  const links = (await linksTo()).filter(isWanted);
   assert.ok(links.length > 10);
   const { page, context, faults } = await openEarly("/");
   for (const { algorithm, link, events } of links) {

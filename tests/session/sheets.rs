@@ -137,7 +137,10 @@ fn a_submission_is_graded_against_the_version_that_was_printed_for_its_id() {
     let counts =
         "Wrong  Right on a retry  Left out  Question\n    1                 1         0  1.  Detecting a crash\n";
     assert!(summary.contains("1 of 2 students got every question right.") && summary.contains(counts), "{summary}");
-    assert!(summary.contains("Most common mistake: Misconception: when a timeout starts (1 student"), "{summary}");
+    assert!(
+        summary.contains("Most common mistake: A misconception about when a timeout starts (1 student"),
+        "{summary}"
+    );
     let table = String::from_utf8(output.stdout).unwrap();
     assert!(table.contains("\"tries 1\",\"student ID\",\"mistakes\"\n"), "{table}");
     assert!(table.contains("\"2\",\"ann\",\"part 1: when a timeout starts\"\n"), "{table}");

@@ -201,6 +201,7 @@ impl WritingPanel {
             .and(SessionChange::OpenDocument(step.program.to_owned()))
             .and(self.show_program())
             .then(PlaybackMessage::Newest)
+            .and(SessionChange::DismissInformation)
     }
 
     /// Opens an example with its initial run, and offers the other programs beside it.

@@ -51,6 +51,7 @@ mod tests {
                 step.title
             );
             assert_eq!(session.playback.event, session.recording().last());
+            assert!(session.feedback.notice.is_none());
             assert!(step.exercise.starts_with("Try it:"), "{}", step.title);
         }
     }

@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use crate::assignment::StageRun;
 use crate::model::Map;
+use crate::scene::draw::display_list::HitTarget;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Tone;
 use crate::scene::input::scene_input::Selection;
@@ -16,7 +17,7 @@ use crate::session::assignment::variables::{TracedValue, VariableRow, VariableTa
 use crate::session::combined::spoken_state::spoken_state;
 use crate::session::route::Page;
 use crate::session::run_page::picture::outline::outline;
-use crate::session::{Input, PlaybackMessage};
+use crate::session::{Input, PlaybackMessage, Session};
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
 use crate::ui::own_page::Canvases;
@@ -128,6 +129,23 @@ struct Picture {
 enum Message {
     Resized,
     ToggleVariables,
+    Clicked(MouseEvent),
+}
+
+/// The step of an event, or the one at which a message arrived. A message that is still in flight has only its sending.
+fn step_of(session: &Session, hit: HitTarget) -> Option<u32> {
+    match hit {
+        HitTarget::Event(event) => Some(event),
+        HitTarget::Message(serial) => {
+            let message = session.recording().message(serial)?;
+            Some(if (message.sent..=session.playback.event).contains(&message.ended) {
+                message.ended
+            } else {
+                message.sent
+            })
+        }
+        _ => None,
+    }
 }
 
 impl Component for Picture {
@@ -141,9 +159,17 @@ impl Component for Picture {
         Picture { canvases: Canvases::new(1), shows_variables: false, _resize_listener: listener }
     }
 
-    fn update(&mut self, _: &Context<Self>, message: Message) -> bool {
-        if let Message::ToggleVariables = message {
-            self.shows_variables = !self.shows_variables;
+    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
+        match message {
+            Message::Resized => {}
+            Message::ToggleVariables => self.shows_variables = !self.shows_variables,
+            Message::Clicked(click) => {
+                let step =
+                    self.canvases.hit_test(0, &click).and_then(|hit| step_of(&ctx.props().session.borrow(), hit));
+                if let Some(step) = step {
+                    ctx.props().dispatch.emit(PlaybackMessage::Seek(step).into());
+                }
+            }
         }
         true
     }
@@ -155,7 +181,8 @@ impl Component for Picture {
             <div class="run-room">
                 <label class="run-variables"><input type="checkbox" checked={self.shows_variables} {onchange} />{ "Variables" }</label>
                 <div class="run-diagram">
-                    <canvas ref={self.canvases.nodes[0].clone()} role="img" aria-label="The run up to the current step" />
+                    <canvas ref={self.canvases.nodes[0].clone()} role="img" aria-label="The run up to the current step"
+                        title="Click an event or a message to go to its step" onclick={ctx.link().callback(Message::Clicked)} />
                 </div>
                 if folded_messages(session).is_some() {
                     <p class="run-note">{ "Self-messages and messages that change nothing appear only when sent or received." }</p>

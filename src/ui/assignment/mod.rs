@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use crate::assignment::{AssignmentSource, BUILT_IN, SourceFile};
 use crate::session::assignment::check::Check;
-use crate::session::assignment::desk::Desk;
+use crate::session::assignment::desk::{Desk, address_of};
 use crate::session::assignment::view::WarningRow;
 use crate::session::route::{Page, Route};
 use crate::session::{AssignmentMessage, Input, LinkFor, Pane, Session, StoreStatus};
@@ -20,7 +20,7 @@ use crate::ui::browser::browser;
 use crate::ui::header::HEADING_ID;
 use crate::ui::learn::summary::name_field;
 use crate::ui::run_page::heading::with_plain_names;
-use crate::ui::widgets::buttons::{on_click_send, on_follow_send};
+use crate::ui::widgets::buttons::{app_link, on_click_send, on_follow_send};
 use crate::ui::write::{EditAction, Editor, Reference};
 
 pub fn page(shared: &SharedSession, dispatch: &Callback<Input>) -> Html {
@@ -168,10 +168,24 @@ fn footer(session: &Session, desk: &Desk, dispatch: &Callback<Input>) -> Html {
                 }
                 <button type="button" class="wide primary" onclick={on_click_send(dispatch, message)}>{ label }</button>
             </div>
-            <p class="foot-hint">{ desk.progress_text() }</p>
+            <p class="foot-hint">{ desk.progress_text() }{ next_assignment(desk, dispatch) }</p>
             if !desk.solution.is_author { { submission(session, desk, dispatch) } }
         </div>
     }
+}
+
+/// Once every stage has passed, the link to the built-in assignment that comes next.
+fn next_assignment(desk: &Desk, dispatch: &Callback<Input>) -> Option<Html> {
+    let AssignmentSource::BuiltIn(id) = &desk.solution.assignment else { return None };
+    let has_passed = desk.check.as_ref().is_some_and(|check| check.passed() == check.stages.len());
+    if !has_passed || desk.solution.is_author {
+        return None;
+    }
+    let next = BUILT_IN.iter().skip_while(|known| known.id != id).nth(1)?;
+    let address = address_of(&AssignmentSource::BuiltIn(next.id.to_owned()));
+    Some(
+        html! { <>{ " " }{ app_link(dispatch, address.clone(), AssignmentMessage::Open(address), format!("Next: {}", next.title)) }</> },
+    )
 }
 
 fn submission(session: &Session, desk: &Desk, dispatch: &Callback<Input>) -> Html {
