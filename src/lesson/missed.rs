@@ -188,7 +188,7 @@ fn most_common(slips: &BTreeMap<&Slip, usize>) -> Option<String> {
     };
     let tie = match leaders.count() {
         0 => String::new(),
-        count => format!(", tied with {}", counted(count, "other mistake", "other mistakes")),
+        count => format!("; {} equally common", counted(count, "more is", "more are")),
     };
     Some(format!("{slip} ({}{tie})", counted(highest, "student", "students")))
 }
@@ -241,10 +241,11 @@ impl Gradebook {
 
             // Two students may have the same name, which only their teacher can know.
             let mut work = WorkSummary::of(&best.collect::<Vec<_>>());
-            let repeated = students.values().filter(|all| all.len() > 1).map(|all| all[0].report.name.clone());
-            let repeated: Vec<String> = repeated
-                .map(|name| if name.is_empty() { "a student without a name".to_owned() } else { name })
-                .collect();
+            let name = |(student, all): (&Student, &Vec<&Graded>)| match student {
+                Student::Account(key) | Student::Id(key) if all[0].report.name.is_empty() => (*key).to_owned(),
+                _ => all[0].report.name.clone(),
+            };
+            let repeated: Vec<String> = students.iter().filter(|(_, all)| all.len() > 1).map(name).collect();
             if !repeated.is_empty() {
                 let names = listed(&repeated);
                 work.notes.push(format!(

@@ -18,8 +18,10 @@ globalThis.orreryLiveFigures = (() => {
   /** @type {number | undefined} */
   let frame;
 
+  const share = (/** @type {{ figure: Element } | undefined} */ live) => (live && shares.get(live.figure)) ?? 0;
+  const isBusy = () => share(active) >= PLAYS_FROM && active?.status.isPlaying === true;
+
   class LiveFigure {
-    hasPlayed = false;
     canvas = Object.assign(document.createElement("canvas"), { ariaHidden: "true" });
     offer = Object.assign(document.createElement("button"), { className: "offer" });
     news = Object.assign(document.createElement("p"), { className: "news", role: "status" });
@@ -32,10 +34,14 @@ globalThis.orreryLiveFigures = (() => {
       this.scrubber = /** @type {HTMLInputElement} */ (figure.querySelector("[type=range]"));
       this.menu = /** @type {HTMLDetailsElement} */ (figure.querySelector(".menu"));
 
-      // It takes over at the step that the still picture shows.
+      // A reader who has stepped through the still picture keeps their place, and a single panel keeps matching its text.
       const shown = this.spec.steps.at(orreryFigures.currentStep(figure)) ?? 0;
+      this.hasPlayed = shown !== this.spec.steps.at(-1) || figure.querySelectorAll(".tables > li").length === 1;
+
+      // It takes over at the step that the still picture shows. If it's about to play, simulating that far would only delay it.
+      const playsAtOnce = !this.hasPlayed && share(this) >= PLAYS_FROM && !isBusy();
       this.stage(this.spec.steps.indexOf(shown)).append(this.canvas);
-      const [status, size] = this.call({ seek: shown }, this.spec);
+      const [status, size] = this.call({ seek: playsAtOnce ? 0 : shown }, this.spec);
       /** @type {FigureStatus} */
       this.status = status;
       this.size = size;
@@ -192,7 +198,7 @@ globalThis.orreryLiveFigures = (() => {
     }
   }
 
-  const isInView = (/** @type {LiveFigure | undefined} */ live) => live !== undefined && (shares.get(live.figure) ?? 0) > 0;
+  const isInView = (/** @type {LiveFigure | undefined} */ live) => share(live) > 0;
 
   /** Asks for frames as long as the active figure plays in view. */
   function wake(/** @type {number | undefined} */ before = undefined) {
@@ -207,11 +213,9 @@ globalThis.orreryLiveFigures = (() => {
 
   /** Hands the clock to the figure that is most in view, which plays by itself the first time. */
   function choose() {
-    const share = (/** @type {LiveFigure | undefined} */ live) => (live && shares.get(live.figure)) ?? 0;
-    const isBusy = share(active) >= PLAYS_FROM && active?.status.isPlaying;
     const waiting = [...alive.values()].filter((live) => share(live) >= PLAYS_FROM && (!live.hasPlayed || live.status.isPlaying));
     const next = waiting.sort((one, other) => share(other) - share(one))[0];
-    if (next && !isBusy) {
+    if (next && !isBusy()) {
       active = next;
       if (!next.hasPlayed) next.obey({ play: true });
     }
@@ -231,10 +235,7 @@ globalThis.orreryLiveFigures = (() => {
     figure.classList.add("loading");
     try {
       const program = await orreryGuideProgram.load(root, JSON.parse(figure.dataset.live ?? "").algorithm);
-      const live = new LiveFigure(figure, program);
-      // A reader who has stepped through the still picture keeps their place, and a single panel keeps matching its text.
-      live.hasPlayed = live.status.event !== live.status.last || figure.querySelectorAll(".tables > li").length === 1;
-      alive.set(figure, live);
+      alive.set(figure, new LiveFigure(figure, program));
       figure.classList.remove("stays-still");
       choose();
     } catch (error) {

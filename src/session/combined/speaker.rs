@@ -2,6 +2,7 @@
 
 use crate::question::GivenAnswer;
 use crate::session::Phase;
+use crate::session::lecture::emphasis::without_marks;
 use crate::session::message::{ActMessage, PresentMessage, SessionMessage};
 use crate::session::questions::exercise::own_note;
 use crate::session::run_page::picture::arena;
@@ -45,7 +46,7 @@ impl SpeakerNotes {
         let mut sections = note_sections(&note);
         let (_, body) = session.workspace.lectures.lecture_text().unwrap_or_default();
         sections.extend([
-            ("On the slide", body.trim().to_owned()),
+            ("On the slide", body.trim().lines().map(without_marks).collect::<Vec<_>>().join("\n")),
             ("Correct answer", answer),
             ("Explanation", explanation),
             ("Page Down", next_press),

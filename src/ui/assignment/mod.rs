@@ -168,7 +168,8 @@ fn footer(session: &Session, desk: &Desk, dispatch: &Callback<Input>) -> Html {
                 }
                 <button type="button" class="wide primary" onclick={on_click_send(dispatch, message)}>{ label }</button>
             </div>
-            <p class="foot-hint">{ desk.progress_text() }{ next_assignment(desk, dispatch) }</p>
+            <p class="foot-hint">{ desk.progress_text() }</p>
+            { next_assignment(desk, dispatch) }
             if !desk.solution.is_author { { submission(session, desk, dispatch) } }
         </div>
     }
@@ -184,7 +185,7 @@ fn next_assignment(desk: &Desk, dispatch: &Callback<Input>) -> Option<Html> {
     let next = BUILT_IN.iter().skip_while(|known| known.id != id).nth(1)?;
     let address = address_of(&AssignmentSource::BuiltIn(next.id.to_owned()));
     Some(
-        html! { <>{ " " }{ app_link(dispatch, address.clone(), AssignmentMessage::Open(address), format!("Next: {}", next.title)) }</> },
+        html! { <p class="assignment-next">{ app_link(dispatch, address.clone(), AssignmentMessage::Open(address), format!("Next: {}", next.title)) }</p> },
     )
 }
 

@@ -75,7 +75,8 @@ impl Editor {
             _ => None,
         };
         let is_inserted = matches!(input_type, "insertText" | "insertCompositionText" | "insertFromComposition");
-        if !is_inserted && !(input_type == "deleteContentBackward" && open.is_some()) {
+        let is_shortened = input_type == "deleteContentBackward" && open.is_some();
+        if !is_inserted && !is_shortened {
             return;
         }
 
