@@ -156,10 +156,10 @@ fn a_scenarios_slide_runs_from_its_first_key_event_to_its_last() {
 
     send(&mut session, SpeakerMessage::PresentFrom(LectureId::Own(0), 0));
     for stop in &stops[2..=4] {
-        assert_eq!((session.playback.event, session.lecture_slide()), (*stop, None));
+        assert_eq!((session.playback.event, session.workspace.lectures.lecture_slide(&session)), (*stop, None));
         session.update(PresentMessage::On);
     }
-    assert!(session.lecture_slide().is_some());
+    assert!(session.workspace.lectures.lecture_slide(&session).is_some());
 }
 
 #[test]
