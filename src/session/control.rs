@@ -156,7 +156,7 @@ fn quantity(id: FieldId, text: &str) -> Quantity {
         Links(_, LinkField::Bandwidth) => ("per second", None),
         Offset(_) => ("ms", None),
         Figure(ExportField::Width | ExportField::Height) => ("px", None),
-        Figure(ExportField::Pace) => ("steps a second", None),
+        Figure(ExportField::Pace) => ("steps/s", None),
         Drift(_) | Rate => ("ppm", None),
         _ => ("", None),
     };

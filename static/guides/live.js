@@ -21,6 +21,12 @@ globalThis.orreryLiveFigures = (() => {
   const share = (/** @type {{ figure: Element } | undefined} */ live) => (live && shares.get(live.figure)) ?? 0;
   const isBusy = () => share(active) >= PLAYS_FROM && active?.status.isPlaying === true;
 
+  /** Of the figures that haven't played yet or were playing when they left the view, the one that is most in view. */
+  function nextToPlay(/** @type {LiveFigure[]} */ figures) {
+    const waiting = figures.filter((live) => share(live) >= PLAYS_FROM && (!live.hasPlayed || live.status?.isPlaying));
+    return waiting.sort((one, other) => share(other) - share(one))[0];
+  }
+
   class LiveFigure {
     canvas = Object.assign(document.createElement("canvas"), { ariaHidden: "true" });
     offer = Object.assign(document.createElement("button"), { className: "offer" });
@@ -39,7 +45,7 @@ globalThis.orreryLiveFigures = (() => {
       this.hasPlayed = shown !== this.spec.steps.at(-1) || figure.querySelectorAll(".tables > li").length === 1;
 
       // It takes over at the step that the still picture shows. If it's about to play, simulating that far would only delay it.
-      const playsAtOnce = !this.hasPlayed && share(this) >= PLAYS_FROM && !isBusy();
+      const playsAtOnce = !isBusy() && nextToPlay([...alive.values(), this]) === this;
       this.stage(this.spec.steps.indexOf(shown)).append(this.canvas);
       const [status, size] = this.call({ seek: playsAtOnce ? 0 : shown }, this.spec);
       /** @type {FigureStatus} */
@@ -213,8 +219,7 @@ globalThis.orreryLiveFigures = (() => {
 
   /** Hands the clock to the figure that is most in view, which plays by itself the first time. */
   function choose() {
-    const waiting = [...alive.values()].filter((live) => share(live) >= PLAYS_FROM && (!live.hasPlayed || live.status.isPlaying));
-    const next = waiting.sort((one, other) => share(other) - share(one))[0];
+    const next = nextToPlay([...alive.values()]);
     if (next && !isBusy()) {
       active = next;
       if (!next.hasPlayed) next.obey({ play: true });

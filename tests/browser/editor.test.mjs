@@ -242,6 +242,11 @@ test("text is found and replaced by key, by pointer, and from the search", async
   await click("Find in the text");
   await click("Close the find bar");
   assert.match(await marked(page), /len\(‹granted›\)/);
+  await runFromSearch(page, "Repeat the edit that you took back");
+  assert.equal(await page.locator("#program").inputValue(), text.replaceAll("granted", "votes"));
+  await runFromSearch(page, "Take back the last edit in the editor");
+  assert.equal(await page.locator("#program").inputValue(), once);
+  await press(page, "Control+Home", "F3", "Escape");
   await runFromSearch(page, "Comment or uncomment the selected lines");
   assert.match(await marked(page), /# send ASK\(len\(‹granted›\)\)/);
   await runFromSearch(page, "Find and replace in the editor");

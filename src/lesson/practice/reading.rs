@@ -5,7 +5,7 @@ use super::{Problem, ProblemKind};
 /// A type of problem or a misconception, by its id, with a guide and one of its headings.
 const SECTIONS: [(&str, &str, &str); 21] = [
     ("lamport", "lamport-clock", "Updating the clock"),
-    ("vector", "vector-clock", "Keep the larger value in each entry"),
+    ("vector", "vector-clock", "The idea"),
     ("concurrent", "lamport-clock", "The happened-before relation"),
     ("equal-timestamps", "vector-clock", "Try a single counter"),
     ("cut", "chandy-lamport", "What a snapshot means"),

@@ -214,7 +214,7 @@ fn assignment_commands() -> [InputCommand; 5] {
     ]
 }
 
-fn editor_commands() -> [InputCommand; 8] {
+fn editor_commands() -> [InputCommand; 10] {
     use crate::session::message::EditorCommand::*;
     let command = |name, synonyms, command| InputCommand { name, synonyms, input: Input::Editor(command) };
     [
@@ -226,6 +226,8 @@ fn editor_commands() -> [InputCommand; 8] {
         command("Unindent the selected lines", &["dedent", "outdent"], Unindent),
         command("Move the selected lines up", &[], MoveUp),
         command("Move the selected lines down", &[], MoveDown),
+        command("Take back the last edit in the editor", &[], Undo),
+        command("Repeat the edit that you took back", &[], Redo),
     ]
 }
 

@@ -10,4 +10,6 @@ pub enum EditorCommand {
     Unindent,
     MoveUp,
     MoveDown,
+    Undo,
+    Redo,
 }

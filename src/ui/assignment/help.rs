@@ -12,7 +12,7 @@ pub fn example(source: &AssignmentSource, dispatch: &Callback<Input>) -> Html {
         <details open=true>
             <summary><h2>{ "An example of the language" }</h2></summary>
             <p>{ inline(help.introduction) }</p>
-            <pre role="group" aria-label="Example" translate="no">{ help.example }</pre>
+            <pre tabindex="0" role="group" aria-label="Example" translate="no">{ help.example }</pre>
             <p class="language-offer">{ "For a slower start, take five short steps." }{ first_program_button(dispatch) }</p>
         </details>
     }

@@ -36,7 +36,7 @@ pub fn slide_menu(session: &Session, add_text: Callback<MouseEvent>, dispatch: &
                 <button type="button" class="boxed" onclick={on_click_send(dispatch, LectureMessage::AddDrawing)}>{ "Add your drawing" }</button>
             </p>
             { cached(offer, dispatch, ready_made_slides) }
-            <p class="hint">{ "To add anything else, such as a playground, a lab, or a run that you changed, open it and press F4." }</p>
+            <p class="hint">{ "To add anything else, such as a playground, a lab, or a run that you changed, open it and press F4. For a question of your own, first write it under Share in a run." }</p>
         </section>
     }
 }

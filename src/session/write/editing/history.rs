@@ -17,6 +17,9 @@ pub enum Cause {
     Deleting,
     /// An input method is rewriting its unfinished word.
     Composing,
+    /// Text that is moved with the pointer is first deleted and then inserted, in one step.
+    Dragging,
+    Dropping,
     /// Anything that is a step by itself, such as indenting, pasting, or breaking a line.
     Command,
 }
@@ -69,6 +72,9 @@ impl History {
     }
 
     fn continues(&self, old: Version<'_>, new: Version<'_>, cause: Cause) -> bool {
+        if cause == Cause::Dropping {
+            return self.open == Some(Cause::Dragging);
+        }
         let is_in_place = self.done.back().is_some_and(|last| last.redo.selection == old.selection);
         let ends_word = follows_blank(new) && !follows_blank(old);
         self.open == Some(cause)
@@ -76,7 +82,7 @@ impl History {
                 Cause::Typing => is_in_place && !ends_word,
                 Cause::Deleting => is_in_place,
                 Cause::Composing => true,
-                Cause::Command => false,
+                Cause::Dragging | Cause::Dropping | Cause::Command => false,
             }
     }
 

@@ -90,6 +90,8 @@ pub fn cause_of(event: &InputEvent) -> Cause {
         "insertText" if event.data().is_some_and(|text| text.chars().count() == 1) => Cause::Typing,
         "deleteContentBackward" | "deleteContentForward" => Cause::Deleting,
         "insertCompositionText" | "deleteCompositionText" | "insertFromComposition" => Cause::Composing,
+        "deleteByDrag" => Cause::Dragging,
+        "insertFromDrop" => Cause::Dropping,
         _ => Cause::Command,
     }
 }
@@ -192,6 +194,9 @@ impl Editor {
             EditorCommand::Find => return self.open_find(),
             EditorCommand::Explain => return self.explain_at_caret(),
             EditorCommand::Complete => return self.suggest(ctx, true),
+            EditorCommand::Undo | EditorCommand::Redo if self.field.is_read_only() => return,
+            EditorCommand::Undo => return self.act(ctx, Action::Undo),
+            EditorCommand::Redo => return self.act(ctx, Action::Redo),
             EditorCommand::ToggleComment => blocks::toggle_comment,
             EditorCommand::Indent => blocks::indent,
             EditorCommand::Unindent => blocks::unindent,

@@ -213,6 +213,7 @@ impl Component for Editor {
             Message::CompositionEnded => return false,
             Message::SelectionChanged => return self.field.has_focus() && self.read_selection(),
             Message::Blurred => {
+                self.history.end_step();
                 self.submit(ctx);
                 return self.popup.take().is_some();
             }
