@@ -182,6 +182,8 @@ test("every command does the same by the pointer alone and by the keyboard alone
   assert.ok(await pointer.getByRole("region", { name: "Steps", exact: true }).isVisible());
   const wrong = [];
   for (const [place, { name, cap }] of commands.entries()) {
+    // A lecture that an earlier command has started isn't visible, but it changes the number of the next slide.
+    if (/to your lecture/.test(name)) await Promise.all([pointer, keyboard].map(visit));
     const before = await again(keyboard, untouched, FIRST[name] ?? []);
     await type(keyboard, name, cap);
     const typed = await outcome(keyboard, name);

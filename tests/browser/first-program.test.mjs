@@ -71,7 +71,7 @@ test("the site has llms.txt without dead links, and a grammar whose patterns fin
   for (const title of ["Your first program", "Language reference", "All words of the language"]) assert.ok(text.includes(`\n# ${title}\n`), title);
   assert.deepEqual(text.match(/\]\((#|[\w-]+\.md)/g), null);
 
-  const grammar = await (await fetch(`${site.origin}/orrery.tmLanguage.json`)).json();
+  const grammar = await (await fetch(`${site.origin}/orr.tmLanguage.json`)).json();
   const rules = [...grammar.patterns, ...grammar.repository.values.patterns].filter((rule) => !rule.include);
   const scopeAtStart = (line) => {
     const rule = rules.find(({ match, begin }) => line.search(new RegExp(match ?? begin)) === 0);

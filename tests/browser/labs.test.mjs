@@ -10,6 +10,7 @@ after(() => site?.close());
 
 const says = (page, words) => page.locator(".lab h1", { hasText: words }).waitFor();
 const tap = (page, name) => page.getByRole("main").getByRole("button", { name }).click();
+const tapInHeader = (page, name) => page.getByRole("banner").getByRole("button", { name }).click();
 
 test("a bar is dragged, a puzzle solved by key, and the servers of a room are kept from deciding", async () => {
   const { page, context, faults } = await open(site, { path: "/#lab=read", view: null });
@@ -32,7 +33,7 @@ test("a bar is dragged, a puzzle solved by key, and the servers of a room are ke
   await says(page, "Solved.");
 
   await goTo(page, "Practice", "Why consensus can stall");
-  await tap(page, "Present");
+  await tapInHeader(page, "Present");
   await press(page, "PageDown");
   await page.keyboard.type("1l111l".repeat(3) + "3");
   await page.locator(".lab.is-room").getByText("completed").waitFor();
@@ -89,7 +90,7 @@ test("operations are added, moved to another client, and removed by key, and the
   const firstModel = await model();
   await press(page, "m");
   assert.notDeepEqual(await model(), firstModel);
-  await tap(page, "Copy link");
+  await tapInHeader(page, "Copy link");
   await until(async () => assert.match(await notice(page), /^Copied\. This link .* won't open on another device/));
   const friend = await open(site, { path: await page.evaluate(() => navigator.clipboard.readText()), view: null });
   assert.deepEqual(await bars(friend.page), await bars(page));
@@ -119,7 +120,7 @@ test("a client history continues in the lab, and a healed partition has a distan
 test("a presented lab has the lecture's type size and keys", async () => {
   for (const [lab, revealed] of [["read", "1 or 2"], ["partition", "Ben"]]) {
     const { page, context, faults } = await open(site, { path: `/#lab=${lab}`, width: 1280, height: 720, view: null });
-    await tap(page, "Present");
+    await tapInHeader(page, "Present");
     await page.locator(".lab.is-room").focus();
     const question = await page.locator(".lab h1").textContent();
     await press(page, "y");

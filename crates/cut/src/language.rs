@@ -6,7 +6,7 @@ use std::path::Path;
 use crate::Done;
 use crate::texts::write_if_changed;
 
-const GRAMMAR: &str = "orrery.tmLanguage.json";
+const GRAMMAR: &str = "orr.tmLanguage.json";
 
 /// The parts of `llms.txt`, in order.
 const PAGES: [&str; 7] = [

@@ -86,7 +86,7 @@ fn list_of_words() -> String {
 #[test]
 fn the_published_files_follow_the_table_of_words() {
     let grammar = serde_json::to_string_pretty(&textmate_grammar()).unwrap() + "\n";
-    for (name, text) in [("orrery.tmLanguage.json", grammar), ("words.md", list_of_words())] {
+    for (name, text) in [("orr.tmLanguage.json", grammar), ("words.md", list_of_words())] {
         let file = format!("{}/static/language/{name}", env!("CARGO_MANIFEST_DIR"));
         if std::env::var_os("UPDATE_GOLDEN").is_some() {
             std::fs::write(&file, &text).unwrap();

@@ -12,7 +12,7 @@ use crate::scene::drawing::Blanks;
 use crate::session::{DrawMessage, DrawingForm, DrawingPanel, Input, ItemKind, LectureMessage, Session};
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
-use crate::ui::widgets::buttons::text_button;
+use crate::ui::widgets::buttons::{on_click_send, text_button};
 use crate::ui::work;
 
 const CLOCKS: [(Option<LogicalClock>, &str); 5] = [
@@ -58,7 +58,8 @@ pub fn sidebar(session: &Session, shared: &SharedSession, colours: &Rc<Colours>,
                 if panel.blanks != Blanks::None {
                     <button type="button" class="boxed" onclick={paper::copy_link_callback(shared, dispatch)}>{ "Copy the link to this worksheet" }</button>
                 } else if !panel.run.events.is_empty() {
-                    { text_button(dispatch, DrawMessage::Blanks(Blanks::All).into(), "boxed", html! { "Let me fill in the timestamps" }) }
+                    // The key makes this button go away after a click, so that the first box gets the focus.
+                    <button key="fill" type="button" class="boxed" onclick={on_click_send(dispatch, DrawMessage::Blanks(Blanks::All))}>{ "Let me fill in the timestamps" }</button>
                 }
                 { text_button(dispatch, LectureMessage::AddDrawing.into(), "boxed", html! { "Add it to your lecture" }) }
                 { text_button(dispatch, DrawMessage::Ask.into(), "boxed", html! { "Write a question about it" }) }
