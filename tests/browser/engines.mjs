@@ -191,6 +191,12 @@ class Page {
     await this.#painted();
   }
 
+  /** The role and the name that the browser gives an element for screen readers. */
+  async announced(selector) {
+    const element = await this.#driver.findElement(By.css(selector));
+    return `${await element.getAriaRole()}: ${await element.getAccessibleName()}`;
+  }
+
   /** Waits until the first element that fits has this text. */
   async says(selector, text) {
     const said = () => this.run((selector) => document.querySelector(selector)?.textContent.trim() ?? "", selector);

@@ -158,6 +158,38 @@ for (const name of NAMES) {
       await fine();
     });
 
+    test("a composed word is drawn without closing its brackets, and a screen reader can follow the suggestions", async () => {
+      await page.visit("", "#assignment=causal-broadcast");
+      await page.run(() => document.getElementById("program").focus());
+      await page.chord("Control", "a");
+      await page.type("on start: x = ");
+      const text = () => page.run(() => document.getElementById("program").value);
+
+      // WebDriver has no input method, so these are the events that one sends.
+      await page.run(async () => {
+        const area = document.getElementById("program");
+        const from = area.value.length;
+        area.dispatchEvent(new CompositionEvent("compositionstart", { bubbles: true }));
+        for (const data of ["g", "go(", "合意("]) {
+          const input = { bubbles: true, inputType: "insertCompositionText", isComposing: true, data };
+          area.dispatchEvent(new InputEvent("beforeinput", input));
+          area.setRangeText(data, from, area.value.length, "end");
+          area.dispatchEvent(new InputEvent("input", input));
+          await new Promise((handled) => setTimeout(handled));
+        }
+        area.dispatchEvent(new CompositionEvent("compositionend", { bubbles: true, data: "合意(" }));
+      });
+      await page.says(".script-lines code", "on start: x = 合意(");
+      assert.equal(await text(), "on start: x = 合意(");
+
+      await page.type("oth");
+      await page.press("ArrowDown");
+      const chosen = await page.run(() => document.getElementById("program").getAttribute("aria-activedescendant"));
+      assert.match(await page.announced("#program"), /^textbox: Program editor/);
+      assert.match(await page.announced(`#${chosen}`), /^option: others/);
+      await fine();
+    });
+
     test("a run is drawn and stepped through", async () => {
       await page.visit("&tool=steps");
       await page.press("@");
