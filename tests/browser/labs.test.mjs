@@ -33,6 +33,10 @@ test("a bar is dragged, a puzzle solved by key, and the servers of a room are ke
   await says(page, "Solved.");
 
   await goTo(page, "Practice", "Why consensus can stall");
+  // The first key counts even if the browser hasn't gone full screen yet.
+  await page.evaluate(() => {
+    document.documentElement.requestFullscreen = () => new Promise(() => {});
+  });
   await tapInHeader(page, "Present");
   await press(page, "PageDown");
   await page.keyboard.type("1l111l".repeat(3) + "3");

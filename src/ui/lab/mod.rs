@@ -30,6 +30,7 @@ pub fn page(session: &SharedSession, dispatch: &Callback<Input>) -> Html {
 
 struct Laboratories {
     has_failed: bool,
+    was_presenting: bool,
     drag: Rc<figure::Drag>,
     _width_listener: Option<gloo_events::EventListener>,
 }
@@ -78,7 +79,7 @@ impl Component for Laboratories {
         let link = ctx.link().clone();
         let _width_listener = browser::media_query(NARROW_WINDOW_QUERY)
             .map(|media| browser::listen(&media, "change", move |_| link.send_message(false)));
-        Laboratories { has_failed: false, drag: Rc::default(), _width_listener }
+        Laboratories { has_failed: false, was_presenting: false, drag: Rc::default(), _width_listener }
     }
 
     fn update(&mut self, _: &Context<Self>, has_failed: bool) -> bool {
@@ -86,9 +87,13 @@ impl Component for Laboratories {
         true
     }
 
-    fn rendered(&mut self, _: &Context<Self>, _: bool) {
-        // The focused button may be gone; the keys work only while the focus is in the laboratory.
-        if browser::has_lost_focus() {
+    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        // The keys work only while the focus is in the laboratory. The focused button may be gone, or it may be in the
+        // header that a presentation hides, which the browser notices only later.
+        let is_presenting = ctx.props().session.borrow().view.presenting.is_some();
+        let has_begun_presenting = is_presenting && !self.was_presenting;
+        self.was_presenting = is_presenting;
+        if has_begun_presenting || browser::has_lost_focus() {
             browser::focus("panel-first");
         }
     }
