@@ -64,6 +64,7 @@ pub use crate::program_run::settings::{default_plan, plan_title, with_first_requ
 pub use crate::program_run::tracing::trace_lines;
 pub use crate::program_run::typed_values::{typed_stable_variables, typed_variables};
 pub use crate::program_run::unsent::UnsentMessages;
+pub use crate::raft_lab;
 pub use crate::recorded::fields::FieldChoices;
 pub use crate::recorded::input::{RecordInput, read_inputs};
 pub use crate::recorded::remarks::{RemarkKind, remark_kinds};

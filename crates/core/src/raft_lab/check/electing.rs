@@ -1,0 +1,203 @@
+//! The rules about asking for votes, granting them, and counting them.
+
+use super::bounds::Handler;
+use super::{Checked, Checker, Stop, evidence};
+use crate::model::ProcessId;
+use crate::model::words::counted;
+use crate::raft_lab::findings::Evidence;
+use crate::raft_lab::recording::{Call, EntryId};
+use crate::raft_lab::rule::Rule;
+
+impl Checker<'_> {
+    /// The server sends RequestVote.
+    pub(super) fn campaign(&mut self, call: &Call) -> Checked {
+        let me = self.my_name();
+        if let Some((flag, _)) = call.others.iter().find(|(_, value)| &**value == "true") {
+            let text = format!(
+                "{me} sets {flag} in RequestVote. That flag isn’t in the paper and may mark a pre-vote, so the rules \
+                 stop here."
+            );
+            return Err(Stop::GaveUp { id: "unknown-flag", text });
+        }
+        let line = self.line;
+        let in_term = self.server_mut().in_term_mut(call.term);
+        if in_term.campaign_line == 0 {
+            in_term.campaign_line = line;
+        }
+        self.note_candidate_vote(call.term);
+
+        // Principle 2: the arguments describe the log only if nothing can have changed it since this term began.
+        let server = self.server();
+        let Some(last) = call.previous() else { return Ok(()) };
+        if call.term < server.term.value || server.heard >= call.term || server.in_term(call.term).has_won {
+            return Ok(());
+        }
+        if !server.can_hold(last) {
+            return Err(self.wrong_last_entry(format!("{me} says that its log ends with {last}."), last));
+        }
+        if last < server.holds.value {
+            return Err(self.lost_entries(format!("{me} asks for votes with {}.", log_ending(last)), server.holds));
+        }
+        self.server_mut().suspect = None;
+        Ok(())
+    }
+
+    /// The server's handler says yes to RequestVote.
+    pub(super) fn grant_vote(&mut self, call: &Call, handler: &Handler) -> Checked {
+        self.vote(call.term, call.from)?;
+        self.note_candidate_vote(call.term);
+
+        // Principle 4: a leader of this term may have shortened the log.
+        let holds = handler.holds;
+        let Some(last) = call.previous().filter(|last| *last < holds.value && self.server().heard < call.term) else {
+            return Ok(());
+        };
+        let me = self.my_name();
+        let candidate = self.name(call.from);
+        let mut detail = format!("{candidate} has {}, but {me} has {}.", log_ending(last), holds.value);
+        if self.server().suspect.is_some() {
+            detail += &format!(" If {me} compares logs correctly, then it has lost entries.");
+        }
+        Err(self.alarm(
+            Rule::VoteForOlderLog,
+            format!("{me} votes for {candidate}, whose log is less up to date than its own."),
+            detail,
+            vec![
+                self.holds_evidence(holds),
+                evidence(call.line, format!("{candidate} asks for the vote with {}.", log_ending(last))),
+                self.suspect_evidence(),
+            ],
+        ))
+    }
+
+    /// Two votes in one term are wrong in any order.
+    fn vote(&mut self, term: i64, candidate: ProcessId) -> Checked {
+        let line = self.line;
+        let (earlier, earlier_line) = *self.server_mut().in_term_mut(term).vote.get_or_insert((candidate, line));
+        if earlier == candidate {
+            return Ok(());
+        }
+        let me = self.my_name();
+        let first = if earlier == self.me { "itself" } else { self.name(earlier) };
+        let first_vote = if earlier == self.me {
+            format!("{me} acts as the leader of term {term}, for which it needed its own vote.")
+        } else {
+            format!("{me} votes for {first} in term {term}.")
+        };
+        let (headline, request) = if candidate == self.me {
+            (
+                format!("{me} counts its own vote to become the leader of term {term}."),
+                self.campaign_evidence(self.me, term),
+            )
+        } else {
+            (
+                format!("{me} votes for {} in term {term}.", self.name(candidate)),
+                self.campaign_evidence(candidate, term),
+            )
+        };
+        let first_vote = evidence(earlier_line, first_vote);
+        Err(if earlier_line < self.server().restart_line {
+            let detail = format!("{me} had already voted for {first} in term {term} before it restarted.");
+            self.alarm(Rule::ForgotVote, headline, detail, vec![first_vote, self.restart_evidence(), request])
+        } else {
+            let detail = format!("{me} has already voted for {first} in term {term}, so this is its second vote.");
+            self.alarm(Rule::TwoVotes, headline, detail, vec![first_vote, request])
+        })
+    }
+
+    /// A candidate that gives up and votes for another server departs from Figure 2, but is harmless unless it then leads.
+    fn note_candidate_vote(&mut self, term: i64) {
+        let in_term = self.server().in_term(term);
+        if let Some((other, _)) = in_term.vote.filter(|(other, _)| *other != self.me && in_term.campaign_line > 0) {
+            let text = format!(
+                "{} asks for votes in term {term} and also votes for {} in that term. In the paper, a candidate votes \
+                 for itself. This is harmless as long as it doesn’t count its own vote.",
+                self.my_name(),
+                self.name(other)
+            );
+            self.note("candidate-voted", text);
+        }
+    }
+
+    /// A vote reaches the candidate (principle 3).
+    pub(super) fn count_vote(&mut self, call: &Call) {
+        let line = self.line;
+        let majority = self.majority;
+        let server = self.server_mut();
+        if call.term < server.term.value {
+            server.late_vote.value = call.term;
+            server.late_vote.line = line;
+        }
+        let in_term = server.in_term_mut(call.term);
+        if call.to != call.from && in_term.voters.iter().all(|(voter, _)| *voter != call.to) {
+            in_term.voters.push((call.to, line));
+        }
+        in_term.has_won = in_term.voters.len() + 1 >= majority;
+    }
+
+    /// The server acts as the leader of the call's term, so it must have won that term.
+    pub(super) fn check_election(&mut self, call: &Call) -> Checked {
+        let me = self.my_name();
+        let term = call.term;
+        let headline = || format!("{me} sends {} as the leader of term {term}.", call.kind.name());
+        let in_term = self.server().in_term(term);
+        if let Some(rival) = self.leaderships.get(&term).filter(|leadership| leadership.leader != self.me) {
+            let leader = self.name(rival.leader);
+            let mut proof = vec![evidence(rival.first_line, format!("{leader} acts as the leader of term {term}."))];
+            proof.extend(self.election_evidence(term));
+            let detail = format!("{leader} is already the leader of term {term}.");
+            return Err(self.alarm(Rule::TwoLeaders, headline(), detail, proof));
+        }
+        let votes = in_term.voters.len() + 1;
+        if votes < self.majority {
+            let needed = self.majority;
+            let detail = if in_term.campaign_line == 0 {
+                format!("{me} hasn’t asked for votes in term {term}, and a leader needs {needed} of them.")
+            } else {
+                let votes = counted(votes, "vote", "votes");
+                format!("{me} has only {votes} for term {term}, including its own, but it needs {needed}.")
+            };
+            return Err(self.alarm(Rule::NoMajority, headline(), detail, self.election_evidence(term)));
+        }
+        // Its own vote counts only if it needed that vote.
+        if votes == self.majority {
+            self.vote(term, self.me)?;
+        }
+        Ok(())
+    }
+
+    /// How the server came to believe that it leads this term.
+    fn election_evidence(&self, term: i64) -> Vec<Option<Evidence>> {
+        let me = self.my_name();
+        let server = self.server();
+        let in_term = server.in_term(term);
+        let mut proof = vec![self.campaign_evidence(self.me, term)];
+        if in_term.campaign_line == 0 {
+            let led = server.last_led;
+            proof.push(evidence(led.line, format!("{me} acts as the leader of the earlier term {}.", led.value)));
+            if let Some((from, line)) = in_term.learned {
+                proof.push(evidence(line, format!("{me} learns of term {term} from {}.", self.name(from))));
+            }
+        }
+        let late = server.late_vote;
+        if late.line > in_term.campaign_line && late.value < term {
+            proof.push(evidence(late.line, format!("{me} gets a vote for term {}, which it has left.", late.value)));
+        }
+        for &(voter, line) in &in_term.voters {
+            proof.push(evidence(line, format!("{me} gets {}’s vote for term {term}.", self.name(voter))));
+        }
+        if proof.iter().flatten().count() < 2 {
+            proof.push(self.term_evidence(server.term));
+        }
+        proof
+    }
+
+    fn campaign_evidence(&self, candidate: ProcessId, term: i64) -> Option<Evidence> {
+        let line = self.servers[candidate.index()].in_term(term).campaign_line;
+        evidence(line, format!("{} asks for votes in term {term}.", self.name(candidate)))
+    }
+}
+
+fn log_ending(last: EntryId) -> String {
+    if last == EntryId::EMPTY { "an empty log".to_owned() } else { format!("a log that ends with {last}") }
+}

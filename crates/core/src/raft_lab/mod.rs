@@ -1,0 +1,23 @@
+//! Recordings of a student's own Raft, as `orrery record` writes them during a lab's tests.
+//!
+//! `read.rs` turns the lines into calls and steps. `check/` then looks for the first rule of Raft that the messages
+//! prove to be broken, and `symptoms.rs` describes what kept the run from making progress.
+
+mod check;
+mod error;
+mod fields;
+mod findings;
+mod json;
+mod numbering;
+mod read;
+mod recording;
+mod rule;
+mod symptoms;
+
+pub use error::{LabError, LabProblem};
+pub use findings::{Alarm, Evidence, Findings, Observation};
+pub use read::is_lab_recording;
+pub use recording::{
+    Call, CallFailure, CallKind, Entries, Entry, EntryId, Field, LabRecording, Reply, Step, StepKind, TestResult,
+};
+pub use rule::Rule;
