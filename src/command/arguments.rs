@@ -21,6 +21,7 @@ use super::error::CommandError;
 use super::grade::GradeArguments;
 use super::measures::charts::ChartArguments;
 use super::practice::PracticeArguments;
+use super::record::RecordArguments;
 use super::run::RunOutput;
 use super::serve::{ExportArguments, OpenArguments, ServerArguments};
 use super::subject::{is_address, is_link};
@@ -35,8 +36,9 @@ const SUBJECT_HELP: &str = "Run “orrery list” to see the algorithms with the
      as a file name to read standard input.";
 
 const EXIT_STATUS_HELP: &str = "Exit status: 0 if the command finished and found no problem; 1 if a property was violated (run, check, \
-     sweep), a scenario or an assignment stage failed (test, grade), or the history is inconsistent (history); 2 if the input or options are invalid (the error is printed \
-     to standard error, and no output is written); 3 if the result is undecided (run, check, sweep, test, history).";
+     sweep), a scenario or an assignment stage failed (test, grade), the history is inconsistent (history), or \
+     your Raft failed a test or broke a rule (record); 2 if the input or options are invalid (the error is printed \
+     to standard error, and no output is written); 3 if the result is undecided (run, check, sweep, test, history, record).";
 
 /// The end of a command's help: what is particular about it, then what is true of several.
 fn help_footer(specific: &str, shared: &str) -> String {
@@ -103,6 +105,7 @@ pub enum Command {
     History(HistoryArguments),
     #[command(after_help = SUBJECT_HELP)]
     Link(LinkArguments),
+    Record(RecordArguments),
     Grade(GradeArguments),
     /// Grade the links that students submit for a lesson, and print a table with one row per link.
     Mark {

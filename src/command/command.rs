@@ -10,7 +10,9 @@ use super::measures::charts;
 use super::outcome::{ExitOutcome, print_stderr};
 use super::pipe::PipeWriter;
 use super::visible::EscapingWriter;
-use super::{check, completion, draw, grade, history, link, list, mark, practice, render, run, serve, sweep, test};
+use super::{
+    check, completion, draw, grade, history, link, list, mark, practice, record, render, run, serve, sweep, test,
+};
 use crate::catalog::{self, CatalogEntry};
 
 const EXIT_VIOLATED: u8 = 1;
@@ -82,6 +84,7 @@ fn execute(
             return Ok(outcome);
         }
         Command::Grade(options) => return grade::grade(&options, out),
+        Command::Record(options) => return record::record(&options, out),
         Command::Test { file } => return test::test(&file, out),
         // A sweep can take hours, so it ends with its reader.
         Command::Sweep(options) => return sweep::sweep(&options, &mut out.pipe),

@@ -2,6 +2,7 @@
 
 use std::io;
 
+use super::record::RecordError;
 use super::serve::ServeError;
 use crate::check::{NothingPromised, SymmetryError};
 use crate::document::DocumentError;
@@ -16,12 +17,12 @@ use thiserror::Error;
 pub enum CommandError {
     #[error(
         "missing command; expected serve, open, export, list, run, check, render, draw, sweep, history, link, test, \
-             practice, grade, mark, or completion (see “orrery help”)"
+             record, practice, grade, mark, or completion (see “orrery help”)"
     )]
     NoCommand,
     #[error(
         "unknown command “{name}”{suggestion}; expected serve, open, export, list, run, check, render, draw, sweep, \
-             history, link, test, practice, grade, mark, completion, or help"
+             history, link, test, record, practice, grade, mark, completion, or help"
     )]
     UnknownCommand { name: String, suggestion: String },
     #[error("{command}: unknown option {option}{suggestion}; see “orrery help {command}”")]
@@ -160,6 +161,8 @@ pub enum CommandError {
     SubjectInServe,
     #[error(transparent)]
     Serve(#[from] ServeError),
+    #[error(transparent)]
+    Record(#[from] RecordError),
     #[error("can't write the output: {0}")]
     Write(#[from] io::Error),
 }

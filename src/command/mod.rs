@@ -42,6 +42,7 @@ mod pipe;
 mod practice;
 mod programs;
 mod progress;
+mod record;
 mod render;
 mod run;
 mod script;

@@ -42,6 +42,7 @@ pub fn check(command: &Command) -> Result<(), CommandError> {
         | Command::Sweep(_)
         | Command::Test { .. }
         | Command::Link(_)
+        | Command::Record(_)
         | Command::Completion { .. }
         | Command::Version => return Ok(()),
     };

@@ -51,13 +51,18 @@ impl Progress {
         (self.next_due, self.has_written) =
             (elapsed + if self.is_terminal { TERMINAL_INTERVAL } else { LOG_INTERVAL }, true);
     }
-}
 
-/// Removes the line of progress from a terminal.
-impl Drop for Progress {
-    fn drop(&mut self) {
+    /// Removes the line of progress from a terminal, so that something else can be printed.
+    pub fn clear(&mut self) {
         if self.is_terminal && self.has_written {
             let _ignored = write!(stderr(), "\r\x1b[K");
         }
+        self.has_written = false;
+    }
+}
+
+impl Drop for Progress {
+    fn drop(&mut self) {
+        self.clear();
     }
 }

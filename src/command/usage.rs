@@ -8,7 +8,7 @@ use super::error::CommandError;
 use crate::catalog;
 
 /// A value for each option that takes one and does not have a list of them. It is shown where the value is missing.
-const EXAMPLES: [(&str, &str); 38] = [
+const EXAMPLES: [(&str, &str); 39] = [
     ("--scenario", "one-rumour"),
     ("--field", "process=event.node"),
     ("--processes", "5"),
@@ -45,6 +45,7 @@ const EXAMPLES: [(&str, &str); 38] = [
     ("--students", "ids.txt"),
     ("--solutions", "key.html"),
     ("--increment", "2"),
+    ("--max-runs", "100"),
     ("--port", "8000"),
     ("--host", "192.168.1.20"),
 ];
@@ -127,6 +128,9 @@ fn algorithm_example(option: &str, args: &[String]) -> Option<&'static str> {
     if option == "-o" && args.get(1).is_some_and(|command| command == "export") {
         return Some("run.html");
     }
+    if option == "-o" && args.get(1).is_some_and(|command| command == "record") {
+        return Some("recordings");
+    }
     if option == "--from" && args.get(1).is_some_and(|command| command == "run" || command == "sweep") {
         return Some("10s");
     }
@@ -143,6 +147,7 @@ fn expected_subject(command: &str) -> &'static str {
     match command {
         "history" => "a file",
         "grade" => "an assignment and a program, as in “orrery grade reliable-broadcast mine.orr”",
+        "record" => "the command that runs your tests, as in “orrery record go test -run 3C”",
         "mark" => "a file of submission links",
         "practice" => "at least one type of problem, such as vector or raft-election",
         "completion" => "a shell: bash, zsh, fish, powershell, or elvish",

@@ -228,11 +228,11 @@ fn what_cannot_be_done_again_is_said_and_the_run_goes_on() {
 fn whatever_is_wrong_is_one_sentence_and_exit_status_two() {
     refused(
         &[],
-        "missing command; expected serve, open, export, list, run, check, render, draw, sweep, history, link, test, practice, grade, mark, or completion (see “orrery help”)",
+        "missing command; expected serve, open, export, list, run, check, render, draw, sweep, history, link, test, record, practice, grade, mark, or completion (see “orrery help”)",
     );
     refused(
         &["quux"],
-        "unknown command “quux”; expected serve, open, export, list, run, check, render, draw, sweep, history, link, test, practice, grade, mark, completion, or help",
+        "unknown command “quux”; expected serve, open, export, list, run, check, render, draw, sweep, history, link, test, record, practice, grade, mark, completion, or help",
     );
     refused(&["list", "--all"], "list: unknown option --all; see “orrery help list”");
     refused(&["run"], "run: missing argument; expected an algorithm, a file, or a share link");
@@ -328,7 +328,7 @@ fn whatever_is_wrong_is_one_sentence_and_exit_status_two() {
 fn a_slip_of_the_finger_is_answered_with_what_was_meant() {
     refused(
         &["swep"],
-        "unknown command “swep” (did you mean sweep?); expected serve, open, export, list, run, check, render, draw, sweep, history, link, test, practice, grade, mark, completion, or help",
+        "unknown command “swep” (did you mean sweep?); expected serve, open, export, list, run, check, render, draw, sweep, history, link, test, record, practice, grade, mark, completion, or help",
     );
     let sentence = "run: unknown option --scenaro (did you mean --scenario?); see “orrery help run”";
     refused(&["run", "raft", "--scenaro", "two-crowns"], sentence);

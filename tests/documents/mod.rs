@@ -6,6 +6,7 @@ mod contents;
 mod documents;
 mod fuzz_documents;
 mod options;
+mod record;
 mod released;
 mod serve;
 mod taken;

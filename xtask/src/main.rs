@@ -9,6 +9,7 @@ mod bench_web;
 mod build;
 mod crates;
 mod engines;
+mod go;
 mod guides;
 mod lints;
 mod new_algorithm;

@@ -5,8 +5,8 @@ use crate::options::Options;
 use crate::process::{cargo_command, run as run_command, spoken};
 use crate::times::Kind;
 use crate::{
-    Failure, TaskResult, batches, build, engines, guides, lints, nginx, public_api, root, target_folder, test_install,
-    tools,
+    Failure, TaskResult, batches, build, engines, go, guides, lints, nginx, public_api, root, target_folder,
+    test_install, tools,
 };
 use std::env::consts::EXE_SUFFIX;
 use std::process::Command;
@@ -70,6 +70,7 @@ pub fn run(arguments: Vec<String>) -> TaskResult {
 
     let start = Instant::now();
     tools::wasm_target()?;
+    go::folder()?;
     if !native_only {
         // Before the first stage, so that a missing tool shows at once. What the page needs is installed with its
         // build.
@@ -153,6 +154,7 @@ fn build_tests() -> TaskResult {
 fn native(targets: &str) -> TaskResult {
     let line = test_line(&format!("--no-fail-fast {targets}"));
     let mut command = cargo_command(&line);
+    go::require(&mut command)?;
     let runner = format!("target.'cfg(all())'.runner = ['{}', 'run-tests']", this_program()?.display());
     run_command(command.args(["--config", &runner]), &format!("`cargo {line}`"))
 }

@@ -4,7 +4,7 @@
 //! from npm lies in the project's node_modules, as the lock file has it.
 
 use crate::process::{answer, cannot_start, find, npm_program, run as run_command, spoken};
-use crate::{Failure, TaskResult, engines, nginx::nginx, options::Options, root};
+use crate::{Failure, TaskResult, engines, go, nginx::nginx, options::Options, root};
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -85,6 +85,7 @@ pub fn run(arguments: Vec<String>) -> TaskResult {
     trunk()?;
     npm()?;
     let chromium = chromium()?;
+    go::folder()?;
     nginx();
     engines::programs();
     println!("Everything is there; Chromium is {}.", chromium.display());
@@ -180,14 +181,8 @@ impl CargoTool {
         let mut binstall = Command::new("cargo-binstall");
         binstall.args(["--no-confirm", "--no-symlinks", "--strategies", "crate-meta-data", "--install-path"]);
         binstall.arg(folder.join("bin")).arg(format!("{}@={}", self.package, self.version));
-        let conda = |program| {
-            let mut command = Command::new(program);
-            command.args(["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge", "--prefix"]);
-            command.arg(folder).arg(format!("{}={}", self.package, self.version));
-            command
-        };
-        let condas = ["micromamba", "mamba", "conda"].into_iter().filter(|_| self.on_conda_forge).map(conda);
-        [binstall].into_iter().chain(condas).collect()
+        let condas = conda_commands(&format!("{}={}", self.package, self.version), folder);
+        [binstall].into_iter().chain(condas.into_iter().filter(|_| self.on_conda_forge)).collect()
     }
 
     fn install(&self, folder: &Path) -> TaskResult {
@@ -245,6 +240,16 @@ impl CargoTool {
         let _ = fs::remove_file(&log);
         Ok(())
     }
+}
+
+/// The commands that can install a package of conda-forge's into this folder. Any one of them will do.
+pub fn conda_commands(package: &str, folder: &Path) -> [Command; 3] {
+    ["micromamba", "mamba", "conda"].map(|program| {
+        let mut command = Command::new(program);
+        command.args(["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge", "--prefix"]);
+        command.arg(folder).arg(package);
+        command
+    })
 }
 
 /// A released version in its order; none for a beta.
@@ -380,9 +385,7 @@ fn browser_places(system: &str, variable: impl Fn(&str) -> Option<PathBuf>) -> V
 pub fn install(package: &str) -> TaskResult {
     let before = may_install()
         .ok_or_else(|| format!("{package} is missing; install it (on Debian: apt-get install {package})."))?;
-    println!(
-        "{package}, for the tests of the page, is missing; Debian's is installed now, which takes a minute or two."
-    );
+    println!("{package}, for the tests, is missing; Debian's is installed now, which takes a minute or two.");
     for step in [&["update"][..], &["install", "--yes", "--no-install-recommends", package]] {
         let words: Vec<&str> = before.iter().copied().chain(["apt-get", "-q"]).chain(step.iter().copied()).collect();
         let mut command = Command::new(words[0]);

@@ -1,0 +1,96 @@
+//! The two folders of `orrery record`: a temporary one, and the one for the recordings that it keeps.
+
+use std::fs::{self, DirBuilder, File};
+use std::hash::{BuildHasher, RandomState};
+use std::io::{self, ErrorKind};
+use std::path::{self, Path, PathBuf};
+
+use super::error::{RecordError, cannot_write};
+use crate::command::error::CommandError;
+
+/// A longer test name is cut off in a file's name.
+const MAX_NAME_LETTERS: usize = 60;
+
+/// A new temporary folder, which is removed with this value.
+pub struct Scratch(pub PathBuf);
+
+impl Scratch {
+    pub fn create() -> Result<Scratch, CommandError> {
+        let name = format!("orrery-record-{:016x}", RandomState::new().hash_one(std::process::id()));
+        let path = std::env::temp_dir().join(name);
+        let path = path::absolute(&path).map_err(cannot_write(&path))?;
+        private_folder().create(&path).map_err(cannot_write(&path))?;
+        Ok(Scratch(path))
+    }
+}
+
+impl Drop for Scratch {
+    fn drop(&mut self) {
+        let _ignored = fs::remove_dir_all(&self.0);
+    }
+}
+
+/// Other students may use the same computer.
+#[cfg(unix)]
+fn private_folder() -> DirBuilder {
+    let mut builder = DirBuilder::new();
+    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
+    builder
+}
+
+#[cfg(not(unix))]
+fn private_folder() -> DirBuilder {
+    DirBuilder::new()
+}
+
+/// The folder for kept recordings. It is made before the tests run, so that a bad name can't cost a rare recording.
+pub struct KeptFolder {
+    path: PathBuf,
+    is_new: bool,
+}
+
+/// The new files for one test.
+pub struct KeptFiles {
+    pub recording: PathBuf,
+    pub output: PathBuf,
+}
+
+impl KeptFolder {
+    pub fn create(path: &Path) -> Result<KeptFolder, RecordError> {
+        let is_new = !path.exists();
+        fs::create_dir_all(path).map_err(|error| RecordError::Folder { path: path.to_owned(), error })?;
+        Ok(KeptFolder { path: path.to_owned(), is_new })
+    }
+
+    /// Chooses the first number that is free for both files, and claims it by creating the file for the output.
+    pub fn claim(&self, test: &str) -> io::Result<(KeptFiles, File)> {
+        // Another `orrery record` may have made the folder, and removed it again.
+        fs::create_dir_all(&self.path)?;
+        let test: String = test.chars().take(MAX_NAME_LETTERS).collect();
+        for number in 1..u32::MAX {
+            let recording = self.path.join(format!("{test}-{number}.jsonl"));
+            let output = recording.with_extension("txt");
+            if recording.symlink_metadata().is_ok() {
+                continue;
+            }
+            match File::create_new(&output) {
+                Err(error) if error.kind() == ErrorKind::AlreadyExists => {}
+                file => return Ok((KeptFiles { recording, output }, file?)),
+            }
+        }
+        Err(ErrorKind::AlreadyExists.into())
+    }
+
+    pub fn path(&self) -> &Path {
+        &self.path
+    }
+}
+
+/// Removes a new folder again if it is empty.
+impl Drop for KeptFolder {
+    fn drop(&mut self) {
+        if self.is_new {
+            let _ignored = fs::remove_dir(&self.path);
+        }
+    }
+}

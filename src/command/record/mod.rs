@@ -1,0 +1,206 @@
+//! `orrery record`: runs the tests of a student's Raft lab with a recorder, and checks what the servers sent.
+//!
+//! `overlay.rs` puts the Go files of this folder into the lab while it is compiled, and they write one recording for
+//! each test. `transcript.rs` follows the tests' output meanwhile, so each recording is checked when its test ends.
+
+mod arguments;
+mod checked;
+mod error;
+mod failure;
+mod folders;
+mod go;
+mod go_source;
+mod interrupt;
+mod lab;
+mod overlay;
+mod report;
+mod running;
+mod transcript;
+
+use std::fs::{self, File};
+use std::io::{self, BufWriter, Write};
+use std::path::Path;
+use std::thread::sleep;
+use std::time::Duration;
+
+pub use arguments::RecordArguments;
+pub use error::RecordError;
+
+use super::error::CommandError;
+use super::outcome::{ExitOutcome, print_stderr};
+use super::progress::Progress;
+use super::visible::EscapingWriter;
+use checked::CheckedRecording;
+use error::{cannot_read, cannot_write};
+use folders::{KeptFiles, KeptFolder, Scratch};
+use go::Go;
+use interrupt::Interrupt;
+use lab::Lab;
+use overlay::Overlay;
+use report::{Tally, write_detail, write_test};
+use running::Running;
+use transcript::{Ending, TestRun, test_of_recording};
+
+/// How often the command's output is read.
+const POLL_INTERVAL: Duration = Duration::from_millis(25);
+
+pub fn record(options: &RecordArguments, out: &mut impl Write) -> Result<ExitOutcome, CommandError> {
+    // Everything that can rule out a recording comes before the command.
+    let here = std::env::current_dir().map_err(cannot_read(Path::new(".")))?;
+    let lab = Lab::around(&here)?;
+    let overlay = Overlay::of(&lab)?;
+    let go = Go::find(&options.command)?;
+    let interrupt = Interrupt::listen();
+    let scratch = Scratch::create()?;
+    let mut variables = go.environment(&lab, &overlay.write(&scratch.0)?)?;
+    let kept = KeptFolder::create(Path::new(&options.folder))?;
+
+    // Go would take a path through a symbolic link from `PWD`, which then wouldn't match the overlay's paths.
+    variables.push(("PWD", here.into()));
+    for folder in &overlay.unknown_testers {
+        print_stderr(&format!(
+            "orrery: note: Orrery doesn't know this version of the tester in {}, so it records the messages, but not \
+             the entries that the servers apply",
+            folder.display()
+        ));
+    }
+
+    let mut job = Job { options, kept, interrupt, progress: Progress::begin(), tally: Tally::default(), out };
+    while job.wants_another_run() {
+        job.tally.runs += 1;
+        let folder = scratch.0.join(format!("run-{}", job.tally.runs));
+        job.follow(Running::start(&options.command, &variables, folder)?)?;
+    }
+    job.progress.clear();
+    job.tally.is_interrupted = job.interrupt.has_happened();
+    job.tally.write_summary(job.out)?;
+    Ok(job.tally.outcome())
+}
+
+/// What lasts from one run of the command to the next.
+struct Job<'a, W> {
+    options: &'a RecordArguments,
+    kept: KeptFolder,
+    interrupt: Interrupt,
+    progress: Progress,
+    tally: Tally,
+    out: &'a mut W,
+}
+
+impl<W: Write> Job<'_, W> {
+    fn wants_another_run(&self) -> bool {
+        let is_below_limit = self.tally.runs < self.options.run_limit().unwrap_or(u32::MAX);
+        is_below_limit && !self.tally.has_gone_wrong() && !self.interrupt.has_happened()
+    }
+
+    /// Reports on one run of the command, up to its end.
+    fn follow(&mut self, mut running: Running) -> Result<(), CommandError> {
+        let tests_before = self.tally.tests;
+        let status = loop {
+            let status = running.catch_up(&self.interrupt)?;
+            for test in running.transcript.take_finished() {
+                self.finish_test(&test, &mut running, false)?;
+            }
+            if let Some(status) = status {
+                break status;
+            }
+            self.show_progress(&running);
+            sleep(POLL_INTERVAL);
+        };
+        let is_interrupted = running.transcript.is_interrupted;
+        let has_command_failed = !status.success() && !is_interrupted;
+
+        // Recordings are left over if the command hides its output, or mixes that of several programs.
+        for file in running.recordings()? {
+            let name = test_of_recording(&file).to_owned();
+            let test = TestRun { name, ending: Ending::Unknown, seconds: None, recordings: vec![file], output: 0..0 };
+            self.finish_test(&test, &mut running, has_command_failed)?;
+        }
+
+        // Show the command's own output if the tests' results don't explain what happened.
+        let has_no_tests = self.tally.tests == tests_before && !is_interrupted;
+        let is_unexplained = has_command_failed && (self.tally.failed == 0 || running.transcript.has_build_failure);
+        if has_no_tests || is_unexplained {
+            self.progress.clear();
+            for range in &running.transcript.outside_tests {
+                // A failure to write to standard error can't be reported anywhere.
+                let _ignored = running.copy_output(range, &mut EscapingWriter(io::stderr()));
+            }
+        }
+        if has_no_tests {
+            return Err(RecordError::NoTests.into());
+        }
+        self.tally.has_other_failure = is_unexplained;
+        Ok(())
+    }
+
+    fn show_progress(&mut self, running: &Running) {
+        self.progress.report_if_due(|| {
+            let run = match self.options.run_limit() {
+                Some(1) => String::new(),
+                Some(limit) => format!("run {} of {limit}, ", self.tally.runs),
+                None => format!("run {}, ", self.tally.runs),
+            };
+            let activity = running.transcript.current_test().unwrap_or("the command");
+            format!("{run}running {activity} ({} finished)", self.tally.tests)
+        });
+    }
+
+    /// Checks a test's recordings, reports on them, and keeps those that matter.
+    fn finish_test(
+        &mut self,
+        test: &TestRun,
+        running: &mut Running,
+        may_have_failed: bool,
+    ) -> Result<(), CommandError> {
+        self.tally.count_test(&test.ending);
+        self.progress.clear();
+        let has_failed = may_have_failed || matches!(test.ending, Ending::Failed(_));
+
+        // The names come from the output, so only those that are really in the folder count.
+        let mut files = running.recordings()?;
+        files.retain(|file| test.recordings.contains(file));
+        if files.is_empty() {
+            write_test(test, None, self.out)?;
+            if has_failed {
+                self.keep(test, None, running)?;
+            }
+        }
+        for file in files {
+            let path = running.folder.join(&file);
+            let recording = CheckedRecording::read(&path, &test.ending).map_err(cannot_read(&path))?;
+            write_test(test, Some(&recording), self.out)?;
+
+            // Only a test that didn't pass has symptoms. If it was interrupted, they may say why it hung.
+            let is_kept = self.options.keep_all || has_failed || recording.has_alarm() || recording.has_symptoms();
+            let kept = if is_kept { Some(self.keep(test, Some(&recording), running)?) } else { None };
+            self.tally.count_recording(&recording, kept.as_ref().map(|kept| kept.recording.as_path()));
+            running.discard(file);
+        }
+        Ok(self.out.flush()?)
+    }
+
+    /// Saves a test's output and its recording, and says where.
+    fn keep(
+        &mut self,
+        test: &TestRun,
+        recording: Option<&CheckedRecording>,
+        running: &Running,
+    ) -> Result<KeptFiles, CommandError> {
+        let (files, output) = self.kept.claim(&test.name).map_err(cannot_write(self.kept.path()))?;
+        if let Some(recording) = recording {
+            let written =
+                File::create_new(&files.recording).and_then(|mut file| file.write_all(recording.text.as_bytes()));
+            written.map_err(cannot_write(&files.recording))?;
+            write_detail("recording", &files.recording.to_string_lossy(), self.out)?;
+        }
+        if test.output.is_empty() {
+            drop(output);
+            fs::remove_file(&files.output).map_err(cannot_write(&files.output))?;
+        } else {
+            running.copy_output(&test.output, &mut BufWriter::new(output)).map_err(cannot_write(&files.output))?;
+            write_detail("output", &files.output.to_string_lossy(), self.out)?;
+        }
+        Ok(files)
+    }
+}
