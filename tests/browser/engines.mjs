@@ -1,9 +1,10 @@
 // Firefox and WebKit, the engine of Safari, for the tests that every engine has to pass. Both are driven by WebDriver.
 
-import { spawn } from "node:child_process";
+import { execFile, spawn } from "node:child_process";
 import { existsSync } from "node:fs";
 import { text } from "node:stream/consumers";
 import { setTimeout as pause } from "node:timers/promises";
+import { promisify } from "node:util";
 import { Builder, By, Key, until } from "selenium-webdriver";
 import { PATIENCE, freePort } from "./harness.mjs";
 
@@ -11,25 +12,24 @@ const FIREFOX = process.env.FIREFOX ?? "/usr/bin/firefox-esr";
 const GECKODRIVER = process.env.GECKODRIVER ?? "/usr/bin/geckodriver";
 const WEBKIT_DRIVER = process.env.WEBKIT_DRIVER ?? "/usr/bin/WebKitWebDriver";
 const XVFB = process.env.XVFB ?? "/usr/bin/Xvfb";
+const XDOTOOL = process.env.XDOTOOL ?? "/usr/bin/xdotool";
 
-/** What each engine needs, and how its driver is started on a port. */
+/** What each engine needs, and how its driver is started on a port, with the environment of a screen. */
 const ENGINES = {
   Firefox: {
-    programs: [FIREFOX, GECKODRIVER],
-    capabilities: { browserName: "firefox", "moz:firefoxOptions": { binary: FIREFOX, args: ["-headless"] } },
-    driver: (programs, port) => programs.start(GECKODRIVER, ["--port", String(port), "--log", "error"]),
+    programs: [FIREFOX, GECKODRIVER, XVFB, XDOTOOL],
+    // In its test mode, Firefox only pretends to have the focus, so it never turns on the input method.
+    capabilities: { browserName: "firefox", "moz:firefoxOptions": { binary: FIREFOX, prefs: { "focusmanager.testmode": false } } },
+    driver: (programs, port, env) => programs.start(GECKODRIVER, ["--port", String(port), "--log", "error"], { env }),
   },
   WebKit: {
-    programs: [WEBKIT_DRIVER, XVFB],
+    programs: [WEBKIT_DRIVER, XVFB, XDOTOOL],
     capabilities: { browserName: "MiniBrowser" },
-    driver: async (programs, port) => {
-      const env = { ...process.env, DISPLAY: await startScreen(programs), GDK_BACKEND: "x11" };
-      programs.start(WEBKIT_DRIVER, [`--port=${port}`], { env });
-    },
+    driver: (programs, port, env) => programs.start(WEBKIT_DRIVER, [`--port=${port}`], { env }),
   },
 };
 
-/** Starts a virtual screen for a browser that needs a window, and returns its name. */
+/** Starts a virtual screen for one browser, and returns the environment in which programs use it, with GTK's own input method. */
 async function startScreen(programs) {
   // Without -noreset, Xvfb restarts whenever its last client leaves, and drops a browser that is connecting just then.
   const options = ["-displayfd", "3", "-noreset", "-screen", "0", "1600x1000x24"];
@@ -37,7 +37,7 @@ async function startScreen(programs) {
   // Xvfb writes the number and the newline separately, and exits if the pipe is closed in between. So read to the end.
   const number = (await within(PATIENCE, text(screen.stdio[3]), "Xvfb didn't name its screen")).trim();
   if (number === "") throw new Error("Xvfb exited without naming its screen");
-  return `:${number}`;
+  return { ...process.env, DISPLAY: `:${number}`, GDK_BACKEND: "x11", MOZ_ENABLE_WAYLAND: "0", GTK_IM_MODULE: "gtk-im-context-simple" };
 }
 
 /** The programs that one browser needs, and the errors that they have printed. */
@@ -88,9 +88,10 @@ function within(ms, promise, words) {
 export async function start(name, origin) {
   const programs = new Programs();
   try {
-    const driver = await within(PATIENCE, connect(ENGINES[name], programs), "it didn't answer in time");
+    const env = await startScreen(programs);
+    const driver = await within(PATIENCE, connect(ENGINES[name], programs, env), "it didn't answer in time");
     const close = () => within(PATIENCE, driver.quit(), `${name} does not end`).finally(() => programs.end());
-    return new Page(driver, origin, close);
+    return new Page(driver, origin, env, close);
   } catch (cause) {
     await programs.end();
     throw new Error(`${name} does not start: ${cause.message}\n${programs.errors}`, { cause });
@@ -98,9 +99,9 @@ export async function start(name, origin) {
 }
 
 /** Starts the engine's driver, and has it open a window. */
-async function connect(engine, programs) {
+async function connect(engine, programs, env) {
   const port = await freePort();
-  await engine.driver(programs, port);
+  engine.driver(programs, port, env);
   const server = `http://127.0.0.1:${port}`;
   while (!(await fetch(`${server}/status`).then(({ ok }) => ok, () => false))) {
     if (programs.hasOneExited) throw new Error("its driver or its screen has exited");
@@ -121,11 +122,13 @@ function keyCode(key) {
 class Page {
   #driver;
   #origin;
+  #env;
   #visits = 0;
 
-  constructor(driver, origin, close) {
+  constructor(driver, origin, env, close) {
     this.#driver = driver;
     this.#origin = origin;
+    this.#env = env;
     this.close = close;
   }
 
@@ -182,6 +185,12 @@ class Page {
     const held = Key[modifier.toUpperCase()];
     await this.#driver.actions().keyDown(held).sendKeys(keyCode(key)).keyUp(held).perform();
     await this.#painted();
+  }
+
+  /** Presses keys on the screen's keyboard, by X11's names for them. Unlike WebDriver's keys, these go through the input method. */
+  async pressOnScreen(...keys) {
+    // There is no window manager, so keys go to the window under the pointer.
+    await promisify(execFile)(XDOTOOL, ["mousemove", "700", "400", "key", ...keys], { env: this.#env });
   }
 
   /** Clicks the button with this text. */

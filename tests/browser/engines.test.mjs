@@ -158,31 +158,43 @@ for (const name of NAMES) {
       await fine();
     });
 
-    test("a composed word is drawn without closing its brackets, and a screen reader can follow the suggestions", async () => {
+    test("an input method keeps its keys while it composes, and one undo takes back what it wrote", async () => {
       await page.visit("", "#assignment=causal-broadcast");
       await page.run(() => document.getElementById("program").focus());
       await page.chord("Control", "a");
-      await page.type("on start: x = ");
-      const text = () => page.run(() => document.getElementById("program").value);
+      await page.type("on start: x = oth");
+      await page.says('[role="option"] code', "others");
+      const leadsTo = async (keys, value) => {
+        await page.pressOnScreen(...keys.split(" "));
+        await page.says(".script-lines", `on start: x = ${value}`);
+        const field = await page.run(() => [document.activeElement.id, document.activeElement.value]);
+        assert.deepEqual(field, ["program", `on start: x = ${value}`], keys);
+      };
 
-      // WebDriver has no input method, so these are the events that one sends.
-      await page.run(async () => {
-        const area = document.getElementById("program");
-        const from = area.value.length;
-        area.dispatchEvent(new CompositionEvent("compositionstart", { bubbles: true }));
-        for (const data of ["g", "go(", "合意("]) {
-          const input = { bubbles: true, inputType: "insertCompositionText", isComposing: true, data };
-          area.dispatchEvent(new InputEvent("beforeinput", input));
-          area.setRangeText(data, from, area.value.length, "end");
-          area.dispatchEvent(new InputEvent("input", input));
-          await new Promise((handled) => setTimeout(handled));
-        }
-        area.dispatchEvent(new CompositionEvent("compositionend", { bubbles: true, data: "合意(" }));
-      });
-      await page.says(".script-lines code", "on start: x = 合意(");
-      assert.equal(await text(), "on start: x = 合意(");
+      // GTK composes a character from its number. Until then it shows a "u" and the digits.
+      await leadsTo("ctrl+shift+u 5 4", "othu54");
+      await leadsTo("Down Up Left Tab 0 8", "othu5408");
+      await leadsTo("Return", "oth合");
+      await leadsTo("dead_acute", "oth合´");
+      await leadsTo("e", "oth合é");
+      await leadsTo("ctrl+z", "oth合");
 
-      await page.type("oth");
+      // A canceled composition leaves the focus in the editor, and nothing to undo.
+      await leadsTo("ctrl+shift+u 6", "oth合u6");
+      await leadsTo("Escape", "oth合");
+      await leadsTo("ctrl+z", "oth");
+
+      // A composition replaces the selection.
+      await leadsTo("shift+Left shift+Left ctrl+shift+u 6 1 0 f", "ou610f");
+      await leadsTo("Return", "o意");
+      await fine();
+    });
+
+    test("a screen reader can follow the suggestions", async () => {
+      await page.visit("", "#assignment=mutual-exclusion");
+      await page.run(() => document.getElementById("program").focus());
+      await page.chord("Control", "a");
+      await page.type("on start: x = oth");
       await page.press("ArrowDown");
       const chosen = await page.run(() => document.getElementById("program").getAttribute("aria-activedescendant"));
       assert.match(await page.announced("#program"), /^textbox: Program editor/);
