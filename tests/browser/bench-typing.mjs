@@ -19,6 +19,19 @@ on STEP${index}(round, value) from sender:
   return `${start}${Array.from({ length: 49 }, (_, index) => handler(index)).join("")}`;
 }
 
+/** Keys that the editor handles itself, pressed in this order from the start of a line. */
+const OTHER_KEYS = [
+  ["Tab", "Tab"],
+  ["Backspace over an indent", "Backspace"],
+  ["Backspace that joins two lines into the longest one", "Backspace"],
+  ["undoing that", "Control+z"],
+  ["moving a line", "Alt+ArrowDown"],
+  ["moving it back", "Alt+ArrowUp"],
+  ["a bracket that gets its partner", "("],
+  ["a letter that opens the suggestions", "m"],
+  ["accepting a suggestion", "Tab"],
+];
+
 /** Runs in the page. Holds back the editor's delayed rerun, so that it can be timed on its own. */
 function holdRerun() {
   const { setTimeout } = globalThis;
@@ -58,13 +71,30 @@ export async function typing(site) {
     for (const key of `total += len(seen) + ${round}`) keys.push(await time(() => page.keyboard.press(key)));
     reruns.push(await time(() => editor.evaluate((area) => area.blur())));
   }
-  await editor.focus();
+  const others = OTHER_KEYS.map(([what]) => ({ what, unit: "ms", target: "≤ 16", values: [] }));
+  for (let round = 0; round < 5; round++) {
+    await editor.evaluate((area) => {
+      const start = area.value.indexOf("\n    if round") + 1;
+      area.focus();
+      area.setSelectionRange(start, start);
+    });
+    await painted(page);
+    for (const [index, [, key]] of OTHER_KEYS.entries()) others[index].values.push(await time(() => page.keyboard.press(key)));
+  }
+
+  // A line that is wider than the editor makes all the others wider too.
+  const widenings = [];
+  await page.keyboard.insertText("x".repeat(120));
+  await painted(page);
+  for (const key of "1234567890") widenings.push(await time(() => page.keyboard.press(key)));
   await page.keyboard.press("Control+a");
   for (const key of ["Tab", "Shift+Tab"]) shifts.push(await time(() => page.keyboard.press(key)));
   await context.close();
   return [
     { what: "a character in a program of 500 lines", unit: "ms", target: "≤ 16", values: keys },
     { what: "Enter in that program", unit: "ms", target: "≤ 16", values: breaks },
+    ...others,
+    { what: "a character in the longest line", unit: "ms", target: "≤ 16", values: widenings },
     { what: "rerunning it after a pause in typing", unit: "ms", values: reruns },
     { what: "indenting all of its lines", unit: "ms", values: shifts },
   ];
