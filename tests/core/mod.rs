@@ -10,5 +10,6 @@ mod support;
 mod checker;
 mod histories;
 mod programs;
+mod raft_lab;
 mod recorded;
 mod simulator;

@@ -17,7 +17,7 @@ pub mod outcome;
 #[path = "../../support/probe.rs"]
 pub mod probe;
 #[path = "../../support/project.rs"]
-mod project;
+pub mod project;
 #[path = "../../support/recorded.rs"]
 pub mod recorded;
 #[path = "../../support/stopwatch.rs"]

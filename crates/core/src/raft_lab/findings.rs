@@ -31,6 +31,8 @@ pub struct Alarm {
     pub detail: String,
     /// The earlier lines that prove it, in order.
     pub evidence: Vec<Evidence>,
+    /// The rule's scenario, or a closer one if the evidence points to another cause.
+    pub scenario: Option<&'static str>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -14,7 +14,7 @@ use crate::model::{ProcessId, SECOND, Time, strip_bom};
 const RECORDER: &str = "labrpc 1";
 const MAX_HEADER_BYTES: usize = 4096;
 const MAX_LINES: u32 = 2_000_000;
-const MAX_SERVERS: u32 = 64;
+const MAX_SERVERS: u32 = 16;
 /// The most entries that all calls may carry together. A long list takes only a few bytes of the file.
 const MAX_SENT_ENTRIES: u32 = 400_000_000;
 const MAX_SECONDS: f64 = 1e7;

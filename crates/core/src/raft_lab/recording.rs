@@ -213,8 +213,8 @@ impl fmt::Display for EntryId {
 }
 
 impl Call {
-    /// The entry that `index` and `log_term` name. A real index without a real term is a placeholder, which says nothing
-    /// about the sender's log.
+    /// The entry that `index` and `log_term` name. A real index without a real term is a placeholder, which says
+    /// nothing about the sender's log.
     pub fn previous(&self) -> Option<EntryId> {
         match self.index {
             0 => Some(EntryId::EMPTY),
@@ -249,7 +249,8 @@ impl Call {
 }
 
 impl LabRecording {
-    /// The entries of one of this recording's calls, from `call.index + 1` on. Skipping ahead with `nth` or `skip` is cheap.
+    /// The entries of one of this recording's calls, from `call.index + 1` on. Skipping ahead with `nth` or `skip` is
+    /// cheap.
     pub fn entries<'a>(&'a self, call: &'a Call) -> impl DoubleEndedIterator<Item = &'a Entry> + Clone {
         let shared = call.entries.runs.iter().flat_map(|run| &self.rows[run.start as usize..run.end as usize]);
         call.entries.listed.iter().chain(shared)

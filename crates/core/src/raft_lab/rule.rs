@@ -88,8 +88,8 @@ static RULES: [Texts; 20] = [
         id: "forgot-vote",
         label: "A vote survives a crash",
         paper: "Figure 2, persistent state: a server saves votedFor before it replies to a call.",
-        usual_cause: "Usually one path that sets votedFor doesn’t save the state, or the saved vote isn’t restored or \
-                      is overwritten at startup.",
+        usual_cause: "Usually one path that sets votedFor doesn’t save the state, or the saved vote isn’t restored at \
+                      startup. A server that forgets its term also votes again, because the old term looks new.",
         scenario: "vote-forgotten",
     },
     Texts {

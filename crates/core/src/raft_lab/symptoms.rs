@@ -6,7 +6,7 @@ use super::findings::Observation;
 use super::recording::{Call, CallKind, EntryId, LabRecording, Reply, Step, StepKind};
 use crate::model::compact_sort::compact_sort;
 use crate::model::words::{counted, listed};
-use crate::model::{MILLISECOND, ProcessId, SECOND, Time};
+use crate::model::{MILLISECOND, Map, ProcessId, SECOND, Time};
 
 /// How long a connected majority may go without a leader. The lab's tester allows 5 s.
 const LEADERLESS: u64 = 4 * SECOND;
@@ -21,6 +21,20 @@ const STEPPING_DOWN: u64 = 500 * MILLISECOND;
 const STALLED: u64 = 2 * SECOND;
 const NOT_CATCHING_UP: u64 = 3 * SECOND;
 const MANY_REFUSALS: u32 = 20;
+
+// The ids of Raft's scenarios that look like a symptom.
+const BACKING_UP: &str = "figure-7";
+const STAYING_LEADER: &str = "no-step-down";
+const NEVER_RETRYING: &str = "candidate-never-retries";
+const PRE_VOTING: &str = "returning-server";
+const SPLITTING_VOTES: &str = "fixed-timeouts";
+const RESETTING_TIMERS: &str = "timer-reset-by-any-call";
+
+impl Observation {
+    /// Every scenario that a symptom can link to.
+    pub const SCENARIOS: [&str; 6] =
+        [BACKING_UP, STAYING_LEADER, NEVER_RETRYING, PRE_VOTING, SPLITTING_VOTES, RESETTING_TIMERS];
+}
 
 /// A kind of observation.
 struct Symptom {
@@ -38,8 +52,8 @@ const STUCK: Symptom = symptom("stuck", 1, None);
 const VOTE_REFUSED: Symptom = symptom("vote-refused", 3, None);
 const NEEDLESS_ELECTIONS: Symptom = symptom("needless-elections", 3, None);
 const SILENT_LEADER: Symptom = symptom("silent-leader", 2, None);
-const SLOW_BACKUP: Symptom = symptom("slow-backup", 1, Some("figure-7"));
-const NO_STEP_DOWN: Symptom = symptom("no-step-down", 3, Some("no-step-down"));
+const SLOW_BACKUP: Symptom = symptom("slow-backup", 1, Some(BACKING_UP));
+const NO_STEP_DOWN: Symptom = symptom("no-step-down", 3, Some(STAYING_LEADER));
 const NO_CATCH_UP: Symptom = symptom("no-catch-up", 1, None);
 const COMMIT_STALLED: Symptom = symptom("commit-stalled", 3, None);
 const APPLY_ORDER: Symptom = symptom("apply-order", 1, None);
@@ -82,9 +96,9 @@ struct Reign {
 #[derive(Clone, Default)]
 struct Lull {
     since: Time,
-    terms: BTreeSet<i64>,
+    election_count: usize,
     /// When each server last started an election.
-    elections: BTreeMap<ProcessId, Time>,
+    elections: Map<ProcessId, Time>,
 }
 
 struct Watcher<'a> {
@@ -104,7 +118,7 @@ struct Watcher<'a> {
     lull: Lull,
     no_leader: Option<Observation>,
     /// The distinct occurrences of each symptom that hasn't been reported yet.
-    occurrences: BTreeMap<&'static str, BTreeSet<(ProcessId, i64)>>,
+    occurrences: Map<&'static str, BTreeSet<(ProcessId, i64)>>,
     found: Vec<Observation>,
 }
 
@@ -131,7 +145,7 @@ pub fn symptoms(recording: &LabRecording) -> Vec<Observation> {
         highest_election: 0,
         lull: Lull::default(),
         no_leader: None,
-        occurrences: BTreeMap::new(),
+        occurrences: Map::new(),
         found: Vec::new(),
     };
     for step in &recording.steps {
@@ -209,7 +223,7 @@ impl<'a> Watcher<'a> {
         }
         // Several servers that start the same election count once.
         let who = if symptom.id == VOTE_REFUSED.id { server } else { ProcessId(0) };
-        let occurrences = self.occurrences.entry(symptom.id).or_default();
+        let occurrences = self.occurrences.get_or_insert_with(symptom.id, BTreeSet::new);
         occurrences.insert((who, key));
         if occurrences.len() >= symptom.needed {
             let Symptom { id, scenario, .. } = *symptom;
@@ -227,18 +241,17 @@ impl<'a> Watcher<'a> {
         }
         let idle = connected.filter(|server| !lull.elections.contains_key(server));
         let idle: Vec<String> = idle.map(|server| self.name(server).to_owned()).collect();
-        let failed = counted(lull.terms.len(), "election has", "elections have");
+        let failed = counted(lull.election_count, "election has", "elections have");
         let (why, scenario) = match lull.elections.values().max().map(|last| self.now.since(*last)) {
-            None => ("No connected server has asked for votes in that time.".to_owned(), "candidate-never-retries"),
-            Some(pause) if pause > NO_RETRY => (
-                format!("No server has started an election in the last {}.", seconds(pause)),
-                "candidate-never-retries",
-            ),
-            Some(_) if lull.terms.is_empty() => ("No pre-vote has led to an election.".to_owned(), "returning-server"),
-            Some(_) if idle.is_empty() => (format!("In that time, {failed} failed."), "fixed-timeouts"),
+            None => ("No connected server has asked for votes in that time.".to_owned(), NEVER_RETRYING),
+            Some(pause) if pause > NO_RETRY => {
+                (format!("No server has started an election in the last {}.", seconds(pause)), NEVER_RETRYING)
+            }
+            Some(_) if lull.election_count == 0 => ("No pre-vote has led to an election.".to_owned(), PRE_VOTING),
+            Some(_) if idle.is_empty() => (format!("In that time, {failed} failed."), SPLITTING_VOTES),
             Some(_) => {
                 let why = format!("In that time, {failed} failed, and {} never asked for votes.", listed(&idle));
-                (why, "timer-reset-by-any-call")
+                (why, RESETTING_TIMERS)
             }
         };
         let text =
@@ -251,7 +264,7 @@ impl<'a> Watcher<'a> {
         let name = self.name(me);
         let connected_since = self.servers[me.index()].connected_since;
         if connected_since.is_some() {
-            self.lull.terms.insert(term);
+            self.lull.election_count += 1;
             self.lull.elections.insert(me, self.now);
         }
         if let Some((accepted_term, when)) = self.servers[me.index()].accepted
@@ -323,7 +336,7 @@ impl<'a> Watcher<'a> {
             self.reign(call).committable = None;
         } else if now.since(since) > STALLED && term == self.highest_election {
             let text = format!(
-                "A majority acknowledged entry {index} to the leader {} ago, but {name} still announces commit index {}.",
+                "A majority acknowledged entry {index} {} ago, but {name} still announces commit index {}.",
                 seconds(now.since(since)),
                 call.commit
             );

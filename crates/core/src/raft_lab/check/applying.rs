@@ -1,8 +1,8 @@
 //! The rules about the commands that servers hand to the tester.
 //!
-//! The tester's indexes may differ from the log's, because a solution can hide its no-op entries. So these rules compare
-//! a tester's index only with another one, and find an entry by its command. Applying again after a restart, or skipping
-//! what a snapshot covers, breaks neither rule.
+//! The tester's indexes may differ from the log's, because a solution can hide its no-op entries. So these rules
+//! compare a tester's index only with another one, and find an entry by its command. Applying again after a restart, or
+//! skipping what a snapshot covers, breaks neither rule.
 //!
 //! They don't ask whether a server can *know* that an entry is committed. In a group of three, for example, a follower
 //! that accepts an entry of the current term knows that without being told.
@@ -49,6 +49,10 @@ impl<'a> Checker<'a> {
     }
 
     pub(super) fn apply(&mut self, index: i64, command: &'a str) -> Checked {
+        // Some solutions apply the placeholder before their first entry.
+        if index < 1 {
+            return Ok(());
+        }
         self.catch_up();
         self.check_committed(index, command)?;
 
@@ -95,6 +99,10 @@ impl<'a> Checker<'a> {
     /// nothing, because a solution may wrap its commands.
     fn check_committed(&self, index: i64, command: &str) -> Checked {
         let applied = &self.applied;
+        // A nil command can stand for any entry that a solution doesn't want to show.
+        if command == "null" {
+            return Ok(());
+        }
         if applied.has_gap || self.majority < 2 || command.contains('[') || applied.committed_commands.contains(command)
         {
             return Ok(());
@@ -124,7 +132,8 @@ impl<'a> Checker<'a> {
             told,
             format!("{me} hears that the leader’s log is committed up to index {}.", server.commit.value),
         );
-        let proof = vec![self.entry_evidence(entry), rival.and_then(|rival| self.entry_evidence(rival)), told];
+        let given = self.given_evidence(server.last_given);
+        let proof = vec![self.entry_evidence(entry), rival.and_then(|rival| self.entry_evidence(rival)), told, given];
         Err(self.alarm(Rule::AppliedUncommitted, headline, detail, proof))
     }
 

@@ -83,7 +83,8 @@ impl<'a> Checker<'a> {
         compact_sort(&mut followers, |(_, acknowledged)| -acknowledged.value);
         let mut proof: Vec<Option<Evidence>> = vec![entry.and_then(|entry| self.entry_evidence(entry))];
         for (follower, Shown { value, line }) in followers.into_iter().take(self.majority - 1).rev() {
-            let text = format!("{}’s best reply so far acknowledges the log up to index {value}.", self.name(follower));
+            let text =
+                format!("{me} gets {}’s best reply so far, which acknowledges index {value}.", self.name(follower));
             proof.push(evidence(line, text));
         }
         proof.push(evidence(leadership.first_line, format!("{me} acts as the leader of term {term}.")));

@@ -1,6 +1,6 @@
 //! The rules about asking for votes, granting them, and counting them.
 
-use super::bounds::Handler;
+use super::bounds::{Handler, Shown};
 use super::{Checked, Checker, Stop, evidence};
 use crate::model::ProcessId;
 use crate::model::words::counted;
@@ -105,7 +105,8 @@ impl Checker<'_> {
         })
     }
 
-    /// A candidate that gives up and votes for another server departs from Figure 2, but is harmless unless it then leads.
+    /// A candidate that gives up and votes for another server departs from Figure 2, but is harmless unless it then
+    /// leads.
     fn note_candidate_vote(&mut self, term: i64) {
         let in_term = self.server().in_term(term);
         if let Some((other, _)) = in_term.vote.filter(|(other, _)| *other != self.me && in_term.campaign_line > 0) {
@@ -146,7 +147,7 @@ impl Checker<'_> {
             let mut proof = vec![evidence(rival.first_line, format!("{leader} acts as the leader of term {term}."))];
             proof.extend(self.election_evidence(term));
             let detail = format!("{leader} is already the leader of term {term}.");
-            return Err(self.alarm(Rule::TwoLeaders, headline(), detail, proof));
+            return Err(self.with_election_scenario(term, self.alarm(Rule::TwoLeaders, headline(), detail, proof)));
         }
         let votes = in_term.voters.len() + 1;
         if votes < self.majority {
@@ -157,13 +158,34 @@ impl Checker<'_> {
                 let votes = counted(votes, "vote", "votes");
                 format!("{me} has only {votes} for term {term}, including its own, but it needs {needed}.")
             };
-            return Err(self.alarm(Rule::NoMajority, headline(), detail, self.election_evidence(term)));
+            let alarm = self.alarm(Rule::NoMajority, headline(), detail, self.election_evidence(term));
+            return Err(self.with_election_scenario(term, alarm));
         }
         // Its own vote counts only if it needed that vote.
         if votes == self.majority {
             self.vote(term, self.me)?;
         }
         Ok(())
+    }
+
+    /// Three different mistakes make a server lead a term that it hasn't won.
+    fn with_election_scenario(&self, term: i64, mut stop: Stop) -> Stop {
+        if let Stop::Alarm(alarm) = &mut stop {
+            alarm.scenario = Some(if self.server().in_term(term).campaign_line == 0 {
+                "no-step-down"
+            } else if self.late_vote(term).is_some() {
+                "stale-reply"
+            } else {
+                "half-majority"
+            });
+        }
+        stop
+    }
+
+    /// A vote for an earlier term that reached the server during its campaign for this one.
+    fn late_vote(&self, term: i64) -> Option<Shown<i64>> {
+        let server = self.server();
+        Some(server.late_vote).filter(|late| late.line > server.in_term(term).campaign_line && late.value < term)
     }
 
     /// How the server came to believe that it leads this term.
@@ -179,8 +201,7 @@ impl Checker<'_> {
                 proof.push(evidence(line, format!("{me} learns of term {term} from {}.", self.name(from))));
             }
         }
-        let late = server.late_vote;
-        if late.line > in_term.campaign_line && late.value < term {
+        if let Some(late) = self.late_vote(term) {
             proof.push(evidence(late.line, format!("{me} gets a vote for term {}, which it has left.", late.value)));
         }
         for &(voter, line) in &in_term.voters {

@@ -44,7 +44,8 @@ impl Checker<'_> {
         self.trusted[id as usize].previous.is_some_and(|previous| self.server().can_hold(previous))
     }
 
-    /// The server may drop anything that this leader isn't known to have (principle 4), and take anything that it offers.
+    /// The server may drop anything that this leader isn't known to have (principle 4), and take anything that it
+    /// offers.
     fn hear_leader(&mut self, id: u32) {
         let call = self.recording.call(id);
         let led = self.led(call.term);
@@ -119,8 +120,8 @@ impl Checker<'_> {
         Ok(())
     }
 
-    /// A reply that is filled in before stepping down still has the term from the start of the handler, and 0 means that
-    /// the solution didn't fill it in.
+    /// A reply that is filled in before stepping down still has the term from the start of the handler, and 0 means
+    /// that the solution didn't fill it in.
     fn check_term(&self, call: &Call, reply: &Reply, known: Shown<i64>) -> Checked {
         let me = self.my_name();
         let name = call.kind.name();
@@ -177,8 +178,8 @@ impl Checker<'_> {
         Ok(())
     }
 
-    /// Below its commit index, a server may refuse because a snapshot has replaced the entry. Some solutions also answer
-    /// false to every heartbeat, so a refusal counts only once such a call has been accepted.
+    /// Below its commit index, a server may refuse because a snapshot has replaced the entry. Some solutions also
+    /// answer false to every heartbeat, so a refusal counts only once such a call has been accepted.
     fn refuse(&self, call: &Call, previous: EntryId, handler: &Handler) -> Checked {
         if previous == EntryId::EMPTY
             || previous.index < self.server().commit.value

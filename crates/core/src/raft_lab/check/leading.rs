@@ -165,8 +165,8 @@ impl<'a> Checker<'a> {
             ),
             Contradiction::Placeholder => {
                 let text = format!(
-                    "{me} sends an entry whose term isn’t positive. It may be a placeholder that shifts the indexes, so \
-                     the rules stop here."
+                    "{me} sends an entry whose term isn’t positive. It may be a placeholder that shifts the indexes, \
+                     so the rules stop here."
                 );
                 Stop::GaveUp { id: "placeholder-entry", text }
             }

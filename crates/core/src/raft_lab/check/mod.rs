@@ -15,7 +15,8 @@
 //! 5. The tester copies the saved state after the line of a crash. Later lines from the killed instance prove nothing
 //!    about the server.
 //!
-//! The rules assume a fixed group, majority quorums, and a leader that has saved an entry before it announces the commit.
+//! The rules assume a fixed group, majority quorums, and a leader that has saved an entry before it announces the
+//! commit.
 
 mod applying;
 mod bounds;
@@ -227,7 +228,8 @@ impl<'a> Checker<'a> {
         evidence.truncate(MAX_EVIDENCE);
         compact_sort(&mut evidence, |evidence| evidence.line);
         let headline = excerpt(&headline, MAX_HEADLINE_CHARS - 1);
-        Stop::Alarm(Box::new(Alarm { rule, server: self.me, line: self.line, headline, detail, evidence }))
+        let scenario = rule.scenario();
+        Stop::Alarm(Box::new(Alarm { rule, server: self.me, line: self.line, headline, detail, evidence, scenario }))
     }
 
     fn observation(&self, id: &'static str, text: String) -> Observation {

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use crate::model::ProcessId;
 use crate::raft_lab::recording::{Call, Entry, EntryId, LabRecording};
 
-/// The most lookups that checking one recording may take. The longest real tests need about a tenth of that.
+/// The most lookups that checking one recording may take.
 const MAX_WORK: u64 = 100_000_000;
 
 /// What a new node counts as, which limits the tree to two million nodes.

@@ -1,0 +1,7 @@
+//! Recordings of a student's Raft lab: reading them, the rules, and the symptoms.
+
+mod reading;
+mod real;
+mod rules;
+mod script;
+mod symptoms;
