@@ -46,6 +46,29 @@ fn raft_names_the_log_when_it_refuses_a_vote_for_the_log() {
 }
 
 #[test]
+fn raft_explains_each_common_mistake_and_only_while_its_rule_is_disabled() {
+    for (id, words) in [
+        ("timer-reset-by-any-call", "B rejects C’s RequestVote but still resets its election timer. Only a granted"),
+        ("candidate-never-retries", "times out without winning but doesn’t start another election. In this run"),
+        ("no-step-down", "A adopts term 2 from B’s RequestVote but doesn’t step down. Any server"),
+        ("commit-past-new-entries", "A raises its commit index to 1 after B’s AppendEntries."),
+        ("match-from-next", "A takes B’s reply as proof that B has entry 1. The call that B answered"),
+        ("stale-reply", "A counts B’s vote from term 1 and wins term 2."),
+        ("old-term-accepted", "falls back to term 1. C was already in term 2"),
+        ("term-forgotten", "C restarts in term 0 because it doesn’t save currentTerm. Servers must"),
+    ] {
+        let is_told = |plan| {
+            let told = sentences("raft", plan, |run| run.world.events() < 30);
+            told.iter().any(|sentence| sentence.contains(words))
+        };
+        let mut plan = scenario("raft", id);
+        assert!(is_told(plan.clone()), "{id}");
+        plan.variants.clear();
+        assert!(!is_told(plan), "{id} with its rule");
+    }
+}
+
+#[test]
 fn an_answer_to_raft_fills_the_row_that_it_was_shown_to_count_for() {
     let mut run = start("raft", &scenario("raft", "three-to-five"));
     let mut joint = 0;

@@ -58,11 +58,15 @@ fn random_run(seed: u64, steps: u32, variant: Option<&str>) -> World {
         Some(variant) => plan.variant(variant),
         None => plan.set("pre-vote", (seed % 2) as i64),
     };
+    run_with_faults(plan, steps, &mut dice)
+}
+
+fn run_with_faults(plan: Plan, steps: u32, dice: &mut Dice) -> World {
     let mut step = Step::default();
     let mut world = World::new(raft().algorithm(&plan), Rc::new(plan), &mut step);
     for _ in 0..steps {
         if dice.below(12) == 0 {
-            let action = random_action(&mut dice, &world);
+            let action = random_action(dice, &world);
             // A refused action changes nothing.
             let _ = world.apply(&action, Cause::User, &mut step);
         }
@@ -87,6 +91,17 @@ fn safety_survives_random_schedules() {
         entries += world.events();
     }
     assert!(entries > 800_000 && leaders == 100, "{entries} events");
+}
+
+#[test]
+fn empty_heartbeats_keep_safety_and_progress() {
+    for seed in 0..200 {
+        let mut dice = Dice::new(seed);
+        let plan = random_plan(&mut dice).set("empty-heartbeats", 1).set("snapshot-after", [0, 3][dice.below(2)]);
+        let mut world = run_with_faults(plan, 400, &mut dice);
+        assert!(world.violations().is_empty(), "seed {seed}: {:?}", world.violations());
+        heal(&mut world, seed);
+    }
 }
 
 /// Puts everything right, and expects a write to be applied everywhere in a few seconds.
@@ -130,6 +145,25 @@ fn random_schedules_find_the_coarser_mistakes() {
     for variant in ["no-log-check", "no-prev-check", "blind-truncate"] {
         let found = (0..4_000).any(|seed| !random_run(seed, 600, Some(variant)).violations().is_empty());
         assert!(found, "{variant} was never refuted");
+    }
+}
+
+#[test]
+fn random_schedules_find_the_common_safety_mistakes() {
+    for variant in [
+        "no-step-down",
+        "commit-past-new-entries",
+        "match-from-next",
+        "stale-reply",
+        "old-term-accepted",
+        "term-forgotten",
+    ] {
+        let is_refuted = |seed| {
+            let mut dice = Dice::new(seed);
+            let plan = random_plan(&mut dice).set("empty-heartbeats", 1).variant(variant);
+            !run_with_faults(plan, 600, &mut dice).violations().is_empty()
+        };
+        assert!((0..4_000).any(is_refuted), "{variant} was never refuted");
     }
 }
 

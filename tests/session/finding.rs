@@ -132,10 +132,10 @@ fn a_property_leads_to_the_runs_that_do_not_keep_it() {
     let mut session = Session::landing();
     session.update(PanelMessage::Show(Panel::Search));
     assert_eq!(search(&mut session, "election safety")[0], ("Properties", "election safety"));
-    assert_eq!(session.found_groups()[0].answers[0].about, "Violated in 3 runs: Raft");
+    assert_eq!(session.found_groups()[0].answers[0].about, "Violated in 6 runs: Raft");
     enter(&mut session);
     let shelves = session.shelves();
-    assert_eq!((shelves[0].title, shelves[0].cards.len()), ("election safety", 3));
+    assert_eq!((shelves[0].title, shelves[0].cards.len()), ("election safety", 6));
 }
 
 #[test]

@@ -154,6 +154,8 @@ impl Variables for Raft {
             sessions_lost_up_to: _,
             executed_twice: _,
             last_change: _,
+            misapplied: _, // shown as x
+            last_mistake: _,
         } = self;
         let numbers = |list: &[u32]| Value::List(list.iter().map(|&number| number.into()).collect());
         let mut variables = vec![

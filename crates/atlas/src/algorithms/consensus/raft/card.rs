@@ -118,6 +118,12 @@ pub(super) const CARD: Card = Card {
             0,
             0..=1,
         ),
+        Parameter::new(
+            "empty-heartbeats",
+            "whether heartbeats never carry entries, and the leader also sends one after each commit (0: no; 1: yes)",
+            0,
+            0..=1,
+        ),
     ],
     variants: &[
         Variant {
@@ -197,6 +203,54 @@ pub(super) const CARD: Card = Card {
             id: "switch-at-once",
             rule: "During a membership change, decisions need a majority of both the old and the new configuration.",
             instead: "Each server switches to the new configuration as soon as it learns about it.",
+            breaks: "election safety",
+        },
+        Variant {
+            id: "timer-reset-by-any-call",
+            rule: "A server resets its election timer only if it grants a vote, campaigns, or hears from the leader.",
+            instead: "A server also resets its election timer when it rejects a call.",
+            breaks: "a leader exists",
+        },
+        Variant {
+            id: "candidate-never-retries",
+            rule: "A candidate that times out starts a new election.",
+            instead: "Only a follower starts an election when it times out.",
+            breaks: "a leader exists",
+        },
+        Variant {
+            id: "no-step-down",
+            rule: "A leader or candidate becomes a follower as soon as it sees a higher term.",
+            instead: "A server adopts the higher term but keeps its role.",
+            breaks: "log matching",
+        },
+        Variant {
+            id: "commit-past-new-entries",
+            rule: "A follower commits only up to the last entry that the leader’s message has checked or carried.",
+            instead: "A follower commits every entry in its log up to leaderCommit.",
+            breaks: "state machine safety",
+        },
+        Variant {
+            id: "match-from-next",
+            rule: "A reply acknowledges only the entries up to the end of the call that it answers.",
+            instead: "After any success, the leader moves nextIndex past its log and sets matchIndex to nextIndex − 1.",
+            breaks: "leader completeness",
+        },
+        Variant {
+            id: "stale-reply",
+            rule: "A server ignores replies from earlier terms.",
+            instead: "A server acts on a reply without checking its term.",
+            breaks: "election safety",
+        },
+        Variant {
+            id: "old-term-accepted",
+            rule: "A server rejects AppendEntries from an earlier term.",
+            instead: "A server follows any sender of AppendEntries and adopts its term, even a lower one.",
+            breaks: "election safety",
+        },
+        Variant {
+            id: "term-forgotten",
+            rule: "A server writes its term to disk before it replies.",
+            instead: "A server keeps its term only in memory, so it restarts in term 0.",
             breaks: "election safety",
         },
     ],
@@ -286,6 +340,12 @@ const PSEUDOCODE: &[PseudocodeLine] = &[
         "    once per minimum election timeout, as leader: step down unless a majority has replied since the last \
          check",
     ),
+    line("", "with empty heartbeats:"),
+    line(
+        label::REPLICATE,
+        "    at each heartbeat interval and after each commit, as leader: replicate without entries",
+    ),
+    line(label::CATCH_UP, "    upon yes from q that shows no progress, as leader: send q the entries that it lacks"),
     line("", "with snapshots:"),
     line(
         label::SNAPSHOT,
@@ -350,6 +410,15 @@ pub struct Options {
     pub(super) forget_clients: bool,
     pub(super) trim_uncommitted: bool,
     pub(super) switch_at_once: bool,
+    pub(super) empty_heartbeats: bool,
+    pub(super) timer_reset_by_any_call: bool,
+    pub(super) candidate_never_retries: bool,
+    pub(super) no_step_down: bool,
+    pub(super) commit_past_new_entries: bool,
+    pub(super) match_from_next: bool,
+    pub(super) stale_reply: bool,
+    pub(super) old_term_accepted: bool,
+    pub(super) term_forgotten: bool,
     /// Candidates ask again, and followers get again what they lost: not in documents of version 1.
     pub(super) retries: bool,
 }
@@ -385,6 +454,15 @@ impl crate::sim::prelude::Options for Options {
             forget_clients: settings.variant("forget-clients"),
             trim_uncommitted: settings.variant("trim-uncommitted"),
             switch_at_once: settings.variant("switch-at-once"),
+            empty_heartbeats: is_on("empty-heartbeats"),
+            timer_reset_by_any_call: settings.variant("timer-reset-by-any-call"),
+            candidate_never_retries: settings.variant("candidate-never-retries"),
+            no_step_down: settings.variant("no-step-down"),
+            commit_past_new_entries: settings.variant("commit-past-new-entries") && is_on("empty-heartbeats"),
+            match_from_next: settings.variant("match-from-next"),
+            stale_reply: settings.variant("stale-reply"),
+            old_term_accepted: settings.variant("old-term-accepted"),
+            term_forgotten: settings.variant("term-forgotten"),
             retries: !settings.version_1(),
         }
     }

@@ -64,6 +64,11 @@ impl Command {
 impl Raft {
     /// Value of `x` after the entries up to `index`, if one of them writes it.
     pub(super) fn x_at(&self, index: u32) -> Option<u32> {
+        if let Some((applied, x)) = *self.misapplied
+            && applied == index
+        {
+            return x;
+        }
         (1..=index).rev().find_map(|index| match Command::decode(self.log.get(index)?) {
             Command::Write(x) => Some(x),
             Command::Repeat(x) if !self.is_duplicate(x, index) => Some(x),

@@ -1,7 +1,7 @@
 //! Who leads (section 5.2), and whether it would be worth asking (pre-vote: Ongaro 2014, section 9.6).
 
 use super::card::{Options, ServerRole};
-use super::{Indication, Message, Raft, Stable, StateChange, Timer, label, reason};
+use super::{Indication, Message, Mistake, Raft, Stable, StateChange, Timer, label, reason};
 use crate::sim::prelude::*;
 
 impl Raft {
@@ -22,6 +22,10 @@ impl Raft {
         if self.withholds_vote() {
             ctx.step(label::LOYAL);
             return self.set_election_deadline(ctx);
+        }
+        if self.never_retries(ctx) {
+            self.note_mistake(Mistake::NoRetry);
+            return ctx.ignore(reason::ALREADY_CANDIDATE);
         }
         // A removed server may still be needed until its removal is committed.
         let is_membership_committed = self.members.index <= self.commit_index;
@@ -87,7 +91,11 @@ impl Raft {
         self.current_term = term;
         self.voted_for = None;
         self.store(ctx);
-        if self.role == ServerRole::Leader {
+        if self.role != ServerRole::Follower && ctx.options().no_step_down {
+            return self.note_mistake(Mistake::NoStepDown);
+        }
+        // A leader has no election deadline, and a candidate that never retries may have let it pass.
+        if self.role == ServerRole::Leader || self.never_retries(ctx) {
             self.set_election_deadline(ctx);
         }
         self.become_follower(None, ctx);
@@ -113,16 +121,20 @@ impl Raft {
             self.voted_for = Some(from);
             self.store(ctx);
             ctx.indicate(Indication::Voted { term, candidate: from });
-            self.set_election_deadline(ctx);
+            // A leader gets here only if it doesn't step down.
+            if self.role != ServerRole::Leader {
+                self.set_election_deadline(ctx);
+            }
         } else {
             ctx.step(label::REFUSE);
+            self.upon_rejected_call(ctx);
         }
         ctx.send(from, Message::Vote { term: self.current_term, granted });
     }
 
     /// Upon PreVote. The answer does not bind this server.
     pub(super) fn upon_pre_vote(
-        &self,
+        &mut self,
         from: ProcessId,
         next_term: u32,
         last_term_and_index: (u32, u32),
@@ -131,14 +143,14 @@ impl Raft {
         let granted =
             next_term > self.current_term && self.leader.is_none() && self.is_up_to_date(last_term_and_index, ctx);
         ctx.step(if granted { label::WOULD_VOTE } else { label::REFUSE });
+        if !granted {
+            self.upon_rejected_call(ctx);
+        }
         ctx.send(from, Message::PreVoted { term: self.current_term, next_term, granted });
     }
 
     /// Upon the answer to RequestVote.
-    pub(super) fn upon_vote(&mut self, from: ProcessId, term: u32, granted: bool, ctx: &mut Context<'_, Self>) {
-        if term < self.current_term {
-            return ctx.ignore(reason::OLD_TERM);
-        }
+    pub(super) fn upon_vote(&mut self, from: ProcessId, granted: bool, ctx: &mut Context<'_, Self>) {
         if !matches!(self.role, ServerRole::Candidate | ServerRole::Leader) {
             return ctx.ignore(reason::NOT_CANDIDATE);
         }
@@ -258,7 +270,8 @@ impl Raft {
     pub(super) fn store(&mut self, ctx: &mut Context<'_, Self>) {
         *self.last_change = StateChange::Stored;
         let voted_for = if ctx.options().volatile_vote { None } else { self.voted_for };
+        let current_term = if ctx.options().term_forgotten { 0 } else { self.current_term };
         let (log, snapshot_index) = (self.log.clone(), self.snapshot_index);
-        ctx.store(Stable { current_term: self.current_term, voted_for, log, snapshot_index });
+        ctx.store(Stable { current_term, voted_for, log, snapshot_index });
     }
 }

@@ -22,6 +22,7 @@ pub const APPEND: &str = "append";
 pub const LEARN: &str = "learn";
 pub const ACKNOWLEDGE: &str = "acknowledge";
 pub const MATCHED: &str = "matched";
+pub const CATCH_UP: &str = "catch-up";
 pub const COMMIT: &str = "commit";
 pub const BACK_OFF: &str = "back-off";
 pub const READ: &str = "read";

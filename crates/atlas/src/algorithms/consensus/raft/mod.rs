@@ -10,7 +10,7 @@
 //! on the card.
 //!
 //! Reading order: this file for the state, `election.rs`, `replication.rs`; then, as you like, `reads.rs`, `lease.rs`,
-//! `commands.rs` (what entries do), `snapshots.rs`, `membership.rs`.
+//! `commands.rs` (what entries do), `snapshots.rs`, `membership.rs`, `mistakes.rs`.
 
 mod appearance;
 mod card;
@@ -21,6 +21,7 @@ mod label;
 mod lease;
 mod membership;
 mod messages;
+mod mistakes;
 mod properties;
 mod reads;
 mod reason;
@@ -40,6 +41,7 @@ pub use properties::Ghost;
 pub use snapshots::Snapshot;
 
 use lease::Lease;
+use mistakes::Mistake;
 use reads::Reads;
 
 use orrery_core::internal::Premise;
@@ -81,6 +83,10 @@ pub struct Raft {
     executed_twice: Added<Option<u32>>,
     /// For the properties: what the last handler has changed.
     last_change: Unhashed<StateChange>,
+    /// An index up to which it has applied entries that a leader then replaced, and the value of `x` that they left.
+    misapplied: Added<Option<(u32, Option<u32>)>>,
+    /// For the narration: the mistake that the last handler made.
+    last_mistake: Unhashed<Option<Mistake>>,
 }
 
 /// What a handler has done that a property may be about.
@@ -145,44 +151,54 @@ impl Algorithm for Raft {
         ctx.step(label::RECOVER);
         let mut raft = Raft::new_follower(stable, ctx);
         raft.grant_lease(ctx);
+        if ctx.options().term_forgotten {
+            raft.note_mistake(Mistake::TermForgotten);
+        }
         raft
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Context<'_, Self>) {
         *self.last_change = StateChange::None;
+        *self.last_mistake = None;
         if self.is_barred_by_lease(&message, ctx) {
             ctx.step(label::LOYAL);
             return;
         }
+
+        // Compare the terms first.
+        let overlooks_old_term = self.overlook_old_term(&message, ctx);
+        let is_older_term = message.term() < self.current_term && !overlooks_old_term;
         let is_newer_term = message.term() > self.current_term;
         if is_newer_term {
             self.upon_newer_term(message.term(), ctx);
         }
+
         match message {
             // An answer from a newer term only updates the term, which has happened above.
             Message::Vote { .. } | Message::Appended { .. } | Message::PreVoted { .. } if is_newer_term => {}
             Message::RequestVote { term, last_log_index, last_log_term } => {
                 self.upon_request_vote(from, term, (last_log_term, last_log_index), ctx);
             }
-            Message::Vote { term, granted } => self.upon_vote(from, term, granted, ctx),
+            Message::Vote { .. } | Message::Appended { .. } if is_older_term => ctx.ignore(reason::OLD_TERM),
+            Message::Vote { granted, .. } => self.upon_vote(from, granted, ctx),
             Message::PreVote { next_term, last_log_index, last_log_term } => {
                 self.upon_pre_vote(from, next_term, (last_log_term, last_log_index), ctx);
             }
             Message::PreVoted { next_term, granted, .. } => self.upon_pre_voted(from, next_term, granted, ctx),
-            Message::AppendEntries { term, prev_log_index: index, .. }
-            | Message::InstallSnapshot { term, snapshot: Snapshot { index, .. }, .. }
-                if term < self.current_term =>
+            Message::AppendEntries { prev_log_index: index, .. }
+            | Message::InstallSnapshot { snapshot: Snapshot { index, .. }, .. }
+                if is_older_term =>
             {
                 ctx.step(label::STALE);
                 // Round 0: the sender may lead this term by the time the answer arrives, and must not count it for a
                 // round of its own.
                 self.send_appended(from, false, index, Added(0), ctx);
+                self.upon_rejected_call(ctx);
             }
             Message::InstallSnapshot { snapshot, round, .. } => self.upon_snapshot(from, snapshot, round, ctx),
             Message::AppendEntries { prev_log_index, prev_log_term, entries, leader_commit, round, .. } => {
                 self.upon_append_entries(from, (prev_log_index, prev_log_term), &entries, leader_commit, round, ctx);
             }
-            Message::Appended { term, .. } if term < self.current_term => ctx.ignore(reason::OLD_TERM),
             Message::Appended { .. } if self.role != ServerRole::Leader => ctx.ignore(reason::NO_LONGER_LEADER),
             Message::Appended { success, index, round, .. } => {
                 if ctx.options().check_quorum {
@@ -193,17 +209,21 @@ impl Algorithm for Raft {
                 } else {
                     self.upon_mismatch(from, index, ctx);
                 }
-                self.renew_lease(from, *round, ctx);
-                self.confirm_read_round(from, *round, ctx);
+                // Each term numbers its own rounds.
+                if !overlooks_old_term {
+                    self.renew_lease(from, *round, ctx);
+                    self.confirm_read_round(from, *round, ctx);
+                }
             }
         }
     }
 
     fn on_timer(&mut self, timer: Timer, ctx: &mut Context<'_, Self>) {
         *self.last_change = StateChange::None;
+        *self.last_mistake = None;
         match timer {
             Timer::ElectionDue => self.upon_election_due(ctx),
-            Timer::HeartbeatDue => self.replicate(ctx),
+            Timer::HeartbeatDue => self.send_heartbeats(ctx),
             Timer::RetryDue => self.upon_retry_due(ctx),
             Timer::LeaderSilent => self.upon_silence(ctx),
             Timer::MajorityDue => self.upon_majority_due(ctx),
@@ -213,6 +233,7 @@ impl Algorithm for Raft {
 
     fn on_request(&mut self, request: Request, ctx: &mut Context<'_, Self>) {
         *self.last_change = StateChange::None;
+        *self.last_mistake = None;
         if let Some(reason) = self.refusal(&request) {
             return ctx.ignore(reason);
         }
@@ -252,6 +273,9 @@ impl Algorithm for Raft {
                 Some("all servers already use the same timeout because “election-spread” is 0")
             }
             "disloyal" if settings.number("lease") == 0 => Some("leases are disabled because “lease” is 0"),
+            "commit-past-new-entries" if settings.number("empty-heartbeats") == 0 => {
+                Some("heartbeats carry the missing entries because “empty-heartbeats” is 0")
+            }
             "switch-at-once" if settings.number("members") == 0 => Some("membership is fixed because “members” is 0"),
             "no-sessions" | "forget-clients" if settings.number("sessions") == 0 => {
                 Some("clients don’t retry writes because “sessions” is 0")

@@ -1,5 +1,6 @@
 //! The reasons why a process ignores an event or refuses a request.
 
+pub const ALREADY_CANDIDATE: &str = "it has already started an election";
 pub const FIXED_MEMBERS: &str = "membership changes are off, because the parameter “members” is 0";
 pub const NOT_CANDIDATE: &str = "it is no longer a candidate";
 pub const NO_LONGER_ASKING: &str = "that pre-vote has ended";

@@ -2,7 +2,7 @@
 
 use super::card::ServerRole;
 use super::membership::quorum_index;
-use super::{Command, Indication, Message, Raft, StateChange, Timer, label, reason};
+use super::{Command, Indication, Message, Mistake, Raft, StateChange, Timer, label, reason};
 use crate::sim::prelude::*;
 
 /// Greatest number of entries in one message (a deviation from the paper); the rest follows with the next heartbeat.
@@ -28,17 +28,26 @@ impl Raft {
         self.replicate(ctx);
     }
 
-    /// Upon a write or the heartbeat: sends every other server the entries that it lacks, possibly none.
+    /// Sends every other server the entries that it lacks, possibly none.
     pub(super) fn replicate(&mut self, ctx: &mut Context<'_, Self>) {
+        self.send_to_followers(MAX_ENTRIES, ctx);
+    }
+
+    pub(super) fn send_heartbeats(&mut self, ctx: &mut Context<'_, Self>) {
+        let max_entries = if ctx.options().empty_heartbeats { 0 } else { MAX_ENTRIES };
+        self.send_to_followers(max_entries, ctx);
+    }
+
+    fn send_to_followers(&mut self, max_entries: usize, ctx: &mut Context<'_, Self>) {
         ctx.step(label::REPLICATE);
         self.begin_heartbeat_round(ctx);
         for follower in ctx.others() {
-            self.send_entries(follower, ctx);
+            self.send_entries(follower, max_entries, ctx);
         }
         ctx.set_timer(Timer::HeartbeatDue, ctx.options().heartbeat);
     }
 
-    fn send_entries(&self, follower: ProcessId, ctx: &mut Context<'_, Self>) {
+    fn send_entries(&self, follower: ProcessId, max_entries: usize, ctx: &mut Context<'_, Self>) {
         let next_index = self.next_index[follower.index()];
         if next_index <= *self.snapshot_index {
             return self.send_snapshot(follower, ctx);
@@ -47,7 +56,7 @@ impl Raft {
             term: self.current_term,
             prev_log_index: next_index - 1,
             prev_log_term: self.log.term_at(next_index - 1),
-            entries: self.log.entries_from(next_index).take(MAX_ENTRIES).collect(),
+            entries: self.log.entries_from(next_index).take(max_entries).collect(),
             leader_commit: self.commit_index,
             round: Added(self.reads.round),
         };
@@ -80,9 +89,14 @@ impl Raft {
             self.append(prev_log_index, entries, ctx);
         }
         let match_index = prev_log_index + entries.len() as u32;
-        if leader_commit.min(match_index) > self.commit_index {
+        let limit = if ctx.options().commit_past_new_entries { self.log.last_index() } else { match_index };
+        let commit_index = leader_commit.min(limit);
+        if commit_index > self.commit_index {
             ctx.step(label::LEARN);
-            self.commit_index = leader_commit.min(match_index);
+            if commit_index > match_index {
+                self.note_mistake(Mistake::CommitPastNewEntries);
+            }
+            self.commit_index = commit_index;
             self.apply(ctx);
             self.compact(ctx);
         }
@@ -111,6 +125,10 @@ impl Raft {
         }
         for (index, &entry) in (prev_log_index + 1..).zip(entries) {
             if self.log.term_at(index) != entry.term {
+                // Repairing the log doesn't undo what the state machine has executed.
+                if ctx.options().commit_past_new_entries && index <= self.last_applied.min(self.log.last_index()) {
+                    *self.misapplied = Some((self.last_applied, self.x_at(self.last_applied)));
+                }
                 self.log.truncate(index - 1);
                 self.log.push(entry);
             }
@@ -124,9 +142,21 @@ impl Raft {
     /// Upon a positive answer to AppendEntries: the follower's log is mine up to `index`.
     pub(super) fn upon_success(&mut self, from: ProcessId, index: u32, ctx: &mut Context<'_, Self>) {
         ctx.step(label::MATCHED);
-        let match_index = self.match_index[from.index()].max(index);
+        let confirmed = self.match_index[from.index()];
+        let last_index = self.log.last_index();
+        let mut match_index = confirmed.max(index);
+        if ctx.options().match_from_next && match_index < last_index {
+            self.note_mistake(Mistake::MatchFromNext);
+            match_index = last_index;
+        }
         self.match_index[from.index()] = match_index;
         self.next_index[from.index()] = match_index + 1;
+
+        // An empty heartbeat repairs nothing, so a reply that shows no progress calls for the missing entries.
+        if ctx.options().empty_heartbeats && match_index == confirmed && match_index < last_index {
+            ctx.step(label::CATCH_UP);
+            self.send_entries(from, MAX_ENTRIES, ctx);
+        }
         self.try_commit(ctx);
     }
 
@@ -142,7 +172,7 @@ impl Raft {
         // The follower may have less than it had confirmed, if a crash has lost its unsynced writes.
         self.match_index[from.index()] = confirmed.min(index - 1);
         self.next_index[from.index()] = index;
-        self.send_entries(from, ctx);
+        self.send_entries(from, MAX_ENTRIES, ctx);
     }
 
     /// Commits up to the last entry that a majority holds, if it is of this term.
@@ -155,6 +185,9 @@ impl Raft {
             self.apply(ctx);
             self.compact(ctx);
             self.advance_membership(ctx);
+            if ctx.options().empty_heartbeats && self.role == ServerRole::Leader {
+                self.send_heartbeats(ctx);
+            }
         }
     }
 

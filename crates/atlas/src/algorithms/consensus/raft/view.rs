@@ -65,7 +65,7 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
         &[SNAPSHOT],
         &[READ],
     ])
-    .unsaved(&[("volatile-vote", "votedFor")])
+    .unsaved(&[("volatile-vote", "votedFor"), ("term-forgotten", "currentTerm")])
     .meanings(&[
         ("currentTerm", "latest term it has seen"),
         ("votedFor", "its vote in this term"),
@@ -101,6 +101,10 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
             "vote-forgotten",
             "returning-server",
             "broken-link",
+            "candidate-never-retries",
+            "stale-reply",
+            "old-term-accepted",
+            "term-forgotten",
         ])
         .columns(&["currentTerm", "votedFor", "votes", "Timer"]),
         ScenarioView::of(&["leader-crashes"]).columns(&["currentTerm", "votedFor", "log", "commitIndex", "Timer"]),
@@ -141,6 +145,13 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
             "Acknowledged",
         ]),
         ScenarioView::of(&["switch-at-once"]).columns(&["currentTerm", "log", "members", "votes"]),
+        ScenarioView::of(&["timer-reset-by-any-call"]).columns(&["currentTerm", "log", "Timer"]),
+        ScenarioView::of(&["no-step-down", "commit-past-new-entries", "match-from-next"]).columns(&[
+            "currentTerm",
+            "log",
+            "commitIndex",
+            "x",
+        ]),
         ScenarioView::of(&["figure-7"]).starts_at(280),
         ScenarioView::of(&["figure-8", "figure-8-counting"]).starts_at(48),
     ]);

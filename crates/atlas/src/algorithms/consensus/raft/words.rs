@@ -1,6 +1,7 @@
 //! The narration of Raft's steps: starts, requests, and ignored events here, and the two protocols in submodules.
 
 mod election;
+mod mistakes;
 mod replication;
 
 use super::view::{self, ELECTION, MEMBERSHIP, READ};
@@ -9,8 +10,18 @@ use super::*;
 type Step<'a> = StepView<'a, Raft>;
 
 pub fn narrate(step: &Step<'_>) -> Option<Narration> {
+    let term = step.after.current_term;
+    let narration = mistakes::narrate(step).or_else(|| by_cause(step))?;
+    // Beside “wins with 2 of 3 votes,” a tally of “1 of 3” would read as the votes.
+    let wins =
+        step.after.role == ServerRole::Leader && step.before.is_some_and(|before| before.role != ServerRole::Leader);
+    let narration = if wins { narration.counts("Acknowledged", StateCell::Blank) } else { narration };
+    Some(if term == 0 { narration } else { narration.scope(format!("Term {term}")) })
+}
+
+fn by_cause(step: &Step<'_>) -> Option<Narration> {
     let (me, term) = (step.me, step.after.current_term);
-    let narration = match (&step.cause, step.ignore_reason()) {
+    Some(match (&step.cause, step.ignore_reason()) {
         (_, Some(reason)) => ignored(step, reason)?,
         (StepCause::Start, _) => Narration::new(
             "Every server starts as a follower, and there is no leader yet.",
@@ -25,12 +36,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         ),
         (StepCause::Request(_), _) => request(step),
         _ => election::narrate(step).or_else(|| replication::narrate(step))?,
-    };
-    // Beside “wins with 2 of 3 votes,” a tally of “1 of 3” would read as the votes.
-    let wins =
-        step.after.role == ServerRole::Leader && step.before.is_some_and(|before| before.role != ServerRole::Leader);
-    let narration = if wins { narration.counts("Acknowledged", StateCell::Blank) } else { narration };
-    Some(if term == 0 { narration } else { narration.scope(format!("Term {term}")) })
+    })
 }
 
 fn request(step: &Step<'_>) -> Narration {

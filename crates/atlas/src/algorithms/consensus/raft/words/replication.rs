@@ -74,7 +74,13 @@ pub(super) fn narrate(step: &Step<'_>) -> Option<Narration> {
         .phase(READ)
         .key(format!("{me} reads x={}", x_of(step.after)))
         .caption(format!("returns x={}", x_of(step.after))),
-        Message::Appended { success: true, .. } => matched(step, from),
+        Message::Appended { .. } if step.ran_line(label::CATCH_UP) && !step.ran_line(label::SEND_SNAPSHOT) => {
+            Narration::new(
+                format!("{me} sees that {from} is still behind and sends it AppendEntries with the missing entries."),
+                "In this run, heartbeats carry no entries, so the leader resends them in a separate call.",
+            )
+        }
+        Message::Appended { success: true, .. } if !step.ran_line(label::SEND_SNAPSHOT) => matched(step, from),
         Message::Appended { .. } if step.ran_line(label::SEND_SNAPSHOT) => sends_snapshot(step),
         Message::Appended { index, .. } => Narration::new(
             format!("{me} moves back one entry and sends {from} another AppendEntries message."),
