@@ -37,6 +37,7 @@ pub fn page(session: &Session, link: &Scope<App>, dispatch: &Callback<Input>) ->
                     { tile("Open a log or a saved run", "Drop one file, or one file per process, anywhere on this page.",
                         file_button("Choose files", Choosing::Files, link.callback(AppMessage::OpenFiles))) }
                 </div>
+                <p class="hint">{ "Stuck on MIT’s Raft lab? Read " }<a href="guides/debugging-raft/">{ "Debugging your Raft" }</a>{ "." }</p>
                 { import(session, dispatch) }
             </div>
         </>
