@@ -67,6 +67,8 @@ mod primary_backup;
 mod raft;
 mod raft_committed;
 mod raft_extensions;
+mod raft_lab;
+mod raft_lab_writer;
 mod raft_leaders;
 mod raft_random;
 mod raymond;

@@ -15,7 +15,7 @@ fn any_process(dice: &mut Dice, count: u16) -> ProcessId {
 }
 
 /// A plan whose links lose, double and reorder, each more or less.
-fn random_plan(dice: &mut Dice) -> Plan {
+pub(super) fn random_plan(dice: &mut Dice) -> Plan {
     let delay = match dice.below(3) {
         0 => DelayDistribution::Constant { micros: 10_000 },
         1 => DelayDistribution::Uniform { min: 1_000, max: 40_000 },
@@ -29,7 +29,7 @@ fn random_plan(dice: &mut Dice) -> Plan {
 }
 
 /// A fault or a request; whether it is possible is for the world to say.
-fn random_action(dice: &mut Dice, world: &World) -> Action {
+pub(super) fn random_action(dice: &mut Dice, world: &World) -> Action {
     let count = world.plan().processes;
     let process = any_process(dice, count);
     let crashed = ProcessId::all(count).find(|&id| world.hosts()[id.index()].status() == ProcessStatus::Crashed);
