@@ -187,6 +187,7 @@ for (const name of NAMES) {
       // A composition replaces the selection.
       await leadsTo("shift+Left shift+Left ctrl+shift+u 6 1 0 f", "ou610f");
       await leadsTo("Return", "o意");
+      await leadsTo("ctrl+z", "oth");
       await fine();
     });
 

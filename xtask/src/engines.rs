@@ -9,7 +9,7 @@ use std::path::PathBuf;
 type Named = (&'static str, PathBuf);
 
 /// Finds or installs an engine with its driver.
-type Engine = fn() -> TaskResult<[Named; 2]>;
+type Engine = fn() -> TaskResult<Vec<Named>>;
 
 /// The programs of each engine that is installed, or can be. Without them its tests are skipped, and that is said.
 pub fn programs() -> Vec<Named> {
@@ -24,15 +24,19 @@ pub fn programs() -> Vec<Named> {
     found
 }
 
-fn firefox() -> TaskResult<[Named; 2]> {
+fn firefox() -> TaskResult<Vec<Named>> {
     let firefox = program(&["firefox-esr", "firefox"], "firefox-esr")?;
-    Ok([("FIREFOX", firefox), ("GECKODRIVER", geckodriver()?)])
+    Ok([[("FIREFOX", firefox), ("GECKODRIVER", geckodriver()?)], screen()?].concat())
 }
 
-fn webkit() -> TaskResult<[Named; 2]> {
+fn webkit() -> TaskResult<Vec<Named>> {
     let driver = program(&["WebKitWebDriver"], "webkit2gtk-driver")?;
-    // Its browser has a window, which needs a screen.
-    Ok([("WEBKIT_DRIVER", driver), ("XVFB", program(&["Xvfb"], "xvfb")?)])
+    Ok([("WEBKIT_DRIVER", driver)].into_iter().chain(screen()?).collect())
+}
+
+/// A screen for the browser's window, and a keyboard whose keys go through the input method.
+fn screen() -> TaskResult<[Named; 2]> {
+    Ok([("XVFB", program(&["Xvfb"], "xvfb")?), ("XDOTOOL", program(&["xdotool"], "xdotool")?)])
 }
 
 /// The program with one of these names, from Debian's package where it is missing.

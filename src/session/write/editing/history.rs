@@ -17,6 +17,8 @@ pub enum Cause {
     Deleting,
     /// An input method is rewriting its unfinished word.
     Composing,
+    /// WebKit deletes the selection before it starts a composition.
+    Clearing,
     /// Text that is moved with the pointer is first deleted and then inserted, in one step.
     Dragging,
     Dropping,
@@ -75,6 +77,9 @@ impl History {
         if cause == Cause::Dropping {
             return self.open == Some(Cause::Dragging);
         }
+        if matches!(cause, Cause::Typing | Cause::Composing) && self.awaits_replacement(old.selection) {
+            return true;
+        }
         let is_in_place = self.done.back().is_some_and(|last| last.redo.selection == old.selection);
         let ends_word = follows_blank(new) && !follows_blank(old);
         self.open == Some(cause)
@@ -82,8 +87,22 @@ impl History {
                 Cause::Typing => is_in_place && !ends_word,
                 Cause::Deleting => is_in_place,
                 Cause::Composing => true,
-                Cause::Dragging | Cause::Dropping | Cause::Command => false,
+                Cause::Clearing | Cause::Dragging | Cause::Dropping | Cause::Command => false,
             }
+    }
+
+    /// Whether an input method has deleted the selection here and put nothing in its place yet. Firefox may end a
+    /// composition like that, and then type its result.
+    fn awaits_replacement(&self, selection: Selection) -> bool {
+        matches!(self.open, Some(Cause::Clearing | Cause::Composing))
+            && self.done.back().is_some_and(|last| last.redo.text.is_empty() && last.redo.selection == selection)
+    }
+
+    /// Makes a composition a step of its own, together with deleting the selection that it replaces.
+    pub fn start_composition(&mut self, selection: Selection) {
+        if !self.awaits_replacement(selection) {
+            self.end_step();
+        }
     }
 
     /// Makes the next change a step of its own.

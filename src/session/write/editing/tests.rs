@@ -244,10 +244,21 @@ fn a_word_or_a_command_is_one_step_of_undo() {
     let mut history = History::default();
     let version = |text: &'static str| Version { text, selection: Selection::caret(text.len()) };
     for texts in [["", "g", "go", "合意"], ["合意", "合意k", "合意か", "合意"]] {
-        history.end_step();
+        history.start_composition(version(texts[0]).selection);
         texts.windows(2).for_each(|pair| history.record(version(pair[0]), version(pair[1]), Cause::Composing));
     }
     assert_eq!((history.undo(), history.undo()), (Some(Edit::replace(0..6, "")), None));
+
+    // So is one that replaces a selection, in the order of WebKit's inputs and in that of Firefox's.
+    let selected = Version { text: "ab", selection: Selection { anchor: 1, head: 2 } };
+    history.record(selected, version("a"), Cause::Clearing);
+    history.start_composition(Selection::caret(1));
+    history.record(version("a"), version("a意"), Cause::Composing);
+    assert_eq!((history.undo().unwrap().applied_to("a意").as_str(), history.undo()), ("ab", None));
+    history.record(selected, version("ai"), Cause::Composing);
+    history.record(version("ai"), version("a"), Cause::Composing);
+    history.record(version("a"), version("a意"), Cause::Typing);
+    assert_eq!((history.undo().unwrap().applied_to("a意").as_str(), history.undo()), ("ab", None));
 
     // So is dragging a text to another place.
     history.record(version("ab"), version("b"), Cause::Dragging);

@@ -1,10 +1,15 @@
 //! The editor's text area. It holds the text and the selection, so input methods and screen readers are native.
 
-use web_sys::HtmlTextAreaElement;
+use gloo_events::EventListenerPhase;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Event, HtmlTextAreaElement};
 use yew::NodeRef;
 
 use crate::session::write::editing::{Edit, Selection, from_utf16, to_utf16};
 use crate::ui::browser::browser;
+
+/// The most line breaks that a typed edit removes and inserts. Chromium lays out the page again for each one.
+const MAX_TYPED_BREAKS: usize = 4;
 
 #[derive(Default)]
 pub struct Field {
@@ -68,9 +73,8 @@ impl Field {
         if let Some(area) = self.area()
             && edit.changes_text()
         {
-            let Edit { range, text, .. } = edit;
-            // If the browser refuses this or does something else, the comparison below puts it right.
-            let _ = area.set_range_text_with_start_and_end(text, to_utf16(old, range.start), to_utf16(old, range.end));
+            // If the edit is long, or the browser refuses it or does something else, the whole text is replaced.
+            self.type_if_short(old, edit);
             let expected = edit.applied_to(old);
             if area.value() != expected {
                 area.set_value(&expected);
@@ -79,5 +83,24 @@ impl Field {
         let new = self.text();
         self.select(&new, edit.selection);
         new
+    }
+
+    /// Makes a short edit as if the user had typed it. After any other change, Chromium lays out every line again.
+    fn type_if_short(&self, old: &str, edit: &Edit) -> Option<JsValue> {
+        let Edit { range, text, .. } = edit;
+        let breaks = old.get(range.clone())?.matches('\n').count() + text.matches('\n').count();
+        // The command goes to whatever has the focus, and a hidden editor can't take it.
+        if breaks > MAX_TYPED_BREAKS || !self.has_focus() {
+            return None;
+        }
+
+        // The command fires the same events as a key, which the editor must not see.
+        let page = browser::document()?;
+        let stop = |event: JsValue| event.unchecked_ref::<Event>().stop_propagation();
+        let _listeners = ["beforeinput", "input"]
+            .map(|name| browser::listen_in_phase(EventListenerPhase::Capture, &page, name, stop));
+        self.select(old, Selection { anchor: range.start, head: range.end });
+        let command = if text.is_empty() { "delete" } else { "insertText" };
+        browser::call_method(&page, "execCommand", &[&command.into(), &false.into(), &text.into()]).ok()
     }
 }

@@ -90,6 +90,7 @@ pub fn cause_of(event: &InputEvent) -> Cause {
         "insertText" if event.data().is_some_and(|text| text.chars().count() == 1) => Cause::Typing,
         "deleteContentBackward" | "deleteContentForward" => Cause::Deleting,
         "insertCompositionText" | "deleteCompositionText" | "insertFromComposition" => Cause::Composing,
+        "deleteByComposition" => Cause::Clearing,
         "deleteByDrag" => Cause::Dragging,
         "insertFromDrop" => Cause::Dropping,
         _ => Cause::Command,

@@ -202,7 +202,7 @@ impl Component for Editor {
                 self.follow_typing(ctx, &if is_typed { event.input_type() } else { String::new() });
             }
             Message::CompositionStarted => {
-                self.history.end_step();
+                self.history.start_composition(self.selection);
                 return false;
             }
             // Some browsers send the composition's last input after this.
