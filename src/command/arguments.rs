@@ -249,9 +249,10 @@ pub struct RenderArguments {
     /// Choose what to draw. For a picture on its own, use “space-time” (the space-time diagram), `arena` (the network
     /// view), or “both”. To include each process's state and an explanation of the step, use “timeline” (the space-time
     /// diagram), “network” (the network view), “state” (a drawing of the algorithm's state, such as a tree), or “watch”
-    /// (the view that the app opens for this run). Use “charts” to plot a program's measurements.
-    #[arg(long, value_parser = one_of(values::VIEWS), default_value = "space-time")]
-    pub view: values::PictureView,
+    /// (the view that the app opens for this run). Use “charts” to plot a program's measurements. The default is
+    /// “space-time”, or “watch” for the recording of a Raft lab.
+    #[arg(long, value_parser = one_of(values::VIEWS))]
+    pub view: Option<values::PictureView>,
     /// Set the color theme. For print, use `greys`.
     #[arg(long, value_parser = one_of(values::colours()), default_value = "light")]
     pub theme: ExportColours,

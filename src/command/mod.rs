@@ -29,6 +29,7 @@ mod error;
 mod files;
 mod grade;
 mod history;
+mod lab_findings;
 mod late;
 mod link;
 mod list;

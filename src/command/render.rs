@@ -13,6 +13,7 @@ use crate::scene::input::time_scale::TimeAxis;
 use crate::scene::input::timestamps::TimestampKind;
 use crate::scene::words::sentence;
 use crate::session::combined::export::screen_for;
+use crate::session::lookup::lab_run;
 use crate::session::run_page::picture::figure::{NETWORK_SHARE, figure_frame_height, figure_heading, figure_with};
 use crate::session::run_page::picture::outline::column_choice;
 use crate::session::{EXPORT_SIZE_RANGE, ExportColours, ExportOptions, ExportViews, Picture, Session, outside};
@@ -54,7 +55,7 @@ pub fn render(options: &RenderArguments, out: &mut impl Write) -> Result<(), Com
         Some(_) => figure_heading(&session, event, false),
         None => (format!("{}, step {event}", full_title(&name, &title)), sentence::event(session.recording(), event)),
     };
-    let (list, export_options) = match options.view {
+    let (list, export_options) = match chosen_view(options, &session) {
         _ if !options.moments.is_empty() => moments_picture(&session, options)?,
         PictureView::Watch(picture) => run_view_picture(session, picture, options)?,
         // Charts have their own function, so they never get here.
@@ -118,15 +119,37 @@ fn open_session(options: &RenderArguments) -> Result<(Session, String, bool), Co
         Some(layout) => ArenaArrangement { layout, ..ArenaArrangement::default() },
         None => ArenaArrangement::read(document.view.layout.as_deref(), &document.view.moved),
     };
-    session.view.looks.turned =
-        matches!(options.view, PictureView::Bare(_)).then_some(options.time != TimeDirection::Right);
+    let view = chosen_view(options, &session);
+    session.view.looks.turned = matches!(view, PictureView::Bare(_)).then_some(options.time != TimeDirection::Right);
     session.run.title = document.title.clone();
-    if matches!(options.view, PictureView::Watch(_)) || !options.moments.is_empty() {
+    if matches!(view, PictureView::Watch(_)) || !options.moments.is_empty() {
         // A shipped scenario has its own texts for the start and the end.
         let shipped = document.origin.as_deref().and_then(|id| entry.scenario(id));
         session.run.shipped = shipped.filter(|shipped| shipped.plan == document.plan);
     }
     Ok((session, document.title, is_counterexample))
+}
+
+/// The first of the given options that only a picture on its own supports.
+fn option_of_bare_view(options: &RenderArguments) -> Option<&'static str> {
+    let given = [
+        ("--from", options.from.is_some()),
+        ("--axis", options.axis.is_some()),
+        ("--layout", options.layout.is_some()),
+        ("--time", options.time != TimeDirection::Right),
+    ];
+    given.into_iter().find(|(_, is_given)| *is_given).map(|(name, _)| name)
+}
+
+/// A lab's recording is about its servers' terms and logs, so by default it gets the view that has them.
+fn chosen_view(options: &RenderArguments, session: &Session) -> PictureView {
+    match options.view {
+        Some(view) => view,
+        None if lab_run(session.recording()).is_some() && option_of_bare_view(options).is_none() => {
+            PictureView::Watch(None)
+        }
+        None => PictureView::Bare(ExportViews::Diagram),
+    }
 }
 
 /// Options that all views share.
@@ -160,14 +183,8 @@ fn run_view_picture(
     picture: Option<Picture>,
     options: &RenderArguments,
 ) -> Result<(DisplayList, ExportOptions), CommandError> {
-    let unsupported = [
-        ("--from", options.from.is_some()),
-        ("--axis", options.axis.is_some()),
-        ("--layout", options.layout.is_some()),
-        ("--time", options.time != TimeDirection::Right),
-    ];
-    if let Some((name, _)) = unsupported.into_iter().find(|(_, is_given)| *is_given) {
-        let view = VIEWS.iter().find(|(_, view)| *view == options.view).map_or("watch", |(name, _)| name);
+    if let Some(name) = option_of_bare_view(options) {
+        let view = VIEWS.iter().find(|(_, view)| Some(*view) == options.view).map_or("watch", |(name, _)| name);
         return Err(CommandError::Picture(format!(
             "--view {view} doesn't support {name}; remove it, or use --view both"
         )));

@@ -7,6 +7,7 @@ use crate::document::{Document, MAX_EVENTS};
 use crate::model::{Map, ProcessId, Time, Variable};
 use crate::recorded::Recorded;
 use crate::scene::words::{script, sentence};
+use crate::session::analysis::lab_findings::findings_view;
 use crate::sim::{DeliveryStatus, PropertyKind, PropertyStatus, World};
 use orrery_core::internal::{
     Collector, Limit, Measurements, OpenQuestions, PropertyRemark, RunLimit, RunVerdict, UnsentMessages, definition_of,
@@ -16,6 +17,7 @@ use serde::Serialize;
 use super::arguments::{RunArguments, RunEnd};
 use super::contents::{Fields, SentMessage};
 use super::error::CommandError;
+use super::lab_findings::LabSummary;
 use super::measures::report::{self, Object};
 use super::narrated::{NarratedStep, Narrator};
 use super::outcome::{ExitOutcome, print_stderr};
@@ -94,6 +96,9 @@ struct Summary {
     violations: Vec<Violation>,
     #[serde(flatten)]
     open: OpenQuestions,
+    /// What the rules found, if the run is the recording of a Raft lab.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    lab: Option<LabSummary>,
     /// If a property is unmet, sentences about the messages whose only receiver was the sender.
     #[serde(skip_serializing_if = "Option::is_none")]
     unsent: Option<String>,
@@ -166,8 +171,8 @@ pub fn run(
     // A saved run is shown up to its step, even if it has lost messages for lack of room before that.
     let (limit, saved_events) = (RunLimit { events: max_events, until }, recording.len().min(max_events));
     let mut unsent = UnsentMessages::default();
+    let mut summary = Summary { lab: findings_view(&recording).map(LabSummary::of), ..Summary::default() };
     let mut walker = unsent.note(|| RunWalker::new(recording));
-    let mut summary = Summary::default();
     let mut collector = Collector::new(walker.world());
     let mut is_played = vec![false; document.plan.recorded.as_ref().map_or(0, |recorded| recorded.0.events.len())];
     let cutoff = loop {
@@ -411,6 +416,7 @@ fn write_summary(
         let violation = summary.violations.iter().find(|violation| violation.property == info.name);
         write_not_promised(violation.map_or(&[], |violation| &violation.not_promised), out)?;
     }
+    summary.lab.iter().try_for_each(|lab| lab.write(!summary.violations.is_empty(), out))?;
     write_unsent(summary.unsent.as_ref(), out)?;
     write_list("unchecked    ", &summary.open.unchecked, out)?;
     // Read from the world, because the summary's map loses the order in which the variables are declared.

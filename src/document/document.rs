@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use orrery_core::internal::lab_opening_step;
 use serde::{Deserialize, Serialize};
 
 use super::error::{DocumentError, Warning, excerpt};
@@ -142,13 +143,14 @@ impl Document {
         }
     }
 
-    /// Document of a recorded run. A short one opens at its end, as a drawing; a long one at its beginning.
+    /// Document of a recorded run. A short one opens at its end, as a drawing; a long one at its beginning;
+    /// that of a Raft lab where it goes wrong.
     pub fn of_recorded(title: &str, run: Arc<RecordedRun>) -> Document {
         const MAX_SHORT_RUN_STEPS: u32 = 100;
         let title = [title, &run.title, UNTITLED].into_iter().find(|title| !title.trim().is_empty());
         let title: String = title.unwrap_or_default().chars().take(MAX_TITLE).collect();
         let steps = run.steps();
-        let event = if steps <= MAX_SHORT_RUN_STEPS { steps } else { 1 };
+        let event = lab_opening_step(&run).unwrap_or(if steps <= MAX_SHORT_RUN_STEPS { steps } else { 1 });
         let plan = Plan::of_recorded(run);
         Document {
             view: DocumentView { event, ..DocumentView::default() },

@@ -12,7 +12,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use base64::{DecodeError, Engine};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
-use orrery_core::internal::run_writers;
+use orrery_core::internal::{read_kept_text, run_writers};
 use serde::{Deserialize, Serialize};
 
 use super::document::{
@@ -28,7 +28,7 @@ use crate::clocks::ClockSetting;
 use crate::links::{LinkOverride, LinkStack, Network, TimingModel};
 use crate::model::{Card, Map, Parameter, Set, digest_of};
 use crate::program::ProgramText;
-use crate::recorded::{MAX_DRAWING_BYTES, Recorded, read_text};
+use crate::recorded::{MAX_DRAWING_BYTES, Recorded};
 use crate::sim::{Action, BuiltinScenario, CURRENT_RULES, Plan, ScriptEntry};
 use crate::trace::Decision;
 
@@ -270,7 +270,7 @@ struct RareReaders {
 pub(super) fn read(encoded: &str) -> Result<(OpenedDocument, Exercise), DocumentError> {
     let readers = RareReaders {
         former_plan: |algorithm, scenario, fingerprint| Ok(former::find_plan(algorithm, scenario, fingerprint)),
-        recorded_run: |text| Ok(Plan::of_recorded(Arc::new(read_text(text)?))),
+        recorded_run: |text| Ok(Plan::of_recorded(Arc::new(read_kept_text(text)?))),
     };
     read_with(encoded, &readers)
 }

@@ -1,5 +1,9 @@
 //! Look-ups in a world or a recording that several parts of the session need.
 
+use std::cmp::Ordering;
+
+use orrery_core::internal::{LabRun, lab_of};
+
 use crate::causality::{CausalOrder, Frontier};
 use crate::model::{ProcessId, Time};
 use crate::sim::{InFlight, PendingEvent, World};
@@ -26,4 +30,31 @@ pub(super) fn first_interesting_event(run: &Recording, from: u32) -> Option<u32>
 /// The last event of a process inside a cut; 0 if it has none.
 pub(super) fn last_in_cut(order: &CausalOrder, cut: &Frontier, process: ProcessId) -> u32 {
     order.nth_of(process, cut.of(process)).map_or(0, |point| point.event)
+}
+
+/// The recording of a Raft lab that this run replays.
+pub(crate) fn lab_run(run: &Recording) -> Option<&LabRun> {
+    lab_of(&run.plan().recorded.as_ref()?.0).map(|lab| &**lab)
+}
+
+/// The step that shows a line of a lab's recording, unless a fork has prevented it.
+pub(crate) fn step_of_line(run: &Recording, lab: &LabRun, line: u32) -> Option<u32> {
+    let time = lab.time_of_line(line);
+    let mut candidates = run.first()..run.len();
+    while !candidates.is_empty() {
+        let middle = candidates.start.midpoint(candidates.end);
+        match time_of(run, middle).cmp(&time) {
+            Ordering::Less => candidates.start = middle + 1,
+            Ordering::Equal => return Some(middle),
+            Ordering::Greater => candidates.end = middle,
+        }
+    }
+    None
+}
+
+/// The steps that prove a lab's alarm, followed by the one that raises it. A fork may prevent them.
+pub(super) fn alarm_steps(run: &Recording, lab: &LabRun) -> Vec<u32> {
+    let Some(alarm) = &lab.findings.alarm else { return Vec::new() };
+    let lines = alarm.evidence.iter().map(|evidence| evidence.line).chain([alarm.line]);
+    lines.map(|line| step_of_line(run, lab, line)).collect::<Option<_>>().unwrap_or_default()
 }

@@ -477,6 +477,19 @@ export async function press(page, ...keys) {
   }
 }
 
+/** Drops files on the page. Each is a name with a text or with a list of bytes. */
+export async function dropFiles(page, files) {
+  const isTaken = await page.evaluate((files) => {
+    const dataTransfer = new DataTransfer();
+    for (const [name, contents] of files) {
+      dataTransfer.items.add(new File([Array.isArray(contents) ? new Uint8Array(contents) : contents], name));
+    }
+    const send = (type) => !document.body.dispatchEvent(new DragEvent(type, { dataTransfer, bubbles: true, cancelable: true }));
+    return send("dragover") && send("drop");
+  }, files);
+  if (!isTaken) throw new Error("the browser would leave the page for the file");
+}
+
 /** Where the run is: the event at the playhead, how much is recorded, in which fork. */
 export function where(page) {
   return page.evaluate(() => {

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
-import { marks, notice, open, orrery, painted, press, sentences, start, until } from "./harness.mjs";
+import { dropFiles, marks, notice, open, orrery, painted, press, sentences, start, until } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -17,13 +17,7 @@ const text = (page) => page.locator(".draw-text textarea");
 
 /** Drops files, given as pairs of a name and a text, on the page, and opens them. */
 async function drop(page, files) {
-  const isTaken = await page.evaluate((files) => {
-    const dataTransfer = new DataTransfer();
-    for (const [name, text] of files) dataTransfer.items.add(new File([text], name));
-    const send = (type) => !document.body.dispatchEvent(new DragEvent(type, { dataTransfer, bubbles: true, cancelable: true }));
-    return send("dragover") && send("drop");
-  }, files);
-  assert.ok(isTaken, "the browser would leave the page for the file");
+  await dropFiles(page, files);
   await button(page, "Open this run").click();
   await painted(page);
 }

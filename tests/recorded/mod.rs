@@ -7,4 +7,5 @@ mod diagram_text;
 mod field_names;
 mod forms;
 mod labels;
+mod raft_lab;
 mod run;

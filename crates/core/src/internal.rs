@@ -67,6 +67,7 @@ pub use crate::program_run::unsent::UnsentMessages;
 pub use crate::raft_lab;
 pub use crate::recorded::fields::FieldChoices;
 pub use crate::recorded::input::{RecordInput, read_inputs};
+pub use crate::recorded::lab::{LabMessage, LabRun, lab_of, lab_opening_step, read_kept_text};
 pub use crate::recorded::remarks::{RemarkKind, remark_kinds};
 pub use crate::recorded::stored::{enable_run_writers, run_writers};
 pub use crate::sim::act::Act;
@@ -87,6 +88,7 @@ pub use crate::sim::play::{
     playground_plan, typical_delay,
 };
 pub use crate::sim::property_subject::property_subject;
+pub use crate::sim::recorded_as::{KnownAlgorithm, replay_as, replay_position, replayed_message};
 pub use crate::sim::setting_label::{SettingLabel, setting_labels};
 pub use crate::sim::settings_assumption::Premise;
 pub use crate::sim::spare_ghost::copy_of_ghost;

@@ -53,7 +53,7 @@ pub struct ChartArguments {
 pub fn is_wanted(options: &RenderArguments) -> bool {
     let ChartArguments { measures, split, seeds, warm_up } = &options.charts;
     let has_option = !measures.is_empty() || split.is_some() || seeds.is_some() || warm_up.is_some();
-    options.view == PictureView::Charts || has_option || options.run.plan.is_swept()
+    options.view == Some(PictureView::Charts) || has_option || options.run.plan.is_swept()
 }
 
 pub fn render(options: &RenderArguments, out: &mut impl Write) -> Result<(), CommandError> {

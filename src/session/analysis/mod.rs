@@ -13,4 +13,5 @@ mod compare_tests;
 pub(in crate::session) mod divergence;
 pub(crate) mod explanation;
 pub(in crate::session) mod history;
+pub(crate) mod lab_findings;
 pub(in crate::session) mod sweep;

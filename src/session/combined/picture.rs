@@ -7,9 +7,11 @@ use orrery_scene::internal::{
 };
 
 use crate::faults::Fault;
+use crate::model::interned;
 use crate::question::AnswerTarget;
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::input::scene_input::{SceneInput, Selection};
+use crate::session::lookup::{alarm_steps, lab_run};
 use crate::session::questions::exercise;
 use crate::session::run_page::footer::stops::{shown_story, story_milestones};
 use crate::session::run_page::heading::changed::change_up_to;
@@ -202,6 +204,13 @@ pub(crate) fn guide_options(session: &Session, screen: Screen) -> RunOptions {
 
 /// The landmarks for a picture of this step.
 pub(super) fn landmarks_at(shown: &Shown, event: u32) -> Landmarks {
+    if let Some(lab) = lab_run(shown.recording()).filter(|_| shown.lens.viewpoint().is_none()) {
+        // The last step of the proof is the violation, which has a mark of its own.
+        let mut steps = alarm_steps(shown.recording(), lab);
+        let ending = steps.pop().unwrap_or(0);
+        let called_out = |step: u32| (step, interned(&shown.narration(step).caption));
+        return Landmarks { all: steps.into_iter().map(called_out).collect(), ending };
+    }
     let story = shown_story(shown).filter(|_| shown.is_watched() && !shown.is_live());
     let Some((story, scenario)) = story.zip(commentary(shown, event)) else { return Landmarks::default() };
     Landmarks { all: scenario.landmarks.iter().map(|it| (it.event, it.text.as_str())).collect(), ending: story.ends_at }

@@ -15,6 +15,7 @@ use crate::scene::words::sentence;
 use crate::session::cache::Cache;
 use crate::session::events::cut::{cut_at, cut_at_state, move_cut_handle};
 use crate::session::events::slide::{slide_event_by, slide_event_to};
+use crate::session::lookup::{alarm_steps, lab_run};
 use crate::session::message::{CausalityMessage, Panel};
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
@@ -412,6 +413,9 @@ impl Shown {
 
     /// The events that the diagram highlights for the opened property.
     pub fn explained_events(&self) -> Rc<Vec<u32>> {
+        if let Some(lab) = lab_run(self.recording()).filter(|_| self.lens.viewpoint().is_none()) {
+            return Rc::new(alarm_steps(self.recording(), lab));
+        }
         let violation = self.causality.explained.filter(|_| self.lens.viewpoint().is_none()).and_then(|property| {
             match self.world().property_status(property) {
                 PropertyStatus::Broken { event, .. } => Some((event, property)),

@@ -1,6 +1,6 @@
 //! Opening a run that a program has recorded: what was understood of its files, before they are opened.
 
-use orrery_core::internal::{FieldChoices, RecordInput};
+use orrery_core::internal::{FieldChoices, RecordInput, lab_of};
 
 use crate::document::{DocumentError, Exercise, OpenedDocument, UNTITLED, open_inputs, open_native, open_native_input};
 use crate::history::{self, counted};
@@ -119,6 +119,11 @@ impl ReadingPanel {
                 }
                 *self = ReadingPanel { files, ..ReadingPanel::default() };
                 self.refresh_preview();
+                // A lab's recording has no fields to name, so there is nothing to preview.
+                let recorded = self.parsed.as_ref().and_then(|(opened, _)| opened.document.plan.recorded.as_ref());
+                if recorded.is_some_and(|recorded| lab_of(&recorded.0).is_some()) {
+                    return self.update(ReadMessage::Open);
+                }
                 return Response::with_changes([SessionChange::SetPanel(Panel::Open)]);
             }
             ReadMessage::Field(index, name) => {
@@ -176,8 +181,10 @@ fn preview_lines(form: RecordedForm, opened: &OpenedDocument) -> Vec<String> {
     let ellipsis = if run.processes.len() > names.len() { " …" } else { "" };
     let received_count = run.messages.iter().filter(|message| !message.received.is_empty()).count();
     let processes = counted(run.processes.len(), "process", "processes");
+    // `RecordedForm` is released, so a plain log has no form of its own.
+    let is_plain_log = form == RecordedForm::Text && run.text.is_none();
     let mut lines = vec![
-        format!("Detected format: {}.", form.name()),
+        format!("Detected format: {}.", if is_plain_log { "a plain text log" } else { form.name() }),
         format!("{processes}: {}{ellipsis}.", names.join(", ")),
         format!(
             "The run has {} and {} ({received_count} received).",

@@ -6,6 +6,8 @@ use std::time::Duration;
 use crate::document::{self, DocumentError, DocumentReplay, Exercise, OpenedDocument, Warning};
 use crate::model::ProcessId;
 use crate::session::Zoom;
+use crate::session::lookup::lab_run;
+use crate::session::message::{Drawer, Tool};
 use crate::session::questions::exercise::begin_exercise;
 use crate::session::run::document::process_key;
 use crate::session::run::run::Opening;
@@ -80,11 +82,18 @@ fn finish_opening(stage: &mut Stage<'_>, Opening { replay, warnings, exercise, p
     next.record_futures();
     *next.comparison.abandoned_branch_mut() = next.parent_or_newest_child();
     let is_first_program = stage.recording().plan().program.is_none() && next.recording().plan().program.is_some();
+    let is_lab = lab_run(next.recording()).is_some();
+    let is_first_run = stage.run.is_placeholder;
     stage.open_run(next);
     stage.run_changes.has_opened_document = true;
     if is_first_program && stage.view.presenting.is_none() && stage.drawer.is_none() {
         // A program is shown beside its run.
         stage.view.set_narration(true);
+    }
+    if let Some(drawer) = stage.drawer.filter(|_| is_lab && stage.view.presenting.is_none()) {
+        // A lab's findings are beside its run, unless the address has asked for another tool.
+        let tool = drawer.tool.filter(|_| drawer.is_open && is_first_run).or(Some(Tool::Check));
+        stage.drawer = Some(Drawer { is_open: true, tool });
     }
     begin_exercise(stage, exercise);
     let texts: Vec<String> =

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::assignment::{Assignment, AssignmentSource, Help};
 use crate::session::Input;
+use crate::ui::widgets::buttons::new_tab_link;
 use crate::ui::write::{first_program_button, inline};
 
 pub fn example(source: &AssignmentSource, dispatch: &Callback<Input>) -> Html {
@@ -46,7 +47,7 @@ fn Hints(Props { hints, guide }: &Props) -> Html {
         <div class="assignment-hints">
             <ol aria-label="Hints" aria-live="polite">for hint in &hints[..count] { <li>{ hint.clone() }</li> }</ol>
             if !hints.is_empty() { <button type="button" class="boxed" onclick={move |_| unfolded.set(next)}>{ label }</button> }
-            if let Some(id) = guide { <a href={format!("guides/{id}/")} target="_blank">{ "Read the guide" }<span class="unseen">{ " (opens in a new tab)" }</span></a> }
+            if let Some(id) = guide { { new_tab_link(format!("guides/{id}/"), "Read the guide") } }
         </div>
     }
 }

@@ -83,3 +83,8 @@ pub fn on_follow_send(dispatch: &Callback<Input>, message: impl Into<Input>) -> 
 pub fn is_plain_click(event: &MouseEvent) -> bool {
     !(event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key())
 }
+
+/// A link that leaves the user's work open.
+pub fn new_tab_link(address: String, text: &'static str) -> Html {
+    html! { <a href={address} target="_blank">{ text }<span class="unseen">{ " (opens in a new tab)" }</span></a> }
+}

@@ -10,3 +10,4 @@ mod published;
 mod stamps;
 mod text;
 mod traces;
+mod without_ids;

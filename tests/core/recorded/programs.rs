@@ -154,7 +154,7 @@ fn a_journal_of_several_files_is_in_the_order_of_its_ids() {
     let texts = [second, first].map(|bytes| file_text(bytes).expect("a journal"));
     assert_eq!(RecordedForm::of(&texts[0]), RecordedForm::Journal);
     let run = files(&[("0.fressian", &texts[0]), ("1.fressian", &texts[1])]);
-    assert_eq!((names(&run), run.messages.len(), run.remarks.len()), (vec!["c1", "n1"], 2, 0));
+    assert_eq!((names(&run), run.messages.len(), run.remarks.len()), (vec!["n1", "c1"], 2, 0));
     let ends: Vec<(Option<u32>, u32)> =
         run.messages.iter().map(|message| (message.sent, message.received[0])).collect();
     assert_eq!(ends, [(Some(0), 1), (Some(2), 3)]);

@@ -6,11 +6,21 @@ use std::fmt::Write;
 
 use thiserror::Error;
 
-/// Error for bytes that are not text, with the line of the first bad byte.
+/// Error for bytes that are not text, with the line of the first bad byte. That is 0 if they can't be unpacked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
-#[error("line {line} isn't valid UTF-8 or UTF-16; save the file as UTF-8")]
+#[error("{}", self.sentence())]
 pub struct NotText {
     pub line: usize,
+}
+
+impl NotText {
+    fn sentence(self) -> String {
+        match self.line {
+            0 => "the compressed file is damaged, or it unpacks to more than 64 MB; unpack it, and open what you get"
+                .to_owned(),
+            line => format!("line {line} isn't valid UTF-8 or UTF-16; save the file as UTF-8"),
+        }
+    }
 }
 
 /// Byte-order mark: it may begin a text to tell the encoding, and is no part of the text.

@@ -1,6 +1,6 @@
 //! Finds the paper's fields in a solution's structs, whatever the student called them.
 
-use std::rc::Rc;
+use std::sync::Arc;
 
 use super::error::LabProblem;
 use super::json::{Json, Members, excerpt};
@@ -60,7 +60,7 @@ pub struct Shape<'a> {
     /// For each wanted field, its position among `names`.
     positions: Vec<Option<usize>>,
     /// The positions and names of the fields that the paper doesn't have.
-    others: Vec<(usize, Rc<str>)>,
+    others: Vec<(usize, Arc<str>)>,
 }
 
 /// All the structs of a solution.

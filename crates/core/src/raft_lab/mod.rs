@@ -12,6 +12,7 @@ mod numbering;
 mod read;
 mod recording;
 mod rule;
+mod shown;
 mod symptoms;
 
 pub use error::{LabError, LabProblem};
@@ -21,3 +22,4 @@ pub use recording::{
     Call, CallFailure, CallKind, Entries, Entry, EntryId, Field, LabRecording, Reply, Step, StepKind, TestResult,
 };
 pub use rule::Rule;
+pub use shown::{ShownRole, ShownState, ShownStates};

@@ -1,7 +1,7 @@
 //! Reads the lines of a recording, and refuses a file whose lines don't fit together.
 
 use std::borrow::Cow;
-use std::rc::Rc;
+use std::sync::Arc;
 
 use super::error::{LabError, LabProblem};
 use super::fields::{MAX_SHOWN_CHARS, Shape, Shapes, kind_of_method, slot};
@@ -208,7 +208,7 @@ impl<'a> Reader<'a> {
         if is_reply || position as usize != self.recording.calls.len() {
             return Err(LabProblem::OutOfOrder);
         }
-        let name: Rc<str> = excerpt(method, MAX_SHOWN_CHARS).into();
+        let name: Arc<str> = excerpt(method, MAX_SHOWN_CHARS).into();
         let kind = kind_of_method(method).ok_or_else(|| LabProblem::UnknownCall { name: name.to_string() })?;
         let to = self.server(line.text("to")?)?;
         let arguments = self.shapes.arguments(kind).read(line.get("args", Some)?);

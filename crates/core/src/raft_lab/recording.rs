@@ -4,7 +4,7 @@
 
 use std::fmt;
 use std::ops::Range;
-use std::rc::Rc;
+use std::sync::Arc;
 
 use crate::model::{ProcessId, Time};
 
@@ -87,7 +87,7 @@ pub enum StepKind {
     /// The server hands a command to the tester. The index is the tester's, which may skip a solution's no-op entries.
     Apply {
         index: i64,
-        command: Rc<str>,
+        command: Arc<str>,
     },
 }
 
@@ -127,7 +127,7 @@ impl CallKind {
 pub struct Call {
     pub kind: CallKind,
     /// The name of the method in the solution.
-    pub name: Rc<str>,
+    pub name: Arc<str>,
     pub from: ProcessId,
     pub to: ProcessId,
     /// The line that sends it.
@@ -160,14 +160,14 @@ pub struct Reply {
 }
 
 /// A field's name, and its value as JSON.
-pub type Field = (Rc<str>, Rc<str>);
+pub type Field = (Arc<str>, Arc<str>);
 
 /// An entry that a call carries.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Entry {
     pub term: i64,
     /// As JSON. `None` if no field of the solution's entries looks like a command.
-    pub command: Option<Rc<str>>,
+    pub command: Option<Arc<str>>,
 }
 
 /// The entries of one call. A short list is stored here, and a long one refers to the recording's rows.

@@ -29,6 +29,10 @@ pub fn infer_messages(builder: &mut RunBuilder) {
         builder.run.events.iter().map(|event| clock_entries(event.details.as_deref())).collect();
     let mut remarks = Vec::new();
     for (event_index, event) in (0u32..).zip(&builder.run.events) {
+        // A line without a clock, such as a final error, claims nothing.
+        if clocks[event_index as usize].is_empty() {
+            continue;
+        }
         let value = entry(&clocks[event_index as usize], event.process.0).unwrap_or(0);
         let lane = &mut lanes[event.process.index()];
         if let Some((last_event_up_to, _)) = lane.last().filter(|(last_event_up_to, _)| *last_event_up_to >= value) {

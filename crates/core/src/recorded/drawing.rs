@@ -10,7 +10,9 @@ use crate::history;
 /// Error message for a text in no known format. It lists the formats that can be read.
 pub const UNKNOWN_FORMAT_ERROR: &str = "no run found; Orrery can read its own files, text diagrams, Mermaid and \
                                         PlantUML sequence diagrams, OpenTelemetry, Jaeger, and Zipkin traces, JSON \
-                                        lines, logs with vector clocks, and Maelstrom journals";
+                                        lines, logs with vector clocks, and Maelstrom journals; to open another log, \
+                                        start each line with a time and a server such as S0, or convert it to JSON \
+                                        lines with the fields “process” and “event”";
 
 /// Reads a text as a drawing, if it is one.
 pub fn read_drawing(text: &str) -> Result<RecordedRun, RecordedError> {

@@ -68,8 +68,13 @@ pub enum Edit {
 
 /// Returns the source text of the drawing after an edit, or an error message if the edit is invalid.
 pub fn apply_edit(run: &RecordedRun, edit: &Edit) -> Result<String, String> {
-    let mut builder =
-        RunBuilder::from_run(RecordedRun { remarks: Vec::new(), text: None, others: Vec::new(), ..run.clone() });
+    let mut builder = RunBuilder::from_run(RecordedRun {
+        remarks: Vec::new(),
+        text: None,
+        others: Vec::new(),
+        lab: None,
+        ..run.clone()
+    });
     name_events(&mut builder, run);
     let title = builder.run.title.clone();
     apply(&mut builder, run, edit)?;

@@ -7,10 +7,11 @@ use super::sequence::Dialect;
 use super::syntax::{SyntaxError, is_one_broken_object};
 use super::{
     MAX_RECORD_BYTES, RecordedError, RecordedForm, RecordedRun, Remark, Source, UNKNOWN_FORMAT_ERROR, drawing,
-    embedded_source, journal, lines, logs, read_text, sequence, spans, unreadable,
+    embedded_source, journal, lab, lines, logs, plain_log, read_text, sequence, spans, unreadable,
 };
 use crate::history;
 use crate::model::strip_bom;
+use crate::raft_lab::is_lab_recording;
 
 /// File that remembers its form, because recognising a form takes several passes over the text.
 pub struct RecordInput<'a> {
@@ -112,6 +113,7 @@ fn read_as_form(
             None => Err(RecordedError::Form("Orrery can only read TikZ from its own unedited exports".to_owned())),
         },
         RecordedForm::Log => return logs::read_log(sources),
+        RecordedForm::Lines if sources.iter().any(|source| is_lab_recording(source.text)) => lab::read_lab(sources),
         RecordedForm::Lines => lines::read_json_lines(sources, choices),
         RecordedForm::Text => read_unrecognized(first.text),
     }?;
@@ -122,6 +124,10 @@ fn read_as_form(
 fn read_unrecognized(text: &str) -> Result<RecordedRun, RecordedError> {
     if let Some(reason) = unreadable::explain_state_trace(text) {
         return Err(RecordedError::Form(reason.to_owned()));
+    }
+    // A log's lines often have arrows, as in `001200 S0 -> S1 asks`, so they would pass for a drawing.
+    if let Some(log) = plain_log::read_plain_log(text) {
+        return log;
     }
     drawing::read_drawing(text).map_err(|error| match &error {
         RecordedError::Form(reason) if reason != UNKNOWN_FORMAT_ERROR => error,

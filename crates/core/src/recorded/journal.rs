@@ -72,13 +72,13 @@ pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
         _ => i64::MAX,
     };
     all_entries.sort_by_key(id);
-    // Sort the processes naturally, n2 before n10, and not by their first appearance.
+    // Sort the processes naturally, n2 before n10, with the clients (c1, c2, …) after the nodes and the services.
     let messages = all_entries.iter().filter_map(|entry| entry.get("message"));
     let names = messages.flat_map(|message| [message.get("src"), message.get("dest")]).flatten().map(scalar_text);
     let sort_key = |name: String| {
         let prefix = name.trim_end_matches(|letter: char| letter.is_ascii_digit()).to_owned();
         let number = name[prefix.len()..].parse::<u64>().unwrap_or(0);
-        (prefix, number, name)
+        (prefix == "c", prefix, number, name)
     };
     for (.., name) in names.map(sort_key).collect::<BTreeSet<_>>() {
         builder.intern_process(&name);

@@ -7,12 +7,14 @@ use serde_json::Value;
 use super::advice::{check_process_field, likely_clock_field, refuse_whole_document, skip_non_events};
 use super::builder::{RecordedError, RunBuilder};
 use super::clocks::infer_messages;
+use super::dialects;
 use super::fields::{Field, FieldChoices, FieldNames, describe_fields, how_to_name, sampled_prefix};
 use super::header::HeaderAnnotations;
 use super::members::JsonObject;
 use super::names::{EventLine, Logger, name_processes};
 use super::naming::{LineSample, Naming, synonyms};
 use super::objects::JsonObjects;
+use super::pairing::{add_paired_messages, message_ends};
 use super::paths::value_at;
 use super::printed::{is_orrery_run_output, read_run_output};
 use super::run::{EventDetails, MAX_PROCESSES, Note, RecordedEvent, RecordedMessage, RecordedRun, Span, StatedClock};
@@ -29,8 +31,9 @@ pub fn is_json_lines(text: &str, choices: &FieldChoices) -> bool {
         let mut names = choices.get(field).into_iter().chain([field.documented_name()]).chain(guessed);
         names.any(|name| value_at(object, name).is_some())
     };
-    let is_event =
-        |object: &JsonObject<'_, Value>| has_field(object, Field::Event) || has_field(object, Field::Process);
+    let is_event = |object: &JsonObject<'_, Value>| {
+        has_field(object, Field::Event) || has_field(object, Field::Process) || dialects::is_p_line(object)
+    };
     let mut objects = JsonObjects::new(sampled_prefix(text));
     let Some((_, first)) = objects.next() else { return false };
     // A Jepsen history of client operations is not a log of events.
@@ -67,6 +70,7 @@ pub fn read_json_lines(sources: &[Source<'_>], choices: &FieldChoices) -> Result
     }
     let mut builder = RunBuilder::default();
     let ParsedFiles { mut lines, loggers, annotations } = parse_files(sources, &mut builder)?;
+    dialects::translate(&mut lines, choices, &mut builder);
     let mut samples: Vec<LineSample<'_>> =
         loggers.iter().map(|logger| LineSample { objects: Vec::new(), has_header: logger.has_header }).collect();
     lines.iter().for_each(|line| samples[line.logger].objects.push(&line.fields));
@@ -85,6 +89,13 @@ pub fn read_json_lines(sources: &[Source<'_>], choices: &FieldChoices) -> Result
     let clock_field = if choices.is_exact { None } else { likely_clock_field(&lines) };
     read_times(&mut lines, &namings, &mut builder);
     merge_files_by_time(&mut lines, &loggers)?;
+
+    // Orrery's own lines say everything about their messages, so only other logs are searched for endpoints.
+    let is_foreign = !choices.is_exact && !loggers.iter().any(|logger| logger.has_header);
+    let has_id = |line: &EventLine<'_>| {
+        [Field::Sends, Field::Receives].iter().any(|field| namings[line.logger].find(*field, &line.fields).is_some())
+    };
+    let ends = if is_foreign && !lines.iter().any(has_id) { message_ends(&lines) } else { Vec::new() };
     let mut matcher = IdMatcher::default();
     for line in lines {
         let naming = &namings[line.logger];
@@ -98,7 +109,13 @@ pub fn read_json_lines(sources: &[Source<'_>], choices: &FieldChoices) -> Result
     if !has_message_ids && has_clocks {
         infer_messages(&mut builder);
     }
-    if !choices.is_exact && !loggers.iter().any(|logger| logger.has_header) {
+    let is_paired = !has_message_ids && !has_clocks && add_paired_messages(&ends, &mut builder);
+    if is_paired && sources.len() == 1 && is_in_causal_order(&builder.run) {
+        builder.keep_written_order();
+    }
+
+    // Say how to get the lanes or the arrows that are missing.
+    if is_foreign && !is_paired {
         let missing = match builder.run.processes.len() {
             1 if !names_any_process => Some(format!(
                 "No field identifies the process, so all events are in one lane. If the log has several processes, {}.",
@@ -111,7 +128,8 @@ pub fn read_json_lines(sources: &[Source<'_>], choices: &FieldChoices) -> Result
                     how_to_name(&[Field::Clock]).replace("NAME", &path)
                 ),
                 None => format!(
-                    "No field identifies messages, so no arrows are drawn. If the log has message IDs, {}.",
+                    "No field identifies messages, so no arrows are drawn. If the log has message IDs, {}. Otherwise, \
+                     log each message's “from” and “to”.",
                     how_to_name(&[Field::Sends, Field::Receives])
                 ),
             }),
@@ -123,6 +141,12 @@ pub fn read_json_lines(sources: &[Source<'_>], choices: &FieldChoices) -> Result
     }
     annotations.add_to(&mut builder);
     builder.build()
+}
+
+/// Whether the lines have no times to order them, and each message is sent on an earlier line than it is received.
+fn is_in_causal_order(run: &RecordedRun) -> bool {
+    let is_forward = |message: &RecordedMessage| message.received.iter().all(|event| message.sent < Some(*event));
+    run.events.iter().all(|event| event.time.is_none()) && run.messages.iter().all(is_forward)
 }
 
 /// The event lines of all files, who wrote them, and what the header holds.

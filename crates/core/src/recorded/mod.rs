@@ -14,23 +14,28 @@ mod builder;
 mod clocks;
 mod embedded_source;
 mod consoles;
+mod dialects;
 mod downtime;
 mod drawing;
 mod edit;
 pub(crate) mod fields;
 mod fressian;
+mod gzip;
 mod header;
 pub(crate) mod input;
 mod jaeger;
 mod javascript;
 mod journal;
+pub(crate) mod lab;
 mod lines;
 mod members;
 mod logs;
 mod names;
 mod naming;
 mod objects;
+mod pairing;
 mod paths;
+mod plain_log;
 mod prefix;
 mod printed;
 pub(crate) mod remarks;
@@ -83,8 +88,10 @@ pub use write_sequence::write_sequence;
 pub use write_text::{write_short_text, write_text};
 pub use write_tikz::write_tikz;
 
-/// Decodes a file to text: detects its encoding, strips ANSI codes, and converts a Fressian journal to JSON lines.
+/// Decodes a file to text: unpacks gzip, detects its encoding, strips ANSI codes, and converts a Fressian journal to JSON
+/// lines.
 pub fn file_text(bytes: Vec<u8>) -> Result<String, NotText> {
+    let bytes = if gzip::is_gzip(&bytes) { gzip::unpack(&bytes).ok_or(NotText { line: 0 })? } else { bytes };
     if let Some(journal) = fressian::journal_text(&bytes) {
         return Ok(journal);
     }

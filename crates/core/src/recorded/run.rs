@@ -3,6 +3,7 @@
 use std::fmt;
 use std::sync::Arc;
 
+use super::lab::LabRun;
 use crate::model::{ProcessId, Time};
 
 /// Greatest number of events.
@@ -30,6 +31,8 @@ pub struct RecordedRun {
     pub others: Vec<Arc<RecordedRun>>,
     /// Whether every event has a time.
     pub timed: bool,
+    /// The recording of a Raft lab that the run was made from.
+    pub(super) lab: Option<Arc<LabRun>>,
     /// Events of each process, in order.
     pub(super) lanes: Vec<Vec<u32>>,
     /// Virtual time of each event.

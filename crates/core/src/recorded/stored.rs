@@ -10,10 +10,11 @@ use serde_json::Value;
 
 use super::builder::RecordedError;
 use super::fields::FieldNames;
+use super::lab::read_kept_text;
 use super::lines::read_lines;
 use super::run::RecordedRun;
 use super::source::Source;
-use super::text::read_text;
+use super::text::MAX_DRAWING_BYTES;
 use super::write_lines::write_lines;
 use super::write_text::write_short_text;
 
@@ -24,7 +25,15 @@ pub struct RunWriters {
     pub short_text: fn(&RecordedRun) -> Option<String>,
 }
 
-const ALL_WRITERS: RunWriters = RunWriters { lines: write_lines, short_text: write_short_text };
+const ALL_WRITERS: RunWriters = RunWriters { lines: write_lines, short_text: text_for_link };
+
+/// The text in which a link keeps a run, unless it's too long. As a drawing, a lab's run would lose its findings.
+fn text_for_link(run: &RecordedRun) -> Option<String> {
+    match &run.lab {
+        Some(lab) => (lab.text.len() <= MAX_DRAWING_BYTES).then(|| lab.text.clone()),
+        None => write_short_text(run),
+    }
+}
 
 thread_local! {
     /// A link to an algorithm has no recorded run, so the published page downloads this code after its first picture.
@@ -50,7 +59,7 @@ impl PartialEq for Recorded {
     }
 }
 
-/// `{"text": "A -> B"}`, or `{"lines": [{"process": "A", …}, …]}`.
+/// `{"text": "A -> B"}`, or `{"lines": [{"process": "A", …}, …]}`. A lab's recording is kept as text too.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 enum StoredRun {
@@ -64,7 +73,7 @@ impl Serialize for Recorded {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let not_loaded = || S::Error::custom("a recorded run can't be saved until the page has loaded");
         let write_lines = run_writers().ok_or_else(not_loaded)?.lines;
-        let stored = match &self.0.text {
+        let stored = match self.0.text.as_ref().or(self.0.lab.as_ref().map(|lab| &lab.text)) {
             Some(text) => StoredRun::Text(text.clone()),
             None if self.0.others.is_empty() => StoredRun::Lines(write_lines(&self.0)),
             None => {
@@ -79,7 +88,7 @@ impl Serialize for Recorded {
 impl<'de> Deserialize<'de> for Recorded {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Recorded, D::Error> {
         let run = match StoredRun::deserialize(deserializer)? {
-            StoredRun::Text(text) => read_text(&text),
+            StoredRun::Text(text) => read_kept_text(&text),
             StoredRun::Lines(lines) => read_values(&lines),
             StoredRun::Executions(executions) => {
                 let runs = executions.iter().map(|lines| read_values(lines)).collect::<Result<Vec<_>, _>>();

@@ -284,6 +284,12 @@ pub trait DynAlgorithm {
     fn narrate(&self, step: &ProcessStep<'_>) -> Option<Narration> {
         self.tell(step).map(|headline| Narration::new(headline, ""))
     }
+    /// The narration of a record's event, if the record's algorithm is known.
+    #[doc(hidden)]
+    fn narrate_recorded(&self, event: u32) -> Option<Narration> {
+        let _ = event;
+        None
+    }
     /// A message's fields as labels and popovers show them.
     fn shown_fields(&self, message: &dyn DynValue) -> Vec<(&'static str, Value)> {
         self.fields(message)

@@ -56,6 +56,7 @@ pub(crate) mod program_risks;
 mod property;
 pub(crate) mod property_subject;
 pub mod recorded;
+pub(crate) mod recorded_as;
 mod redo;
 pub(crate) mod referee;
 pub(crate) mod relevance;

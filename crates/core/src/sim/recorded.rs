@@ -20,10 +20,11 @@ use super::facts::AlgorithmFacts;
 use super::parts::HandlerEnv;
 use super::plan::{Plan, ScriptEntry};
 use super::property::{DynGlobalState, FirstViolation, PropertyInfo, PropertyKind, Violation};
+use super::recorded_as::KnownAlgorithm;
 use crate::faults::{Fault, When};
 use crate::model::{
-    Badge, Card, FailureModel, LinkGuarantee, MessageFamily, MessageKind, ProcessId, ProcessRange, Role, RoleStyle,
-    Synchrony, Time, Value, Variable, digest_of, interned,
+    Badge, Card, FailureModel, LinkGuarantee, MessageFamily, MessageKind, ProcessId, ProcessRange, ReplyVerdict, Role,
+    RoleStyle, Synchrony, Time, Value, Variable, digest_of, interned,
 };
 use crate::recorded::{MAX_PROCESSES, Recorded, RecordedEvent, RecordedRun};
 
@@ -90,6 +91,10 @@ impl Plan {
 /// Algorithm whose processes follow the record in this plan.
 pub fn algorithm(plan: &Plan) -> Rc<dyn DynAlgorithm> {
     let run = plan.recorded.as_ref().map_or_else(Arc::default, |recorded| recorded.0.clone());
+    replay(run, None)
+}
+
+pub(super) fn replay(run: Arc<RecordedRun>, known: Option<KnownAlgorithm>) -> Rc<dyn DynAlgorithm> {
     let mut remarks: BTreeMap<u32, Vec<u32>> = BTreeMap::new();
     // A line with a mistake was skipped, so its remark has no event to be shown at.
     let event_remarks = (0..).zip(&run.remarks).filter(|(_, remark)| !remark.is_mistake);
@@ -102,18 +107,17 @@ pub fn algorithm(plan: &Plan) -> Rc<dyn DynAlgorithm> {
     let states = states_after_events(&run);
     let mut kind_of = Vec::new();
     let record = RunWithFacts::new(run, |run| {
-        let (kinds, message_kinds) = collect_kinds(run);
-        kind_of = message_kinds;
+        let facts = if let Some(known) = known {
+            kind_of = known.messages;
+            known.facts
+        } else {
+            let (kinds, message_kinds) = collect_kinds(run);
+            kind_of = message_kinds.into_iter().map(|kind| (kind, None)).collect();
+            AlgorithmFacts { card: CARD, kinds, properties: PROPERTIES.to_vec(), ..AlgorithmFacts::NONE }
+        };
         // No process draws a number.
         let hints = Hints { random_reaches_state: false, ..Hints::DEFAULT };
-        AlgorithmFacts {
-            card: CARD,
-            kinds,
-            properties: PROPERTIES.to_vec(),
-            hints,
-            recorded: Some(run),
-            ..AlgorithmFacts::NONE
-        }
+        AlgorithmFacts { hints, recorded: Some(run), ..facts }
     });
     Rc::new(Replay { run_with_facts: record, message_kinds: kind_of, remarks_by_event: remarks, states })
 }
@@ -193,8 +197,8 @@ self_cell! {
 /// Processes of one recorded run.
 struct Replay {
     run_with_facts: RunWithFacts,
-    /// Kind of each message.
-    message_kinds: Vec<u16>,
+    /// The kind and the verdict of each message.
+    message_kinds: Vec<(u16, Option<ReplyVerdict>)>,
     /// Indices of the record's remarks (inconsistencies found in it), by event.
     remarks_by_event: BTreeMap<u32, Vec<u32>>,
     states: Vec<RecordedState>,
@@ -202,16 +206,30 @@ struct Replay {
 
 /// State of a process.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct ReplayState {
-    process: ProcessId,
+pub(super) struct ReplayState {
+    pub process: ProcessId,
     /// Number of its events that have happened.
     events_done: u32,
     /// Messages that have arrived, and belong to an event that is still to come.
     arrived: Vec<u32>,
     /// Recorded event that the last handler performed, if any.
-    performed_event: Option<u32>,
+    pub performed_event: Option<u32>,
+    /// Whether it has recovered from a crash since its last event.
+    pub has_restarted: bool,
     /// Digest of the texts and logged states of its events so far.
     events_digest: u64,
+}
+
+impl ReplayState {
+    fn new(process: ProcessId) -> ReplayState {
+        let arrived = Vec::new();
+        ReplayState { process, events_done: 0, arrived, performed_event: None, has_restarted: false, events_digest: 0 }
+    }
+
+    /// The last of its events that has happened.
+    pub fn last_event(&self, run: &RecordedRun) -> Option<u32> {
+        run.lane(self.process).get(self.events_done.checked_sub(1)? as usize).copied()
+    }
 }
 
 /// Hashes the contents of events, not their numbers, so that different records can be compared.
@@ -223,7 +241,7 @@ impl Hash for ReplayState {
 
 /// Message in flight: its index in the record, and the digest of its text.
 #[derive(Clone, PartialEq, Eq)]
-struct MessageInTransit(u32, u64);
+pub(super) struct MessageInTransit(pub u32, u64);
 
 impl Hash for MessageInTransit {
     fn hash<H: Hasher>(&self, state: &mut H) {
@@ -242,8 +260,7 @@ impl Replay {
 
     /// Recorded state after the last event that has happened.
     fn recorded_state(&self, state: &ReplayState) -> RecordedState {
-        let last = state.events_done.checked_sub(1).and_then(|last| self.run().lane(state.process).get(last as usize));
-        last.and_then(|event| self.states.get(*event as usize)).copied().unwrap_or_default()
+        state.last_event(self.run()).and_then(|event| self.states.get(event as usize)).copied().unwrap_or_default()
     }
 
     /// Messages that must have arrived before an event can happen.
@@ -273,6 +290,7 @@ impl Replay {
             }
         }
         (state.events_done, state.performed_event) = (state.events_done + 1, Some(event));
+        state.has_restarted = false;
         effects.event = Some(event);
         let Some(recorded) = self.run().event(event) else { return };
         let details = recorded.details.as_ref().and_then(|details| details.state.as_ref());
@@ -284,12 +302,12 @@ impl Replay {
             // A message to the sender itself only has to travel if an event waits for it.
             let is_awaited = row.is_some_and(|message| !message.received.is_empty());
             if let Some(to) = to.filter(|to| *to != env.me || is_awaited) {
-                let kind = self.message_kinds.get(message as usize).copied().unwrap_or(0);
+                let (kind, sign) = self.message_kinds.get(message as usize).copied().unwrap_or((0, None));
                 effects.push(Effect::Send {
                     to,
                     message: Rc::new(MessageInTransit(message, text_digest)),
                     kind,
-                    sign: None,
+                    sign,
                     line: 0,
                 });
             }
@@ -321,13 +339,7 @@ impl DynAlgorithm for Replay {
     }
 
     fn start(&self, env: &HandlerEnv, effects: &mut HandlerEffects) -> Rc<dyn DynValue> {
-        let state = ReplayState {
-            process: env.me,
-            events_done: 0,
-            arrived: Vec::new(),
-            performed_event: None,
-            events_digest: 0,
-        };
+        let state = ReplayState::new(env.me);
         self.schedule_next_event(&state, env, effects);
         Rc::new(state)
     }
@@ -335,8 +347,7 @@ impl DynAlgorithm for Replay {
     fn recover(&self, _: Option<&dyn DynValue>, env: &HandlerEnv, effects: &mut HandlerEffects) -> Rc<dyn DynValue> {
         let events_done =
             self.run().lane(env.me).partition_point(|event| self.run().event_time(*event) < env.now) as u32;
-        let state =
-            ReplayState { process: env.me, events_done, arrived: Vec::new(), performed_event: None, events_digest: 0 };
+        let state = ReplayState { events_done, has_restarted: true, ..ReplayState::new(env.me) };
         self.schedule_next_event(&state, env, effects);
         Rc::new(state)
     }

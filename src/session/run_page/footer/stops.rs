@@ -1,12 +1,13 @@
 //! The stops on the timeline of a run: its start, its key steps, and its end. *Play* pauses at each of them.
 
+use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
 use orrery_scene::internal::{KeyStep, key_steps};
 
 use crate::explore::{self, Story};
 use crate::model::{IndicationKind, RoleStyle};
-use crate::session::lookup::first_interesting_event;
+use crate::session::lookup::{alarm_steps, first_interesting_event, lab_run, step_of_line};
 use crate::session::run::sharing::follows_plan;
 use crate::session::run::stage::Stage;
 use crate::session::run_page::footer::ending::ending_of;
@@ -47,6 +48,7 @@ impl Shown {
         let recording = self.recording();
         match shown_story(self) {
             Some(story) => story.ends_at.min(recording.last()),
+            None if lab_run(recording).is_some() => recording.last(),
             None => recording.interesting().last().copied().unwrap_or_else(|| recording.last()),
         }
     }
@@ -72,7 +74,7 @@ pub(in crate::session) fn timeline(shown: &Shown) -> Vec<KeyStep> {
     if start > 0 {
         stops.insert(0, stop(0, "Setup"));
     }
-    stops.extend(key_steps(shown.recording(), &outline(shown), (start, end)));
+    stops.extend(lab_stops(shown).unwrap_or_else(|| key_steps(shown.recording(), &outline(shown), (start, end))));
     if let Some(turn) = shown.incident().and_then(|incident| incident.turning_point()).filter(|turn| *turn <= end) {
         stops.retain(|other| other.event != turn && other.event != end);
         let is_wrong_step = shown.incident().is_some_and(|incident| incident.wrong_step.is_some());
@@ -83,6 +85,22 @@ pub(in crate::session) fn timeline(shown: &Shown) -> Vec<KeyStep> {
         stops.push(stop(end, "End"));
     }
     stops
+}
+
+/// A lab's recording has thousands of steps, so it stops only at those of its findings, if it has any.
+fn lab_stops(shown: &Shown) -> Option<Vec<KeyStep>> {
+    let recording = shown.recording();
+    let lab = lab_run(recording).filter(|_| shown.lens.viewpoint().is_none() && last_change(shown).is_none())?;
+    let proof = alarm_steps(recording, lab);
+    let mut labels = BTreeMap::new();
+    for step in lab.findings.symptoms.iter().filter_map(|symptom| step_of_line(recording, lab, symptom.line)) {
+        labels.insert(step, "Symptom".to_owned());
+    }
+    for (number, step) in (1..).zip(&proof) {
+        labels
+            .insert(*step, if number == proof.len() { "Broken rule".to_owned() } else { format!("Evidence {number}") });
+    }
+    (!labels.is_empty()).then(|| labels.into_iter().map(|(event, label)| KeyStep { event, label }).collect())
 }
 
 /// The steps of the timeline's stops.

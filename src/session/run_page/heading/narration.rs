@@ -10,6 +10,7 @@ use crate::model::{ProcessId, RoleStyle};
 use crate::question::QuestionRef;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::words::short;
+use crate::session::lookup::lab_run;
 use crate::session::message::{
     PlaybackMessage, QuestionMessage, RunMessage, SessionMessage, SetupMessage, TooLateMessage,
 };
@@ -228,6 +229,10 @@ pub(crate) fn suggestions(shown: &Shown) -> Vec<SuggestionView> {
     }
     if shown.recording().plan().program.is_some() {
         return suggest_request(shown).into_iter().collect();
+    }
+    // A lab's recording is there to be read. Nobody knows what its servers would do after another fault.
+    if lab_run(shown.recording()).is_some() {
+        return Vec::new();
     }
     if is_violated_at(shown, event) {
         return suggest_restoring_rule(shown)

@@ -3,12 +3,14 @@
 use orrery_scene::internal::property_label;
 use yew::prelude::*;
 
+use super::lab_findings::findings;
 use super::settings::unmet_assumptions;
 use super::{event_list, result_row};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Hue;
 use crate::scene::words::sentence::capital;
 use crate::session::analysis::explanation::explanation;
+use crate::session::analysis::lab_findings::findings_view;
 use crate::session::run_page::picture::lens::is_hidden_by_lens;
 use crate::session::{
     CausalityMessage, CheckMessage, ExplanationView, HistoryMessage, Input, Panel, PanelMessage, PlaybackMessage,
@@ -23,6 +25,9 @@ pub fn check(session: &Session, dispatch: &Callback<Input>) -> Html {
     let shown = session.visible();
     if let Some(process) = shown.lens.process {
         return html! { <p>{ format!("{process} can't tell on its own whether the properties hold.") }</p> };
+    }
+    if let Some(view) = findings_view(shown.recording()) {
+        return findings(shown, &view, dispatch);
     }
     let (algorithm, properties) = (shown.recording().algorithm(), shown.property_views());
     let start = |panel: Panel, message: SessionMessage| {

@@ -7,6 +7,7 @@ pub mod code;
 mod compare;
 mod fault_picker;
 mod forks;
+mod lab_findings;
 mod next_up;
 mod schedule;
 pub mod settings;

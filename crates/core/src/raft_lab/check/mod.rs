@@ -24,7 +24,7 @@ mod committing;
 mod electing;
 mod following;
 mod leading;
-mod tree;
+pub(super) mod tree;
 
 use std::collections::BTreeMap;
 

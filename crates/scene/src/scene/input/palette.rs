@@ -66,7 +66,7 @@ impl KindStyle {
             kinds.iter_mut().for_each(|style| style.is_background |= style.is_heartbeat);
         }
         // Each text of a record is a kind. A color that stood for several unrelated texts would only mislead.
-        if algorithm.recorded().is_some() && kinds.len() > colors().count() {
+        if algorithm.is_plain_record() && kinds.len() > colors().count() {
             kinds.iter_mut().for_each(|style| style.color = Some(Color::Hue(Hue::Blue)));
         }
         kinds
@@ -202,7 +202,7 @@ impl<'a> Palette<'a> {
 
     /// Which outline Network gives to a message's capsule.
     pub(crate) fn shape(&self, row: &MessageRow) -> usize {
-        let style = self.style(row).filter(|it| !it.is_heartbeat && self.recording.algorithm().recorded().is_none());
+        let style = self.style(row).filter(|it| !it.is_heartbeat && !self.recording.algorithm().is_plain_record());
         style.and_then(|style| style.shape.or(self.kinds[style.colored_like].shape)).unwrap_or(0)
     }
 

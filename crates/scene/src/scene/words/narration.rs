@@ -60,6 +60,9 @@ fn narrate_row(
     replayed: &ReplayedEvent,
     is_move: bool,
 ) -> ChosenNarration {
+    if let Some(narration) = recorded::own_narration(recording, row) {
+        return ChosenNarration { narration, has_generic_headline: false };
+    }
     if recorded::event(recording, row).is_some() {
         return ChosenNarration { narration: logged_event(recording, event, row), has_generic_headline: false };
     }

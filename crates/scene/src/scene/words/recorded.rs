@@ -2,7 +2,7 @@
 
 use crate::model::ProcessId;
 use crate::recorded::{RecordedEvent, RecordedMessage, RecordedRun};
-use crate::sim::{EventKind, EventRow, flags};
+use crate::sim::{EventKind, EventRow, Narration, flags};
 use crate::trace::Recording;
 
 #[doc(hidden)]
@@ -14,6 +14,9 @@ const MAX_LABEL_CHARS: usize = 26;
 /// Event as a sentence without its full stop; `None` if it is no event of a record.
 pub fn event(recording: &Recording, row: &EventRow) -> Option<String> {
     let run = recorded_run(recording, row)?;
+    if let Some(narration) = own_narration(recording, row) {
+        return Some(narration.headline.trim_end_matches('.').to_owned());
+    }
     let who = run.name_of(row.process);
     if row.has(flags::JOINED) {
         let from = run.name_of(row.peer);
@@ -32,6 +35,12 @@ pub fn event(recording: &Recording, row: &EventRow) -> Option<String> {
         (false, true) => format!("{who} {clause}{name}"),
         (false, false) => format!("{who} {clause}{name}: {text}"),
     })
+}
+
+/// What the record's algorithm says about an event, if that algorithm is known.
+pub(super) fn own_narration(recording: &Recording, row: &EventRow) -> Option<Narration> {
+    recorded_run(recording, row).filter(|_| !row.has(flags::JOINED))?;
+    recording.algorithm().narrate_recorded(row.timer)
 }
 
 /// What an event receives and sends; empty if that is nothing.

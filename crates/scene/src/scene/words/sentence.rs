@@ -29,7 +29,7 @@ pub fn event(recording: &Recording, number: u32) -> String {
 pub(super) fn event_with_details(recording: &Recording, number: u32, details: &EventDetails<'_>) -> String {
     let Some(row) = recording.row(number) else { return String::new() };
     if let Some(mut sentence) = recorded::event(recording, row) {
-        if row.has(flags::VIOLATION) {
+        if row.has(flags::VIOLATION) && recording.algorithm().is_plain_record() {
             sentence.push_str("; the log contradicts itself here");
         }
         return with_full_stop(sentence);

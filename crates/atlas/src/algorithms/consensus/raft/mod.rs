@@ -25,6 +25,7 @@ mod mistakes;
 mod properties;
 mod reads;
 mod reason;
+pub(crate) mod recorded;
 mod replication;
 mod snapshots;
 mod view;

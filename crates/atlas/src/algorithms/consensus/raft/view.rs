@@ -156,9 +156,14 @@ pub(super) const VIEW: ViewSpec = ViewSpec::new()
         ScenarioView::of(&["figure-8", "figure-8-counting"]).starts_at(48),
     ]);
 
+/// The first entry that a row shows of a log with this last index.
+pub(super) fn first_shown_index(last_index: u32) -> u32 {
+    (last_index / LOG_BLOCK).saturating_sub(1) * LOG_BLOCK + 1
+}
+
 pub(super) fn state_row(server: &Raft, env: &LocalEnv, options: &Options) -> StateRow {
     let (last_index, snapshot_index) = (server.log.last_index(), *server.snapshot_index);
-    let first = snapshot_index.max((last_index / LOG_BLOCK).saturating_sub(1) * LOG_BLOCK) + 1;
+    let first = first_shown_index(last_index).max(snapshot_index + 1);
     let entry = |entry: LogEntry| {
         CellItem::new(Command::decode(entry).short_text()).note(format!("term {}", entry.term)).tint(entry.term)
     };

@@ -59,7 +59,7 @@ fn fade_crowd(arrows: &mut [Arrow], input: &SceneInput<'_>, options: &RunOptions
     // A figure, a bare diagram, a question, a cut, and a log are about all of their messages.
     let is_about_step =
         options.first_event.is_none() && !options.hides_table && options.question.is_none() && options.cuts.is_empty();
-    if is_about_step && input.recording.algorithm().recorded().is_none() {
+    if is_about_step && !input.recording.algorithm().is_plain_record() {
         focus_on_actor(arrows, input, options, geometry);
     }
     if yields_to_landmarks(arrows, input, options) {
@@ -103,7 +103,7 @@ fn may_omit_details(input: &SceneInput<'_>, options: &RunOptions, geometry: &Geo
     is_at_rest(input, options, geometry)
         && !options.hides_table
         && options.cuts.is_empty()
-        && input.recording.algorithm().recorded().is_none()
+        && !input.recording.algorithm().is_plain_record()
 }
 
 /// Fades the recent messages between other processes, and keeps the replies that the acting process is counting.

@@ -210,7 +210,7 @@ impl<'a> Labeler<'a> {
             Some(_) => (Relevance::Old, usize::MAX),
             None if is_magnified => (Relevance::Background, usize::MAX),
             // In a drawing or a log, each message has a text of its own.
-            None if self.input.recording.algorithm().recorded().is_some() => (Relevance::Idle, usize::MAX),
+            None if self.input.recording.algorithm().is_plain_record() => (Relevance::Idle, usize::MAX),
             None if is_quiet => (Relevance::Idle, MAX_NAMES_BESIDE_LANDMARKS),
             None => (Relevance::Idle, MAX_NAMES),
         };

@@ -104,7 +104,7 @@ pub fn known_fields(recording: &Recording, outline: &Outline, serial: u32, event
 
 fn parts_of(recording: &Recording, kind: u16, fields: &[(&'static str, Value)]) -> Vec<LabelPart> {
     // The only field of a recorded message is its text, which its name begins with.
-    if recording.algorithm().recorded().is_some() {
+    if recording.algorithm().is_plain_record() {
         return Vec::new();
     }
     let Some(label) = declared_label(recording, kind).filter(|label| !label.has_default_fields) else {

@@ -111,7 +111,7 @@ pub fn state_table(input: &SceneInput<'_>, outline: &Outline, processes: &[Proce
 /// The columns that the table shows if there is room.
 pub fn wanted_columns(input: &SceneInput<'_>, outline: &Outline) -> Vec<ColumnSamples> {
     let wanted: Vec<ColumnSamples> = outline.samples.wanted().into_iter().cloned().collect();
-    if !wanted.is_empty() || input.recording.algorithm().recorded().is_none() {
+    if !wanted.is_empty() || !input.recording.algorithm().is_plain_record() {
         return wanted;
     }
     let sampled = |name: &'static str, largest: StateCell| {
@@ -293,7 +293,7 @@ impl TableReader<'_> {
     /// The content of a cell that the process's state doesn't have.
     fn derived_cell(&self, process: ProcessId, column: &StateColumn, event: u32) -> StateCell {
         let recording = self.input.recording;
-        if recording.algorithm().recorded().is_none() {
+        if !recording.algorithm().is_plain_record() {
             let finished = self.outline.finished_quorum(event, process, column.name);
             return finished.map(|(_, cell)| cell.clone()).unwrap_or_default();
         }

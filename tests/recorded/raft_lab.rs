@@ -1,0 +1,132 @@
+//! The recordings of a Raft lab, as the command and the session show them. The rules have their own tests in the core.
+
+use std::fs;
+
+use orrery::document::open;
+use orrery::recorded::file_text;
+use orrery::session::{OpenMessage, ReadMessage, RunMessage, Session};
+use orrery::sim::PropertyStatus;
+
+use crate::support::project::top;
+use crate::support::shell::{file, json, orrery};
+
+const TRUNCATED: &str = "lab03.truncate.TestUnreliableAgree3C.1.jsonl.gz";
+
+fn path(name: &str) -> String {
+    top().join("tests/data/raft-lab").join(name).to_str().unwrap().to_owned()
+}
+
+fn text(name: &str) -> String {
+    file_text(fs::read(path(name)).unwrap()).unwrap()
+}
+
+fn dropped(text: String) -> Session {
+    let mut session = Session::landing();
+    session.update(ReadMessage::Files(vec![("test.jsonl".to_owned(), text)]));
+    while session.run.opening.is_some() {
+        session.update(RunMessage::Opening(OpenMessage::Go(0)));
+    }
+    session
+}
+
+/// The exit status, standard output, and standard error of `orrery run --summary`.
+fn summary(path: &str) -> (Option<i32>, String, String) {
+    let output = orrery(&["run", path, "--summary"]);
+    (output.status.code(), String::from_utf8(output.stdout).unwrap(), String::from_utf8(output.stderr).unwrap())
+}
+
+#[test]
+fn every_recording_plays_to_its_end_and_opens_where_its_server_breaks_the_rule() {
+    let table = fs::read_to_string(path("EXPECTED.tsv")).unwrap();
+    for row in table.lines().skip(1) {
+        let [name, rule, server, ..] = row.split('\t').collect::<Vec<_>>()[..] else { panic!("{row}") };
+        let session = dropped(text(name));
+        if rule == "unreadable" {
+            assert!(session.recording().plan().recorded.is_none(), "{name} waits in the preview");
+            continue;
+        }
+        let recording = session.recording();
+        assert_eq!(recording.last(), recording.plan().recorded.as_ref().unwrap().0.steps(), "{name}");
+        match recording.head().property_status(0) {
+            PropertyStatus::Broken { event, violation } => {
+                assert_ne!(rule, "none", "{name}");
+                assert_eq!(session.playback.event, event, "{name}");
+                assert!(violation.sentence.starts_with(server), "{name}: {}", violation.sentence);
+                assert_eq!(session.explained_events().last(), Some(&event), "{name}");
+            }
+            _ => assert_eq!(rule, "none", "{name}"),
+        }
+    }
+}
+
+#[test]
+fn run_names_the_server_the_rule_its_proof_and_a_scenario() {
+    let (status, printed, _) = summary(&path(TRUNCATED));
+    assert_eq!(status, Some(1));
+    for part in ["messages follow Raft: VIOLATED at event", ": S1 ", "rule         truncated: ", "usual cause  "] {
+        assert!(printed.contains(part), "{part}\n{printed}");
+    }
+    assert!(printed.contains("orrery open raft --scenario late-message"), "{printed}");
+
+    let lines = json(&["run", &path(TRUNCATED), "--json", "--states"], 1);
+    let summary = &lines.last().unwrap()["summary"];
+    let steps = summary["lab"]["alarm"]["steps"].as_array().unwrap();
+    assert_eq!(steps.last().unwrap()["line"], 316);
+    assert_eq!(steps.last().unwrap()["event"], summary["violations"][0]["event"]);
+    let evidence = &lines[steps[steps.len() - 2]["event"].as_u64().unwrap() as usize];
+    assert!(evidence["detail"].as_str().unwrap().starts_with("S1 accepts"), "{evidence}");
+    assert_eq!(summary["states"]["S1"]["currentTerm"], "1");
+}
+
+#[test]
+fn silence_is_not_called_a_proof_and_symptoms_are_only_for_a_test_that_may_have_failed() {
+    let slow = text("lab03.slow-heartbeat.TestReElection3A.0.jsonl.gz");
+    let with_result = |name: &str, result: &str| {
+        summary(&file(name, &format!("{slow}{{\"process\":\"Tester\",\"time\":99,\"event\":\"result\",{result}}}\n")))
+    };
+    let (status, passed, _) = with_result("lab-passed.jsonl", r#""passed":true"#);
+    assert_eq!(status, Some(0));
+    assert!(passed.contains("That doesn't prove that the code is correct") && !passed.contains("symptom"), "{passed}");
+    let (_, failed, _) = with_result("lab-failed.jsonl", r#""passed":false,"failure":"expected one leader""#);
+    assert!(failed.contains("The test failed: expected one leader") && failed.contains("symptom"), "{failed}");
+}
+
+#[test]
+fn an_unreadable_solution_gets_the_plain_diagram_and_a_cut_file_opens_as_far_as_it_goes() {
+    let (status, printed, warnings) = summary(&path("lab02.TestBasicAgree3B.0.jsonl.gz"));
+    assert_eq!(status, Some(0));
+    assert!(warnings.contains("no rule of Raft was checked") && warnings.contains("Entries"), "{warnings}");
+    assert!(printed.contains("AppendEntries") && !printed.contains("messages follow Raft"), "{printed}");
+
+    let whole = text(TRUNCATED);
+    let end = whole.match_indices('\n').nth(320).unwrap().0 + 20;
+    let (status, printed, warnings) = summary(&file("lab-cut.jsonl", &whole[..end].replace('\n', "\r\n")));
+    assert_eq!(status, Some(1), "{printed}");
+    assert!(warnings.contains("Line 322: the file ends in the middle of this line"), "{warnings}");
+}
+
+#[test]
+fn a_link_and_a_saved_file_keep_the_findings() {
+    let document = open(&text(TRUNCATED)).unwrap().document;
+    for kept in [document.to_link().unwrap(), document.to_json().unwrap()] {
+        assert_eq!(open(&kept).unwrap().document, document);
+    }
+}
+
+#[test]
+fn render_draws_rafts_own_picture_at_the_broken_rule() {
+    let svg = String::from_utf8(orrery(&["render", &path(TRUNCATED)]).stdout).unwrap();
+    for text in ["as far as the messages show", "known to be committed", "leader", "AppendEntries", "rejects"] {
+        assert!(svg.contains(text), "{text}");
+    }
+}
+
+#[test]
+fn a_test_that_failed_before_its_first_message_says_why() {
+    let text = r#"{"orrery":"events","version":1,"recorder":"labrpc 1","title":"Test"}
+{"process":"S0","time":0.1,"event":"start"}
+{"process":"Tester","time":0.2,"event":"result","passed":false,"failure":"panic: nil map"}
+"#;
+    let refusal = open(text).unwrap_err().to_string();
+    assert!(refusal.contains("before any server did anything; it failed with “panic: nil map”"), "{refusal}");
+}
