@@ -292,7 +292,7 @@ fn ctrl_c_ends_with_a_summary_and_removes_the_temporary_files() {
     let Some(lab) = Lab::new("interrupt") else { return };
     let temporary = std::env::temp_dir().join(format!("orrery-interrupt-{}", std::process::id()));
     fs::create_dir_all(&temporary).unwrap();
-    let mut command = lab.command("--repeat go test -run Election|Ending");
+    let mut command = lab.command("--max-runs 3 go test -run Election|Ending");
     command.env("ENDING", "hang").env("TMPDIR", &temporary).env("GOTMPDIR", &lab.top);
     let mut child = command.process_group(0).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
     while !lab.path("raft/hanging").exists() && child.try_wait().unwrap().is_none() {

@@ -15,7 +15,10 @@ impl Interrupt {
         let flag = Arc::new(AtomicBool::new(false));
         if owns_process() {
             for signal in [SIGINT, SIGTERM] {
-                // If this fails, the signal just ends the process as usual.
+                // A second signal ends the process at once, which may be stuck because nothing reads its output.
+                let _ignored = signal_hook::flag::register_conditional_default(signal, Arc::clone(&flag));
+
+                // If this fails, the first one does.
                 let _ignored = signal_hook::flag::register(signal, Arc::clone(&flag));
             }
         }
