@@ -79,6 +79,18 @@ fn an_alarm_cites_the_steps_that_prove_it() {
 }
 
 #[test]
+fn the_words_claim_no_more_than_the_lines_show() {
+    // The reply that the alarm cites has term 2.
+    let alarm = examined("lab25.TestPersist23C.0.jsonl.gz").1.alarm.unwrap();
+    assert_eq!(alarm.evidence[0].text, "S1 accepts a call of term 10.");
+    assert!(alarm.detail.starts_with("S1 had already accepted a call of term 10 before it restarted"), "{alarm:?}");
+
+    let symptom = &examined("lab04.TestUnreliableChurn2C.0.jsonl.gz").1.symptoms[0];
+    assert!(symptom.text.ends_with("In that time, S0 got enough votes to lead term 1."), "{symptom:?}");
+    assert_eq!(symptom.scenario, None);
+}
+
+#[test]
 fn an_unreadable_solution_is_refused_with_the_field_that_is_missing() {
     let error = |file| LabRecording::read(&recording_text(file)).unwrap_err().to_string();
     assert_eq!(

@@ -116,13 +116,16 @@ fn a_follower_may_report_more_than_the_call_carried() {
 
 #[test]
 fn an_old_entry_may_be_committed_once_every_server_has_it() {
-    let mut script = replicated();
-    script.vote(1, 0, 2, (1, 1), true);
-    script.append(1, 0, append_args(2, (1, 1), &[], 0), true);
-    let announce = |script: &mut Script| script.append(1, 0, append_args(2, (1, 1), &[], 1), true);
+    // S0 never learns that S1 took the entry in term 1.
+    let mut script = Script::led();
+    let unanswered = script.send(0, 1, "AppendEntries", append_args(1, (0, 0), &[(1, 7)], 0));
+    script.begin(unanswered);
+    script.vote(0, 1, 2, (1, 1), true);
+    script.append(0, 1, append_args(2, (1, 1), &[], 0), true);
+    let announce = |script: &mut Script| script.append(0, 1, append_args(2, (1, 1), &[], 1), true);
     assert_eq!(after(script.clone(), announce), "commit-old-term");
-    assert_eq!(after(script.clone(), |script| script.apply(1, 1, 7)), "none", "term 1 reached a majority too");
-    script.append(1, 2, append_args(2, (0, 0), &[(1, 7)], 0), true);
+    assert_eq!(after(script.clone(), |script| script.apply(0, 1, 7)), "none", "term 1 reached a majority too");
+    script.append(0, 2, append_args(2, (0, 0), &[(1, 7)], 0), true);
     assert_eq!(after(script, announce), "none");
 }
 
@@ -217,4 +220,112 @@ fn a_command_that_was_submitted_twice_may_be_applied() {
     let mut script = diverged();
     script.append(1, 2, append_args(2, (2, 1), &[(2, 7)], 1), true);
     assert_eq!(after(script, |script| script.apply(2, 2, 7)), "none");
+}
+
+#[test]
+fn made_up_fields_in_heartbeats_do_not_shift_the_indexes() {
+    // The heartbeat's previous index and commit index, and then the solution's real number for “no entry”.
+    for (index, commit, none) in [(-1, 0, 0), (-1, -1, 0), (0, -1, 0), (0, -1, -1), (0, 0, -1)] {
+        let mut script = Script::new(3);
+        script.vote(0, 1, 1, (none, none), true);
+        script.append(0, 1, append_args(1, (index, index), &[], commit), true);
+        script.append(0, 1, append_args(1, (none, none), &[(1, 7)], none), true);
+        script.append(0, 1, append_args(1, (1, none + 1), &[(1, 8)], none + 1), true);
+        let mut early = script.clone();
+        script.vote(1, 2, 2, (1, none + 2), true);
+        assert_eq!(script.verdict(), "none", "{index}, {commit}, {none}");
+        early.send(0, 1, "AppendEntries", append_args(1, (1, none + 2), &[], 3));
+        assert_eq!(early.verdict(), "commit-no-majority", "{index}, {commit}, {none}");
+    }
+}
+
+#[test]
+fn a_candidate_may_lose_its_term_in_a_crash_until_it_replies_or_leads() {
+    let verdict = |before_crash: fn(&mut Script)| {
+        after(Script::led(), |script| {
+            script.send(1, 2, "RequestVote", vote_args(2, (0, 0)));
+            before_crash(script);
+            script.restart(1);
+            script.append(0, 1, append_args(1, (0, 0), &[], 0), true);
+        })
+    };
+    assert_eq!(verdict(|_| {}), "none");
+    assert_eq!(verdict(|script| script.vote(2, 1, 2, (0, 0), false)), "forgot-term");
+    let lead = |script: &mut Script| {
+        script.vote(1, 2, 2, (0, 0), true);
+        script.send(1, 2, "AppendEntries", append_args(2, (0, 0), &[], 0));
+    };
+    assert_eq!(verdict(lead), "forgot-term");
+}
+
+#[test]
+fn a_number_that_may_mark_a_pre_vote_stops_the_rules() {
+    let verdict = |field: &str, values: [i64; 2], leads: bool| {
+        after(Script::new(3), |script| {
+            for (candidate, value) in (0..).zip(values) {
+                let mut args = vote_args(1, (0, 0));
+                args[field] = json!(value);
+                script.call(candidate, 2, "RequestVote", args, json!({"Term": 1, "VoteGranted": true}));
+            }
+            if leads {
+                script.send(1, 2, "AppendEntries", append_args(1, (0, 0), &[], 0));
+            }
+        })
+    };
+    assert_eq!(verdict("VoteType", [0, 1], true), "unknown-flag");
+    assert_eq!(verdict("Kind", [0, 0], false), "unknown-flag", "both may be pre-votes");
+    assert_eq!(verdict("Kind", [0, 0], true), "two-votes");
+    assert_eq!(verdict("CandidateId", [0, 1], true), "two-votes");
+}
+
+#[test]
+fn an_outdated_call_may_be_rejected() {
+    let verdict = |entries: &[(i64, i64)]| {
+        after(replicated(), |script| {
+            script.append(0, 1, append_args(1, (1, 1), &[(1, 8), (1, 9)], 0), true);
+            script.append(0, 1, append_args(1, (1, 1), entries, 0), false);
+        })
+    };
+    assert_eq!([verdict(&[(1, 8)]), verdict(&[(1, 8), (1, 9)])], ["none", "none"]);
+    assert_eq!(verdict(&[(1, 8), (1, 9), (1, 10)]), "lost-entries");
+}
+
+#[test]
+fn only_in_a_group_of_three_does_a_follower_know_of_a_commit_without_being_told() {
+    let verdict = |servers: u16| {
+        after(Script::new(servers), |script| {
+            (1..servers).for_each(|voter| script.vote(0, voter, 1, (0, 0), true));
+            script.append(0, 1, append_args(1, (0, 0), &[(1, 7)], 0), true);
+            (2..servers).for_each(|voter| script.vote(1, voter, 2, (1, 1), true));
+            script.append(1, 2, append_args(2, (1, 1), &[], 1), false);
+        })
+    };
+    assert_eq!([verdict(3), verdict(5)], ["none", "commit-no-majority"]);
+
+    // Once it has applied the entries, a snapshot may have replaced them.
+    let mut script = replicated();
+    script.append(0, 1, append_args(1, (1, 1), &[(1, 8)], 0), true);
+    let reject = |script: &mut Script| script.append(0, 1, append_args(1, (1, 1), &[(1, 8), (1, 9)], 0), false);
+    assert_eq!(after(script.clone(), reject), "lost-entries");
+    script.apply(1, 2, 8);
+    assert_eq!(after(script, reject), "none");
+}
+
+#[test]
+fn the_entries_of_a_mismatched_call_are_no_evidence_against_it() {
+    let mut script = replicated();
+    script.append(0, 2, append_args(1, (1, 1), &[(1, 8)], 0), true);
+    let evidence: Vec<String> = script.findings().alarm.unwrap().evidence.into_iter().map(|step| step.text).collect();
+    assert_eq!(
+        evidence,
+        ["S0 sends entry 1 of term 1 with the command 7.", "S0 sends entries that must follow entry 1 of term 1."]
+    );
+}
+
+#[test]
+fn a_leader_does_not_hear_of_its_own_commit() {
+    let mut script = diverged();
+    script.apply(1, 1, 7);
+    let evidence = script.findings().alarm.unwrap().evidence;
+    assert_eq!(evidence[2].text, "S1 gets a reply that lets it, as the leader, commit up to index 1.");
 }

@@ -99,6 +99,10 @@ struct Lull {
     election_count: usize,
     /// When each server last started an election.
     elections: Map<ProcessId, Time>,
+    /// For each candidate, the last term for which it got a vote, and the voters as a set of bits.
+    voters: Map<ProcessId, (i64, u32)>,
+    /// The last candidate that got enough votes, and the term.
+    winner: Option<(ProcessId, i64)>,
 }
 
 struct Watcher<'a> {
@@ -241,23 +245,26 @@ impl<'a> Watcher<'a> {
         }
         let idle = connected.filter(|server| !lull.elections.contains_key(server));
         let idle: Vec<String> = idle.map(|server| self.name(server).to_owned()).collect();
-        let failed = counted(lull.election_count, "election has", "elections have");
-        let (why, scenario) = match lull.elections.values().max().map(|last| self.now.since(*last)) {
-            None => ("No connected server has asked for votes in that time.".to_owned(), NEVER_RETRYING),
-            Some(pause) if pause > NO_RETRY => {
-                (format!("No server has started an election in the last {}.", seconds(pause)), NEVER_RETRYING)
+        let started = counted(lull.election_count, "election has", "elections have");
+        let pause = lull.elections.values().max().map(|last| self.now.since(*last));
+        let (why, scenario) = match (lull.winner, pause) {
+            (Some((winner, term)), _) => {
+                (format!("In that time, {} got enough votes to lead term {term}.", self.name(winner)), None)
             }
-            Some(_) if lull.election_count == 0 => ("No pre-vote has led to an election.".to_owned(), PRE_VOTING),
-            Some(_) if idle.is_empty() => (format!("In that time, {failed} failed."), SPLITTING_VOTES),
-            Some(_) => {
-                let why = format!("In that time, {failed} failed, and {} never asked for votes.", listed(&idle));
-                (why, RESETTING_TIMERS)
+            (_, None) => ("No connected server has asked for votes in that time.".to_owned(), Some(NEVER_RETRYING)),
+            (_, Some(pause)) if pause > NO_RETRY => {
+                (format!("No server has started an election in the last {}.", seconds(pause)), Some(NEVER_RETRYING))
+            }
+            _ if lull.election_count == 0 => ("No pre-vote has led to an election.".to_owned(), Some(PRE_VOTING)),
+            _ if idle.is_empty() => (format!("In that time, {started} started."), Some(SPLITTING_VOTES)),
+            _ => {
+                let why = format!("In that time, {started} started, and {} never asked for votes.", listed(&idle));
+                (why, Some(RESETTING_TIMERS))
             }
         };
         let text =
             format!("A majority has been connected for {} without hearing from a leader. {why}", seconds(length));
-        self.no_leader =
-            Some(Observation { id: "no-leader", server: None, line: self.line, text, scenario: Some(scenario) });
+        self.no_leader = Some(Observation { id: "no-leader", server: None, line: self.line, text, scenario });
     }
 
     fn start_election(&mut self, me: ProcessId, term: i64) {
@@ -382,6 +389,8 @@ impl<'a> Watcher<'a> {
             self.reign(call).outdated_since.get_or_insert(now);
         } else if call.kind == CallKind::Append && reply.success == Some(false) {
             self.get_refusal(call);
+        } else if call.kind == CallKind::Vote && reply.success == Some(true) {
+            self.get_vote(call);
         } else if let Some(last) = call.last().filter(|_| call.kind == CallKind::Append && call.to != call.from) {
             let reign = self.reign(call);
             let progress = &mut reign.followers[call.to.index()];
@@ -394,6 +403,22 @@ impl<'a> Watcher<'a> {
             if let Some(entry) = on_majority.max().filter(|entry| entry.term == call.term) {
                 reign.committable.get_or_insert((entry.index, now));
             }
+        }
+    }
+
+    /// A vote counts only while no later election has started.
+    fn get_vote(&mut self, call: &Call) {
+        if call.term < self.highest_election {
+            return;
+        }
+        let (term, voters) = self.lull.voters.get_or_insert_with(call.from, Default::default);
+        if *term != call.term {
+            *term = call.term;
+            *voters = 0;
+        }
+        *voters |= 1 << call.from.index() | 1 << call.to.index();
+        if voters.count_ones() as usize >= self.majority {
+            self.lull.winner = Some((call.from, call.term));
         }
     }
 
@@ -412,10 +437,10 @@ impl<'a> Watcher<'a> {
             *count += 1;
             if *count >= MANY_REFUSALS && now.since(*since) > NOT_CATCHING_UP {
                 let text = format!(
-                    "{follower} has rejected the entries after index {} {count} times in {}, and {leader} keeps trying \
-                     the same index.",
-                    call.index,
-                    seconds(now.since(*since))
+                    "In {}, {follower} has rejected {count} calls with the entries after index {}, and {leader} keeps \
+                     trying the same index.",
+                    seconds(now.since(*since)),
+                    call.index
                 );
                 self.observe(&NO_CATCH_UP, 0, call.from, text);
             }

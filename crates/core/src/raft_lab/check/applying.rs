@@ -5,7 +5,7 @@
 //! skipping what a snapshot covers, breaks neither rule.
 //!
 //! They don't ask whether a server can *know* that an entry is committed. In a group of three, for example, a follower
-//! that accepts an entry of the current term knows that without being told.
+//! that accepts an entry of the current term knows that without being told (`Server::deducible`).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,8 +13,9 @@ use super::tree::commands_differ;
 use super::{Checked, Checker, evidence};
 use crate::model::ProcessId;
 use crate::raft_lab::fields::MAX_SHOWN_CHARS;
+use crate::raft_lab::findings::Evidence;
 use crate::raft_lab::json::excerpt;
-use crate::raft_lab::recording::{Call, EntryId};
+use crate::raft_lab::recording::{Call, CallKind, EntryId, StepKind};
 use crate::raft_lab::rule::Rule;
 
 #[derive(Default)]
@@ -55,6 +56,11 @@ impl<'a> Checker<'a> {
         }
         self.catch_up();
         self.check_committed(index, command)?;
+
+        // If it has deduced this commit, a snapshot may now replace the entry.
+        let log_index = self.applied.entries.get(command).map_or(index, |entry| entry.index.max(index));
+        let server = &mut self.servers[self.me.index()];
+        server.commit.raise(log_index.min(server.deducible), self.line);
 
         // State Machine Safety.
         let (first, other, line) = *self.applied.first.entry(index).or_insert((command, self.me, self.line));
@@ -118,7 +124,6 @@ impl<'a> Checker<'a> {
             self.commits_too_early(headline.clone(), term, entry.index)?;
         }
 
-        let me = self.my_name();
         let rival = applied.committed.last().and_then(|end| self.tree.cut(*end, entry.index));
         let rival = rival.filter(|rival| rival.index == entry.index);
         let detail = match rival {
@@ -127,14 +132,23 @@ impl<'a> Checker<'a> {
             }
             None => format!("That command is in {entry}, which isn’t committed yet."),
         };
-        let told = if server.commit.value >= entry.index { server.commit.line } else { 0 };
-        let told = evidence(
-            told,
-            format!("{me} hears that the leader’s log is committed up to index {}.", server.commit.value),
-        );
+        let told = self.commit_evidence().filter(|_| server.commit.value >= entry.index);
         let given = self.given_evidence(server.last_given);
         let proof = vec![self.entry_evidence(entry), rival.and_then(|rival| self.entry_evidence(rival)), told, given];
         Err(self.alarm(Rule::AppliedUncommitted, headline, detail, proof))
+    }
+
+    /// The message that gave the server its commit index.
+    fn commit_evidence(&self) -> Option<Evidence> {
+        let commit = self.server().commit;
+        let deed = match *self.step_at(commit.line)? {
+            StepKind::HandlerBegins { call } if self.recording.call(call).kind == CallKind::Append => {
+                "hears that the leader’s log is committed"
+            }
+            StepKind::ReplyReturns { .. } => "gets a reply that lets it, as the leader, commit",
+            _ => return None,
+        };
+        evidence(commit.line, format!("{} {deed} up to index {}.", self.my_name(), commit.value))
     }
 
     fn apply_headline(&self, index: i64, command: &str) -> String {

@@ -24,14 +24,19 @@ impl<T: Ord> Shown<T> {
 pub struct Server {
     /// Lower bound on `currentTerm`.
     pub term: Shown<i64>,
+    /// The part of `term` that must survive a crash. A candidate may ask for votes before it has saved its term.
+    pub durable_term: Shown<i64>,
     pub term_at_restart: Shown<i64>,
     pub restart_line: u32,
     /// Lower bound on the log: what it has acknowledged or sent as leader, and hasn't been allowed to drop since.
     pub holds: Shown<EntryId>,
     /// The part of `holds` that must survive a crash. A leader may send entries before it has saved them.
     pub durable: EntryId,
-    /// Upper bound on `commitIndex`.
+    /// Upper bound on `commitIndex`, if the server learns of commits as in Figure 2 or has shown that it knows more.
     pub commit: Shown<i64>,
+    /// The highest index that it can know to be committed without being told. In a group of three, a follower that
+    /// accepts an entry of the leader's term completes the majority.
+    pub deducible: i64,
     /// Upper bound on the indexes that the snapshots it was sent cover.
     pub snapshot: i64,
     /// The highest term of a leader whose call it has begun to handle.
@@ -76,6 +81,8 @@ pub struct Handler {
     pub holds: Shown<EntryId>,
     /// Whether the server can have had the call's previous entry at some moment.
     pub can_match: bool,
+    /// The server's `last_given` before this call.
+    pub given_before: Shown<EntryId>,
 }
 
 /// An event that would explain why entries are missing.
@@ -109,6 +116,11 @@ impl Server {
 
     pub fn in_term_mut(&mut self, term: i64) -> &mut InTerm {
         self.terms.entry(term).or_default()
+    }
+
+    /// The highest index that it can know to be committed in any way.
+    pub fn knowable_commit(&self) -> i64 {
+        self.commit.value.max(self.deducible)
     }
 
     /// Whether it was given this entry, may have written it, or may have it in a snapshot.

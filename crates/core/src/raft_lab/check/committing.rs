@@ -39,7 +39,7 @@ impl<'a> Checker<'a> {
         let me = self.my_name();
         let term = call.term;
         let led = self.led(term);
-        if call.commit > self.server().commit.value {
+        if call.commit > self.server().knowable_commit() {
             let headline = format!("{me} announces commit index {} in term {term}.", call.commit);
             return self.commits_too_early(headline, term, call.commit);
         }

@@ -1,20 +1,31 @@
 //! The rules about asking for votes, granting them, and counting them.
 
 use super::bounds::{Handler, Shown};
-use super::{Checked, Checker, Stop, evidence};
+use super::{Checked, Checker, Stop, evidence, fields_about};
 use crate::model::ProcessId;
 use crate::model::words::counted;
 use crate::raft_lab::findings::Evidence;
-use crate::raft_lab::recording::{Call, EntryId};
+use crate::raft_lab::recording::{Call, CallKind, EntryId, LabRecording};
 use crate::raft_lab::rule::Rule;
+
+/// An extra field of RequestVote that may mark a pre-vote with a number or a name. If its value never changes and a
+/// server gets to lead, then that value means a real vote.
+pub(super) fn phase_field(recording: &LabRecording) -> Option<&str> {
+    let votes = recording.calls.iter().filter(|call| call.kind == CallKind::Vote);
+    let has_leader = recording.calls.iter().any(Call::is_from_leader);
+    let mut fields = fields_about(&votes.clone().next()?.others, &["pre", "type", "kind", "phase", "stage"]);
+    let (name, _) = fields.find(|field| !has_leader || votes.clone().any(|call| !call.others.contains(field)))?;
+    Some(name)
+}
 
 impl Checker<'_> {
     /// The server sends RequestVote.
     pub(super) fn campaign(&mut self, call: &Call) -> Checked {
         let me = self.my_name();
-        if let Some((flag, _)) = call.others.iter().find(|(_, value)| &**value == "true") {
+        let flag = call.others.iter().find(|(_, value)| &**value == "true").map(|(name, _)| &**name);
+        if let Some(flag) = flag.or(self.phase_field) {
             let text = format!(
-                "{me} sets {flag} in RequestVote. That flag isn’t in the paper and may mark a pre-vote, so the rules \
+                "{me} sets {flag} in RequestVote. That field isn’t in the paper and may mark a pre-vote, so the rules \
                  stop here."
             );
             return Err(Stop::GaveUp { id: "unknown-flag", text });
@@ -42,7 +53,7 @@ impl Checker<'_> {
         Ok(())
     }
 
-    /// The server's handler says yes to RequestVote.
+    /// The server's handler grants a vote.
     pub(super) fn grant_vote(&mut self, call: &Call, handler: &Handler) -> Checked {
         self.vote(call.term, call.from)?;
         self.note_candidate_vote(call.term);

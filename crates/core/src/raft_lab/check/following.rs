@@ -23,6 +23,7 @@ impl Checker<'_> {
 
         // A call's own entries don't count toward its consistency check, but those of an overlapping handler do.
         let can_match = self.can_match(id);
+        let given_before = self.server().last_given;
         if obeys {
             self.hear_leader(id);
             self.choose_suspect(id);
@@ -37,7 +38,14 @@ impl Checker<'_> {
         }
         let line = self.line;
         let server = self.server_mut();
-        server.handlers.push(Handler { call: id, line, term: server.term, holds: server.holds, can_match });
+        server.handlers.push(Handler {
+            call: id,
+            line,
+            term: server.term,
+            holds: server.holds,
+            can_match,
+            given_before,
+        });
     }
 
     fn can_match(&self, id: u32) -> bool {
@@ -56,6 +64,10 @@ impl Checker<'_> {
         server.commit.raise(self.trusted[id as usize].commit, self.line);
         if call.kind != CallKind::Append || call.success() == Some(false) {
             return;
+        }
+
+        if self.majority <= 2 && call.last().is_some_and(|last| last.term == call.term) {
+            server.deducible = server.deducible.max(call.last_index());
         }
 
         // Only the last entry of each term raises a bound.
@@ -116,7 +128,7 @@ impl Checker<'_> {
             }
             _ => {}
         }
-        self.raise_term(if reply.success == Some(true) { reply.term.max(call.term) } else { reply.term });
+        self.raise_durable_term(if reply.success == Some(true) { reply.term.max(call.term) } else { reply.term });
         Ok(())
     }
 
@@ -127,7 +139,8 @@ impl Checker<'_> {
         let name = call.kind.name();
         let (rule, headline) = match reply.success {
             Some(true) if known.line > 0 && call.term < known.value => {
-                (Rule::AcceptedOldTerm, format!("{me} says yes to {name} of the old term {}.", call.term))
+                let deed = if call.kind == CallKind::Vote { "grants a vote in" } else { "accepts AppendEntries of" };
+                (Rule::AcceptedOldTerm, format!("{me} {deed} the old term {}.", call.term))
             }
             Some(false) if 0 < reply.term && reply.term < known.value => {
                 (Rule::TermWentBack, format!("{me} replies to {name} with the old term {}.", reply.term))
@@ -136,7 +149,7 @@ impl Checker<'_> {
         };
         let sent = evidence(call.line, format!("{} sends this {name} in term {}.", self.name(call.from), call.term));
         Err(if known.line < self.server().restart_line {
-            let detail = format!("{me} had already reached term {} before it restarted.", known.value);
+            let detail = format!("{me} had already {} before it restarted.", self.reached(known));
             self.alarm(
                 Rule::ForgotTerm,
                 headline,
@@ -144,7 +157,7 @@ impl Checker<'_> {
                 vec![self.term_evidence(known), self.restart_evidence(), sent],
             )
         } else {
-            let detail = format!("{me} had already reached term {} before this handler began.", known.value);
+            let detail = format!("{me} had already {} before this handler began.", self.reached(known));
             self.alarm(rule, headline, detail, vec![self.term_evidence(known), sent])
         })
     }
@@ -163,7 +176,7 @@ impl Checker<'_> {
                     evidence(call.line, sent),
                     self.entry_evidence(previous),
                     self.holds_evidence(handler.holds),
-                    self.given_evidence(self.server().last_given),
+                    self.given_evidence(handler.given_before),
                 ],
             ));
         }
@@ -185,11 +198,21 @@ impl Checker<'_> {
             || previous.index < self.server().commit.value
             || !self.ever_accepts[usize::from(call.entries.is_empty())]
             || self.tree.common(handler.holds.value, previous) != previous
+            || self.is_outdated(call, handler)
         {
             return Ok(());
         }
         let headline = format!("{} rejects AppendEntries as if it didn’t have {previous}.", self.my_name());
         Err(self.lost_entries(headline, Shown { value: previous, line: handler.holds.line }))
+    }
+
+    /// Whether the server may already have all of the call's entries, or entries beyond a heartbeat. Rejecting such a
+    /// call departs from Figure 2, but it's safe.
+    fn is_outdated(&self, call: &Call, handler: &Handler) -> bool {
+        let leadership = self.leaderships.get(&call.term);
+        let accepted = leadership.map_or(0, |leadership| leadership.accepted[self.me.index()].value);
+        let end = accepted.max(handler.holds.value.index);
+        call.index < end && call.last_index() <= end
     }
 
     /// The server acts as if it lacked an entry that it must have. The rule depends on the likely cause.

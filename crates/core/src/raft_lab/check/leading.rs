@@ -29,7 +29,7 @@ impl<'a> Checker<'a> {
 
         // Of a snapshot, only the term is trusted. It can cover anything that the leader knows to be committed.
         if call.kind == CallKind::Snapshot {
-            self.trusted[id as usize].commit = server.commit.value;
+            self.trusted[id as usize].commit = server.knowable_commit();
             return Ok(());
         }
         self.excuse_odd_heartbeat(id);

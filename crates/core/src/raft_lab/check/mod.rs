@@ -36,7 +36,7 @@ use super::rule::Rule;
 use crate::model::ProcessId;
 use crate::model::compact_sort::compact_sort;
 use applying::Applied;
-use bounds::{Leadership, Server, Suspect};
+use bounds::{Leadership, Server, Shown, Suspect};
 use tree::LogTree;
 
 const MAX_HEADLINE_CHARS: usize = 90;
@@ -75,6 +75,8 @@ struct Checker<'a> {
     announced: Option<(EntryId, &'a Call)>,
     /// Whether any server has accepted an AppendEntries with entries (first), or without any (second).
     ever_accepts: [bool; 2],
+    /// A field of RequestVote whose value may tell pre-votes from votes.
+    phase_field: Option<&'a str>,
     applied: Applied<'a>,
     notes: Vec<Observation>,
 }
@@ -98,6 +100,7 @@ pub fn check(recording: &LabRecording) -> Findings {
         leaderships: BTreeMap::new(),
         announced: None,
         ever_accepts: [false; 2],
+        phase_field: electing::phase_field(recording),
         applied: Applied::default(),
         notes: Vec::new(),
     };
@@ -144,6 +147,7 @@ impl<'a> Checker<'a> {
     fn start(&mut self) {
         let server = &mut self.servers[self.me.index()];
         server.restart_line = self.line;
+        server.term = server.durable_term;
         server.term_at_restart = server.term;
         server.handlers.clear();
         server.holds.value = self.tree.common(server.holds.value, server.durable);
@@ -160,16 +164,17 @@ impl<'a> Checker<'a> {
             return Err(self.alarm(
                 Rule::ForgotTerm,
                 format!("{me} sends {} in term {} after a restart.", call.kind.name(), call.term),
-                format!("{me} was already in term {} before it restarted, so its term has gone back.", earlier.value),
+                format!("{me} had already {} before it restarted, so its term can’t be lower.", self.reached(earlier)),
                 vec![self.term_evidence(earlier), self.restart_evidence()],
             ));
         }
         if call.kind == CallKind::Vote {
             self.campaign(call)?;
+            self.servers[self.me.index()].term.raise(call.term, self.line);
         } else {
             self.lead(id)?;
+            self.raise_durable_term(call.term);
         }
-        self.raise_term(call.term);
         Ok(())
     }
 
@@ -183,9 +188,11 @@ impl<'a> Checker<'a> {
         }
     }
 
-    fn raise_term(&mut self, term: i64) {
-        let line = self.line;
-        self.server_mut().term.raise(term, line);
+    /// A server must have saved its term before it replies or acts as leader.
+    fn raise_durable_term(&mut self, term: i64) {
+        let server = &mut self.servers[self.me.index()];
+        server.term.raise(term, self.line);
+        server.durable_term.raise(term, self.line);
     }
 
     /// Notes where a term first reached the server. This only supplies evidence.
@@ -243,8 +250,35 @@ impl<'a> Checker<'a> {
         }
     }
 
-    fn term_evidence(&self, term: bounds::Shown<i64>) -> Option<Evidence> {
-        evidence(term.line, format!("{} shows that it has reached term {}.", self.my_name(), term.value))
+    fn step_at(&self, line: u32) -> Option<&'a StepKind> {
+        let steps = &self.recording.steps;
+        steps.binary_search_by_key(&line, |step| step.line).ok().map(|position| &steps[position].kind)
+    }
+
+    /// The kind of the accepted call that implies this term, if the reply itself doesn't carry the term.
+    fn implied_by(&self, term: Shown<i64>) -> Option<CallKind> {
+        let &StepKind::HandlerEnds { call } = self.step_at(term.line)? else { return None };
+        let call = self.recording.call(call);
+        (call.reply.as_ref()?.term < term.value).then_some(call.kind)
+    }
+
+    /// What the server “had already” done to show this term.
+    fn reached(&self, term: Shown<i64>) -> String {
+        let deed = match self.implied_by(term) {
+            Some(CallKind::Vote) => "granted a vote in",
+            Some(_) => "accepted a call of",
+            None => "reached",
+        };
+        format!("{deed} term {}", term.value)
+    }
+
+    fn term_evidence(&self, term: Shown<i64>) -> Option<Evidence> {
+        let deed = match self.implied_by(term) {
+            Some(CallKind::Vote) => "grants a vote in",
+            Some(_) => "accepts a call of",
+            None => "shows that it has reached",
+        };
+        evidence(term.line, format!("{} {deed} term {}.", self.my_name(), term.value))
     }
 
     fn restart_evidence(&self) -> Option<Evidence> {
