@@ -84,9 +84,9 @@ fn execute(
             return Ok(outcome);
         }
         Command::Grade(options) => return grade::grade(&options, out),
-        Command::Record(options) => return record::record(&options, out),
         Command::Test { file } => return test::test(&file, out),
-        // A sweep can take hours, so it ends with its reader.
+        // Repeated tests and a sweep can take hours, so they end with their reader.
+        Command::Record(options) => return record::record(&options, &mut out.pipe),
         Command::Sweep(options) => return sweep::sweep(&options, &mut out.pipe),
         Command::Check(options) => return check::check(&options, out),
         Command::History(options) => return history::history(&options, out),

@@ -73,7 +73,7 @@ impl LabSummary {
             }
             lines.push(("rule", format!("{}: {}", alarm.rule, alarm.paper)));
             lines.extend(alarm.steps.iter().map(|step| ("proof", step.text())));
-            lines.push(("usual cause", alarm.usual_cause.to_owned()));
+            lines.push(("cause", alarm.usual_cause.to_owned()));
             lines.extend(alarm.scenario.map(|id| ("scenario", format!("orrery open raft --scenario {id}"))));
         } else {
             lines.push(("caveat", self.caveat.clone()));

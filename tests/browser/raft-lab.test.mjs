@@ -23,7 +23,7 @@ test("a dropped recording opens at its broken rule, which leads to its evidence 
   const headline = page.getByRole("heading", { level: 1 });
   const alarm = page.getByRole("region", { name: "Broken rule" });
   assert.match(await headline.textContent(), /^S1 rejects/);
-  assert.match(await alarm.textContent(), /Usual cause/);
+  assert.match(await alarm.textContent(), /S1 breaks a rule.*Section 5\.3.*Usually/);
   assert.deepEqual(await axe(page), []);
 
   const broken = await orrery(page, "event");

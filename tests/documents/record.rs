@@ -277,10 +277,15 @@ fn a_script_is_recorded_even_if_it_hides_the_results() {
         .arg("cd src/raft && go test -run Agreement > /dev/null")
         .current_dir(&lab.top)
         .env("MISTAKE", "never-votes");
-    let parts = ["TestAgreement ran, but the output doesn't show its result", "for a reason that no test reported"];
+    let parts = ["TestAgreement ran, but the output doesn't show its result", "Orrery can't tell in which test"];
     Printed::from(command.output().unwrap()).expect(1, &parts);
     let kept: Vec<PathBuf> = files_in(&lab.top.join("orrery-recordings")).into_keys().collect();
     assert_eq!(kept, [Path::new("TestAgreement-1.jsonl")]);
+
+    // This script hides the failure from its exit status too.
+    let mut command = lab.command("--repeat sh -c");
+    command.arg("go test -run Agreement | grep FAIL").env("MISTAKE", "never-votes");
+    Printed::from(command.output().unwrap()).expect(1, &["orrery open orrery-recordings/TestAgreement-1.jsonl"]);
 }
 
 #[cfg(unix)]

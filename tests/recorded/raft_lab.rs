@@ -63,7 +63,8 @@ fn every_recording_plays_to_its_end_and_opens_where_its_server_breaks_the_rule()
 fn run_names_the_server_the_rule_its_proof_and_a_scenario() {
     let (status, printed, _) = summary(&path(TRUNCATED));
     assert_eq!(status, Some(1));
-    for part in ["messages follow Raft: VIOLATED at event", ": S1 ", "rule         truncated: ", "usual cause  "] {
+    for part in ["messages follow Raft: VIOLATED at event", ": S1 ", "rule         truncated: ", "cause        Usually"]
+    {
         assert!(printed.contains(part), "{part}\n{printed}");
     }
     assert!(printed.contains("orrery open raft --scenario late-message"), "{printed}");

@@ -35,7 +35,9 @@ pub enum RecordError {
     UnusableScratch { path: PathBuf },
     #[error("record: “{0}” isn't a command; to limit the number of runs, write --max-runs {0}")]
     NumberAsCommand(u32),
-    #[error("record: can't run “{program}”: {error}; expected a command such as “go test -run 3C”")]
+    #[error(
+        "record: can't run “{program}”: {error}; write the command without quotes, as in “orrery record go test -run 3C”, and set any variables before “orrery”"
+    )]
     NoCommand { program: String, error: io::Error },
     #[error("-o: can't keep recordings in {}: {error}; choose another folder", path.display())]
     Folder { path: PathBuf, error: io::Error },

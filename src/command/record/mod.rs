@@ -108,7 +108,7 @@ impl<W: Write> Job<'_, W> {
             sleep(POLL_INTERVAL);
         };
         let is_interrupted = running.transcript.is_interrupted;
-        let has_command_failed = !status.success() && !is_interrupted;
+        let has_command_failed = (!status.success() || running.transcript.reports_failure) && !is_interrupted;
 
         // Recordings are left over if the command hides its output, or mixes that of several programs.
         for file in running.recordings()? {

@@ -80,7 +80,9 @@ impl Tally {
             _ => writeln!(out, "\n{tests}{runs}: {results}.")?,
         }
         if self.has_other_failure {
-            writeln!(out, "The command also failed for a reason that no test reported. Its output is above.")?;
+            writeln!(out, "The command failed, but Orrery can't tell in which test. Its output is above.")?;
+        } else if self.unknown > 0 {
+            writeln!(out, "A test with an unknown result may have failed. To keep its recording, use --keep-all.")?;
         }
 
         // What the rules found.

@@ -126,7 +126,7 @@ impl Running {
     }
 }
 
-/// Never leaves the command running, and frees the disk for the next run.
+/// Ends the command itself, though not the programs that it has started, and frees the disk for the next run.
 impl Drop for Running {
     fn drop(&mut self) {
         let _ignored = self.child.kill();

@@ -52,6 +52,8 @@ pub struct Transcript {
     /// The parts of the output that belong to no test.
     pub outside_tests: Vec<Range<u64>>,
     pub has_build_failure: bool,
+    /// Whether Go reports a failure outside any known test. A script can hide that from the exit status.
+    pub reports_failure: bool,
     /// Whether several programs print at once, so that no result can be matched with a recording.
     is_interleaved: bool,
     pub is_interrupted: bool,
@@ -77,6 +79,7 @@ impl Transcript {
             return;
         }
         self.has_build_failure |= line.ends_with("[build failed]") || line.ends_with("[setup failed]");
+        self.reports_failure |= line.starts_with("--- FAIL: ") || line.starts_with("FAIL\t");
         match self.outside_tests.last_mut() {
             Some(last) if last.end == span.start => last.end = span.end,
             _ => self.outside_tests.push(span),

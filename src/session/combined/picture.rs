@@ -176,7 +176,9 @@ pub(crate) fn run_options(session: &Session, screen: Screen) -> RunOptions {
     if session.is_watched() && shown.lens.viewpoint().is_none() {
         if session.workspace.lectures.lecture_question(shown).is_none() {
             options.landmarks = landmarks_at(shown, shown.playback.event);
-            options.last_planned_event = (!shown.hides_future()).then(|| last_planned_event(shown));
+            // The evidence in a lab's recording is all in the past, which needs the whole width.
+            let leaves_room = !shown.hides_future() && lab_run(shown.recording()).is_none();
+            options.last_planned_event = leaves_room.then(|| last_planned_event(shown));
         }
         add_watch_marks(shown, &mut options);
     }

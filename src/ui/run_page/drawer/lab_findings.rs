@@ -3,7 +3,6 @@
 use yew::prelude::*;
 
 use super::status_icon;
-use crate::scene::words::sentence::capital;
 use crate::session::analysis::lab_findings::{AlarmView, CitedStep, FindingsView};
 use crate::session::{Input, PlaybackMessage, Shown, StatusTone};
 use crate::ui::run_page::heading::with_names;
@@ -27,7 +26,7 @@ pub fn findings(shown: &Shown, view: &FindingsView, dispatch: &Callback<Input>) 
             if !view.silence.is_empty() { <p class="verdict-box">{ view.silence.clone() }</p> }
             { observations("Symptoms", "These depend on timing, so correct code can show them too.", &view.symptoms) }
             { observations("Notes", "These depart from the paper, but do no harm by themselves.", &view.notes) }
-            <p class="hint">
+            <p class="lab-caveat">
                 { "The table shows only what the messages reveal, so a server may know more. " }
                 { new_tab_link("guides/debugging-raft/".to_owned(), "Debugging your Raft") }{ " explains the rest." }
             </p>
@@ -40,10 +39,11 @@ fn alarm(shown: &Shown, view: &AlarmView, dispatch: &Callback<Input>) -> Html {
         (1..).zip(&view.steps).map(|(number, step): (u32, _)| cited_step(shown, &number.to_string(), step, dispatch));
     html! {
         <section class="explained" aria-label="Broken rule">
-            <h3 class="is-violated">{ status_icon(StatusTone::Broken) }{ capital(view.rule.label()) }</h3>
-            <p>{ view.rule.paper() }</p>
+            <h3 class="is-violated">{ status_icon(StatusTone::Broken) }{ format!("{} breaks a rule", view.server) }</h3>
+            <p><b>{ format!("{}. ", view.rule.label()) }</b>{ view.rule.paper() }</p>
             <ol class="explained-steps">{ for numbered }</ol>
-            <p><b>{ "Usual cause: " }</b>{ view.rule.usual_cause() }</p>
+            <p class="verdict-box is-violated">{ with_names(shown, &view.detail) }</p>
+            <p>{ view.rule.usual_cause() }</p>
             if let Some(scenario) = view.scenario {
                 <p>{ scenario_link(scenario, "Watch this mistake in a scenario") }</p>
             }
