@@ -37,10 +37,11 @@ pub(crate) fn lab_run(run: &Recording) -> Option<&LabRun> {
     lab_of(&run.plan().recorded.as_ref()?.0).map(|lab| &**lab)
 }
 
-/// The step that shows a line of a lab's recording, unless a fork has prevented it.
+/// The step that shows a line of a lab's recording, unless the user has changed the run before that.
 pub(crate) fn step_of_line(run: &Recording, lab: &LabRun, line: u32) -> Option<u32> {
     let time = lab.time_of_line(line);
-    let mut candidates = run.first()..run.len();
+    let unchanged_end = run.decisions().first().map_or(run.len(), |change| change.after + 1);
+    let mut candidates = run.first()..unchanged_end;
     while !candidates.is_empty() {
         let middle = candidates.start.midpoint(candidates.end);
         match time_of(run, middle).cmp(&time) {

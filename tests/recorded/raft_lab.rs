@@ -3,6 +3,7 @@
 use std::fs;
 
 use orrery::document::open;
+use orrery::model::ProcessId;
 use orrery::recorded::file_text;
 use orrery::session::{OpenMessage, ReadMessage, RunMessage, Session};
 use orrery::sim::PropertyStatus;
@@ -130,4 +131,21 @@ fn a_test_that_failed_before_its_first_message_says_why() {
 "#;
     let refusal = open(text).unwrap_err().to_string();
     assert!(refusal.contains("before any server did anything; it failed with “panic: nil map”"), "{refusal}");
+}
+
+#[test]
+fn the_table_agrees_with_the_alarm() {
+    // The server keeps its own five entries, although it accepts a heartbeat that follows another one.
+    let session = dropped(text("lab08.heartbeat-unchecked.TestRejoin2B.1.jsonl.gz"));
+    let log_at = |event: u32| {
+        let variables = session.recording().world_at(event).variables(ProcessId(2));
+        variables.into_iter().find(|variable| variable.name == "log").unwrap().value.to_string()
+    };
+    assert_eq!(log_at(session.playback.event), log_at(session.playback.event - 1));
+    assert!(!log_at(session.playback.event).contains("term 2"));
+
+    // The count is that of the entry that the leader commits, and not that of its last one.
+    let svg = orrery(&["render", &path("lab08.match-from-length.TestUnreliableAgree2C.0.jsonl.gz")]).stdout;
+    let svg = String::from_utf8(svg).unwrap();
+    assert!(svg.contains("2 of 5") && !svg.contains("1 of 5"));
 }

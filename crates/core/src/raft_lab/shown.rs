@@ -6,7 +6,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::check::tree::LogTree;
+use super::findings::Alarm;
 use super::recording::{Call, CallKind, EntryId, LabRecording, StepKind};
+use super::rule::Rule;
 use crate::model::ProcessId;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -29,7 +31,9 @@ pub struct ShownState {
     pub commit: i64,
     /// The servers whose votes it has received in this term, as a set of [`ShownState::bit`].
     pub votes: u64,
-    /// For a leader, the servers that have acknowledged its last entry.
+    /// For a leader, the entry that it commits in this step, or else its last one.
+    pub counted_index: i64,
+    /// The servers that have acknowledged that entry.
     pub acknowledged: u64,
     pub is_connected: bool,
 }
@@ -61,7 +65,7 @@ pub struct ShownStates {
 }
 
 impl ShownStates {
-    pub fn of(recording: &LabRecording) -> ShownStates {
+    pub fn of(recording: &LabRecording, alarm: Option<&Alarm>) -> ShownStates {
         let mut tree = LogTree::new(recording);
         let mut servers: Vec<Server> = ProcessId::all(recording.servers.len() as u16).map(Server::new).collect();
         let mut by_step = Vec::with_capacity(recording.steps.len());
@@ -76,7 +80,10 @@ impl ShownStates {
                 by_step.push(Default::default());
                 continue;
             };
-            if !step.after_crash {
+            // A server that accepts a call in error doesn't get the entries that the call takes for granted.
+            let is_mismatch =
+                alarm.is_some_and(|alarm| alarm.line == step.line && alarm.rule == Rule::AcceptedMismatch);
+            if !step.after_crash && !is_mismatch {
                 server.take_step(&step.kind, recording, &tree);
             }
             by_step.push((server.state, server.last_step.replace(index)));
@@ -122,6 +129,7 @@ impl Server {
     }
 
     fn take_step(&mut self, step: &StepKind, recording: &LabRecording, tree: &LogTree<'_>) {
+        let earlier_commit = self.state.commit;
         match *step {
             StepKind::Start | StepKind::Crash => self.state = self.state.restarted(),
             StepKind::Connect => self.state.is_connected = true,
@@ -132,7 +140,9 @@ impl Server {
             _ => {}
         }
         if self.state.role == ShownRole::Leader {
-            let wanted = EntryId { term: self.state.term, index: self.state.log.index };
+            let is_commit = self.state.commit > earlier_commit;
+            self.state.counted_index = if is_commit { self.state.commit } else { self.state.log.index };
+            let wanted = EntryId { term: self.state.term, index: self.state.counted_index };
             let holders = self.acknowledged.iter().filter(|(_, last)| **last >= wanted).map(|(server, _)| *server);
             self.state.acknowledged = holders.chain([self.me]).fold(0, |set, server| set | ShownState::bit(server));
         }

@@ -154,7 +154,7 @@ fn run_of(text: &str, recording: LabRecording) -> Result<RecordedRun, RecordedEr
     let mut run = builder.build()?;
     let origin = run.clock_origin().unwrap_or(0);
     let times = times.into_iter().map(|time| Time(time.saturating_sub(origin).max(1).unsigned_abs())).collect();
-    let states = ShownStates::of(&recording);
+    let states = ShownStates::of(&recording, findings.alarm.as_ref());
     let text = text.to_owned();
     let mut lab = LabRun { text, recording, findings, states, events, messages, alarm_event: None, times };
     if let Some(alarm) = &lab.findings.alarm {

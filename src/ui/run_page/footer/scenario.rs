@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use super::question::playback_button;
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::lookup::lab_run;
 use crate::session::run_page::drawer::code::pseudocode;
 use crate::session::run_page::menus::choices::what_if_choices;
 use crate::session::{
@@ -51,7 +52,8 @@ pub fn footer(shown: &Session, view: &WatchView, dispatch: &Callback<Input>) -> 
                 if let Some(choice) = too_late {
                     <button type="button" class="wide boxed suggested" onclick={on_choose(dispatch, choice)}>{ choice.name.clone() }</button>
                 }
-                { what_if_menu(shown.calm_run(), &changes, dispatch) }
+                // Nobody knows what a student's servers would have done.
+                if lab_run(shown.recording()).is_none() { { what_if_menu(shown.calm_run(), &changes, dispatch) } }
                 { continue_button(shown, view, onward.first().copied(), dispatch) }
             </div>
             <div class="foot-time">{ playback_controls(shown, dispatch) }</div>

@@ -84,7 +84,7 @@ pub(super) fn state_row(lab: &LabRun, state: &ShownState, env: &LocalEnv) -> Sta
     };
     let votes = (state.role != ShownRole::Follower).then(|| quorum(state.votes, format!("term {}", state.term)));
     let has_entry_to_count = state.role == ShownRole::Leader && state.log.index > 0;
-    let acknowledged = has_entry_to_count.then(|| quorum(state.acknowledged, format!("entry {}", state.log.index)));
+    let acknowledged = has_entry_to_count.then(|| quorum(state.acknowledged, format!("entry {}", state.counted_index)));
     let note = match state.leader {
         _ if !state.is_connected => "disconnected".to_owned(),
         Some(leader) if state.role == ShownRole::Follower => format!("of leader {leader}"),

@@ -1,6 +1,6 @@
 //! Narrates a recorded Raft. The sentences say only what the messages contain, and never why the code sent them.
 
-use orrery_core::internal::raft_lab::{Call, CallKind, EntryId, ShownRole, ShownState, Step, StepKind};
+use orrery_core::internal::raft_lab::{Call, CallKind, EntryId, Rule, ShownRole, ShownState, Step, StepKind};
 use orrery_core::internal::{LabRun, listed};
 use orrery_core::recorded::RecordedRun;
 
@@ -24,23 +24,37 @@ pub(super) fn narrate(run: &RecordedRun, lab: &LabRun, event: u32) -> Option<Nar
     let recorded = run.event(event)?;
     let me = run.name_of(recorded.process);
     let told = Event { lab, steps, me, before: lab.states.before(range.start), after: lab.states.after(range.end - 1) };
-    let narration = told.narrate()?;
-    let narration = if told.after.term > 0 { narration.scope(format!("Term {}", told.after.term)) } else { narration };
-
-    // The alarm speaks for its own event, and an event that it cites is never folded away as routine.
-    let Some(alarm) = &lab.findings.alarm else { return Some(narration) };
-    if lab.alarm_event == Some(event) {
-        let caption = if narration.caption.is_empty() { "breaks a rule".to_owned() } else { narration.caption.clone() };
-        let own = Narration::new(&alarm.headline, &alarm.detail).key("Broken rule").caption(caption);
-        let mut own = own.phase(narration.phase).scope(narration.scope);
-        own.compared = narration.compared;
-        return Some(own);
+    let mut narration = told.narrate()?;
+    if told.after.term > 0 {
+        narration.scope = format!("Term {}", told.after.term);
     }
-    let is_cited = alarm.evidence.iter().any(|evidence| lab.time_of_line(evidence.line) == run.event_time(event));
-    let mut narration = narration;
-    narration.is_routine &= !is_cited;
-    if is_cited && narration.caption.is_empty() {
-        narration.caption = format!("in term {}", told.after.term);
+
+    // The alarm speaks for its own event.
+    let alarm = lab.findings.alarm.as_ref();
+    if let Some(alarm) = alarm.filter(|_| lab.alarm_event == Some(event)) {
+        if let (Rule::AcceptedMismatch, StepKind::HandlerEnds { call }) = (alarm.rule, &steps[0].kind) {
+            narration = narration.compares(alarm.server, "log", count(lab.recording.call(*call).index));
+        }
+        if narration.caption.is_empty() {
+            narration = narration.caption("breaks a rule");
+        }
+        narration.headline.clone_from(&alarm.headline);
+        narration.reason.clone_from(&alarm.detail);
+        narration.is_routine = false;
+        return Some(narration.key("Broken rule"));
+    }
+
+    // An event that a finding cites is never folded away as routine.
+    let is_here = |line: u32| lab.time_of_line(line) == run.event_time(event);
+    if let Some(symptom) = lab.findings.symptoms.iter().find(|symptom| is_here(symptom.line)) {
+        narration.reason.clone_from(&symptom.text);
+        narration.is_routine = false;
+    }
+    if alarm.is_some_and(|alarm| alarm.evidence.iter().any(|evidence| is_here(evidence.line))) {
+        narration.is_routine = false;
+        if narration.caption.is_empty() {
+            narration.caption = format!("in term {}", told.after.term);
+        }
     }
     Some(narration)
 }
@@ -85,7 +99,10 @@ impl Event<'_> {
     /// A step that changes nothing is routine.
     fn narration(&self, headline: String, reason: String) -> Narration {
         let mut narration = Narration::new(headline, reason);
-        narration.is_routine = self.before == self.after;
+        let progress = |state: &ShownState| (state.role, state.term, state.log, state.commit, state.votes);
+        let is_new_ack = self.before.counted_index == self.after.counted_index
+            && self.before.acknowledged != self.after.acknowledged;
+        narration.is_routine = progress(&self.before) == progress(&self.after) && !is_new_ack;
         narration
     }
 
