@@ -86,7 +86,7 @@ fn the_words_claim_no_more_than_the_lines_show() {
     assert!(alarm.detail.starts_with("S1 had already accepted a call of term 10 before it restarted"), "{alarm:?}");
 
     let symptom = &examined("lab04.TestUnreliableChurn2C.0.jsonl.gz").1.symptoms[0];
-    assert!(symptom.text.ends_with("In that time, S0 got enough votes to lead term 1."), "{symptom:?}");
+    assert!(symptom.text.ends_with("In that time, S0 got enough votes to win term 1."), "{symptom:?}");
     assert_eq!(symptom.scenario, None);
 }
 

@@ -83,12 +83,36 @@ fn a_plain_log_keeps_its_texts_and_its_servers_apart() {
 }
 
 #[test]
-fn all_parts_of_a_gzip_file_are_read_and_a_cut_one_is_refused() {
-    // A header, and then one uncompressed block with its length twice. Nothing reads the checksum.
-    let part =
-        |text: &[u8; 2]| [&[0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 3, 1, 2, 0, 0xfd, 0xff], &text[..], &[0; 8]].concat();
-    assert_eq!(file_text([part(b"a\n"), part(b"b\n")].concat()).unwrap(), "a\nb\n");
-    assert!(file_text(part(b"a\n")[..16].to_vec()).unwrap_err().to_string().contains("compressed file is damaged"));
+fn all_parts_of_a_gzip_file_are_read_and_a_damaged_one_is_refused() {
+    // A header, one uncompressed block with its length twice, and the checksum of “a” and a line break.
+    let part = |text: &[u8; 2]| {
+        let start = [0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 3, 1, 2, 0, 0xfd, 0xff];
+        [&start, &text[..], &0xDDEA_A107_u32.to_le_bytes(), &[2, 0, 0, 0]].concat()
+    };
+    assert_eq!(file_text([part(b"a\n"), part(b"a\n")].concat()).unwrap(), "a\na\n");
+    for damaged in [part(b"a\n")[..16].to_vec(), part(b"b\n")] {
+        assert!(file_text(damaged).unwrap_err().to_string().contains("compressed file is damaged"));
+    }
+}
+
+#[test]
+fn a_direction_and_a_clock_that_is_far_behind_do_not_prevent_pairing() {
+    let run = one(r#"{"node":"a","type":"send","to":"b","msg":"ping","time":101}
+{"node":"a","type":"send","to":"b","msg":"ping","time":103}
+{"node":"b","type":"recv","from":"a","msg":"ping","time":2}
+{"node":"b","type":"recv","from":"a","msg":"ping","time":4}"#);
+    assert_eq!(arrows(&run), ["a: ping > b: ping"; 2]);
+}
+
+#[test]
+fn arrows_do_not_make_a_log_a_drawing_and_numbers_do_not_make_a_drawing_a_log() {
+    let log = one("001200 VOTE S0 -> S1 asks\n001300 VOTE S1 <- S0 grants\n001500 LOG1 S0 -> S1 sends");
+    assert_eq!(events(&log), ["S0: VOTE -> S1 asks", "S1: VOTE <- S0 grants", "S0: LOG1 -> S1 sends"]);
+    for drawing in
+        ["1 -x S2: hi\n3 -x S2: ok", "100 -> S2: hi\n300 -> S2: ok", "1: r1 r2\n2: r3 r4\nr1 -> r3\nr4 -> r2"]
+    {
+        assert_eq!(one(drawing).messages.len(), 2, "{drawing}");
+    }
 }
 
 #[test]

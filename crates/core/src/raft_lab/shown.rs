@@ -80,11 +80,14 @@ impl ShownStates {
                 by_step.push(Default::default());
                 continue;
             };
-            // A server that accepts a call in error doesn't get the entries that the call takes for granted.
-            let is_mismatch =
-                alarm.is_some_and(|alarm| alarm.line == step.line && alarm.rule == Rule::AcceptedMismatch);
-            if !step.after_crash && !is_mismatch {
+            let earlier = server.state;
+            if !step.after_crash {
                 server.take_step(&step.kind, recording, &tree);
+            }
+
+            // A server that accepts a call in error doesn't get the entries that the call takes for granted.
+            if alarm.is_some_and(|alarm| alarm.line == step.line && alarm.rule == Rule::AcceptedMismatch) {
+                server.state = ShownState { log: earlier.log, commit: earlier.commit, ..server.state };
             }
             by_step.push((server.state, server.last_step.replace(index)));
         }

@@ -249,7 +249,7 @@ impl<'a> Watcher<'a> {
         let pause = lull.elections.values().max().map(|last| self.now.since(*last));
         let (why, scenario) = match (lull.winner, pause) {
             (Some((winner, term)), _) => {
-                (format!("In that time, {} got enough votes to lead term {term}.", self.name(winner)), None)
+                (format!("In that time, {} got enough votes to win term {term}.", self.name(winner)), None)
             }
             (_, None) => ("No connected server has asked for votes in that time.".to_owned(), Some(NEVER_RETRYING)),
             (_, Some(pause)) if pause > NO_RETRY => {

@@ -4,6 +4,7 @@ use miniz_oxide::inflate::stream::{InflateState, inflate};
 use miniz_oxide::{DataFormat, MZFlush, MZStatus};
 
 use super::source::MAX_RECORD_BYTES;
+use crate::model::checksum::crc32;
 
 const MAGIC: [u8; 3] = [0x1f, 0x8b, 8];
 const HAS_CHECKSUM: u8 = 2;
@@ -24,6 +25,7 @@ pub(super) fn unpack(mut rest: &[u8]) -> Option<Vec<u8>> {
     let mut state = InflateState::new_boxed(DataFormat::Raw);
     while !rest.is_empty() {
         rest = after_header(rest)?;
+        let start = contents.len();
         state.reset(DataFormat::Raw);
         let mut status = MZStatus::Ok;
         while status != MZStatus::StreamEnd {
@@ -34,6 +36,9 @@ pub(super) fn unpack(mut rest: &[u8]) -> Option<Vec<u8>> {
             if contents.len() > MAX_RECORD_BYTES {
                 return None;
             }
+        }
+        if u32::from_le_bytes(*rest.first_chunk()?) != crc32(&contents[start..]) {
+            return None;
         }
         rest = rest.get(TRAILER_BYTES..)?;
     }

@@ -142,7 +142,9 @@ impl RecordedForm {
             () if text.contains("\\begin{tikzpicture}") => RecordedForm::Tikz,
             () if lines::is_json_lines(text, &FieldChoices::default()) => RecordedForm::Lines,
             () if logs::is_vector_clock_log(text) => RecordedForm::Log,
-            () if !is_json && drawing::is_web_sequence(text) => RecordedForm::WebSequence,
+            () if !is_json && drawing::is_web_sequence(text) && !plain_log::is_plain_log(text) => {
+                RecordedForm::WebSequence
+            }
             () => RecordedForm::Text,
         }
     }

@@ -15,6 +15,8 @@ const SENDER_KEYS: [&str; 4] = ["from", "src", "sender", "source"];
 const RECEIVER_KEYS: [&str; 6] = ["to", "dest", "dst", "receiver", "target", "destination"];
 /// The fields that can label an arrow, the best one first.
 const LABEL_KEYS: [&str; 5] = ["type", "kind", "rpc", "method", "msgType"];
+/// A field with one of these values says what the line does, so it differs between the two ends of a message.
+const DIRECTIONS: [&str; 7] = ["send", "sent", "out", "recv", "receive", "received", "in"];
 /// How deep a message may be nested in its line.
 const MAX_DEPTH: u32 = 2;
 
@@ -23,6 +25,7 @@ pub(super) struct MessageEnd {
     /// The index of the line, which is also that of its event.
     event: u32,
     is_sending: bool,
+    has_direction: bool,
     /// The names of the sender and the receiver.
     link: (String, String),
     /// The other fields beside the endpoints.
@@ -58,8 +61,11 @@ fn find_end(members: &[(&str, &Value)], own: &str, processes: &BTreeSet<&str>, d
     if (from == own) != (to == own) {
         let is_content = |key: &str| !SENDER_KEYS.contains(&key) && !RECEIVER_KEYS.contains(&key);
         let contents = members.iter().filter(|(key, _)| is_content(key));
-        let fields = contents.map(|(key, value)| ((*key).to_owned(), value_text(value))).collect();
-        return Some(MessageEnd { event: 0, is_sending: from == own, link: (from, to), fields });
+        let fields = contents.map(|(key, value)| ((*key).to_owned(), value_text(value)));
+        let (directions, fields): (Vec<_>, _) =
+            fields.partition(|(_, value)| DIRECTIONS.iter().any(|word| word.eq_ignore_ascii_case(value)));
+        let has_direction = !directions.is_empty();
+        return Some(MessageEnd { event: 0, is_sending: from == own, has_direction, link: (from, to), fields });
     }
     if depth == MAX_DEPTH {
         return None;
@@ -100,8 +106,10 @@ struct EqualMessages<'a> {
 impl<'a> EqualMessages<'a> {
     /// Gives each sending its receipt, and adds the receipts that are left over to `unpaired`.
     fn pair(mut self, events: &[RecordedEvent], unpaired: &mut Vec<u32>) -> Vec<(&'a MessageEnd, Option<u32>)> {
-        // Clocks can differ, so times only decide if there is a choice.
-        let has_choice = self.sendings.len() > 1 || self.receipts.len() > 1;
+        // Clocks can differ, so times only decide if there is a choice, and if they allow any pair at all.
+        let first_sent = self.sendings.first().and_then(|sending| events[sending.event as usize].time);
+        let last_received = self.receipts.back().and_then(|receipt| events[*receipt as usize].time);
+        let has_choice = (self.sendings.len() > 1 || self.receipts.len() > 1) && first_sent <= last_received;
         let mut pairs = Vec::new();
         for sending in self.sendings {
             let sent = &events[sending.event as usize];
@@ -112,9 +120,9 @@ impl<'a> EqualMessages<'a> {
             while let Some(receipt) = self.receipts.pop_front_if(is_too_early) {
                 unpaired.push(receipt);
             }
-            // If both ends log the same words without a type, they report a fact such as a change of leader.
-            let is_message =
-                |receipt: &mut u32| sending.label().is_some() || events[*receipt as usize].words != sent.words;
+            // If both ends log the same words and nothing else marks a message, they report a fact, such as a new leader.
+            let is_marked = sending.has_direction || sending.label().is_some();
+            let is_message = |receipt: &mut u32| is_marked || events[*receipt as usize].words != sent.words;
             pairs.push((sending, self.receipts.pop_front_if(is_message)));
         }
         unpaired.extend(self.receipts);

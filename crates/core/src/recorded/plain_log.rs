@@ -23,8 +23,17 @@ struct LogLine<'a> {
     text: String,
 }
 
+pub(super) fn is_plain_log(text: &str) -> bool {
+    parse_lines(text).is_some()
+}
+
 /// Reads the text if most of its lines are of this kind.
 pub(super) fn read_plain_log(text: &str) -> Option<Result<RecordedRun, RecordedError>> {
+    parse_lines(text).map(|(lines, skipped)| build(&lines, &skipped))
+}
+
+/// The lines of a log, and the numbers of its other lines.
+fn parse_lines(text: &str) -> Option<(Vec<LogLine<'_>>, Vec<u32>)> {
     let mut lines = Vec::new();
     let mut skipped = Vec::new();
     for (number, line) in (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty()) {
@@ -33,7 +42,10 @@ pub(super) fn read_plain_log(text: &str) -> Option<Result<RecordedRun, RecordedE
             None => skipped.push(number),
         }
     }
-    (lines.len() > skipped.len().max(1)).then(|| build(&lines, &skipped))
+
+    // If the lines only start with small numbers, those are the processes of a drawing.
+    let has_time = lines.iter().any(|line| line.time_text.trim_end_matches(':').len() > 2);
+    (has_time && lines.len() > skipped.len().max(1)).then_some((lines, skipped))
 }
 
 fn build<'a>(lines: &[LogLine<'a>], skipped: &[u32]) -> Result<RecordedRun, RecordedError> {
@@ -101,8 +113,9 @@ fn parse_line(number: u32, line: &str) -> Option<LogLine<'_>> {
     let words: Vec<&str> = words.take(MAX_WORDS_BEFORE_SERVER + 2).collect();
 
     // After a word such as “from”, a server is the peer of the one that logs.
-    let is_peer_next =
-        |word: &&str| ["from", "to", "for", "->", "<-"].iter().any(|known| known.eq_ignore_ascii_case(word));
+    let is_peer_next = |word: &&str| {
+        ["from", "to", "for", "->", "-->", "-x", "→", "<-"].iter().any(|known| known.eq_ignore_ascii_case(word))
+    };
     let last_start =
         words.iter().position(is_peer_next).unwrap_or(MAX_WORDS_BEFORE_SERVER).min(MAX_WORDS_BEFORE_SERVER);
     let (start, (server, length)) =

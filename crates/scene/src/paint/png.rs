@@ -1,6 +1,7 @@
 //! A picture in pixels, as a PNG file.
 
 use miniz_oxide::deflate::compress_to_vec_zlib;
+use orrery_core::internal::crc32;
 use tiny_skia::{Color, FillRule, LineCap, LineJoin, Mask, Paint, PathBuilder, Pixmap, Stroke, StrokeDash, Transform};
 
 use super::colours::Colours;
@@ -140,14 +141,6 @@ fn encode_png(pixels: &Pixmap, has_alpha: bool, pixel_ratio: u32) -> Vec<u8> {
         out.extend(checksum.to_be_bytes());
     }
     out
-}
-
-/// Checksum of a PNG chunk.
-fn crc32(bytes: &[u8]) -> u32 {
-    let step = |sum: u32, byte: &u8| {
-        (0..8).fold(sum ^ u32::from(*byte), |sum, _| if sum & 1 == 1 { (sum >> 1) ^ 0xEDB8_8320 } else { sum >> 1 })
-    };
-    !bytes.iter().fold(!0, step)
 }
 
 #[cfg(test)]

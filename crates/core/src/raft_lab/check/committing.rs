@@ -52,7 +52,7 @@ impl<'a> Checker<'a> {
             let text = format!("{} announces that {committed} is committed.", self.name(announcement.from));
             return Err(self.alarm(
                 Rule::CommittedEntryReplaced,
-                format!("{me} leads term {term} without the committed {committed}."),
+                format!("{me} is the leader of term {term}, but lacks the committed {committed}."),
                 format!("{me}’s log has {own}, which conflicts with the committed log."),
                 vec![evidence(announcement.line, text), self.entry_evidence(committed), self.entry_evidence(own)],
             ));

@@ -66,7 +66,7 @@ impl Checker<'_> {
             return;
         }
 
-        if self.majority <= 2 && call.last().is_some_and(|last| last.term == call.term) {
+        if self.majority <= 2 && call.to != call.from && call.last().is_some_and(|last| last.term == call.term) {
             server.deducible = server.deducible.max(call.last_index());
         }
 

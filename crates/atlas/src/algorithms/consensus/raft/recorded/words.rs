@@ -126,7 +126,7 @@ impl Event<'_> {
             _ if has_new_role => {
                 let headline = format!("{me} acts as the leader of term {term} and sends {name} to {to}.");
                 let narration = self.narration(headline, position_of(call)).phase(REPLICATION);
-                narration.caption("leader").key(format!("{me} leads term {term}"))
+                narration.caption("leader").key(format!("{me} is the leader"))
             }
             CallKind::Append if self.after.commit > self.before.commit => {
                 let headline = format!("{me} sends AppendEntries with the new commit index {} to {to}.", call.commit);
