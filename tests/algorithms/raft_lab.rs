@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use orrery::model::{ProcessId, SECOND, Time};
 use orrery::sim::{Action, BuiltinScenario, Cause, Plan, Step, World};
-use orrery_core::internal::raft_lab::{CallKind, Findings, LabRecording, Observation, Rule, StepKind};
+use orrery_core::internal::{CallKind, Findings, LabRecording, Observation, Rule, StepKind};
 
 use super::raft::raft;
 use super::raft_lab_writer::LabWriter;

@@ -65,7 +65,10 @@ pub use crate::program_run::settings::{default_plan, plan_title, with_first_requ
 pub use crate::program_run::tracing::trace_lines;
 pub use crate::program_run::typed_values::{typed_stable_variables, typed_variables};
 pub use crate::program_run::unsent::UnsentMessages;
-pub use crate::raft_lab;
+pub use crate::raft_lab::{
+    Call, CallFailure, CallKind, Entry, EntryId, Field, Findings, LabError, LabProblem, LabRecording, Observation,
+    Rule, ShownRole, ShownState, Step, StepKind, is_lab_recording,
+};
 pub use crate::recorded::fields::FieldChoices;
 pub use crate::recorded::input::{RecordInput, read_inputs};
 pub use crate::recorded::lab::{LabMessage, LabRun, lab_of, lab_opening_step, read_kept_text};

@@ -27,9 +27,7 @@ pub mod trace;
 
 mod grading;
 mod measures;
-
-// `orrery` doesn't re-export this layer. Other crates reach it as `internal::raft_lab`.
-pub mod raft_lab;
+mod raft_lab;
 
 pub mod internal;
 

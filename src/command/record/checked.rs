@@ -4,7 +4,7 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
 
-use orrery_core::internal::raft_lab::{Findings, LabError, LabRecording};
+use orrery_core::internal::{Findings, LabError, LabRecording};
 use serde_json::Value;
 
 use super::transcript::Ending;

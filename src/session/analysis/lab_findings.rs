@@ -1,6 +1,6 @@
 //! What the rules found in the recording of a Raft lab, with the steps of the run that show it.
 
-use orrery_core::internal::raft_lab::{Observation, Rule};
+use orrery_core::internal::{Observation, Rule};
 
 use crate::session::lookup::{lab_run, step_of_line};
 use crate::trace::Recording;

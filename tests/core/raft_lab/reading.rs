@@ -1,6 +1,6 @@
 //! Reading the lines of a recording.
 
-use orrery::internal::raft_lab::{CallFailure, CallKind, LabProblem, LabRecording, StepKind, is_lab_recording};
+use orrery::internal::{CallFailure, CallKind, LabProblem, LabRecording, StepKind, is_lab_recording};
 use orrery::model::{ProcessId, Time};
 use serde_json::{Value, json};
 

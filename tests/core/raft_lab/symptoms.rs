@@ -1,6 +1,6 @@
 //! The symptoms that no real recording has, and when symptoms are shown.
 
-use orrery::internal::raft_lab::LabRecording;
+use orrery::internal::LabRecording;
 use serde_json::json;
 
 use super::script::{Script, append_args, vote_args};

@@ -16,10 +16,8 @@ mod shown;
 mod symptoms;
 
 pub use error::{LabError, LabProblem};
-pub use findings::{Alarm, Evidence, Findings, Observation};
+pub use findings::{Findings, Observation};
 pub use read::is_lab_recording;
-pub use recording::{
-    Call, CallFailure, CallKind, Entries, Entry, EntryId, Field, LabRecording, Reply, Step, StepKind, TestResult,
-};
+pub use recording::{Call, CallFailure, CallKind, Entry, EntryId, Field, LabRecording, Step, StepKind};
 pub use rule::Rule;
 pub use shown::{ShownRole, ShownState, ShownStates};

@@ -9,8 +9,9 @@ mod words;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use orrery_core::internal::raft_lab::{CallKind, ShownState};
-use orrery_core::internal::{KnownAlgorithm, LabMessage, LabRun, lab_of, replay_as, replay_position, replayed_message};
+use orrery_core::internal::{
+    CallKind, KnownAlgorithm, LabMessage, LabRun, ShownState, lab_of, replay_as, replay_position, replayed_message,
+};
 use orrery_core::recorded::RecordedRun;
 
 use super::Message;

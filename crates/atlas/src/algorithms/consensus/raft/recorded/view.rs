@@ -1,7 +1,6 @@
 //! The columns, cells, and message fields of a recorded Raft.
 
-use orrery_core::internal::raft_lab::{CallKind, Entry, Field, ShownRole, ShownState, StepKind};
-use orrery_core::internal::{LabMessage, LabRun};
+use orrery_core::internal::{CallKind, Entry, Field, LabMessage, LabRun, ShownRole, ShownState, StepKind};
 
 use super::super::card::ServerRole;
 use super::super::view::{VIEW, first_shown_index};

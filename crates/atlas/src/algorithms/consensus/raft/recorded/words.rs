@@ -1,7 +1,6 @@
 //! Narrates a recorded Raft. The sentences say only what the messages contain, and never why the code sent them.
 
-use orrery_core::internal::raft_lab::{Call, CallKind, EntryId, Rule, ShownRole, ShownState, Step, StepKind};
-use orrery_core::internal::{LabRun, listed};
+use orrery_core::internal::{Call, CallKind, EntryId, LabRun, Rule, ShownRole, ShownState, Step, StepKind, listed};
 use orrery_core::recorded::RecordedRun;
 
 use super::super::view::{COMMIT, ELECTION, REPAIR, REPLICATION, SNAPSHOT};
