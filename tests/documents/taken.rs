@@ -185,7 +185,8 @@ fn the_words_of_an_act_mean_that_act() {
 #[test]
 fn an_algorithm_is_listed_with_the_names_that_options_take() {
     let text = answer(&["list", "raft"]);
-    assert!(text.starts_with("raft: ") && text.lines().count() < 100, "{text}");
+    let algorithms: Vec<&str> = text.lines().filter(|line| !line.is_empty() && !line.starts_with(' ')).collect();
+    assert_eq!(algorithms, ["raft: Raft"]);
     for part in
         ["--property \"election safety\"", "--script \"1s write x=", "--variant no-log-check", "--scenario two-crowns"]
     {

@@ -400,7 +400,7 @@ fn control_characters_are_shown_and_do_nothing() {
     assert!(said.contains("process \\u001b[2J\\u001b[31mred: write “a\\nb\\u0007\\u009b1m”\n"), "{said}");
     refused(
         &["\u{1b}[2J"],
-        "unknown command “\\u001b[2J”; expected serve, open, export, list, run, check, render, draw, sweep, history, link, test, practice, grade, mark, completion, or help",
+        "unknown command “\\u001b[2J”; expected serve, open, export, list, run, check, render, draw, sweep, history, link, test, record, practice, grade, mark, completion, or help",
     );
 }
 
