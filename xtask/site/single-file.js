@@ -43,11 +43,10 @@ function archive(/** @type {Files} */ files) {
   return Buffer.concat([Buffer.from(`${list}\n`), ...files.values()]);
 }
 
-/** The inner archive of the guides, or that of all other files. Quality 11 is 3% smaller than 10, but for the guides it would take minutes. */
+/** The inner archive of the guides, or that of all other files. The highest quality takes over a minute, but without it the file exceeds its budget. */
 function innerArchive(/** @type {Files} */ files, /** @type {{ ofGuides: boolean, isQuick: boolean }} */ { ofGuides, isQuick }) {
   const chosen = new Map([...files].filter(([name]) => name.startsWith("guides/") === ofGuides));
-  const quality = ofGuides ? 10 : 11;
-  const params = { [constants.BROTLI_PARAM_QUALITY]: isQuick ? 1 : quality, [constants.BROTLI_PARAM_LGWIN]: 24 };
+  const params = { [constants.BROTLI_PARAM_QUALITY]: isQuick ? 1 : 11, [constants.BROTLI_PARAM_LGWIN]: 24 };
   return promisify(brotliCompress)(archive(chosen), { params });
 }
 
