@@ -9,7 +9,7 @@ use orrery::faults::Fault;
 use orrery::model::{ProcessId, RoleStyle, StateHasher, Time};
 use orrery::sim::{Action, EventKind, PendingEvent, Plan, PropertyStatus, ScriptEntryStatus, flags};
 use orrery::trace::Recording;
-use orrery_core::internal::{Act, RunVerdict, main_offer, main_request, play_target, playground_plan};
+use orrery_core::internal::{RunVerdict, main_offer, main_request, play_target, playground_plan};
 
 pub fn add_checks(walk: &mut Walk<RecordedScenario>) {
     walk.algorithms(every_playground_keeps_its_properties_and_reaches_20_000_events_or_its_result);
@@ -224,7 +224,7 @@ fn press(run: &mut Recording) -> (ProcessId, u32) {
     let request = main_request(run, run.last()).unwrap();
     act(run, &request);
     run_for_a_second(run);
-    let Act::Request { process, argument, .. } = Act::of(&request) else { panic!("{request:?}") };
+    let Action::Request { process, argument, .. } = request else { panic!("{request:?}") };
     (process, argument)
 }
 
@@ -252,8 +252,8 @@ fn the_buttons_follow_rafts_newest_leader_and_a_stale_read_is_not_linearizable()
 fn automatic_requests_take_turns_and_their_values_start_over() {
     let mut run = named("abd-register");
     run.record_to(3_000);
-    let requests = run.acts(0, run.last()).iter().filter_map(|(event, action)| match Act::of(action) {
-        Act::Request { process, offer, argument } => Some((*run.row(*event).unwrap(), process.0, offer, argument)),
+    let requests = run.acts(0, run.last()).iter().filter_map(|(event, action)| match *action {
+        Action::Request { process, offer, argument } => Some((*run.row(*event).unwrap(), process.0, offer, argument)),
         _ => None,
     });
     let requests: Vec<_> = requests.collect();

@@ -268,7 +268,7 @@ fn successors(world: &World, budget: Budget, requests: &[(ProcessId, u8, u32)]) 
                 let process = match run {
                     Action::Deliver { message } => message.to,
                     Action::Fire { process, .. } | Action::Request { process, .. } => process,
-                    Action::Fault(_) => unreachable!(),
+                    Action::Fault(_) | Action::Directive(_) => unreachable!(),
                 };
                 let armed = Fault::CrashAfterEffects { process, count, of: EffectFilter::All };
                 if after.apply(&Action::Fault(armed), Cause::User, &mut step).is_err() {

@@ -6,7 +6,6 @@ use orrery::model::{ProcessId, Time};
 use orrery::session::{ActMessage, BranchMessage, PlaybackMessage, RunMessage, Session, SetupMessage};
 use orrery::sim::prelude::{B, E};
 use orrery::sim::{Action, PendingEvent, flags};
-use orrery_core::internal::Act;
 
 fn crash(process: ProcessId) -> Action {
     Action::Fault(Fault::Crash { process })
@@ -24,7 +23,7 @@ fn change(session: &mut Session, setting: SetupMessage) -> String {
 
 fn moves(session: &Session) -> Vec<(Time, Action)> {
     let run = session.recording();
-    let acts = run.acts(0, run.last()).iter().filter(|(_, action)| Act::of(action).directive().is_none());
+    let acts = run.acts(0, run.last()).iter().filter(|(_, action)| action.directive().is_none());
     let rows = acts.map(|(event, action)| (run.row(*event).unwrap(), action));
     rows.filter(|(row, _)| row.has(flags::USER)).map(|(row, action)| (row.at, action.clone())).collect()
 }

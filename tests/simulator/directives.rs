@@ -11,7 +11,7 @@ use orrery::scene::words::sentence;
 use orrery::sim::prelude::{A, B, C};
 use orrery::sim::{Action, DeliveryStatus, EventKind, Plan, PropertyStatus, World, flags};
 use orrery::trace::{BranchTree, Decision, MessageRow, Recording};
-use orrery_core::internal::{Act, Directive, LinkChange, playground_plan};
+use orrery_core::internal::{Directive, LinkChange, playground_plan};
 
 fn playground(id: &str, change: impl FnOnce(Plan) -> Plan) -> Recording {
     let entry = catalog::find(id).unwrap();
@@ -35,22 +35,26 @@ fn messages(run: &Recording, from: ProcessId, to: ProcessId) -> Vec<MessageRow> 
 
 #[test]
 fn the_saved_form_of_a_directive_never_changes() {
-    let saved = |process, offer, argument| Action::Request { process, offer, argument };
-    assert_eq!(link(B, C, false, 3, 20), saved(B, 248, 0x0002_0314));
-    assert_eq!(link(B, C, true, 3, 20), saved(B, 247, 0x0002_0314));
-    assert_eq!(automatic(2, 400), saved(A, 246, 0x0200_0190));
-    assert_eq!(Directive::Wait { micros: 7_200_001_000 }.action(), saved(A, 245, 1 << 29 | 7_200_001));
-    assert_eq!(Directive::LoopContinues.action(), saved(A, 240, 0));
+    let saved = |process: ProcessId, offer: u8, argument: u32| serde_json::json!({"request": {"process": process, "offer": offer, "argument": argument}});
+    for (action, saved) in [
+        (link(B, C, false, 3, 20), saved(B, 248, 0x0002_0314)),
+        (link(B, C, true, 3, 20), saved(B, 247, 0x0002_0314)),
+        (automatic(2, 400), saved(A, 246, 0x0200_0190)),
+        (Directive::Wait { micros: 7_200_001_000 }.action(), saved(A, 245, 1 << 29 | 7_200_001)),
+        (Directive::LoopContinues.action(), saved(A, 240, 0)),
+    ] {
+        assert_eq!(serde_json::to_value(&action).unwrap(), saved);
+        assert_eq!(serde_json::from_value::<Action>(saved).unwrap(), action);
+    }
     for (offer, argument, clause) in [
         (244, 1 << 29 | 7_200_000, "B is about to draw the random number 7200000000"),
         (243, 2 << 29 | 0x1FFF_0000, "B draws the random number -65536000000 when it starts"),
         (242, 19_000, "B is about to draw 19 ms for a delay"),
         (241, 7 << 29 | 2, "B chooses option 3 when it starts"),
     ] {
-        assert_eq!(Act::of(&saved(B, offer, argument)).directive().unwrap().to_string(), clause);
-    }
-    for action in [link(B, C, false, 3, 20), link(C, A, true, 1, 0), automatic(2, 400), saved(B, 242, 19_000)] {
-        assert_eq!(Act::of(&action).directive().map(Directive::action), Some(action));
+        let action: Action = serde_json::from_value(saved(B, offer, argument)).unwrap();
+        assert_eq!(action.directive().unwrap().to_string(), clause);
+        assert_eq!(serde_json::to_value(&action).unwrap(), saved(B, offer, argument));
     }
 }
 

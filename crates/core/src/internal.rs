@@ -69,7 +69,6 @@ pub use crate::recorded::input::{RecordInput, read_inputs};
 pub use crate::recorded::lab::{LabMessage, LabRun, lab_of, lab_opening_step, read_kept_text};
 pub use crate::recorded::remarks::{RemarkKind, remark_kinds};
 pub use crate::recorded::stored::{enable_run_writers, run_writers};
-pub use crate::sim::act::Act;
 pub use crate::sim::additions::{
     AddedRequest, ValueNames, view_with_gauges, view_with_instances, view_with_request, view_with_value_names,
 };

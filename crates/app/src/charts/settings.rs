@@ -1,6 +1,6 @@
 //! The parameters of a run as sliders, and its rules as switches.
 
-use orrery_core::internal::{Act, PlanChange, SweptSetting, round_values};
+use orrery_core::internal::{PlanChange, SweptSetting, round_values};
 use orrery_scene::internal::{ChartChoices, SettingStyle};
 
 use super::state::{SweepSetup, SweptValues};
@@ -37,7 +37,7 @@ fn is_load(setting: &SweptSetting) -> bool {
 /// The sliders of a run. A setting that has only one possible value gets none. `original` is the plan before the user
 /// changed any setting.
 pub fn sliders(card: &CardOf<'_>, choices: &ChartChoices, plan: &Plan, original: &Plan) -> Vec<Slider> {
-    let has_requests = plan.script.iter().any(|entry| Act::of(&entry.act).is_request());
+    let has_requests = plan.script.iter().any(|entry| entry.act.is_request());
     let slider = |setting: SweptSetting, [default, min, max]: [i64; 3]| {
         let style = choices.setting(&setting);
         let counts_all = setting == SweptSetting::Processes && style.offset == 0;

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use orrery_core::internal::{Act, Directive};
+use orrery_core::internal::Directive;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 
@@ -37,7 +37,7 @@ impl Sections {
     /// The sections that a document with this content needs.
     pub fn of(plan: &Plan, branches: &[DocumentBranch]) -> Sections {
         let needs_section = |action: &Action| {
-            matches!(Act::of(action), Act::Directive(Directive::Link { .. } | Directive::AutomaticRequests { .. }))
+            matches!(action, Action::Directive(Directive::Link { .. } | Directive::AutomaticRequests { .. }))
         };
         let in_branch = |branch: &DocumentBranch| {
             branch.decisions.iter().any(|decision| needs_section(&decision.action))

@@ -2,8 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 
-use orrery_core::internal::Act;
-
 use super::cut_totals::Tally;
 use crate::causality::process_of;
 use crate::faults::Fault;
@@ -96,12 +94,12 @@ pub enum TaskStatus {
 impl ActionKind {
     /// Kind of an action; `None` for those that no task can allow.
     pub fn of(action: &Action) -> Option<ActionKind> {
-        Some(match Act::of(action) {
-            Act::Deliver { .. } => ActionKind::Deliver,
-            Act::Fire { .. } => ActionKind::Fire,
-            Act::Request { .. } => ActionKind::Request,
-            Act::Directive(_) => return None,
-            Act::Fault(fault) => match fault {
+        Some(match *action {
+            Action::Deliver { .. } => ActionKind::Deliver,
+            Action::Fire { .. } => ActionKind::Fire,
+            Action::Request { .. } => ActionKind::Request,
+            Action::Directive(_) => return None,
+            Action::Fault(ref fault) => match fault {
                 Fault::Crash { .. } => ActionKind::Crash,
                 Fault::Recover { .. } => ActionKind::Recover,
                 Fault::Pause { .. } => ActionKind::Pause,

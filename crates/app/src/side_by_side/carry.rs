@@ -1,6 +1,6 @@
 //! Carries the requests and faults of one run over to another, and says what doesn't fit.
 
-use orrery_core::internal::{Act, Directive, arguments_of};
+use orrery_core::internal::{Directive, arguments_of};
 
 use super::setup::Setup;
 use crate::faults::{ByzantineStrategy, EventPattern, Fault, When};
@@ -78,17 +78,17 @@ impl Translator<'_> {
             When::Once(pattern) => When::Once(EventPattern { kind: self.kind(pattern.kind)?, ..pattern }),
             when => when,
         };
-        let act = match Act::of(&entry.act) {
-            Act::Request { process, offer, argument } => self.request(process, offer, argument)?,
-            Act::Directive(Directive::AutomaticRequests { offer, interval_ms: interval_ms @ 1.. }) => {
+        let act = match entry.act {
+            Action::Request { process, offer, argument } => self.request(process, offer, argument)?,
+            Action::Directive(Directive::AutomaticRequests { offer, interval_ms: interval_ms @ 1.. }) => {
                 Directive::AutomaticRequests { offer: self.offer(offer)?.0, interval_ms }.action()
             }
-            Act::Directive(Directive::Link { from, to, .. }) => {
+            Action::Directive(Directive::Link { from, to, .. }) => {
                 self.require_processes(&[from, to])?;
                 entry.act.clone()
             }
-            Act::Fire { .. } if !self.is_same_algorithm => return Err(self.lacks("that timer")),
-            Act::Fault(fault) => Action::Fault(self.fault(fault.clone())?),
+            Action::Fire { .. } if !self.is_same_algorithm => return Err(self.lacks("that timer")),
+            Action::Fault(ref fault) => Action::Fault(self.fault(fault.clone())?),
             _ => entry.act.clone(),
         };
         Ok(ScriptEntry { when, act })

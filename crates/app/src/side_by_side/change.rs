@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use orrery_core::internal::{Act, Directive};
+use orrery_core::internal::Directive;
 
 use super::carry::carry_over;
 use super::comparison::{Recipe, Source};
@@ -326,7 +326,7 @@ impl ChangeForm {
         let scripted = self.setup.plan.script.iter().map(|entry| &entry.act);
         let actions: Vec<&Action> = scripted.chain(self.setup.decisions.iter().map(|made| &made.action)).collect();
         let is_used = |index: u8| {
-            actions.iter().any(|act| matches!(Act::of(act), Act::Request { offer, .. } | Act::Directive(Directive::AutomaticRequests { offer, interval_ms: 1.. }) if offer == index))
+            actions.iter().any(|act| matches!(**act, Action::Request { offer, .. } | Action::Directive(Directive::AutomaticRequests { offer, interval_ms: 1.. }) if offer == index))
         };
         let algorithm = self.setup.algorithm();
         let used = (0..=u8::MAX).zip(algorithm.offers()).filter(|(index, _)| is_used(*index));

@@ -2,8 +2,6 @@
 
 use std::rc::Rc;
 
-use orrery_core::internal::Act;
-
 use super::error::ComparisonError;
 use crate::catalog::CatalogEntry;
 use crate::document::{Document, DocumentBranch, DocumentView, MAX_TITLE};
@@ -138,10 +136,10 @@ pub(super) fn time_of(recording: &Recording, event: u32) -> Time {
 /// A timed action comes before the deliveries and timers of its instant. To follow them, it needs the next microsecond.
 fn time_after(recording: &Recording, event: u32, action: &Action) -> (Time, bool) {
     let at = time_of(recording, event);
-    let target = match Act::of(action) {
-        Act::Request { process, .. } | Act::Fire { process, .. } => Some(process),
-        Act::Fault(fault) => fault.process(),
-        Act::Deliver { .. } | Act::Directive(_) => None,
+    let target = match *action {
+        Action::Request { process, .. } | Action::Fire { process, .. } => Some(process),
+        Action::Fault(ref fault) => fault.process(),
+        Action::Deliver { .. } | Action::Directive(_) => None,
     };
     let has_step = |from: u32, to: u32| {
         let mut rows = recording.rows(from, to).map(|(_, row)| row).take_while(|row| row.at <= at);

@@ -2,7 +2,6 @@
 
 use crate::faults::{Fault, When};
 use crate::model::Time;
-use crate::sim::act::Act;
 use crate::sim::directive::Directive;
 use crate::sim::{Action, ScriptEntry, Step, World};
 
@@ -40,6 +39,6 @@ fn is_initial_fault(entry: &ScriptEntry, event_count: u32) -> bool {
         )
     );
     let is_setting =
-        matches!(Act::of(&entry.act), Act::Directive(Directive::Link { .. } | Directive::AutomaticRequests { .. }));
+        matches!(entry.act, Action::Directive(Directive::Link { .. } | Directive::AutomaticRequests { .. }));
     is_due && (is_configuration || is_setting)
 }

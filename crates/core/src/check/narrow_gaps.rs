@@ -11,7 +11,6 @@ use super::program_gaps::{REJECTED_ENTRIES, has_rejected_entry, outside_properti
 use super::query::{SchedulingMode, SearchQuery, makes_scripted_requests, possible_requests};
 use crate::faults::Fault;
 use crate::model::{LinkGuarantee, ProcessId};
-use crate::sim::act::Act;
 use crate::sim::assumptions::has_fifo_link;
 use crate::sim::directive::{Directive, wait_text};
 use crate::sim::program_risks::ProgramRisks;
@@ -127,7 +126,7 @@ impl NarrowGaps {
             hidden.push("runs without the script's faults");
         }
         let is_automatic = |directive| matches!(directive, Directive::AutomaticRequests { .. });
-        let directives = || script.iter().filter_map(|entry| Act::of(&entry.act).directive());
+        let directives = || script.iter().filter_map(|entry| entry.act.directive());
         if directives().any(|directive| !is_automatic(directive)) {
             hidden.push("runs without the script's changes to links, time, and random draws");
         }

@@ -10,7 +10,6 @@ use super::budget::{Budget, BudgetItem};
 use super::symmetry::Symmetry;
 use crate::faults::Fault;
 use crate::model::{FailureModel, ProcessId, Synchrony};
-use crate::sim::act::Act;
 use crate::sim::{Action, PropertyKind, World};
 
 /// Scheduling mode: decides when events happen.
@@ -73,7 +72,7 @@ impl SearchQuery {
             let matching = script.iter().filter(|entry| matches!(&entry.act, Action::Fault(fault) if predicate(fault)));
             matching.count().min(3) as u8
         };
-        let request_count = script.iter().filter(|entry| Act::of(&entry.act).is_request()).count().min(3) as u8;
+        let request_count = script.iter().filter(|entry| entry.act.is_request()).count().min(3) as u8;
         let budget = match mode {
             // The script's own faults and requests happen without a budget.
             SchedulingMode::Clock => Budget::default()
@@ -101,7 +100,7 @@ impl SearchQuery {
 pub(super) fn possible_requests(world: &World) -> Vec<(ProcessId, u8, u32)> {
     let mut requests = Vec::new();
     for entry in &world.plan().script {
-        if let Act::Request { process, offer, argument } = Act::of(&entry.act)
+        if let Action::Request { process, offer, argument } = entry.act
             && !requests.contains(&(process, offer, argument))
         {
             requests.push((process, offer, argument));
@@ -127,5 +126,5 @@ pub(super) fn possible_requests(world: &World) -> Vec<(ProcessId, u8, u32)> {
 
 /// Whether the script makes requests during a search. It only does by the clock, where only a budget adds others.
 pub(super) fn makes_scripted_requests(world: &World, pace: SchedulingMode) -> bool {
-    pace == SchedulingMode::Clock && world.plan().script.iter().any(|entry| Act::of(&entry.act).is_request())
+    pace == SchedulingMode::Clock && world.plan().script.iter().any(|entry| entry.act.is_request())
 }

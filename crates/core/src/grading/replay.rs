@@ -14,7 +14,6 @@ use crate::program::assignment::error::AssignmentError;
 use crate::program::definition::Definition;
 use crate::program::output::timer_index;
 use crate::program_run::planned::definition_of;
-use crate::sim::act::Act;
 use crate::sim::directive::Directive;
 use crate::sim::{Action, Plan};
 
@@ -63,7 +62,7 @@ impl StageRun {
                 continue;
             };
             let mut pending = run.world.pending().iter().map(|pending| pending.tie_break);
-            match Act::of(action).directive() {
+            match action.directive() {
                 Some(Directive::LoopStarts | Directive::LoopRepeats | Directive::LoopContinues) if !keeps_loop => {}
                 // The proof that such a loop never ends was about the old program.
                 Some(Directive::LoopContinues) => return None,

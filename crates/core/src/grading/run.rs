@@ -14,7 +14,6 @@ use crate::program_run::algorithm_of;
 use crate::program_run::planned::definition_of;
 use crate::program_run::referee::occurrence_of;
 use crate::program_run::settings::setup_of;
-use crate::sim::act::Act;
 use crate::sim::directive::Directive;
 use crate::sim::referee::Requested;
 use crate::sim::start::indications_at_start;
@@ -96,7 +95,7 @@ impl StageRun {
     /// Says which steps repeat forever, if the run ends in a loop.
     pub fn loop_sentence(&self) -> Option<String> {
         let event_of = |directive| {
-            let (after, _) = self.acts.iter().rfind(|(_, action)| Act::of(action).directive() == Some(directive))?;
+            let (after, _) = self.acts.iter().rfind(|(_, action)| action.directive() == Some(directive))?;
             Some(self.start_event + after + 1)
         };
         let first = event_of(Directive::LoopStarts)? + 1;
@@ -167,7 +166,7 @@ impl StageRun {
             let Some(process) = step.row.at_process() else { continue };
             let [was_up, is_up] = [&hosts_before, world.hosts()].map(|hosts| hosts[process.index()].state.is_some());
             let mut seen = Vec::from_iter((is_up && !was_up).then(|| Seen::fault(InterfaceKind::Restart)));
-            if let Some(Act::Request { offer, argument, .. }) = step.act.as_ref().map(Act::of) {
+            if let Some(Action::Request { offer, argument, .. }) = step.act {
                 seen.extend(describe(&Requested { offer, argument }));
             }
             seen.extend(step.given_indications().iter().filter_map(|indication| describe(&**indication)));

@@ -12,7 +12,6 @@ use crate::program::{ErrorKind, ProgramError};
 use crate::program_run::scenarios::statements::{Statement, first_word, integer, statements};
 use crate::program_run::scenarios::{ScenarioError, scenarios};
 use crate::sim::Plan;
-use crate::sim::act::Act;
 use crate::sim::assumptions::has_fifo_link;
 
 const MIN_STATES: u32 = 1_000;
@@ -122,7 +121,7 @@ fn read_stage(teacher: &Definition, declaration: &StageDeclaration) -> Result<St
             };
             format!("Searches up to {states}. {assumptions}{random_faults}")
         }
-        Some(_) if !plan.script.iter().all(|entry| Act::of(&entry.act).is_request()) => {
+        Some(_) if !plan.script.iter().all(|entry| entry.act.is_request()) => {
             let advice = "move the faults to a stage without “search”";
             return Err(expected(line, "a script with only requests", Some(advice)));
         }

@@ -8,8 +8,8 @@ use crate::program::assignment::{Occurrence, Specification, StageDeclaration};
 use crate::program::setup::Setup;
 use crate::program::warning::{Concern, ProgramWarning};
 use crate::program_run::scenarios::statements::statements;
+use crate::sim::Action;
 use crate::sim::Plan;
-use crate::sim::act::Act;
 
 const NO_REQUEST: &str = "this stage never makes a request; add a script or a line such as “search 50000 states”";
 const NO_PROPERTY: &str = "no property applies to this stage; add the stage's ID to a property's “in” list";
@@ -52,8 +52,7 @@ pub(super) fn stage_warnings(assignment: &Assignment) -> Vec<ProgramWarning> {
 /// Advice about the most important thing that a stage lacks.
 fn missing_part(stage: &Stage, declaration: &StageDeclaration, properties: &[Requirement]) -> Option<&'static str> {
     let Plan { network, script, .. } = &stage.plan;
-    let has_faults =
-        network.loss > 0 || network.duplicate > 0 || script.iter().any(|it| !Act::of(&it.act).is_request());
+    let has_faults = network.loss > 0 || network.duplicate > 0 || script.iter().any(|it| !it.act.is_request());
     if stage.lacks_script {
         Some(NO_REQUEST)
     } else if stage.max_messages.is_none() && !properties.iter().any(|property| property.applies_to(stage)) {
@@ -67,21 +66,21 @@ fn missing_part(stage: &Stage, declaration: &StageDeclaration, properties: &[Req
 
 /// Whether all messages on a link are sure to take equally long. Many faults, such as “hold”, change a delay.
 fn has_constant_delays(plan: &Plan) -> bool {
-    let keeps_delays = |act: Act<'_>| {
+    let keeps_delays = |act: &Action| {
         matches!(
             act,
-            Act::Request { .. } | Act::Fault(Fault::Crash { .. } | Fault::Recover { .. } | Fault::Drop { .. })
+            Action::Request { .. } | Action::Fault(Fault::Crash { .. } | Fault::Recover { .. } | Fault::Drop { .. })
         )
     };
     let is_constant = |(shortest, longest): (u64, Option<u64>)| longest == Some(shortest);
     plan.networks().all(|(_, it)| is_constant(it.delay.bounds()) && it.duplicate == 0)
-        && plan.script.iter().all(|entry| keeps_delays(Act::of(&entry.act)))
+        && plan.script.iter().all(|entry| keeps_delays(&entry.act))
 }
 
 /// Whether a statement makes a request at a process outside the role that the request is declared for.
 fn goes_to_wrong_role(statement: &str, stage: &Stage, specification: &Specification) -> bool {
     let entry = stage.entries.iter().zip(&stage.plan.script).find(|(text, _)| *text == statement);
-    let Some(Act::Request { process, offer, .. }) = entry.map(|(_, entry)| Act::of(&entry.act)) else { return false };
+    let Some(&Action::Request { process, offer, .. }) = entry.map(|(_, entry)| &entry.act) else { return false };
     let owner = specification.declared(Occurrence::Request(offer.into())).and_then(|request| request.owner);
     owner.is_some() && owner != Setup::new(&specification.definition, stage.plan.processes, Vec::new()).role_of(process)
 }

@@ -9,7 +9,6 @@ use crate::program::limits::MAX_PROCESSES;
 use crate::program::output::Input;
 use crate::program::setup::Setup;
 use crate::program::{self, ParameterDeclaration, ProgramText};
-use crate::sim::act::Act;
 use crate::sim::{Action, HandlerEnv, Plan, PlanError, ScriptEntry};
 
 /// Card that stands for all programs, where one is wanted before the text is read.
@@ -47,8 +46,8 @@ pub fn with_first_requests(program: &Definition, plan: Plan) -> Plan {
 
 /// Title that describes the first requests of a plan: “A and B want to enter”.
 pub fn plan_title(program: &Definition, plan: &Plan) -> String {
-    let requests = |entry: &ScriptEntry| match Act::of(&entry.act) {
-        Act::Request { process, offer, .. } => Some((process, offer)),
+    let requests = |entry: &ScriptEntry| match entry.act {
+        Action::Request { process, offer, .. } => Some((process, offer)),
         _ => None,
     };
     let requests: Vec<(ProcessId, u8)> = plan.script.iter().filter_map(requests).collect();

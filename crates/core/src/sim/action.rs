@@ -4,13 +4,15 @@ use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
 use super::byzantine::MAX_RULES;
+use super::directive::Directive;
+use super::stored_action::StoredAction;
 use crate::clocks::MAX_DRIFT;
 use crate::faults::Fault;
 use crate::model::{MessageId, ProcessId};
 
 /// Action: one choice of what happens next.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case", deny_unknown_fields)]
+#[serde(from = "StoredAction", into = "StoredAction")]
 pub enum Action {
     /// Delivers a message now.
     Deliver { message: MessageId },
@@ -21,6 +23,18 @@ pub enum Action {
     Request { process: ProcessId, offer: u8, argument: u32 },
     /// Injects a fault, or ends one.
     Fault(Fault),
+    /// Directs the run in another way, as by letting time pass. Make it with [`Directive::action`].
+    Directive(Directive),
+}
+
+impl Action {
+    pub fn is_request(&self) -> bool {
+        matches!(self, Action::Request { .. })
+    }
+
+    pub fn directive(&self) -> Option<Directive> {
+        if let Action::Directive(directive) = self { Some(*directive) } else { None }
+    }
 }
 
 /// Reason why an action cannot happen now. The page shows its text beside the refused action.

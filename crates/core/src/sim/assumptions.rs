@@ -12,7 +12,6 @@ use std::fmt;
 
 use thiserror::Error;
 
-use super::act::Act;
 use super::action::Action;
 use super::directive::Directive;
 use super::erased::DynAlgorithm;
@@ -372,8 +371,8 @@ impl Plan {
                 "assumes that stored data survives a crash, but in this run a process recovers with an empty disk",
             ));
         }
-        let first = |clause: fn(Act<'_>) -> Option<&'static str>| {
-            (1..).zip(script).find_map(|(entry, action)| Some((entry, clause(Act::of(action))?)))
+        let first = |clause: fn(&Action) -> Option<&'static str>| {
+            (1..).zip(script).find_map(|(entry, action)| Some((entry, clause(action)?)))
         };
         // Crash-recovery ranks above omission, but it doesn't let a running process lose messages on a reliable link.
         let first_omission = if card.failures == FailureModel::CrashRecovery { first(omission_clause) } else { None };
@@ -416,10 +415,12 @@ pub fn unmet_by_actions(plan: &Plan, card: &CardOf<'_>, actions: &[&Action]) -> 
 }
 
 /// Clause that says how a fault loses messages; `None` if it loses none.
-fn loss_clause(act: Act<'_>) -> Option<&'static str> {
+fn loss_clause(act: &Action) -> Option<&'static str> {
     let fault = match act {
-        Act::Fault(fault) => fault,
-        Act::Directive(Directive::Link { change, .. }) if change.loss_percent > 0 => return Some("makes a link lossy"),
+        Action::Fault(fault) => fault,
+        Action::Directive(Directive::Link { change, .. }) if change.loss_percent > 0 => {
+            return Some("makes a link lossy");
+        }
         _ => return None,
     };
     match fault {
@@ -431,9 +432,9 @@ fn loss_clause(act: Act<'_>) -> Option<&'static str> {
     }
 }
 
-fn omission_clause(act: Act<'_>) -> Option<&'static str> {
+fn omission_clause(act: &Action) -> Option<&'static str> {
     match act {
-        Act::Fault(Fault::Omit { send, receive, .. }) if *send > 0 || *receive > 0 => {
+        Action::Fault(Fault::Omit { send, receive, .. }) if *send > 0 || *receive > 0 => {
             Some("makes a process omit messages")
         }
         _ => None,
@@ -441,10 +442,12 @@ fn omission_clause(act: Act<'_>) -> Option<&'static str> {
 }
 
 /// Clause that says how a fault delays messages or their receivers; `None` if it delays none.
-fn delay_clause(act: Act<'_>) -> Option<&'static str> {
+fn delay_clause(act: &Action) -> Option<&'static str> {
     let fault = match act {
-        Act::Fault(fault) => fault,
-        Act::Directive(Directive::Link { change, .. }) if change.delay_factor > 1 => return Some("slows a link down"),
+        Action::Fault(fault) => fault,
+        Action::Directive(Directive::Link { change, .. }) if change.delay_factor > 1 => {
+            return Some("slows a link down");
+        }
         _ => return None,
     };
     match fault {

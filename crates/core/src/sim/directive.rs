@@ -1,42 +1,18 @@
 //! Directives: the steps that let time pass, change a link, switch automatic requests, prescribe a random draw, or mark
 //! an endless loop.
-//!
-//! [`Action`] can't grow, so a directive is saved as a request with one of the highest request numbers, which no
-//! algorithm uses. Only this file knows that encoding. Files and links contain it, so the numbers must never change.
 
 use std::fmt;
 use std::rc::Rc;
 
-use super::act::Act;
 use super::action::{Action, Refusal};
 use super::automatic::Generator;
 use super::draw::{self, DrawOutcome};
 use super::link_change::LinkChange;
 use super::scaled;
 use super::step::{Cause, EventKind, NO_PROCESS, Step};
+use super::stored_action::StoredAction;
 use super::world::World;
 use crate::model::{MILLISECOND, ProcessId, SECOND, Time, digest_of};
-
-const WAIT: u8 = 255;
-const NUMBER: u8 = 254;
-const ELEMENT: u8 = 253;
-const INITIAL_NUMBER: u8 = 252;
-const INITIAL_ELEMENT: u8 = 251;
-const LOOP_STARTS: u8 = 250;
-const LOOP_REPEATS: u8 = 249;
-const LINK: u8 = 248;
-const LINK_BOTH_WAYS: u8 = 247;
-const AUTOMATIC_REQUESTS: u8 = 246;
-/// The arguments of the next five are encoded as `scaled.rs` says.
-const LONG_WAIT: u8 = 245;
-const LARGE_NUMBER: u8 = 244;
-const INITIAL_LARGE_NUMBER: u8 = 243;
-const DELAY: u8 = 242;
-const INITIAL_DELAY: u8 = 241;
-const LOOP_CONTINUES: u8 = 240;
-
-/// The interval of automatic requests is stored in these bits of the argument, and their kind in the others.
-const INTERVAL_BITS: u32 = 0x00FF_FFFF;
 
 /// The greatest number of prescribed draws that can wait to be made.
 const MAX_PRESCRIBED: usize = 4_096;
@@ -46,7 +22,7 @@ pub(crate) const MAX_WAIT: u64 = 36_500 * DAY;
 const DAY: u64 = 24 * HOUR;
 const HOUR: u64 = 3_600 * SECOND;
 
-/// A step that is neither an event of the algorithm nor one of the released faults.
+/// A step that is neither an event of the algorithm nor a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Directive {
     /// Lets time pass while nothing else happens. A wait of more than 71 minutes is saved as `saved_wait` says.
@@ -91,72 +67,10 @@ impl Directions {
 }
 
 impl Directive {
-    /// The directive that is saved as this request, if its number is reserved.
-    pub(super) fn decode(process: ProcessId, offer: u8, argument: u32) -> Option<Directive> {
-        let [high, second, delay_factor, loss_percent] = argument.to_be_bytes();
-        let number = DrawOutcome::Number(argument.cast_signed().into());
-        let element = DrawOutcome::Element(argument);
-        let large_number = || scaled::unpack(argument).map(DrawOutcome::Number);
-        let delay = || {
-            let element = scaled::unpack_position(argument).map(DrawOutcome::DelayElement);
-            element.or_else(|| scaled::unpack(argument).map(DrawOutcome::DelayNumber))
-        };
-        Some(match offer {
-            WAIT => Directive::Wait { micros: argument.into() },
-            LONG_WAIT => {
-                let micros = u64::try_from(scaled::unpack(argument)?).ok();
-                Directive::Wait { micros: micros.filter(|micros| *micros <= MAX_WAIT)? }
-            }
-            LARGE_NUMBER => Directive::Draw(process, large_number()?),
-            INITIAL_LARGE_NUMBER => Directive::InitialDraw(process, large_number()?),
-            DELAY => Directive::Draw(process, delay()?),
-            INITIAL_DELAY => Directive::InitialDraw(process, delay()?),
-            LOOP_CONTINUES => Directive::LoopContinues,
-            NUMBER => Directive::Draw(process, number),
-            ELEMENT => Directive::Draw(process, element),
-            INITIAL_NUMBER => Directive::InitialDraw(process, number),
-            INITIAL_ELEMENT => Directive::InitialDraw(process, element),
-            LOOP_STARTS => Directive::LoopStarts,
-            LOOP_REPEATS => Directive::LoopRepeats,
-            LINK | LINK_BOTH_WAYS => Directive::Link {
-                from: process,
-                to: ProcessId(u16::from_be_bytes([high, second])),
-                both: offer == LINK_BOTH_WAYS,
-                change: LinkChange { delay_factor, loss_percent },
-            },
-            AUTOMATIC_REQUESTS => Directive::AutomaticRequests { offer: high, interval_ms: argument & INTERVAL_BITS },
-            _ => return None,
-        })
-    }
-
-    /// The action that stands for this directive.
+    /// The action that carries out this directive. Its numbers are rounded as a file would round them, so that a saved
+    /// run is the same run.
     pub fn action(self) -> Action {
-        let (process, offer, argument) = match self {
-            Directive::Wait { micros } => match u32::try_from(micros) {
-                Ok(micros) => (ProcessId(0), WAIT, micros),
-                Err(_) => (ProcessId(0), LONG_WAIT, scaled::pack(saved_wait(micros).cast_signed()).unwrap_or_default()),
-            },
-            Directive::Draw(process, outcome) => {
-                let (offer, argument) = encode_outcome(outcome, [NUMBER, LARGE_NUMBER, ELEMENT, DELAY]);
-                (process, offer, argument)
-            }
-            Directive::InitialDraw(process, outcome) => {
-                let offers = [INITIAL_NUMBER, INITIAL_LARGE_NUMBER, INITIAL_ELEMENT, INITIAL_DELAY];
-                let (offer, argument) = encode_outcome(outcome, offers);
-                (process, offer, argument)
-            }
-            Directive::LoopContinues => (ProcessId(0), LOOP_CONTINUES, 0),
-            Directive::LoopStarts => (ProcessId(0), LOOP_STARTS, 0),
-            Directive::LoopRepeats => (ProcessId(0), LOOP_REPEATS, 0),
-            Directive::Link { from, to, both, change } => {
-                let change = u16::from_be_bytes([change.delay_factor, change.loss_percent]);
-                (from, if both { LINK_BOTH_WAYS } else { LINK }, u32::from(to.0) << 16 | u32::from(change))
-            }
-            Directive::AutomaticRequests { offer, interval_ms } => {
-                (ProcessId(0), AUTOMATIC_REQUESTS, u32::from(offer) << 24 | interval_ms.min(INTERVAL_BITS))
-            }
-        };
-        Action::Request { process, offer, argument }
+        StoredAction::from(Action::Directive(self)).into()
     }
 
     /// A word or two for the diagram.
@@ -190,20 +104,6 @@ impl Directive {
             Directive::AutomaticRequests { interval_ms: 0, .. } => "Requests that are already under way continue.",
             Directive::AutomaticRequests { .. } => "Each request goes to a process that can accept it at that moment.",
         }
-    }
-}
-
-/// The request number and the argument that save an outcome.
-fn encode_outcome(outcome: DrawOutcome, [small, large, element, delay]: [u8; 4]) -> (u8, u32) {
-    let packed = |number: i64| scaled::pack(scaled::neighbors(number)[0]).unwrap_or_default();
-    match outcome {
-        DrawOutcome::Number(number) => match i32::try_from(number) {
-            Ok(number) => (small, number.cast_unsigned()),
-            Err(_) => (large, packed(number)),
-        },
-        DrawOutcome::Element(position) => (element, position),
-        DrawOutcome::DelayNumber(number) => (delay, packed(number)),
-        DrawOutcome::DelayElement(position) => (delay, scaled::pack_position(position)),
     }
 }
 
@@ -295,18 +195,11 @@ pub(crate) fn delay_text(number: i64) -> String {
 }
 
 impl World {
-    /// The directive that an action stands for. An algorithm with more than 240 kinds of request keeps the reserved
-    /// numbers that it uses.
-    pub(super) fn directive_in(&self, action: &Action) -> Option<Directive> {
-        let is_offered = |offer: u8| usize::from(offer) < self.algorithm.offers().len();
-        Act::of(action).directive().filter(|_| !matches!(*action, Action::Request { offer, .. } if is_offered(offer)))
-    }
-
     /// Takes the initial draws from the beginning of the script.
     pub(super) fn take_initial_draws(&mut self) {
         let plan = self.plan.clone();
         for entry in plan.script.iter().take(MAX_PRESCRIBED) {
-            let Some(Directive::InitialDraw(process, outcome)) = self.directive_in(&entry.act) else {
+            let Some(Directive::InitialDraw(process, outcome)) = entry.act.directive() else {
                 break;
             };
             self.directions_mut().draws.push((process, outcome));
@@ -384,7 +277,7 @@ impl World {
             }
         }
         self.begin_event(EventKind::Local, event_process, cause, step);
-        self.digest.mix(digest_of(&directive.action()));
+        self.digest.mix(digest_of(&directive));
         self.finish_event(None, step);
     }
 }

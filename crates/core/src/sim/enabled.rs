@@ -95,10 +95,8 @@ impl World {
                 }
                 self.find_timer(*process, *timer).is_none().then_some(Refusal::NotArmed)
             }
+            Action::Directive(directive) => self.directive_refusal(*directive),
             Action::Request { process, offer, argument } => {
-                if let Some(directive) = self.directive_in(action) {
-                    return self.directive_refusal(directive);
-                }
                 if let Some(refusal) = self.process_refusal(*process) {
                     return Some(refusal);
                 }

@@ -5,7 +5,6 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use super::Action;
-use super::act::Act;
 use super::assumptions::has_fifo_link;
 use super::client_monitor::ClientMonitor;
 use super::directive::Directions;
@@ -274,9 +273,11 @@ impl World {
 /// Whether an action names a message, or may start random faults, whose draws belong to the numbers of the messages.
 fn goes_by_message_numbers(action: &Action) -> bool {
     match action {
-        Action::Deliver { .. } | Action::Fault(Fault::Omit { .. } | Fault::Byzantine { .. }) => true,
+        Action::Deliver { .. } | Action::Directive(_) | Action::Fault(Fault::Omit { .. } | Fault::Byzantine { .. }) => {
+            true
+        }
         Action::Fault(fault) => fault.message().is_some(),
-        Action::Fire { .. } | Action::Request { .. } => Act::of(action).directive().is_some(),
+        Action::Fire { .. } | Action::Request { .. } => false,
     }
 }
 

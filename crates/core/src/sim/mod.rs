@@ -12,7 +12,6 @@
 
 pub mod prelude;
 
-pub(crate) mod act;
 pub(crate) mod act_words;
 mod action;
 mod adapter;
@@ -78,6 +77,7 @@ pub(crate) mod state_picture;
 mod row_holdings;
 mod step;
 pub(crate) mod stored;
+mod stored_action;
 mod telling;
 mod transit;
 mod variables;

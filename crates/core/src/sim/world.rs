@@ -162,13 +162,13 @@ impl World {
     /// Applies an action, or returns the reason why it cannot happen. A refused action changes nothing.
     pub fn apply(&mut self, action: &Action, cause: Cause, step: &mut Step) -> Result<(), Refusal> {
         self.refusal(action).map_or(Ok(()), Err)?;
-        if let Some(directive) = self.directive_in(action) {
-            self.apply_directive(directive, cause, step);
-            step.act = Some(action.clone());
-            self.last_disturbance = self.last_disturbance.max(self.now);
-            return Ok(());
-        }
         match action {
+            Action::Directive(directive) => {
+                self.apply_directive(*directive, cause, step);
+                step.act = Some(action.clone());
+                self.last_disturbance = self.last_disturbance.max(self.now);
+                return Ok(());
+            }
             Action::Deliver { message } => match self.find_message(*message) {
                 Some(index) => self.run_pending(index, self.now, cause, step),
                 None => return Err(Refusal::NotInFlight(*message)),

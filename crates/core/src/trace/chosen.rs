@@ -2,7 +2,6 @@
 
 use super::recording::Recording;
 use crate::sim::EventKind;
-use crate::sim::act::Act;
 use crate::sim::directive::Directive;
 use crate::sim::draw::{DrawOutcome, watch_choices};
 
@@ -11,7 +10,7 @@ const MAX_DISTANCE: u32 = 64;
 
 /// The element that this event prescribes, as text. It's `None` until the handler that chooses it has been recorded.
 pub fn chosen_element(recording: &Recording, event: u32) -> Option<String> {
-    let directive_at = |event: u32| Act::of(recording.act(event)?).directive();
+    let directive_at = |event: u32| recording.act(event)?.directive();
     let Directive::Draw(process, outcome @ DrawOutcome::Element(_)) = directive_at(event)? else { return None };
     let is_handler = |later: &u32| {
         recording

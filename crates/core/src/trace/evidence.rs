@@ -9,7 +9,7 @@ use std::rc::Rc;
 use super::recording::Recording;
 use crate::causality::ProcessEvent;
 use crate::model::ProcessId;
-use crate::sim::act::Act;
+use crate::sim::Action;
 use crate::sim::referee::observe_request;
 use crate::sim::{DynAlgorithm, DynGlobalState, DynValue, Effect, EventKind, EventRow, LivenessProgress, World, flags};
 
@@ -149,7 +149,7 @@ impl EvidenceSearch<'_> {
         let last = self.reports.last()?;
         for (report, included) in self.reports.iter().zip(included) {
             // Without its request, a correct indication would look like the violation.
-            if let Some(Act::Request { process, offer, argument }) = self.recording.act(report.event).map(Act::of) {
+            if let Some(&Action::Request { process, offer, argument }) = self.recording.act(report.event) {
                 observe_request(algorithm, &mut ghost, process, (offer, argument));
             }
             if !included {

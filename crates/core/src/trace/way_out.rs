@@ -128,7 +128,7 @@ impl Search {
         let is_allowed = |action: &Action| match action {
             Action::Deliver { .. } => true,
             Action::Fire { .. } => has_free_timers,
-            Action::Request { .. } | Action::Fault(_) => self.restarts.contains(action),
+            Action::Request { .. } | Action::Fault(_) | Action::Directive(_) => self.restarts.contains(action),
         };
         let enabled = world.next_up(MAX_EVENTS as usize, 0).into_iter().map(|next| next.action).filter(is_allowed);
         let mut moves: Vec<Option<Action>> = enabled.map(Some).collect();

@@ -1,13 +1,14 @@
 //! Tells one step of a graded run in the terms of the student's program: its trigger, and all that the handler did.
 
 use orrery_core::internal::{
-    Act, Directive, listed, timer_index, typed_stable_variables, typed_variables, with_process_names,
+    Directive, listed, timer_index, typed_stable_variables, typed_variables, with_process_names,
 };
 
 use crate::assignment::StageRun;
 use crate::model::{ProcessId, Set, Variable};
 use crate::session::shown::Shown;
 use crate::session::write::lines::program;
+use crate::sim::Action;
 use crate::sim::{Effect, EventKind, LayeredEffect, World, flags};
 use crate::trace::{Recording, ReplayedEvent};
 
@@ -38,12 +39,12 @@ impl GradedStep<'_> {
     fn sentences(&self) -> Option<String> {
         let (recording, row) = (self.shown.recording(), &self.replayed.step.row);
         let me = row.process;
-        Some(match (row.kind, recording.act(self.event).map(Act::of)) {
-            (_, Some(Act::Directive(Directive::LoopStarts))) => {
+        Some(match (row.kind, recording.act(self.event)) {
+            (_, Some(Action::Directive(Directive::LoopStarts))) => {
                 format!("A loop starts here. {}", self.run.loop_sentence()?)
             }
-            (_, Some(Act::Directive(Directive::LoopRepeats | Directive::LoopContinues))) => self.loop_end()?,
-            (EventKind::Request, Some(Act::Request { offer, argument, .. })) => {
+            (_, Some(Action::Directive(Directive::LoopRepeats | Directive::LoopContinues))) => self.loop_end()?,
+            (EventKind::Request, Some(&Action::Request { offer, argument, .. })) => {
                 self.handling(format!("{me} is asked to {}.", self.run.request_text(offer, argument)?))
             }
             (EventKind::Deliver, _) => {
@@ -184,7 +185,7 @@ impl GradedStep<'_> {
 }
 
 fn starts_loop(recording: &Recording, event: u32) -> bool {
-    recording.act(event).and_then(|action| Act::of(action).directive()) == Some(Directive::LoopStarts)
+    recording.act(event).and_then(Action::directive) == Some(Directive::LoopStarts)
 }
 
 /// A process that is down has none.

@@ -99,7 +99,9 @@ impl Shown {
                 };
                 (NextUpKind::Timer, text, None)
             }
-            Action::Request { .. } => (NextUpKind::Request, sentence::action(&*algorithm, &action), None),
+            Action::Request { .. } | Action::Directive(_) => {
+                (NextUpKind::Request, sentence::action(&*algorithm, &action), None)
+            }
             Action::Fault(_) => (NextUpKind::Recover, sentence::action(&*algorithm, &action), None),
         };
         NextUpRow { action, kind, text, note, possible, message }

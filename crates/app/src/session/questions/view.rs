@@ -1,7 +1,5 @@
 //! A question as the page shows it.
 
-use orrery_core::internal::Act;
-
 use crate::model::ProcessId;
 use crate::question::{AnswerRule, AnswerTarget, GivenAnswer, QuestionRef};
 use crate::session::questions::asked::next_question;
@@ -81,11 +79,11 @@ pub struct AnswerView {
 }
 
 fn target_process(action: &Action) -> Option<ProcessId> {
-    match Act::of(action) {
-        Act::Deliver { message } => Some(message.to),
-        Act::Fire { process, .. } | Act::Request { process, .. } => Some(process),
-        Act::Fault(fault) => fault.process(),
-        Act::Directive(_) => None,
+    match *action {
+        Action::Deliver { message } => Some(message.to),
+        Action::Fire { process, .. } | Action::Request { process, .. } => Some(process),
+        Action::Fault(ref fault) => fault.process(),
+        Action::Directive(_) => None,
     }
 }
 

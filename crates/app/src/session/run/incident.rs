@@ -7,11 +7,12 @@ use std::rc::Rc;
 
 use orrery_scene::internal::{Incident, narration_in};
 
-use orrery_core::internal::{Act, Directive};
+use orrery_core::internal::Directive;
 
 use crate::session::cache::Cache;
 use crate::session::run::policy::Guide;
 use crate::session::shown::Shown;
+use crate::sim::Action;
 use crate::sim::{Narration, flags};
 use crate::trace::{Decision, Recording};
 
@@ -63,10 +64,10 @@ impl Shown {
 /// wants to compare the outcome with the original run. The checker only ever leaves entries out.
 fn is_what_if(fork: &Recording, parent: &Recording, last_shared: u32) -> bool {
     let (script, original, decisions) = (&fork.plan().script, &parent.plan().script, fork.decisions());
-    let is_addition = |decision: &Decision| match Act::of(&decision.action) {
-        Act::Fault(_) | Act::Directive(Directive::Link { .. }) => true,
-        Act::Request { .. } | Act::Directive(_) => !script.is_empty() && script == original,
-        Act::Deliver { .. } | Act::Fire { .. } => false,
+    let is_addition = |decision: &Decision| match decision.action {
+        Action::Fault(_) | Action::Directive(Directive::Link { .. }) => true,
+        Action::Request { .. } | Action::Directive(_) => !script.is_empty() && script == original,
+        Action::Deliver { .. } | Action::Fire { .. } => false,
     };
     let only_adds =
         decisions.first().is_some_and(|first| first.after == last_shared) && decisions.iter().all(is_addition);

@@ -2,7 +2,7 @@
 //!
 //! The moves become decisions of the new run, so they are still the user's, and another change replays them again.
 
-use orrery_core::internal::{Act, Directive};
+use orrery_core::internal::Directive;
 
 use crate::model::{ProcessId, RoleStyle, Time};
 use crate::scene::words::sentence;
@@ -94,7 +94,7 @@ impl Replay {
 
     fn repeat(&mut self, old: &Recording, Decision { after, action }: &Decision, translate: Translate<'_>) {
         let Some(row) = old.row(after + 1) else { return };
-        let is_wait = matches!(Act::of(action), Act::Directive(Directive::Wait { .. }));
+        let is_wait = matches!(action, Action::Directive(Directive::Wait { .. }));
         // A wait that only leads up to the next move is made again for that move. One that makes an event late is
         // part of a counterexample.
         if is_wait && old.world_at(*after).next_event_time().is_none_or(|next| next >= row.at) {
@@ -163,7 +163,7 @@ impl Replay {
 
 /// If this is a request to a leader of the old run, the same request to each leader of the new one.
 fn for_other_leaders(action: &Action, old: &World, new: &World) -> Vec<Action> {
-    let (Act::Request { .. }, &Action::Request { process, offer, argument }) = (Act::of(action), action) else {
+    let &Action::Request { process, offer, argument } = action else {
         return Vec::new();
     };
     let leads = |world: &World, process: ProcessId| world.style(process) == RoleStyle::Leader;

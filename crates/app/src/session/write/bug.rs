@@ -1,6 +1,6 @@
 //! *Find a bug* on the page *Write*: the search with the requests of the run, and the run that it finds.
 
-use orrery_core::internal::{Act, has_fifo_link};
+use orrery_core::internal::has_fifo_link;
 
 use crate::session::CheckJob;
 use crate::session::analysis::check_panel::CheckPanel;
@@ -38,7 +38,7 @@ impl WritingPanel {
         }
         self.searched_plan = Some(shown.recording().plan().clone());
         let script = &shown.recording().plan().script;
-        let request_count = script.iter().filter(|entry| Act::of(&entry.act).is_request()).count();
+        let request_count = script.iter().filter(|entry| entry.act.is_request()).count();
         let budget = match faults {
             "" | KEEP_GOING => String::new(),
             faults => format!("{faults},timers={TIMER_BUDGET},requests={}", request_count.clamp(2, MAX_REQUESTS)),

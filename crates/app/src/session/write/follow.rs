@@ -1,6 +1,6 @@
 //! Carries a run over to an edited program, so that its requests, timers and faults keep their meaning.
 
-use orrery_core::internal::{Act, Directive};
+use orrery_core::internal::Directive;
 
 use crate::document::Document;
 use crate::program::Definition;
@@ -26,12 +26,12 @@ impl IndexMapping<'_> {
             let old = self.old.requests.get(usize::from(offer))?;
             Some((old, (0..).zip(&self.new.requests).find(|(_, new)| new.name.name == old.name.name)?))
         };
-        match Act::of(action) {
-            Act::Directive(Directive::AutomaticRequests { offer, interval_ms: interval_ms @ 1.. }) => {
+        match *action {
+            Action::Directive(Directive::AutomaticRequests { offer, interval_ms: interval_ms @ 1.. }) => {
                 let (_, (offer, _)) = renumbered(offer)?;
                 Some(Directive::AutomaticRequests { offer, interval_ms }.action())
             }
-            Act::Request { process, offer, argument } => {
+            Action::Request { process, offer, argument } => {
                 let (old, (offer, new)) = renumbered(offer)?;
                 let mut number = 0;
                 for (index, wanted) in new.arguments.iter().enumerate() {
@@ -44,10 +44,10 @@ impl IndexMapping<'_> {
                 Some(Action::Request { process, offer, argument: number })
             }
             // This is the end of a `busy for`, which has no name.
-            Act::Fire { timer, .. } if usize::from(timer_index(timer)) >= self.old.timers.len() => {
+            Action::Fire { timer, .. } if usize::from(timer_index(timer)) >= self.old.timers.len() => {
                 (self.old.takes_time && self.new.takes_time).then(|| action.clone())
             }
-            Act::Fire { process, timer } => {
+            Action::Fire { process, timer } => {
                 let old_index = timer_index(timer);
                 let name = &self.old.timers.get(usize::from(old_index))?.name;
                 let index = self.new.timers.iter().position(|timer| timer.name == *name)?;

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::program::Definition;
 use crate::program_run::{definition_of, trace_lines};
-use orrery_core::internal::{Act, TracedLine};
+use orrery_core::internal::TracedLine;
 
 use orrery_scene::internal::{Outline, RunOptions, Screen, run_view};
 
@@ -41,7 +41,7 @@ pub(crate) fn executed_lines(shown: &Shown, event: u32) -> Vec<TracedLine> {
     // Tracing repeats the step with the seed's draws, so its values would be wrong if a counterexample prescribed others.
     let is_draw = |action: &Action| {
         matches!(
-            Act::of(action).directive(),
+            action.directive(),
             Some(Directive::Draw(process, _) | Directive::InitialDraw(process, _)) if event == 0 || process == row.process
         )
     };

@@ -9,7 +9,6 @@ use super::settle::{Ending, FEW_STEPS, Patience, settle};
 use super::subject::start_world;
 use crate::check::ReplayStep;
 use crate::model::ProcessId;
-use crate::sim::act::Act;
 use crate::sim::{Action, Plan, ScriptEntry, World};
 
 /// The greatest number of awaited requests, which a search keeps track of in the bits of one byte.
@@ -81,8 +80,8 @@ pub(super) fn needed_requests(start: &World, script: &[ScriptEntry], property: u
 }
 
 fn request_of(action: &Action) -> Option<(ProcessId, u8)> {
-    match Act::of(action) {
-        Act::Request { process, offer, .. } => Some((process, offer)),
+    match *action {
+        Action::Request { process, offer, .. } => Some((process, offer)),
         _ => None,
     }
 }

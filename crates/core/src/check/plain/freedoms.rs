@@ -10,7 +10,6 @@ use crate::check::{ReplayStep, Schedule, SchedulingMode};
 use crate::faults::Fault;
 use crate::model::words::listed;
 use crate::model::{FailureModel, LinkGuarantee, ProcessId, Synchrony};
-use crate::sim::act::Act;
 use crate::sim::arguments::arguments_text;
 use crate::sim::directive::{Directive, delay_text, wait_text};
 use crate::sim::draw::{Draw, DrawKind, DrawOutcome, watch_choices, watch_draws};
@@ -234,7 +233,7 @@ impl Explanation<'_> {
     fn note_initial_draws(&mut self, start: &World) {
         let restart = || drop(World::new(start.algorithm().clone(), start.plan().clone(), &mut Step::default()));
         let mut chosen = watch_choices(&mut { restart });
-        let prescribed = start.plan().script.iter().filter_map(|entry| match Act::of(&entry.act).directive()? {
+        let prescribed = start.plan().script.iter().filter_map(|entry| match entry.act.directive()? {
             Directive::InitialDraw(process, DrawOutcome::Number(number)) => Some(format!("{process} draws {number}")),
             Directive::InitialDraw(process, DrawOutcome::DelayNumber(number)) => {
                 Some(format!("{process} draws {} for a delay", delay_text(number)))
@@ -298,28 +297,28 @@ impl Explanation<'_> {
         let synchronous = (card.timing != Synchrony::Synchronous).then_some("synchronous");
         let perfect_links = (card.links == LinkGuarantee::FairLoss).then_some("perfect links");
         let described = |id| world.message(id).map_or_else(String::new, |message| describe(world, message));
-        match (action, Act::of(action).directive()) {
-            (_, Some(Directive::LoopStarts)) => self.is_in_loop = true,
-            (_, Some(Directive::Wait { micros })) if self.is_alone => match delayed_messages(world) {
+        match action {
+            Action::Directive(Directive::LoopStarts) => self.is_in_loop = true,
+            Action::Directive(Directive::Wait { micros }) if self.is_alone => match delayed_messages(world) {
                 Some(delayed) => self.add(
                     FreedomKind::Time,
-                    format!("Time advances by {} while {delayed}.", wait_text(micros)),
+                    format!("Time advances by {} while {delayed}.", wait_text(*micros)),
                     synchronous,
                 ),
                 None => self.add(
                     FreedomKind::Time,
-                    format!("Time advances by {} between two events.", wait_text(micros)),
+                    format!("Time advances by {} between two events.", wait_text(*micros)),
                     None,
                 ),
             },
-            (_, Some(Directive::Draw(process, DrawOutcome::DelayNumber(number)))) => {
-                self.add(FreedomKind::Draw, format!("{process} draws {} for a delay.", delay_text(number)), None)
+            Action::Directive(Directive::Draw(process, DrawOutcome::DelayNumber(number))) => {
+                self.add(FreedomKind::Draw, format!("{process} draws {} for a delay.", delay_text(*number)), None)
             }
-            (_, Some(Directive::Draw(process, DrawOutcome::DelayElement(_)))) => {
+            Action::Directive(Directive::Draw(process, DrawOutcome::DelayElement(_))) => {
                 self.add(FreedomKind::Draw, format!("The run includes a random choice of a delay by {process}."), None)
             }
-            (_, Some(_)) => {}
-            (Action::Deliver { message }, _) => {
+            Action::Directive(_) => {}
+            Action::Deliver { message } => {
                 let Some(message) = world.message(*message) else { return };
                 if self.rules.pace == SchedulingMode::Clock {
                     self.add(
@@ -340,15 +339,15 @@ impl Explanation<'_> {
                     );
                 }
             }
-            (Action::Fire { process, timer }, _) => self.note_timer(world, *process, *timer),
-            (Action::Request { offer, argument, .. }, _) => {
+            Action::Fire { process, timer } => self.note_timer(world, *process, *timer),
+            Action::Request { offer, argument, .. } => {
                 let Some(kind) = world.algorithm().offers().get(usize::from(*offer)) else { return };
                 if kind.argument.is_some_and(|range| range.default != *argument) {
                     let arguments = arguments_text(&**world.algorithm(), *offer, *argument);
                     self.add(FreedomKind::Value, format!("The “{}” request is made with{arguments}.", kind.name), None);
                 }
             }
-            (Action::Fault(Fault::Drop { message }), _) => {
+            Action::Fault(Fault::Drop { message }) => {
                 let no_omissions = (card.failures == FailureModel::Omission).then_some("crash-stop");
                 self.add(
                     FreedomKind::Loss,
@@ -356,13 +355,13 @@ impl Explanation<'_> {
                     perfect_links.or(no_omissions),
                 );
             }
-            (Action::Fault(Fault::Duplicate { message }), _) => {
+            Action::Fault(Fault::Duplicate { message }) => {
                 self.add(FreedomKind::Duplication, format!("{} is duplicated.", described(*message)), perfect_links)
             }
-            (Action::Fault(Fault::Forge { message, .. }), _) => {
+            Action::Fault(Fault::Forge { message, .. }) => {
                 self.add(FreedomKind::Forgery, format!("{} is forged.", described(*message)), None)
             }
-            (Action::Fault(Fault::Recover { process }), _) => {
+            Action::Fault(Fault::Recover { process }) => {
                 let what = format!("{process} restarts with only the data on its disk.");
                 self.add_failure(
                     FreedomKind::Recovery,
@@ -371,7 +370,7 @@ impl Explanation<'_> {
                     self.rules.can_restart(*process).then_some("crash-stop"),
                 );
             }
-            (Action::Fault(fault), _) => {
+            Action::Fault(fault) => {
                 let cause = scripted(fault).filter(|cause| !self.freedoms.contains(cause));
                 self.freedoms.extend(cause);
             }

@@ -10,7 +10,6 @@ use super::walk::heartbeats;
 use crate::check::{ReplayStep, SchedulingMode};
 use crate::model::argument::Argument;
 use crate::model::{FailureModel, LinkGuarantee, MILLISECOND, ProcessId, SECOND, Set, Synchrony};
-use crate::sim::act::Act;
 use crate::sim::arguments::arguments_of;
 use crate::sim::assumptions::has_fifo_link;
 use crate::sim::directive::{exact_waits, saved_wait};
@@ -147,8 +146,8 @@ impl Rules {
                 u8::try_from(usize::from(plan.processes).saturating_sub(survivors)).unwrap_or(u8::MAX - 1)
             }
         };
-        let scripted_argument = |entry: &ScriptEntry| match Act::of(&entry.act) {
-            Act::Request { offer, argument, .. } => Some((offer, argument)),
+        let scripted_argument = |entry: &ScriptEntry| match entry.act {
+            Action::Request { offer, argument, .. } => Some((offer, argument)),
             _ => None,
         };
         let offers_at = |process: ProcessId| world.offers_at(process).map(|(offer, _)| offer).collect();

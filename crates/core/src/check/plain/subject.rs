@@ -7,7 +7,6 @@ use super::values::Pick;
 use crate::check::apply_initial_faults;
 use crate::faults::When;
 use crate::model::Time;
-use crate::sim::act::Act;
 use crate::sim::assumptions::set_fifo;
 use crate::sim::directive::Directive;
 use crate::sim::{DynAlgorithm, Plan, ScriptEntry, Step, World};
@@ -77,12 +76,12 @@ impl Subject {
 
 /// Whether an entry turns automatic requests on or off.
 pub(super) fn is_automatic(entry: &ScriptEntry) -> bool {
-    matches!(Act::of(&entry.act).directive(), Some(Directive::AutomaticRequests { .. }))
+    matches!(entry.act.directive(), Some(Directive::AutomaticRequests { .. }))
 }
 
 /// Whether an entry is a directive that the search chooses for itself. A changed link is part of the system instead.
 pub(super) fn is_checker_step(entry: &ScriptEntry) -> bool {
-    Act::of(&entry.act).directive().is_some_and(|directive| !matches!(directive, Directive::Link { .. }))
+    entry.act.directive().is_some_and(|directive| !matches!(directive, Directive::Link { .. }))
 }
 
 pub(crate) fn start_world(algorithm: Rc<dyn DynAlgorithm>, plan: Plan) -> World {

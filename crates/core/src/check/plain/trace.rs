@@ -10,7 +10,6 @@ use crate::check::{Budget, Counterexample, ReplayStep, Schedule, SchedulingMode,
 use crate::faults::Fault;
 use crate::links::Network;
 use crate::model::{MessageId, ProcessId};
-use crate::sim::act::Act;
 use crate::sim::assumptions::{has_fifo_link, set_fifo};
 use crate::sim::directive::Directive;
 use crate::sim::draw::{Draw, watch_all_draws};
@@ -78,7 +77,7 @@ fn prescribes_delay(step: &ReplayStep) -> bool {
 }
 
 fn is_chosen_delay(action: &Action) -> bool {
-    let directive = Act::of(action).directive();
+    let directive = action.directive();
     matches!(directive, Some(Directive::Draw(_, outcome) | Directive::InitialDraw(_, outcome)) if outcome.is_for_delay())
 }
 
@@ -126,11 +125,11 @@ fn make_move(world: &mut World, wanted: &NamedMove, rules: &Rules, step: &mut St
     }
     if let ReplayStep::Act(action) = &event {
         let is_late =
-            matches!(Act::of(action), Act::Directive(Directive::Wait { micros }) if !rules.allows_wait(world, micros));
+            matches!(*action, Action::Directive(Directive::Wait { micros }) if !rules.allows_wait(world, micros));
         let is_early =
             matches!(action, Action::Fault(Fault::Recover { process }) if !rules.allows_restart(world, *process));
         (world.refusal(action).is_none() && !is_late && !is_early).then_some(())?;
-        let is_wait = |step: &ReplayStep| matches!(step, ReplayStep::Act(action) if matches!(Act::of(action), Act::Directive(Directive::Wait { .. })));
+        let is_wait = |step: &ReplayStep| matches!(step, ReplayStep::Act(action) if matches!(action, Action::Directive(Directive::Wait { .. })));
         steps.retain(|step| !is_wait(step));
         steps.splice(..0, rules.wait_before(world, &event));
     } else if world.pending().is_empty() {

@@ -31,7 +31,6 @@ use super::values::{self, Pick, Probe, Width};
 use crate::check::{ReplayStep, SchedulingMode, UNLIMITED};
 use crate::faults::Fault;
 use crate::model::{MILLISECOND, Map, ProcessId, Set, digest_of, splitmix64};
-use crate::sim::act::Act;
 use crate::sim::directive::Directive;
 use crate::sim::draw::{DrawKind, watch_all_draws};
 use crate::sim::{Action, PendingEvent, Plan, Refusal, Step, World};
@@ -145,7 +144,7 @@ fn long_run_size(number: u64, rules: &Rules) -> Option<u32> {
 
 /// Whether the event of this move is a client's request, and not a directive that is encoded as one.
 fn is_request(steps: &[ReplayStep]) -> bool {
-    matches!(steps.last(), Some(ReplayStep::Act(action)) if Act::of(action).is_request())
+    matches!(steps.last(), Some(ReplayStep::Act(action)) if action.is_request())
 }
 
 /// Chooses the outcomes of a step's draws, one after another.
@@ -330,7 +329,7 @@ impl<'a> Walk<'a> {
             notes.note_restart(step, self.rules);
         }
         if let Some(ReplayStep::Act(action)) = steps.last()
-            && let Act::Request { offer, .. } = Act::of(action)
+            && let Action::Request { offer, .. } = *action
         {
             notes.made_requests.insert(offer);
         }

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use orrery_core::internal::{
-    Act, Directive, RETRY, WayOut, is_graded_run, last_way_out, property_subject, wait_text, with_process_names,
+    Directive, RETRY, WayOut, is_graded_run, last_way_out, property_subject, wait_text, with_process_names,
 };
 
 use super::crash_writes::CrashWrites;
@@ -124,7 +124,7 @@ impl Incident {
         }
         for (event, row) in recording.rows(first, self.end) {
             let replayed = recording.replayed(event);
-            let directive = recording.act(event).and_then(|act| Act::of(act).directive());
+            let directive = recording.act(event).and_then(Action::directive);
             if directive == Some(Directive::LoopStarts) {
                 self.loop_start = Some(event);
             }

@@ -1,6 +1,6 @@
 //! Narrates the events that any run can have, such as faults, and steps that an algorithm says nothing about.
 
-use orrery_core::internal::{Act, Directive, compact_sort, listed};
+use orrery_core::internal::{Directive, compact_sort, listed};
 
 use super::narration::{MAX_REASON_CHARS, request_caption};
 use super::sentence;
@@ -117,7 +117,7 @@ pub(in crate::scene) fn cut_caption(from: ProcessId, to: ProcessId, is_two_way: 
 
 /// The directive that this event carries out, if any.
 fn directive_of(recording: &Recording, event: u32) -> Option<Directive> {
-    Act::of(recording.act(event)?).directive()
+    recording.act(event)?.directive()
 }
 
 /// "A, B, and C", or "7 processes".

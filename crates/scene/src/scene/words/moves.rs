@@ -1,13 +1,13 @@
 //! Finds the user's moves among the decisions of a run.
 
-use orrery_core::internal::{Act, Directive};
+use orrery_core::internal::Directive;
 
 use crate::sim::{EventKind, flags};
 use crate::trace::Recording;
 
 /// Whether this event only lets time pass, as it does before a move that the user makes between two events.
 pub fn is_wait(recording: &Recording, event: u32) -> bool {
-    let directive = || Act::of(recording.act(event)?).directive();
+    let directive = || recording.act(event)?.directive();
     recording.row(event).is_some_and(|row| row.kind == EventKind::Local)
         && matches!(directive(), Some(Directive::Wait { .. }))
 }

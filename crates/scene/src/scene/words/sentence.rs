@@ -1,6 +1,6 @@
 //! Every event, message and action in words: for screen readers, the event list, tooltips and the inspector.
 
-use orrery_core::internal::{Act, arguments_text, chosen_element, compact_sort, listed, percent, sent_serials};
+use orrery_core::internal::{arguments_text, chosen_element, compact_sort, listed, percent, sent_serials};
 
 use super::generic::{message_name, message_noun};
 use super::mentions::{self, EventDetails, describe_sends, name_with_verdict, with_receivers};
@@ -216,20 +216,20 @@ fn describe_group(group: &[ProcessId]) -> String {
 
 /// Action as an imperative without a full stop: "crash A", "deliver A→B #1".
 pub fn action(algorithm: &dyn DynAlgorithm, action: &Action) -> String {
-    match Act::of(action) {
-        Act::Deliver { message } => format!("deliver {message}"),
-        Act::Fire { process, timer } => match algorithm.recorded() {
+    match *action {
+        Action::Deliver { message } => format!("deliver {message}"),
+        Action::Fire { process, timer } => match algorithm.recorded() {
             Some(run) => recorded::next(run, process, timer),
             None => format!("fire {}", self::timer(algorithm, process, timer)),
         },
-        Act::Directive(directive) => directive.to_string(),
-        Act::Request { process, offer, argument } => {
+        Action::Directive(directive) => directive.to_string(),
+        Action::Request { process, offer, argument } => {
             let Some(kind) = algorithm.offers().get(usize::from(offer)) else {
                 return format!("send a request to {process}");
             };
             format!("{}{} at {process}", kind.name, arguments_text(algorithm, offer, argument))
         }
-        Act::Fault(fault) => self::describe_fault(algorithm, fault),
+        Action::Fault(ref fault) => self::describe_fault(algorithm, fault),
     }
 }
 

@@ -1,6 +1,6 @@
 //! Tells when the user's moves have taken a playground beyond what its algorithm is designed for.
 
-use orrery_core::internal::{Act, DUPLICATE_BY_HAND, unmet_by_actions};
+use orrery_core::internal::{DUPLICATE_BY_HAND, unmet_by_actions};
 
 use crate::model::FailureModel;
 use crate::session::shown::Shown;
@@ -10,7 +10,7 @@ use crate::sim::{Action, UnmetAssumption};
 pub fn broken_assumption(shown: &Shown) -> Option<&'static str> {
     let recording = shown.recording();
     let actions = recording.acts(0, shown.playback.event).iter().map(|(_, action)| action);
-    let faults: Vec<&Action> = actions.filter(|action| !matches!(Act::of(action), Act::Request { .. })).collect();
+    let faults: Vec<&Action> = actions.filter(|action| !action.is_request()).collect();
     unmet_by_actions(recording.plan(), recording.algorithm().card(), &faults).into_iter().find_map(
         |unmet| match unmet {
             UnmetAssumption::Failure { assumed: FailureModel::None, .. } => Some("no failures"),

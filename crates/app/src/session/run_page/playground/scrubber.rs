@@ -1,6 +1,6 @@
 //! The scrubber of a playground: the whole run in simulated time, with key events as dots and faults as bands.
 
-use orrery_core::internal::{Act, Directive, LinkChange};
+use orrery_core::internal::{Directive, LinkChange};
 use orrery_scene::internal::key_steps;
 
 use super::clock::now;
@@ -105,9 +105,9 @@ fn faulty_stretches(recording: &Recording) -> Vec<(u32, Option<u32>)> {
 
 /// The fault that this action begins or ends, and whether it begins it.
 fn lasting_fault(action: &Action) -> Option<(Lasting, bool)> {
-    let fault = match Act::of(action) {
-        Act::Fault(fault) => fault,
-        Act::Directive(Directive::Link { from, to, change, .. }) => {
+    let fault = match *action {
+        Action::Fault(ref fault) => fault,
+        Action::Directive(Directive::Link { from, to, change, .. }) => {
             return Some((Lasting::ChangedLink(from.min(to), from.max(to)), change != LinkChange::NONE));
         }
         _ => return None,

@@ -10,7 +10,7 @@ mod totals;
 use std::ops::Range;
 use std::rc::Rc;
 
-use orrery_core::internal::{Act, Directive, LoadName};
+use orrery_core::internal::{Directive, LoadName};
 
 use self::lulls::Lulls;
 use self::totals::{Flood, Load};
@@ -20,6 +20,7 @@ use crate::model::{IndicationKind, ProcessId, RoleStyle};
 use crate::scene::words::consequence::consequence;
 use crate::scene::words::moves::{is_move, is_wait};
 use crate::scene::words::telling::{MAX_SENTENCE_CHARS, has_new_disk};
+use crate::sim::Action;
 use crate::sim::{EventKind, EventRow, Narration, PendingEvent, World, flags};
 use crate::trace::{Recording, ReplayedEvent};
 
@@ -236,7 +237,7 @@ impl PendingMove {
     /// Whether this step is the arrival of a message that was sent over the link after the move changed it.
     fn is_changed_link(&self, step: &ReadStep<'_>) -> bool {
         let (row, message) = (&step.replayed.step.row, step.recording.message(step.replayed.step.row.message));
-        let act = step.recording.act(self.before.events()).and_then(|act| Act::of(act).directive());
+        let act = step.recording.act(self.before.events()).and_then(Action::directive);
         let Some(Directive::Link { from, to, both, change }) = act else { return false };
         // On a lossy link, the first loss is the news.
         change.loss_percent == 0
