@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::Stdio;
 
 use serde_json::Value;
+use walkdir::WalkDir;
 
 use crate::package::at;
 use crate::process::{cannot_start, cargo_command};
@@ -157,12 +158,11 @@ impl Work {
 /// The notices in a folder and its subfolders, where a crate keeps any C library that it includes.
 fn notice_files(folder: &Path) -> TaskResult<Vec<PathBuf>> {
     let mut files = Vec::new();
-    for entry in fs::read_dir(folder).map_err(at(folder))? {
-        let path = entry.map_err(at(folder))?.path();
+    for entry in WalkDir::new(folder).follow_links(true) {
+        let path = entry.map_err(|error| at(folder)(error.into()))?.into_path();
         let name = path.file_name().unwrap_or_default().to_string_lossy().to_uppercase();
-        if path.is_dir() {
-            files.extend(notice_files(&path)?);
-        } else if name.split(['-', '_', '.']).any(|word| NOTICE_WORDS.contains(&word)) && !name.ends_with(".RS") {
+        let is_notice = name.split(['-', '_', '.']).any(|word| NOTICE_WORDS.contains(&word)) && !name.ends_with(".RS");
+        if is_notice && path.is_file() {
             files.push(path);
         }
     }

@@ -27,7 +27,6 @@ pub use crate::measures::{
 };
 pub use crate::model::added::Undigested;
 pub use crate::model::argument::Argument;
-pub use crate::model::checksum::crc32;
 pub use crate::model::compact_sort::compact_sort;
 pub use crate::model::id::with_process_names;
 pub use crate::model::process_parts::{MAX_CELLS, PartForm, PartsData, ProcessPart, pips};

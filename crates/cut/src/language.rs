@@ -3,6 +3,8 @@
 use std::fs;
 use std::path::Path;
 
+use pulldown_cmark::{Event, Options, Parser, Tag};
+
 use crate::Done;
 use crate::texts::write_if_changed;
 
@@ -30,16 +32,15 @@ pub fn write(source: &Path, page: &Path) -> Done {
 /// The text with only the words of each link, because the site doesn't have the manual's pages.
 fn without_links(text: &str) -> String {
     let mut plain = String::new();
-    let mut rest = text;
-    while let Some((before, after)) = rest.split_once("](") {
-        let target = after.split_once(')').filter(|(target, _)| target.starts_with('#') || target.contains(".md"));
-        if let (Some((start, words)), Some((_, end))) = (before.rsplit_once('['), target) {
-            plain.extend([start, words]);
-            rest = end;
-        } else {
-            plain.extend([before, "]("]);
-            rest = after;
+    let mut copied = 0;
+    for (event, link) in Parser::new_ext(text, Options::ENABLE_TABLES).into_offset_iter() {
+        if let Event::Start(Tag::Link { dest_url, .. }) = event
+            && (dest_url.starts_with('#') || dest_url.contains(".md"))
+            && let Some((words, _)) = text[link.clone()].rsplit_once("](")
+        {
+            plain.extend([&text[copied..link.start], &words[1..]]);
+            copied = link.end;
         }
     }
-    plain + rest
+    plain + &text[copied..]
 }

@@ -5,6 +5,7 @@ use std::fs;
 use std::path::Path;
 
 use orrery_gather::Atlas;
+use walkdir::{DirEntry, WalkDir};
 
 use crate::{Done, digest};
 
@@ -64,18 +65,18 @@ pub fn write_embedded(atlas: &Atlas, source: &Path, page: &Path) -> Done {
 
 /// Adds a file, or the files in a folder and its subfolders, if their names end this way.
 pub fn read_into(texts: &mut Texts, path: &Path, name: &str, ending: &str) -> Done {
-    if path.is_dir() {
-        for entry in fs::read_dir(path)? {
-            let entry = entry?;
-            let file_name = entry.file_name().to_string_lossy().into_owned();
-            // Editors and file managers leave hidden files behind, which may not be text at all.
-            if !file_name.starts_with('.') {
-                read_into(texts, &entry.path(), &format!("{name}/{file_name}"), ending)?;
-            }
+    // Editors and file managers leave hidden files behind, which may not be text at all.
+    let is_visible = |entry: &DirEntry| entry.depth() == 0 || !entry.file_name().to_string_lossy().starts_with('.');
+    for entry in WalkDir::new(path).follow_links(true).into_iter().filter_entry(is_visible) {
+        let entry = entry?;
+        let file = entry.path();
+        let inner = file.strip_prefix(path)?.iter();
+        let name = inner.fold(name.to_owned(), |folder, part| format!("{folder}/{}", part.display()));
+        if entry.file_type().is_file() && name.ends_with(ending) {
+            let text =
+                fs::read_to_string(file).map_err(|error| format!("{} cannot be read: {error}", file.display()))?;
+            texts.insert(name, text);
         }
-    } else if name.ends_with(ending) {
-        let text = fs::read_to_string(path).map_err(|error| format!("{} cannot be read: {error}", path.display()))?;
-        texts.insert(name.to_owned(), text);
     }
     Ok(())
 }

@@ -8,6 +8,7 @@ use std::time::{SystemTime, UNIX_EPOCH};
 use miniz_oxide::deflate::compress_to_vec;
 use rawzip::time::UtcDateTime;
 use rawzip::{CompressionMethod, ZipArchiveWriter};
+use walkdir::WalkDir;
 
 /// Higher levels take twice as long and save less than one percent.
 const COMPRESSION_LEVEL: u8 = 6;
@@ -18,13 +19,12 @@ pub type NamedFile = (String, Vec<u8>);
 /// All files in a folder and its subfolders, sorted by path.
 pub fn files_in(folder: &Path) -> io::Result<Vec<NamedFile>> {
     let mut files = Vec::new();
-    for entry in fs::read_dir(folder)? {
+    for entry in WalkDir::new(folder).min_depth(1).follow_links(true) {
         let entry = entry?;
-        let (name, path) = (entry.file_name().to_string_lossy().into_owned(), entry.path());
-        if path.is_dir() {
-            files.extend(files_in(&path)?.into_iter().map(|(inner, bytes)| (format!("{name}/{inner}"), bytes)));
-        } else {
-            files.push((name, fs::read(&path)?));
+        if !entry.file_type().is_dir() {
+            let inner = entry.path().strip_prefix(folder).map_err(io::Error::other)?;
+            let names: Vec<_> = inner.iter().map(|name| name.to_string_lossy()).collect();
+            files.push((names.join("/"), fs::read(entry.path())?));
         }
     }
     files.sort_by(|left, right| left.0.cmp(&right.0));

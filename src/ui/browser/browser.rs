@@ -110,11 +110,9 @@ pub fn query() -> String {
     web_sys::window().and_then(|window| window.location().search().ok()).unwrap_or_default()
 }
 
-/// A value from the address's query.
+/// A value from the address's query, decoded.
 pub fn query_parameter(name: &str) -> Option<String> {
-    let search = query();
-    let pairs = search.strip_prefix('?').unwrap_or(&search).split('&');
-    pairs.filter_map(|pair| pair.split_once('=')).find(|(key, _)| *key == name).map(|(_, value)| value.to_owned())
+    web_sys::UrlSearchParams::new_with_str(&query()).ok()?.get(name)
 }
 
 /// Single letters act as commands unless the person has switched that off.

@@ -1,9 +1,10 @@
 //! Notices which of the page's source files have changed.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime};
+
+use walkdir::{DirEntry, WalkDir};
 
 use crate::root;
 
@@ -53,17 +54,19 @@ impl Watcher {
 }
 
 fn snapshot(top: &Path) -> Snapshot {
+    let is_source = |entry: &DirEntry| {
+        let name = entry.file_name().to_string_lossy();
+        !name.starts_with('.') && !name.ends_with('~')
+    };
+    let walk = |source: &&str| WalkDir::new(top.join(source)).follow_links(true).into_iter().filter_entry(is_source);
+
+    // A file may be gone by now, because many editors save by replacing it.
     let mut files = Snapshot::new();
-    let mut waiting: Vec<PathBuf> = SOURCES.iter().map(PathBuf::from).collect();
-    while let Some(path) = waiting.pop() {
-        // A file may be gone by now, because many editors save by replacing it.
-        let Ok(metadata) = fs::metadata(top.join(&path)) else { continue };
-        if metadata.is_dir() {
-            let names = fs::read_dir(top.join(&path)).into_iter().flatten().flatten().map(|entry| entry.file_name());
-            let is_source = |name: &str| !name.starts_with('.') && !name.ends_with('~');
-            waiting.extend(names.filter(|name| is_source(&name.to_string_lossy())).map(|name| path.join(name)));
-        } else {
-            files.insert(path, (metadata.modified().ok(), metadata.len()));
+    for entry in SOURCES.iter().flat_map(walk).flatten().filter(|entry| entry.file_type().is_file()) {
+        if let Ok(metadata) = entry.metadata()
+            && let Ok(path) = entry.path().strip_prefix(top)
+        {
+            files.insert(path.to_owned(), (metadata.modified().ok(), metadata.len()));
         }
     }
     files
@@ -79,6 +82,8 @@ fn differences(before: &Snapshot, after: &Snapshot) -> Vec<PathBuf> {
 
 #[cfg(test)]
 mod tests {
+    use std::fs;
+
     use super::*;
 
     #[test]

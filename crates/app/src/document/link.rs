@@ -489,18 +489,6 @@ pub(super) fn percent_decode(text: &str) -> Result<String, DocumentError> {
     if text.len() > MAX_LINK {
         return Err(too_long_error(text.len()));
     }
-    let mut bytes = Vec::with_capacity(text.len());
-    let mut rest = text.bytes();
-    while let Some(byte) = rest.next() {
-        if byte != b'%' {
-            bytes.push(byte);
-            continue;
-        }
-        let mut digit = || rest.next().and_then(|digit| char::from(digit).to_digit(16));
-        let (Some(high), Some(low)) = (digit(), digit()) else {
-            return Err(DocumentError::Damaged { what: "a “%” must be followed by two hexadecimal digits" });
-        };
-        bytes.push((high << 4 | low) as u8);
-    }
+    let bytes = percent_encoding::percent_decode_str(text).collect();
     String::from_utf8(bytes).map_err(|_| DocumentError::Damaged { what: "its content isn't text" })
 }

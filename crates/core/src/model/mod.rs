@@ -6,7 +6,6 @@
 pub(crate) mod added;
 pub(crate) mod argument;
 mod card;
-pub(crate) mod checksum;
 pub(crate) mod compact_sort;
 mod digest;
 pub(crate) mod id;

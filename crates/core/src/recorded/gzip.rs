@@ -2,9 +2,9 @@
 
 use miniz_oxide::inflate::stream::{InflateState, inflate};
 use miniz_oxide::{DataFormat, MZFlush, MZStatus};
+use rawzip::crc32;
 
 use super::source::MAX_RECORD_BYTES;
-use crate::model::checksum::crc32;
 
 const MAGIC: [u8; 3] = [0x1f, 0x8b, 8];
 const HAS_CHECKSUM: u8 = 2;

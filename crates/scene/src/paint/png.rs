@@ -1,7 +1,7 @@
 //! A picture in pixels, as a PNG file.
 
 use miniz_oxide::deflate::compress_to_vec_zlib;
-use orrery_core::internal::crc32;
+use rawzip::crc32;
 use tiny_skia::{Color, FillRule, LineCap, LineJoin, Mask, Paint, PathBuilder, Pixmap, Stroke, StrokeDash, Transform};
 
 use super::colours::Colours;

@@ -1,9 +1,10 @@
 //! The two folders of `orrery record`: a temporary one, and the one for the recordings that it keeps.
 
-use std::fs::{self, DirBuilder, File};
-use std::hash::{BuildHasher, RandomState};
+use std::fs::{self, File};
 use std::io::{self, ErrorKind};
-use std::path::{self, Path, PathBuf};
+use std::path::{Path, PathBuf};
+
+use tempfile::TempDir;
 
 use super::error::{RecordError, cannot_write};
 use crate::command::error::CommandError;
@@ -11,36 +12,14 @@ use crate::command::error::CommandError;
 /// A longer test name is cut off in a file's name.
 const MAX_NAME_LETTERS: usize = 60;
 
-/// A new temporary folder, which is removed with this value.
-pub struct Scratch(pub PathBuf);
+/// A new temporary folder, which is removed with the returned value.
+pub fn scratch_folder() -> Result<TempDir, CommandError> {
+    let mut builder = tempfile::Builder::new();
 
-impl Scratch {
-    pub fn create() -> Result<Scratch, CommandError> {
-        let name = format!("orrery-record-{:016x}", RandomState::new().hash_one(std::process::id()));
-        let path = std::env::temp_dir().join(name);
-        let path = path::absolute(&path).map_err(cannot_write(&path))?;
-        private_folder().create(&path).map_err(cannot_write(&path))?;
-        Ok(Scratch(path))
-    }
-}
-
-impl Drop for Scratch {
-    fn drop(&mut self) {
-        let _ignored = fs::remove_dir_all(&self.0);
-    }
-}
-
-/// Other students may use the same computer.
-#[cfg(unix)]
-fn private_folder() -> DirBuilder {
-    let mut builder = DirBuilder::new();
-    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
-    builder
-}
-
-#[cfg(not(unix))]
-fn private_folder() -> DirBuilder {
-    DirBuilder::new()
+    // Other students may use the same computer.
+    #[cfg(unix)]
+    builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700));
+    Ok(builder.prefix("orrery-record-").tempdir().map_err(cannot_write(&std::env::temp_dir()))?)
 }
 
 /// The folder for kept recordings. It is made before the tests run, so that a bad name can't cost a rare recording.

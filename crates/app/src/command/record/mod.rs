@@ -33,7 +33,7 @@ use super::progress::Progress;
 use super::visible::EscapingWriter;
 use checked::CheckedRecording;
 use error::{cannot_read, cannot_write};
-use folders::{KeptFiles, KeptFolder, Scratch};
+use folders::{KeptFiles, KeptFolder, scratch_folder};
 use go::Go;
 use interrupt::Interrupt;
 use lab::Lab;
@@ -52,8 +52,8 @@ pub fn record(options: &RecordArguments, out: &mut impl Write) -> Result<ExitOut
     let overlay = Overlay::of(&lab)?;
     let go = Go::find(&options.command)?;
     let interrupt = Interrupt::listen();
-    let scratch = Scratch::create()?;
-    let mut variables = go.environment(&lab, &overlay.write(&scratch.0)?)?;
+    let scratch = scratch_folder()?;
+    let mut variables = go.environment(&lab, &overlay.write(scratch.path())?)?;
     let kept = KeptFolder::create(Path::new(&options.folder))?;
 
     // Go would take a path through a symbolic link from `PWD`, which then wouldn't match the overlay's paths.
@@ -69,7 +69,7 @@ pub fn record(options: &RecordArguments, out: &mut impl Write) -> Result<ExitOut
     let mut job = Job { options, kept, interrupt, progress: Progress::begin(), tally: Tally::default(), out };
     while job.wants_another_run() {
         job.tally.runs += 1;
-        let folder = scratch.0.join(format!("run-{}", job.tally.runs));
+        let folder = scratch.path().join(format!("run-{}", job.tally.runs));
         job.follow(Running::start(&options.command, &variables, folder)?)?;
     }
     job.progress.clear();
