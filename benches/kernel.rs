@@ -184,7 +184,7 @@ fn draw(c: &mut Criterion) {
     // Another event is selected each time, so its cone is worked out anew.
     let entry = catalog::find("heartbeat-fd").expect("in the catalogue");
     let mut session = Session::with_plan(entry, Plan::new(entry.card).processes(20), RUN, RUN / 2);
-    session.update(CausalityMessage::Cone);
+    session.handle(CausalityMessage::Cone);
     let mut event = RUN / 2 - 40;
     group.bench_function("100,000 events of 20: a cone and the diagram", |b| {
         b.iter(|| {
@@ -198,7 +198,7 @@ fn draw(c: &mut Criterion) {
     let density = long.recording().density().bytes();
     println!("{LONG} events: the index of how much happened where has {density} bytes");
     for axis in TimeAxis::ALL {
-        long.update(ViewMessage::SetAxis(axis));
+        long.handle(ViewMessage::SetAxis(axis));
         for (name, zoom) in [("whole", Zoom::Whole), ("0.1 px a step", Zoom::At(0.1)), ("4 px a step", Zoom::At(4.0))] {
             long.diagram.zoom = zoom;
             let mut turn = 0;

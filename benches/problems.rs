@@ -16,7 +16,7 @@ fn main() {
     for kind in TYPES.split(' ') {
         let open = |seed| {
             let began = Instant::now();
-            session.update(LessonMessage::Open(format!("#practice={kind}/1/{seed}")));
+            session.handle(LessonMessage::Open(format!("#practice={kind}/1/{seed}")));
             let time = began.elapsed();
             assert!(session.beat_view().is_some(), "{kind}/1/{seed} didn't open");
             time

@@ -143,7 +143,7 @@ impl Component for App {
         let (embed, tool, route) = (Embed::from_address(), address::named_tool(), address::named_route());
         if !run.is_empty() {
             session.run.is_placeholder = true;
-            session.update(address::open_message(run));
+            session.handle(address::open_message(run));
         } else if let Some(algorithm) = address::named_algorithm().filter(|_| route.is_none()) {
             address::open_algorithm(&mut session, algorithm);
         } else if address::names_home() {
@@ -173,13 +173,13 @@ impl Component for App {
         restore_preferences(&mut session);
         if embed.is_some_and(|embed| embed.views.is_some()) {
             // A frame that has only the pictures has no room for answers.
-            session.update(QuestionMessage::Leave);
+            session.handle(QuestionMessage::Leave);
         }
         if let Some(error) = embed.and_then(|embed| embed.view_error) {
-            session.update(PanelMessage::Say(error.to_owned()));
+            session.handle(PanelMessage::Say(error.to_owned()));
         }
         if embed.is_none() && browser::is_presenting() {
-            session.update(PresentMessage::Toggle);
+            session.handle(PresentMessage::Toggle);
         }
         let session: SharedSession = Rc::new(RefCell::new(session));
         let link = ctx.link().clone();
@@ -374,8 +374,8 @@ impl Component for App {
         // Events of the visible run have other numbers in the whole run.
         let dispatch = ctx.link().callback(move |input: Input| {
             AppMessage::Session(match input {
-                Input::Playback(message) => shared.borrow().to_whole_run(message.into()).into(),
-                Input::Select(message) => shared.borrow().to_whole_run(message.into()).into(),
+                Input::Playback(message) => shared.borrow().to_whole_run(message.into()),
+                Input::Select(message) => shared.borrow().to_whole_run(message.into()),
                 input => input,
             })
         });
@@ -574,7 +574,7 @@ impl App {
     fn handle_key(&mut self, ctx: &Context<Self>, event: &KeyboardEvent) -> bool {
         let Some(message) = self.key_message(event) else { return false };
         event.prevent_default();
-        self.perform(ctx, message.into());
+        self.perform(ctx, message);
         true
     }
 }

@@ -34,7 +34,7 @@ impl App {
         if !run.is_empty() {
             // A phone opens the QR code of the next question in the same tab.
             self.session.borrow_mut().view.is_voting = browser::query_parameter("vote").as_deref() == Some("1");
-            self.arrive(ctx, address::open_message(run).into());
+            self.arrive(ctx, address::open_message(run));
         } else if let Some(algorithm) = address::named_algorithm() {
             address::open_algorithm(&mut self.session.borrow_mut(), algorithm);
             self.session.borrow_mut().playback.playing = false;

@@ -24,7 +24,7 @@ use crate::session::lecture::presentation::presenter_key;
 use crate::session::route::Page;
 use crate::session::run_page::picture::arena;
 use crate::session::{
-    ChartsCommand, Input, LectureMessage, Panel, PanelMessage, Phase, PresentMessage, Session, SessionMessage, Shown,
+    ChartsCommand, Input, LectureMessage, Panel, PanelMessage, Phase, PresentMessage, Session, Shown,
     SideBySideCommand, SpeakerMessage,
 };
 
@@ -99,12 +99,12 @@ fn lecture_key(session: &Session, key: &str, shift: bool) -> Option<Input> {
     let lectures = &session.workspace.lectures;
     let message = presenter_key(session, key).or_else(|| arena::key(session, key, shift))?;
     let applies = match message {
-        SessionMessage::Lecture(LectureMessage::AddShown) => true,
-        SessionMessage::Present(PresentMessage::Toggle) => is_presenting || lectures.is_at_paused_lecture(session),
-        SessionMessage::Present(_) => lectures.lecture_page_link().is_some(),
+        Input::Lecture(LectureMessage::AddShown) => true,
+        Input::Present(PresentMessage::Toggle) => is_presenting || lectures.is_at_paused_lecture(session),
+        Input::Present(_) => lectures.lecture_page_link().is_some(),
         _ => false,
     };
-    applies.then(|| message.into())
+    applies.then_some(message)
 }
 
 /// Makes a lecture get the page that the user sees, instead of the run under it.

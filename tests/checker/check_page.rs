@@ -15,7 +15,7 @@ use crate::support::sessions::open;
 
 /// What the page does, with its worker's part done here.
 fn searched(session: &mut Session) {
-    session.update(CheckMessage::Start);
+    session.handle(CheckMessage::Start);
     finish(session);
 }
 
@@ -26,7 +26,7 @@ fn finish(session: &mut Session) {
     while session.workspace.checks.last.as_ref().unwrap().running {
         let news = errand.work(5.0, || time.replace(time.get() + 1.0));
         let text = serde_json::to_string(&news).unwrap();
-        session.update(CheckMessage::News(check.number, serde_json::from_str(&text).unwrap()));
+        session.handle(CheckMessage::News(check.number, serde_json::from_str(&text).unwrap()));
     }
 }
 
@@ -34,7 +34,7 @@ fn finish(session: &mut Session) {
 fn the_page_opens_what_was_found_as_a_fork_and_replays_it_with_the_rule_restored() {
     let mut session = open("ricart-agrawala", "no-tiebreak");
     let safe = checkable_properties(&session).iter().position(|(name, ..)| *name == "mutual exclusion").unwrap();
-    session.update(CheckMessage::Property(Some(safe as u8)));
+    session.handle(CheckMessage::Property(Some(safe as u8)));
     searched(&mut session);
     let check = session.workspace.checks.last.as_ref().unwrap();
     let Some(PropertyReply::Found { events, shortest: Some(_), .. }) = check.news.answers.first() else {
@@ -42,10 +42,10 @@ fn the_page_opens_what_was_found_as_a_fork_and_replays_it_with_the_rule_restored
     };
     let events = *events;
     assert_eq!(check.told[0].len(), events as usize);
-    session.update(CheckMessage::Open(0));
+    session.handle(CheckMessage::Open(0));
     assert_eq!((session.run.branch, session.playback.event), (1, events));
     assert!(session.recording().head().violations().iter().any(|violated| usize::from(violated.property) == safe));
-    session.update(CheckMessage::Restore(0));
+    session.handle(CheckMessage::Restore(0));
     assert!(session.recording().plan().variants.is_empty());
     assert!(session.recording().head().violations().is_empty(), "the rule makes the difference");
     assert!(session.workspace.checks.last.is_some(), "the search outlives the run");
@@ -55,37 +55,37 @@ fn the_page_opens_what_was_found_as_a_fork_and_replays_it_with_the_rule_restored
 fn forks_made_while_a_search_runs_stay_beside_what_it_finds() {
     let mut session = open("ricart-agrawala", "no-tiebreak");
     let safe = checkable_properties(&session).iter().position(|(name, ..)| *name == "mutual exclusion").unwrap();
-    session.update(CheckMessage::Property(Some(safe as u8)));
-    session.update(CheckMessage::Start);
-    session.update(PlaybackMessage::Seek(1));
-    session.update(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(1) })));
+    session.handle(CheckMessage::Property(Some(safe as u8)));
+    session.handle(CheckMessage::Start);
+    session.handle(PlaybackMessage::Seek(1));
+    session.handle(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(1) })));
     let mine = session.recording().decisions().to_vec();
     assert_eq!(session.run.branch, 1, "in the past it forks");
     finish(&mut session);
-    session.update(CheckMessage::Open(0));
+    session.handle(CheckMessage::Open(0));
     let branches = session.document().branches;
     assert_eq!((session.run.branch, branches.len()), (2, 3));
     assert_eq!(branches[1].decisions, mine);
     assert_eq!(branches[2].parent, Some(0));
     // In a run that is not the one that was searched, what was found is opened alone.
-    session.update(RunMessage::Configure(SetupMessage::Seed(7)));
-    session.update(CheckMessage::Open(0));
+    session.handle(RunMessage::Configure(SetupMessage::Seed(7)));
+    session.handle(CheckMessage::Open(0));
     assert_eq!((session.run.branch, session.document().branches.len()), (1, 2));
 }
 
 #[test]
 fn to_stop_keeps_what_was_found_and_what_comes_late_is_not_for_it() {
     let mut session = open("raft", "half-majority");
-    session.update(CheckMessage::Start);
+    session.handle(CheckMessage::Start);
     let check = session.workspace.checks.last.clone().unwrap();
     let mut errand = CheckTask::begin(&check.task.to_text()).unwrap();
     let time = std::cell::Cell::new(0.0);
     let news = errand.work(60.0, || time.replace(time.get() + 1.0));
-    session.update(CheckMessage::News(check.number, news));
+    session.handle(CheckMessage::News(check.number, news));
     let states = session.workspace.checks.last.as_ref().unwrap().news.states;
-    session.update(CheckMessage::Cancel);
+    session.handle(CheckMessage::Cancel);
     let late = errand.work(60.0, || time.replace(time.get() + 1.0));
-    session.update(CheckMessage::News(check.number, late));
+    session.handle(CheckMessage::News(check.number, late));
     assert_eq!(session.workspace.checks.last.as_ref().unwrap().news.states, states, "what comes late is not for it");
     assert!(CheckTask::begin("{}").is_err());
 }
@@ -143,7 +143,7 @@ fn a_script_asks_with_the_words_of_the_command_and_is_told_the_verdict() {
     assert_eq!((report.schedule.len(), check.progress().found), (6, 1));
     // The document that comes with it ends where the violation is.
     let mut found = Session::landing();
-    found.update(RunMessage::Open(check.document(check.best().unwrap()).unwrap()));
+    found.handle(RunMessage::Open(check.document(check.best().unwrap()).unwrap()));
     assert!(
         found
             .recording()

@@ -67,8 +67,8 @@ fn only_a_saved_program_may_lose_a_handler_or_an_assumption() {
         // The editor keeps running the last valid text.
         let mut document = Document::of_program(REST).unwrap();
         let mut session = Session::landing();
-        session.update(RunMessage::Open(REST.to_owned()));
-        session.update(WriteMessage::SetText(text.clone()));
+        session.handle(RunMessage::Open(REST.to_owned()));
+        session.handle(WriteMessage::SetText(text.clone()));
         assert_eq!(session.recording().plan().program, document.plan.program, "{line}");
 
         document.plan.program = Some(ProgramText::new(text));

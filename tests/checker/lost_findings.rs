@@ -165,11 +165,11 @@ on request again: pass
 #[test]
 fn the_editor_claims_nothing_after_a_stop_before_the_first_report() {
     let mut session = Session::landing();
-    session.update(WriteMessage::OpenExample(4));
-    session.update(WriteMessage::CloseList);
-    session.update(WriteMessage::FindBug(String::new()));
+    session.handle(WriteMessage::OpenExample(4));
+    session.handle(WriteMessage::CloseList);
+    session.handle(WriteMessage::FindBug(String::new()));
     assert_eq!(session.write_view().unwrap().search, BugSearch::Running(0));
-    session.update(CheckMessage::Cancel);
+    session.handle(CheckMessage::Cancel);
     assert_eq!(session.write_view().unwrap().search, BugSearch::Idle);
 }
 

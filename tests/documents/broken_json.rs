@@ -9,7 +9,7 @@ const LECTURE: &str = r#"{"title": "Week 5", "steps": []}"#;
 
 fn preview_error(text: &str) -> String {
     let mut session = Session::landing();
-    session.update(ReadMessage::Files(vec![("mine.json".to_owned(), text.to_owned())]));
+    session.handle(ReadMessage::Files(vec![("mine.json".to_owned(), text.to_owned())]));
     session.workspace.reading.preview.clone().expect("a preview").expect_err(text)
 }
 

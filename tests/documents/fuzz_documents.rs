@@ -218,12 +218,12 @@ fn mutated_questions() {
         let changed = mutated(question.as_bytes(), other.as_bytes(), &mut dice);
         let begun = Stopwatch::start();
         let mut session = Session::landing();
-        session.update(RunMessage::Open(format!("{run}{}", String::from_utf8_lossy(&changed))));
+        session.handle(RunMessage::Open(format!("{run}{}", String::from_utf8_lossy(&changed))));
         if session.question_view().is_some() {
             asked += 1;
-            session.update(QuestionMessage::Answer(GivenAnswer::Choice(dice.below(2) as u16)));
-            session.update(QuestionMessage::Arrive);
-            session.update(QuestionMessage::Turn);
+            session.handle(QuestionMessage::Answer(GivenAnswer::Choice(dice.below(2) as u16)));
+            session.handle(QuestionMessage::Arrive);
+            session.handle(QuestionMessage::Turn);
         }
         assert!(begun.elapsed() < 2 * SOON, "seed {seed}: {:?}", begun.elapsed());
     }

@@ -65,7 +65,7 @@ fn a_violation_at_the_first_operation_suggests_an_initial_value() {
     assert_eq!(note(starts_at_zero, &["--model=register", "--initial=5"]), None);
 
     let mut session = Session::landing();
-    session.update(HistoryMessage::Read { name: "pasted".to_owned(), text: starts_at_zero.to_owned() });
+    session.handle(HistoryMessage::Read { name: "pasted".to_owned(), text: starts_at_zero.to_owned() });
     let (_, verdict) = session.workspace.histories.judged().expect("a history").verdict();
     assert!(verdict.ends_with("If the object starts with 0, enter that under “Initial value.”"), "{verdict}");
 }
@@ -84,7 +84,7 @@ fn a_history_without_a_success_is_undecided() {
     assert!(report(&file("one-succeeded.log", &failed.replace(":fail", ":ok")), 0)["note"].is_null());
 
     let mut session = Session::landing();
-    session.update(HistoryMessage::Read { name: "pasted".to_owned(), text: failed.to_owned() });
+    session.handle(HistoryMessage::Read { name: "pasted".to_owned(), text: failed.to_owned() });
     let (_, verdict) = session.workspace.histories.judged().expect("a history").verdict();
     assert!(verdict.contains("undecided. No operation succeeded"), "{verdict}");
 }

@@ -56,13 +56,13 @@ fn session(processes: u16) -> Session {
     let long = "ż".repeat(200);
     session.run.title = long.clone();
     let last = ProcessId(processes - 1);
-    session.update(ActMessage::Action(Action::Fault(Fault::Isolate { group: vec![last] })));
-    session.update(ActMessage::Action(Action::Fault(Fault::Slow { process: last, percent: 200 })));
-    session.update(ActMessage::Action(Action::Fault(Fault::Pause { process: ProcessId(0) })));
-    session.update(BranchMessage::Rename(session.run.branch, long));
-    session.update(CausalityMessage::Pin);
-    session.update(CausalityMessage::CutHere);
-    session.update(PlaybackMessage::Step(3));
+    session.handle(ActMessage::Action(Action::Fault(Fault::Isolate { group: vec![last] })));
+    session.handle(ActMessage::Action(Action::Fault(Fault::Slow { process: last, percent: 200 })));
+    session.handle(ActMessage::Action(Action::Fault(Fault::Pause { process: ProcessId(0) })));
+    session.handle(BranchMessage::Rename(session.run.branch, long));
+    session.handle(CausalityMessage::Pin);
+    session.handle(CausalityMessage::CutHere);
+    session.handle(PlaybackMessage::Step(3));
     session
 }
 
@@ -93,10 +93,10 @@ fn every_picture_is_drawn_at_every_size() {
         // A crowd is drawn at fewer sizes: its pictures are long.
         let some = if processes > 5 { 4 } else { 1 };
         for (number, axis) in TimeAxis::ALL.into_iter().enumerate() {
-            session.update(ViewMessage::SetAxis(axis));
-            session.update(ViewMessage::SetTimestamps(TimestampKind::ALL[number % TimestampKind::ALL.len()]));
+            session.handle(ViewMessage::SetAxis(axis));
+            session.handle(ViewMessage::SetTimestamps(TimestampKind::ALL[number % TimestampKind::ALL.len()]));
             if number == 3 {
-                session.update(DiagramMessage::Fit);
+                session.handle(DiagramMessage::Fit);
             }
             for (place, (width, height)) in
                 SIDES.iter().flat_map(|width| SIDES.map(|height| (*width, height))).enumerate()
@@ -116,7 +116,7 @@ fn every_picture_is_drawn_at_every_size() {
 fn two_forks_are_set_side_by_side_at_every_size() {
     for processes in [1, 2, 5] {
         let mut session = session(processes);
-        session.update(CompareMessage::Toggle);
+        session.handle(CompareMessage::Toggle);
         for width in SIDES {
             for height in SIDES {
                 all(&session, width, height, 1.0, &format!("{processes} in {width} x {height}, two forks"));

@@ -62,9 +62,9 @@ fn the_axis_changes_and_what_is_looked_at_stays() {
         assert!(!pictures.contains(&list.items), "{axis:?} is drawn like another axis");
         pictures.push(list.items);
         let mut shared = open("raft", "two-crowns");
-        shared.update(RunMessage::Open(session.fragment()));
+        shared.handle(RunMessage::Open(session.fragment()));
         assert_eq!((shared.view.looks.axis, shared.playback.event), (axis, event), "a link keeps the axis");
-        session.update(ViewMessage::NextAxis);
+        session.handle(ViewMessage::NextAxis);
     }
     assert_eq!(session.view.looks.axis, TimeAxis::Step);
 }

@@ -7,15 +7,14 @@ use orrery::scene::draw::theme::Theme;
 use orrery::scene::input::lane_order::LaneOrder;
 use orrery::scene::input::scene_input::Selection;
 use orrery::session::{
-    CausalityMessage, Panel, PanelMessage, PlaybackMessage, SelectionMessage, Session, SessionMessage, ViewMessage,
-    outside,
+    CausalityMessage, Input, Panel, PanelMessage, PlaybackMessage, SelectionMessage, Session, ViewMessage, outside,
 };
 use orrery::sim::Plan;
 
 use crate::support::sessions::open;
 
 fn ask(session: &mut Session, inquiry: CausalityMessage) {
-    session.update(SessionMessage::Causality(inquiry));
+    session.handle(Input::Causality(inquiry));
 }
 
 const WIDE: (f32, f32) = (1046.0, 384.0);
@@ -23,9 +22,9 @@ const WIDE: (f32, f32) = (1046.0, 384.0);
 /// The event is pinned, then another is looked at.
 fn compared(pinned: u32, with: u32) -> Session {
     let mut session = open("raft", "two-crowns");
-    session.update(PlaybackMessage::Seek(pinned));
+    session.handle(PlaybackMessage::Seek(pinned));
     ask(&mut session, CausalityMessage::Pin);
-    session.update(PlaybackMessage::Seek(with));
+    session.handle(PlaybackMessage::Seek(with));
     session
 }
 
@@ -39,7 +38,7 @@ fn two_events_are_ordered_or_concurrent() {
 fn torn() -> Session {
     let mut session = open("raft", "two-crowns");
     for event in [14, 23] {
-        session.update(PlaybackMessage::Seek(event));
+        session.handle(PlaybackMessage::Seek(event));
         ask(&mut session, CausalityMessage::CutHere);
     }
     session
@@ -48,7 +47,7 @@ fn torn() -> Session {
 #[test]
 fn a_cut_names_the_messages_that_tear_it() {
     let mut session = open("raft", "two-crowns");
-    session.update(PlaybackMessage::Seek(24));
+    session.handle(PlaybackMessage::Seek(24));
     ask(&mut session, CausalityMessage::CutHere);
     let cut = session.causality().cut.expect("a cut");
     assert!(cut.consistent && cut.channels.len() == 2, "{cut:?}");
@@ -85,7 +84,7 @@ fn a_cut_through_a_crowd_has_a_few_handles_and_moves_by_key() {
     let mut plan = Plan::new(entry.card);
     (plan.processes, plan.script) = (500, entry.scenario("one-rumour").expect("shipped").plan.script);
     let mut session = Session::with_plan(entry, plan, 700, 600);
-    session.update(SelectionMessage::Select(Selection::Process(ProcessId(321))));
+    session.handle(SelectionMessage::Select(Selection::Process(ProcessId(321))));
     ask(&mut session, CausalityMessage::Handle(0));
     let before = session.causality.cut.clone().expect("a cut");
     ask(&mut session, CausalityMessage::Handle(-1));
@@ -118,7 +117,7 @@ fn hidden_lanes_have_no_marks_and_each_handle_stays_on_its_lane() {
 #[test]
 fn an_event_slides_until_something_holds_it_up() {
     let mut session = open("raft", "two-crowns");
-    session.update(PlaybackMessage::Seek(19));
+    session.handle(PlaybackMessage::Seek(19));
     let room = session.recording().reorder_range(19).expect("an event of a process");
     assert!(room.first < 19 && 19 < room.last, "{room:?}");
     let digest = session.recording().head().digest();
@@ -144,16 +143,16 @@ fn an_event_slides_until_something_holds_it_up() {
         session.feedback.spoken
     );
     assert_eq!(session.recording().head().digest(), digest, "only the picture changes");
-    session.update(PanelMessage::Close);
+    session.handle(PanelMessage::Close);
     assert!(session.causality.slide.is_none(), "Escape puts it back");
     for restored in [
-        SessionMessage::Playback(PlaybackMessage::TogglePlay),
-        SessionMessage::Playback(PlaybackMessage::Step(1)),
-        SessionMessage::View(ViewMessage::NextAxis),
+        Input::Playback(PlaybackMessage::TogglePlay),
+        Input::Playback(PlaybackMessage::Step(1)),
+        Input::View(ViewMessage::NextAxis),
     ] {
         ask(&mut session, CausalityMessage::Slide(1));
         assert!(session.causality.slide.is_some());
-        session.update(restored);
+        session.handle(restored);
         assert!(session.causality.slide.is_none());
     }
     ask(&mut session, CausalityMessage::Slide(1));
@@ -167,14 +166,14 @@ fn an_event_slides_until_something_holds_it_up() {
 #[test]
 fn the_global_states_begin_at_the_initial_state() {
     let mut session = open("lamport-clock", "six-events");
-    session.update(PlaybackMessage::Newest);
+    session.handle(PlaybackMessage::Newest);
     let view = session.states();
     // Coulouris and others, figure 14.5: A and B have five consistent cuts among themselves, each goes with none and with the
     // first of C's events, and C's second event needs all others.
     assert_eq!((view.from, view.lattice.len(), view.path.len()), (0, 11, 7));
     assert!(view.sentences[0].starts_with("From the initial state to step 6"), "{}", view.sentences[0]);
     let mut session = open("raft", "two-crowns");
-    session.update(PlaybackMessage::Newest);
+    session.handle(PlaybackMessage::Newest);
     let view = session.states();
     assert!(view.from > 0 && !view.lattice.exceeded && view.lattice.len() <= 600, "{}", view.lattice.len());
     let history = session.recording().causal_order();
@@ -185,8 +184,8 @@ fn the_global_states_begin_at_the_initial_state() {
 #[test]
 fn a_state_of_the_lattice_becomes_the_cut() {
     let mut session = open("raft", "two-crowns");
-    session.update(PlaybackMessage::Seek(14));
-    session.update(PanelMessage::Show(Panel::States));
+    session.handle(PlaybackMessage::Seek(14));
+    session.handle(PanelMessage::Show(Panel::States));
     let view = session.states();
     for place in 0..view.lattice.len() {
         ask(&mut session, CausalityMessage::State(place as u32));

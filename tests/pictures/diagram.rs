@@ -24,7 +24,7 @@ fn quiet_stretches_fold() {
     let mut session = at(open("raft", "cold-start"), 30);
     session.record_to(240);
     session.playback.event = 120;
-    session.update(ViewMessage::ToggleQuiet);
+    session.handle(ViewMessage::ToggleQuiet);
     assert!(session.view.looks.quiet);
     let time_scale = session.time_scale();
     let (last, mut folded) = (session.recording().last(), 0);
@@ -35,10 +35,10 @@ fn quiet_stretches_fold() {
         folded += u32::from(here < before + 0.99);
     }
     assert!(time_scale.end() < last as f32 && folded > 0);
-    session.update(ViewMessage::ToggleQuiet);
+    session.handle(ViewMessage::ToggleQuiet);
     assert_eq!(session.time_scale().end(), last as f32);
-    session.update(ViewMessage::SetAxis(TimeAxis::Real));
-    session.update(ViewMessage::ToggleQuiet);
+    session.handle(ViewMessage::SetAxis(TimeAxis::Real));
+    session.handle(ViewMessage::ToggleQuiet);
     assert!(!session.view.looks.quiet && session.feedback.notice.as_ref().is_some_and(|notice| notice.bad));
 }
 
@@ -47,9 +47,9 @@ fn quiet_stretches_fold() {
 fn stamps_are_those_of_the_events() {
     for stamp in TimestampKind::ALL {
         let mut session = at(open("vector-clock", "six-events"), 6);
-        session.update(ViewMessage::SetTimestamps(stamp));
+        session.handle(ViewMessage::SetTimestamps(stamp));
         let mut shared = open("raft", "cold-start");
-        shared.update(RunMessage::Open(session.fragment()));
+        shared.handle(RunMessage::Open(session.fragment()));
         assert_eq!(shared.view.looks.stamp, stamp, "a link keeps the stamps");
     }
     let session = open("raft", "two-crowns");
@@ -70,25 +70,25 @@ fn lanes_are_hidden_moved_and_grouped() {
     let diagram = |session: &Session| outside::picture(session, "space-time", Theme::Light, WIDE).expect("a view");
     let event = session.playback.event;
     let before = diagram(&session);
-    session.update(SelectionMessage::Select(Selection::Process(ProcessId(3))));
-    session.update(ViewMessage::Lane(LaneMessage::Move(-3)));
-    session.update(SelectionMessage::Select(Selection::Process(ProcessId(2))));
-    session.update(ViewMessage::Lane(LaneMessage::Hide));
+    session.handle(SelectionMessage::Select(Selection::Process(ProcessId(3))));
+    session.handle(ViewMessage::Lane(LaneMessage::Move(-3)));
+    session.handle(SelectionMessage::Select(Selection::Process(ProcessId(2))));
+    session.handle(ViewMessage::Lane(LaneMessage::Hide));
     assert_eq!(session.view.looks.lanes, LaneOrder::of(&[3, 0, 1, 4].map(ProcessId), 5));
     assert_eq!(
         (session.playback.event, session.selection.selection),
         (event, Selection::Process(ProcessId(2))),
         "both stay"
     );
-    session.update(ViewMessage::Lane(LaneMessage::Group));
+    session.handle(ViewMessage::Lane(LaneMessage::Group));
     assert_eq!(session.view.looks.lanes, LaneOrder::of(&[3, 4, 0, 1].map(ProcessId), 5));
     let mut other = open("raft", "cold-start");
-    other.update(RunMessage::Open(session.fragment()));
+    other.handle(RunMessage::Open(session.fragment()));
     assert_eq!(other.view.looks.lanes, session.view.looks.lanes, "a link keeps the lanes");
-    session.update(ViewMessage::Lane(LaneMessage::ShowAll));
-    session.update(ViewMessage::Lane(LaneMessage::Group));
-    session.update(ViewMessage::Lane(LaneMessage::Group));
+    session.handle(ViewMessage::Lane(LaneMessage::ShowAll));
+    session.handle(ViewMessage::Lane(LaneMessage::Group));
+    session.handle(ViewMessage::Lane(LaneMessage::Group));
     assert!(session.view.looks.lanes.is_usual());
-    session.update(SelectionMessage::Select(Selection::Nothing));
+    session.handle(SelectionMessage::Select(Selection::Nothing));
     assert_eq!(diagram(&session).items, before.items, "shown again, it is what it was");
 }

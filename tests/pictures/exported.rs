@@ -36,7 +36,7 @@ fn a_message_has_the_same_color_in_both_pictures() {
         let messages: Vec<_> = messages.filter(|it| it.id.from != it.id.to && it.ended > it.sent).collect();
         assert!(!messages.is_empty(), "{algorithm}");
         for message in messages {
-            session.update(PlaybackMessage::Seek(message.sent));
+            session.handle(PlaybackMessage::Seek(message.sent));
             let hue = Palette::of(&session.scene_input(message.sent as f32, None, 1.0)).color(&message).hue();
             for view in VIEWS {
                 assert!(has_hue(&picture(&session, view, (1046.0, 420.0)), hue), "{algorithm}, {view}: {}", message.id);
@@ -51,7 +51,7 @@ fn a_forged_message_is_red_and_the_timeline_says_so() {
     let mut messages = (0..20).filter_map(|serial| session.recording().message(serial).copied());
     let forged = messages.find(|message| message.forged).expect("the traitor lies");
     for (event, is_sent) in [(forged.sent - 1, false), (forged.sent, true)] {
-        session.update(PlaybackMessage::Seek(event));
+        session.handle(PlaybackMessage::Seek(event));
         let [timeline, network] = VIEWS.map(|view| picture(&session, view, (1046.0, 420.0)));
         assert_eq!(texts(&timeline).contains("forged"), is_sent, "step {event}");
         assert!(!is_sent || has_hue(&timeline, Hue::Red) && has_hue(&network, Hue::Red));
@@ -61,8 +61,8 @@ fn a_forged_message_is_red_and_the_timeline_says_so() {
 #[test]
 fn every_process_keeps_its_lane_where_there_is_room() {
     let mut session = open("rumor-mongering", "one-rumour");
-    session.update(RunMessage::Configure(SetupMessage::Processes(12)));
-    session.update(PlaybackMessage::Step(40));
+    session.handle(RunMessage::Configure(SetupMessage::Processes(12)));
+    session.handle(PlaybackMessage::Step(40));
     let lanes = |size| {
         let list = picture(&session, "space-time", size);
         (0..12).filter(|process| list.hits.iter().any(|hit| hit.id == HitTarget::Process(*process))).count()
@@ -74,14 +74,14 @@ fn every_process_keeps_its_lane_where_there_is_room() {
 #[test]
 fn a_narrow_legend_has_no_link_to_click() {
     let mut session = open("raft", "two-crowns");
-    session.update(PlaybackMessage::Seek(30));
+    session.handle(PlaybackMessage::Seek(30));
     assert!(!texts(&picture(&session, "space-time", (300.0, 700.0))).contains("More"));
 }
 
 #[test]
 fn with_time_running_up_the_text_still_reads_down() {
     let mut session = open("raft", "two-crowns");
-    session.update(PlaybackMessage::Seek(30));
+    session.handle(PlaybackMessage::Seek(30));
     let list = upward(&picture(&session, "space-time", (600.0, 900.0)));
     assert!(texts(&list).contains("time ↑"), "{}", texts(&list));
     let words = words(&list);

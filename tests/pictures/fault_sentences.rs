@@ -13,7 +13,7 @@ const B: ProcessId = ProcessId(1);
 
 fn narrate(fault: Fault) -> String {
     let mut session = Session::free_run(catalog::find("ricart-agrawala").unwrap());
-    session.update(ActMessage::Action(Action::Fault(fault)));
+    session.handle(ActMessage::Action(Action::Fault(fault)));
     let told = narration(session.recording(), session.playback.event);
     format!("{} {}", told.headline, told.reason)
 }
@@ -75,7 +75,7 @@ fn healing_one_direction_of_a_link_says_nothing_about_the_other() {
     let mut session = Session::free_run(catalog::find("ricart-agrawala").unwrap());
     let (from, to) = (ProcessId(0), B);
     for fault in [Fault::Cut { from, to, both: true }, Fault::Heal { from, to, both: false }] {
-        session.update(ActMessage::Action(Action::Fault(fault)));
+        session.handle(ActMessage::Action(Action::Fault(fault)));
     }
     let told = narration(session.recording(), session.playback.event);
     assert_eq!(told.headline, "Messages from A to B get through again.");

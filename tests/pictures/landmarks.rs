@@ -7,8 +7,7 @@ use orrery::scene::draw::path::Point;
 use orrery::scene::draw::text::FontWeight;
 use orrery::scene::draw::theme::Tone;
 use orrery::session::{
-    ActMessage, ExportOptions, LectureId, LectureMessage, LensMessage, PlaybackMessage, QuestionMessage, Session,
-    SessionMessage,
+    ActMessage, ExportOptions, Input, LectureId, LectureMessage, LensMessage, PlaybackMessage, QuestionMessage, Session,
 };
 use orrery::sim::{Action, EventKind};
 use orrery_atlas::internal::listed_scenario;
@@ -27,8 +26,8 @@ fn landmarks((algorithm, scenario): (&str, &str)) -> Vec<(u32, &'static str)> {
 
 fn example_at(step: u32) -> Session {
     let mut session = open(EXAMPLE.0, EXAMPLE.1);
-    session.update(QuestionMessage::ShowTools(false));
-    session.update(PlaybackMessage::Seek(step));
+    session.handle(QuestionMessage::ShowTools(false));
+    session.handle(PlaybackMessage::Seek(step));
     session
 }
 
@@ -248,7 +247,7 @@ fn a_landmark_appears_at_its_step_and_stays() {
 #[test]
 fn a_landmark_is_hidden_where_annotations_are() {
     let (step, text) = landmarks(EXAMPLE)[0];
-    let changes: [SessionMessage; 3] = [
+    let changes: [Input; 3] = [
         QuestionMessage::HideFuture.into(),
         LensMessage::SeeAs(Some(ProcessId(2))).into(),
         ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(1) })).into(),
@@ -256,7 +255,7 @@ fn a_landmark_is_hidden_where_annotations_are() {
     for change in changes {
         let mut session = example_at(step + 1);
         assert!(shows(&session, text));
-        session.update(change.clone());
+        session.handle(change.clone());
         assert!(!shows(&session, text), "{change:?}");
     }
 }
@@ -265,13 +264,13 @@ fn a_landmark_is_hidden_where_annotations_are() {
 fn a_landmark_waits_while_a_lecture_asks_its_question() {
     let (_, text) = landmarks(("two-phase-commit", "one-knows"))[0];
     let mut session = Session::landing();
-    session.update(LectureMessage::Present(LectureId::Shipped(10)));
+    session.handle(LectureMessage::Present(LectureId::Shipped(10)));
     while session.workspace.lectures.lecture_progress().unwrap().0 < 3 {
         press(&mut session, "PageDown");
     }
     assert_eq!(session.watch_view().unwrap().sentence, "Do C and D have to wait for A?");
     assert!(!shows(&session, text));
-    session.update(PlaybackMessage::Seek(session.playback.event + 1));
+    session.handle(PlaybackMessage::Seek(session.playback.event + 1));
     assert!(shows(&session, text));
 }
 

@@ -75,27 +75,27 @@ fn network_places(session: &Session) -> Vec<Point> {
 fn the_network_picture_has_the_positions_that_a_link_saved() {
     let mut session = Session::landing();
     let unmoved = session.fragment();
-    session.update(ArenaMessage::SetLayout(ArenaLayout::Grid));
+    session.handle(ArenaMessage::SetLayout(ArenaLayout::Grid));
     let mut expected = network_places(&session);
-    session.update(ArenaMessage::MoveTo(ProcessId(1), (40, 100)));
+    session.handle(ArenaMessage::MoveTo(ProcessId(1), (40, 100)));
     let mut other = Session::landing();
-    other.update(RunMessage::Open(session.fragment()));
+    other.handle(RunMessage::Open(session.fragment()));
     assert_eq!(other.view.looks.arrangement, session.view.looks.arrangement);
     expected[1] = expected[1] + pt(40.0, 40.0);
     let found = network_places(&other);
     assert!(found.iter().zip(&expected).all(|(at, wanted)| at.distance(*wanted) < 0.1), "{found:?}");
-    session.update(ArenaMessage::SetLayout(ArenaLayout::Automatic));
+    session.handle(ArenaMessage::SetLayout(ArenaLayout::Automatic));
     assert_eq!(session.fragment(), unmoved, "the usual layout is not written");
-    session.update(ArenaMessage::SetLayout(ArenaLayout::Free));
+    session.handle(ArenaMessage::SetLayout(ArenaLayout::Free));
     assert_eq!(network_places(&session), found, "the manual layout comes back");
-    session.update(ArenaMessage::PutBack);
+    session.handle(ArenaMessage::PutBack);
     assert!(session.view.looks.arrangement.moved.is_empty());
 }
 
 #[test]
 fn a_process_that_is_moved_too_far_stays_in_the_picture() {
     let mut session = Session::landing();
-    session.update(ArenaMessage::MoveTo(ProcessId(2), (1000, -1000)));
+    session.handle(ArenaMessage::MoveTo(ProcessId(2), (1000, -1000)));
     let at = network_places(&session)[2];
     assert!((0.0..1012.0).contains(&at.x) && (0.0..412.0).contains(&at.y), "{at:?}");
 }
@@ -124,7 +124,7 @@ fn shift_l_goes_through_all_layouts_and_back() {
     for _ in &offered {
         seen.push(session.view.looks.arrangement.layout);
         let message = key(&session, "L", true).expect("a meaning");
-        session.update(message);
+        session.handle(message);
     }
     assert_eq!(seen, offered);
     assert_eq!(session.view.looks.arrangement.layout, ArenaLayout::Automatic);

@@ -14,7 +14,7 @@ fn every_mark_that_a_pointer_finds_is_named_with_a_point_where_it_is() {
         [("two-phase-commit", "both-voted-yes"), ("raft", "two-crowns"), ("rumor-mongering", "one-rumour")]
     {
         let mut session = Session::landing();
-        session.update(RunMessage::Load { algorithm: algorithm.to_owned(), scenario: Some(scenario.to_owned()) });
+        session.handle(RunMessage::Load { algorithm: algorithm.to_owned(), scenario: Some(scenario.to_owned()) });
         for view in outside::VIEWS {
             let (width, height) = (640u16, 240u16);
             let size = (f32::from(width), f32::from(height));

@@ -22,7 +22,7 @@ fn an_extra_color_is_drawn_in_both_pictures_once_its_message_is_sent() {
 
     for view in ["space-time", "arena"] {
         for (step, is_expected) in [(event - 1, false), (event, true)] {
-            session.update(PlaybackMessage::Seek(step));
+            session.handle(PlaybackMessage::Seek(step));
             let list = outside::picture(&session, view, Theme::Light, (1046.0, 420.0)).unwrap();
             for theme in Theme::ALL {
                 let text = svg(&list, theme, &SvgOptions::default());

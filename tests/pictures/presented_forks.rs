@@ -25,10 +25,10 @@ const MAX_NAMED_LANES: u16 = 9;
 fn every_lane_of_both_forks_has_its_name_and_its_symbols(run: &RecordedScenario) -> usize {
     let mut session = Session::landing();
     let scenario = Some(run.shipped.id.to_owned());
-    session.update(RunMessage::Load { algorithm: run.entry.card.id.to_owned(), scenario });
-    session.update(PlaybackMessage::Seek(3));
-    session.update(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(0) })));
-    session.update(CompareMessage::Toggle);
+    session.handle(RunMessage::Load { algorithm: run.entry.card.id.to_owned(), scenario });
+    session.handle(PlaybackMessage::Seek(3));
+    session.handle(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(0) })));
+    session.handle(CompareMessage::Toggle);
     let lane_count = session.recording().plan().processes;
     if !(2..=MAX_NAMED_LANES).contains(&lane_count) || comparison(&session).is_none() {
         return 0;
@@ -37,7 +37,7 @@ fn every_lane_of_both_forks_has_its_name_and_its_symbols(run: &RecordedScenario)
     let layouts =
         [(CompareMessage::Twin(None), 2), (CompareMessage::Twin(Some(ProcessId(1))), 2), (CompareMessage::Overlay, 1)];
     for (layout, picture_count) in layouts {
-        session.update(layout);
+        session.handle(layout);
         for (size, scale) in SCREENS {
             let place = format!("{layout:?}, {size:?}");
             let input = session.scene_input(session.playback.event as f32, None, scale);

@@ -20,9 +20,9 @@ const PHONE_ANSWERS_HEIGHT: f32 = 110.0;
 
 fn opened(question: QuestionRef) -> Session {
     let mut session = Session::landing();
-    session.update(QuestionMessage::ShowTools(false));
-    session.update(QuestionMessage::Open(question));
-    session.update(QuestionMessage::Arrive);
+    session.handle(QuestionMessage::ShowTools(false));
+    session.handle(QuestionMessage::Open(question));
+    session.handle(QuestionMessage::Arrive);
     session
 }
 
@@ -79,8 +79,8 @@ fn every_question_and_every_answer_can_be_read_and_keeps_in_view_what_it_names(a
         let view = session.question_view().expect("it is asked");
         assert!(!is_playhead_away_from(&session, &view), "{place}: the sentence would be that of a step");
         check(&session, &asked.question.scenario, &place, &mut found);
-        session.update(QuestionMessage::Answer(GivenAnswer::Choice(0)));
-        session.update(QuestionMessage::Arrive);
+        session.handle(QuestionMessage::Answer(GivenAnswer::Choice(0)));
+        session.handle(QuestionMessage::Arrive);
     }
     report(&found);
 }

@@ -259,7 +259,7 @@ fn in_the_view_of_a_process_no_head_gives_away_a_cut_that_it_cannot_know_about()
         recording.record_to(3);
         assert_eq!(recording.world_at(2).is_cut(c, d), flap.is_some());
         let mut session = Session::from_branches(entry, BranchTree::new(recording), 0, 2);
-        session.update(LensMessage::SeeAs(Some(b)));
+        session.handle(LensMessage::SeeAs(Some(b)));
         heads_in_flight(&session.calm_figure(&ExportOptions { width: 1366, height: 657, ..ExportOptions::default() }))
     });
     assert!(without.len() > 2);

@@ -55,8 +55,8 @@ fn eventful(events: u32) -> Recording {
 
 fn scenario(algorithm: &str, scenario: &str, event: u32) -> Session {
     let mut session = Session::landing();
-    session.update(RunMessage::Load { algorithm: algorithm.to_owned(), scenario: Some(scenario.to_owned()) });
-    session.update(PlaybackMessage::Seek(event));
+    session.handle(RunMessage::Load { algorithm: algorithm.to_owned(), scenario: Some(scenario.to_owned()) });
+    session.handle(PlaybackMessage::Seek(event));
     session
 }
 
@@ -184,9 +184,9 @@ fn zoom_and_axes() {
 #[test]
 fn a_pair_of_events_with_timestamps_and_an_inconsistent_cut() {
     let mut session = scenario("raft", "two-crowns", 14);
-    session.update(SelectionMessage::Select(Selection::Event(3)));
-    session.update(CausalityMessage::Pin);
-    session.update(SelectionMessage::Select(Selection::Event(13)));
+    session.handle(SelectionMessage::Select(Selection::Event(3)));
+    session.handle(CausalityMessage::Pin);
+    session.handle(SelectionMessage::Select(Selection::Event(13)));
     let (cache, recording) = (RefCell::default(), session.recording());
     let mut input = SceneInput::at(recording, 14, &FontTable);
     input.stamps = Some((TimestampKind::Lamport, &cache));
@@ -220,8 +220,8 @@ fn a_pair_of_events_with_timestamps_and_an_inconsistent_cut() {
 #[test]
 fn the_events_that_explain_a_violation_are_numbered_and_stay_in_view() {
     let mut session = scenario("raft", "half-majority", 0);
-    session.update(PlaybackMessage::Newest);
-    session.update(CausalityMessage::ExplainNext);
+    session.handle(PlaybackMessage::Newest);
+    session.handle(CausalityMessage::ExplainNext);
     let numbered = session.explained_events().to_vec();
     assert!(numbered.len() >= 3);
     for later in [0, 60] {

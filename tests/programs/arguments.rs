@@ -123,15 +123,15 @@ fn opened(text: &str, script: &[&str]) -> Session {
     let entry = |entry: &&str| read_script_entry(entry, &**world.algorithm(), world.plan()).unwrap();
     document.plan.script = script.iter().map(entry).collect();
     let mut session = Session::landing();
-    session.update(RunMessage::Open(document.to_json().unwrap()));
-    session.update(PlaybackMessage::Seek(script.len() as u32));
+    session.handle(RunMessage::Open(document.to_json().unwrap()));
+    session.handle(PlaybackMessage::Seek(script.len() as u32));
     session
 }
 
 #[test]
 fn the_app_offers_a_new_value_for_the_last_argument() {
     let mut session = opened(MEMBERS, &["5ms put(3, 7) at Admin"]);
-    session.update(SelectionMessage::Select(Selection::Process(ProcessId(0))));
+    session.handle(SelectionMessage::Select(Selection::Process(ProcessId(0))));
     assert_eq!(selection_menu(&session).unwrap().groups[0][0].name, "Put key=1 value=8");
 }
 
@@ -144,7 +144,7 @@ fn the_app_judges_the_history_of_both_objects() {
     {
         for (text, expected) in [(text, JudgementStatus::Fits), (&text.replace(bug.0, bug.1), JudgementStatus::Fails)] {
             let mut session = opened(text, script);
-            session.update(orrery::session::SessionMessage::History(HistoryMessage::Show));
+            session.handle(orrery::session::Input::History(HistoryMessage::Show));
             let (status, said) = session.workspace.histories.judged().unwrap().verdict();
             assert_eq!(status, expected, "{said}");
         }

@@ -35,9 +35,9 @@ fn a_heavy_handler_is_named_by_every_command_and_by_the_page() {
     let why = "the program did too much work (its most expensive handler starts on line 4)";
     assert_eq!(summary["cut_short"]["why"], why);
     let mut session = Session::landing();
-    session.update(RunMessage::Open(HEAVY_HANDLER.to_owned()));
+    session.handle(RunMessage::Open(HEAVY_HANDLER.to_owned()));
     session.record_to(1_000);
-    session.update(PlaybackMessage::Newest);
+    session.handle(PlaybackMessage::Newest);
     assert_eq!(session.recording().len(), summary["events"]);
     assert_eq!(session.property_views()[0].sentence, format!("Undecided: the run was cut short because {why}."));
 }

@@ -88,8 +88,8 @@ fn a_name_that_only_looks_like_another_keeps_its_meaning_and_gets_a_warning() {
                    U+FB01; if they should be the same, retype it";
     assert_eq!(warnings("ligature.orr", &text, &[]), format!("orrery: warning: {warning}\n"));
     let mut session = Session::landing();
-    session.update(WriteMessage::OpenExample(0));
-    session.update(WriteMessage::SetText(text));
+    session.handle(WriteMessage::OpenExample(0));
+    session.handle(WriteMessage::SetText(text));
     assert_eq!(session.write_view().expect("a program is shown").hint, format!("Warning: {warning}."));
 
     let accents = COUNTER.replace("first = 0", "élu = 0").replace("first = 1", "e\u{301}lu = 1");

@@ -46,9 +46,9 @@ fn an_older_link_keeps_its_run_and_names_the_corrections() {
 #[test]
 fn an_older_run_shows_and_edits_the_text_that_it_runs() {
     let mut session = Session::landing();
-    session.update(RunMessage::Open(link("stale-ack").to_owned()));
+    session.handle(RunMessage::Open(link("stale-ack").to_owned()));
     assert!(session.card().pseudocode.iter().any(|line| line.text.trim() == "send ACK to q"));
-    session.update(WriteMessage::ChangeAlgorithm);
+    session.handle(WriteMessage::ChangeAlgorithm);
     let program = session.recording().plan().program.clone().expect("the run has the program's text");
     assert!(program.text.contains("send ACK to q"));
 }

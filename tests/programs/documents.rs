@@ -78,13 +78,13 @@ on timer next:
 always \"busy\": count(x >= 0 for x in range(2000)) > 0
 ";
     let mut session = Session::landing();
-    session.update(RunMessage::Open(busy.to_owned()));
+    session.handle(RunMessage::Open(busy.to_owned()));
     assert_eq!(session.recording().algorithm().card().id, "program");
     session.record_to(1_000_000);
     let recorded = session.recording().len();
     assert!(session.recording().is_out_of_fuel() && (100..2_000).contains(&recorded), "{recorded}");
-    session.update(PlaybackMessage::Newest);
-    session.update(PlaybackMessage::Step(1));
+    session.handle(PlaybackMessage::Newest);
+    session.handle(PlaybackMessage::Step(1));
     let said = session.feedback.notice.as_ref().map_or("", |notice| &notice.text);
     let why = "the program did too much work (its most expensive handler starts on line 7)";
     assert_eq!(said, format!("The run ends here because {why}. Any property not yet violated is undecided."));
@@ -106,7 +106,7 @@ on LETTER(x):
     pass
 ";
     let mut session = Session::landing();
-    session.update(RunMessage::Open(letters.to_owned()));
+    session.handle(RunMessage::Open(letters.to_owned()));
     session.record_to(1_000);
     let (sent, bytes) = (session.recording().head().pending().len(), session.recording().bytes());
     assert!(sent >= 20 && bytes > 20 * 2_000 * 8, "{sent} pending, {bytes} bytes");
@@ -115,22 +115,22 @@ on LETTER(x):
 #[test]
 fn a_run_of_a_program_is_one_like_any_other() {
     let mut session = Session::landing();
-    session.update(RunMessage::Open(example("lease").to_owned()));
+    session.handle(RunMessage::Open(example("lease").to_owned()));
     let card = session.card();
     assert_eq!((card.name, card.parameters.len()), ("Lock with a lease", 2));
-    session.update(PlaybackMessage::Seek(2));
+    session.handle(PlaybackMessage::Seek(2));
     let lit = pseudocode(&session)[0].1.iter().filter(|line| line.lit).count();
     assert!(lit > 0, "the lines of the step are lit");
-    session.update(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(1) })));
+    session.handle(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(1) })));
     assert_eq!(session.run.branches.list().len(), 2, "a fault in the past is a fork");
     let mut other = Session::landing();
-    other.update(RunMessage::Open(session.fragment()));
+    other.handle(RunMessage::Open(session.fragment()));
     assert_eq!(other.document(), session.document());
-    session.update(BranchMessage::Undo);
+    session.handle(BranchMessage::Undo);
     assert_eq!(session.run.branch, 0);
-    session.update(RunMessage::Configure(SetupMessage::Parameter("lease".to_owned(), 20)));
+    session.handle(RunMessage::Configure(SetupMessage::Parameter("lease".to_owned(), 20)));
     assert_eq!(session.parameter("lease"), 20);
-    session.update(RunMessage::Configure(SetupMessage::Parameter("lease".to_owned(), 5_000)));
+    session.handle(RunMessage::Configure(SetupMessage::Parameter("lease".to_owned(), 5_000)));
     let said = session.feedback.notice.as_ref().map_or("", |notice| &notice.text);
     assert_eq!(said, "parameters: lease must be between 10 and 1000, not 5000.");
     assert!(catalog::loaded().iter().all(|entry| entry.card.id != "program"), "no list has it");

@@ -140,8 +140,8 @@ fn an_altered_assignment_with_the_same_version_code_is_noticed() {
     assert!(graded[0]["warning"].is_null() && graded[1]["warning"].is_string());
 
     let mut session = Session::landing();
-    session.update(RunMessage::Open(honest));
-    session.update(LessonMessage::Receive(text));
+    session.handle(RunMessage::Open(honest));
+    session.handle(LessonMessage::Receive(text));
     let table = &session.workspace.learning.submissions;
     assert_eq!(table.rows.iter().filter_map(|row| row.waiting()).count(), 1);
     assert_says(&table.csv(), "Bo: the assignment in this link has your version code, but its text was altered");

@@ -100,7 +100,7 @@ fn the_page_and_the_command_judge_the_same_properties(run: &RecordedScenario) ->
     let out = orrery(&["run", &file(&format!("{id}-properties.orrery.json"), &document), "--events", "1", "--summary"]);
     let out = String::from_utf8_lossy(&out.stdout);
     let printed: Vec<&str> = out.lines().filter_map(|line| line.strip_prefix("property     ")).collect();
-    session.update(RunMessage::Open(document));
+    session.handle(RunMessage::Open(document));
     let shown = session.recording().algorithm().properties();
     assert_eq!(printed.len(), shown.len());
     assert!(printed.iter().zip(shown).all(|(line, info)| line.starts_with(&format!("{}: ", info.name))));

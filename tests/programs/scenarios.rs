@@ -136,15 +136,15 @@ fn every_entry_has_all_of_its_scenarios_and_is_linked_by_its_id(entry: &'static 
 #[test]
 fn an_entry_opens_in_the_editor_where_its_run_follows_edits_to_its_scenario() {
     let mut session = Session::landing();
-    session.update(RunMessage::Load { algorithm: "reliable-link".into(), scenario: Some("no-buffer".into()) });
-    session.update(WriteMessage::ChangeAlgorithm);
+    session.handle(RunMessage::Load { algorithm: "reliable-link".into(), scenario: Some("no-buffer".into()) });
+    session.handle(WriteMessage::ChangeAlgorithm);
     let original = catalog::find("reliable-link").and_then(|entry| entry.scenario("no-buffer")).expect("it is listed");
     assert_eq!(session.recording().plan().variants, original.plan.variants);
     let text = session.write_view().expect("the program is shown").text;
     let edited = |script: &str| text.replace("5 ms transmit at Sender\n    open at 3\n    expect violates", script);
-    session.update(WriteMessage::SetText(edited("5 ms transmit at Sender; seed 4\n    expect violates")));
+    session.handle(WriteMessage::SetText(edited("5 ms transmit at Sender; seed 4\n    expect violates")));
     assert_eq!((session.recording().plan().seed, session.recording().plan().script.len()), (4, 3));
-    session.update(WriteMessage::SetText(edited("5 ms transmit at Nobody\n    expect violates")));
+    session.handle(WriteMessage::SetText(edited("5 ms transmit at Nobody\n    expect violates")));
     let error = session.write_view().and_then(|view| view.first_error).expect("the mistake is shown");
     assert!(error.sentence.to_lowercase().contains("unknown process “nobody”"), "{}", error.sentence);
     let edited_line = edited("Nobody").lines().position(|line| line.contains("Nobody")).expect("the edit applies") + 1;

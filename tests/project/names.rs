@@ -156,7 +156,7 @@ fn what_the_pages_name_is_in_the_source() {
 #[test]
 fn a_name_that_is_not_there_is_noticed() {
     let index = Index::new();
-    for name in ["World", "World::apply", "Recording::record", "SessionMessage"] {
+    for name in ["World", "World::apply", "Recording::record", "Input"] {
         assert!(index.has(name), "{name}");
     }
     // The last is a function of a test beside the type.

@@ -87,15 +87,15 @@ fn interfere(session: &mut Session, said: &mut Said) {
         PendingEvent::Timer { .. } => None,
     });
     let Some(message) = flying else { return };
-    session.update(ActMessage::Action(Action::Fault(Fault::Drop { message })));
+    session.handle(ActMessage::Action(Action::Fault(Fault::Drop { message })));
     listen(session, said);
     let ghost = session.scene_input(session.playback.event as f32, None, 1.0).ghost.map(|ghost| ghost.events);
     for event in ghost.iter().flat_map(|events| events.iter()) {
         said.insert((Form::Sentences, session.sentence_of(HitTarget::Other(*event))));
     }
-    session.update(CompareMessage::Toggle);
-    session.update(CompareMessage::Explain);
-    session.update(PlaybackMessage::Step(3));
+    session.handle(CompareMessage::Toggle);
+    session.handle(CompareMessage::Explain);
+    session.handle(PlaybackMessage::Step(3));
     listen(session, said);
 }
 
@@ -107,11 +107,11 @@ fn told(entry: &'static CatalogEntry, shipped: orrery::sim::BuiltinScenario) -> 
         said.insert((Form::Sentences, sentence::event(session.recording(), event)));
     }
     for event in (0..=last).step_by((last / MOMENTS + 1) as usize) {
-        session.update(PlaybackMessage::Seek(event));
-        session.update(SelectionMessage::Select(Selection::Process(ProcessId(event as u16 % processes))));
+        session.handle(PlaybackMessage::Seek(event));
+        session.handle(SelectionMessage::Select(Selection::Process(ProcessId(event as u16 % processes))));
         listen(&session, &mut said);
     }
-    session.update(PlaybackMessage::Seek(last / 3));
+    session.handle(PlaybackMessage::Seek(last / 3));
     interfere(&mut session, &mut said);
     (processes, said)
 }

@@ -33,7 +33,7 @@ fn every_step_of_every_algorithm_lights_the_line_that_names_it() {
             let last = session.recording().last().min(150);
             let mut lines = 0;
             for event in 0..=last {
-                session.update(PlaybackMessage::Seek(event));
+                session.handle(PlaybackMessage::Seek(event));
                 let files = source(&session);
                 assert!(!files.is_empty(), "{name}, event {event}: no file is near");
                 let effects = session.recording().replayed(event).step.effects;
@@ -64,11 +64,11 @@ fn every_step_of_every_algorithm_lights_the_line_that_names_it() {
 fn source_and_pseudocode_take_each_other_s_place() {
     let mut session = Session::landing();
     let shown = |session: &Session| (session.view.looks.code, session.view.looks.source);
-    session.update(ViewMessage::ToggleSource);
+    session.handle(ViewMessage::ToggleSource);
     assert_eq!(shown(&session), (true, true));
-    session.update(ViewMessage::ToggleCode);
+    session.handle(ViewMessage::ToggleCode);
     assert_eq!(shown(&session), (true, false), "the pseudocode takes its place");
-    session.update(ViewMessage::ToggleSource);
-    session.update(ViewMessage::ToggleSource);
+    session.handle(ViewMessage::ToggleSource);
+    session.handle(ViewMessage::ToggleSource);
     assert!(!session.view.looks.code, "the same again closes it");
 }

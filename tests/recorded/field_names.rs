@@ -157,10 +157,10 @@ fn the_page_guesses_for_each_file_and_offers_nested_fields() {
     let preview = |session: &Session| session.workspace.reading.preview.clone().expect("a preview").expect("a run");
     let other = r#"{"process":"db","event":"got","receives":"m1"}"#;
     let files = [("a.log", PINO), ("b.log", other), ("c.log", NESTED)];
-    session.update(ReadMessage::Files(files.map(|(name, text)| (name.to_owned(), text.to_owned())).to_vec()));
+    session.handle(ReadMessage::Files(files.map(|(name, text)| (name.to_owned(), text.to_owned())).to_vec()));
     assert_eq!(preview(&session)[1], "3 processes: api, db, c.");
     assert!(session.workspace.reading.fields.contains(&"event.nid".to_owned()));
-    session.update(ReadMessage::Field(0, "event.nid".to_owned()));
+    session.handle(ReadMessage::Field(0, "event.nid".to_owned()));
     assert_eq!(preview(&session)[1], "4 processes: api, db, 1, 2.");
 }
 

@@ -23,9 +23,9 @@ fn text(name: &str) -> String {
 
 fn dropped(text: String) -> Session {
     let mut session = Session::landing();
-    session.update(ReadMessage::Files(vec![("test.jsonl".to_owned(), text)]));
+    session.handle(ReadMessage::Files(vec![("test.jsonl".to_owned(), text)]));
     while session.run.opening.is_some() {
-        session.update(RunMessage::Opening(OpenMessage::Go(0)));
+        session.handle(RunMessage::Opening(OpenMessage::Go(0)));
     }
     session
 }

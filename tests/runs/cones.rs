@@ -42,10 +42,10 @@ fn every_mark_stands_where_a_search_finds_it() {
 fn a_cone_is_asked_for_and_worked_out_once() {
     let entry = catalog::find("raft").expect("in the catalogue");
     let mut session = Session::shipped(entry, entry.scenario("two-crowns").expect("shipped"));
-    session.update(PlaybackMessage::Seek(20));
+    session.handle(PlaybackMessage::Seek(20));
     assert!(session.causal_overlay_for(None).is_none(), "nothing is pointed at");
     assert!(session.causal_overlay_for(Some(HitTarget::Event(12))).is_some_and(|causal| causal.cone.is_some()));
-    session.update(CausalityMessage::Cone);
+    session.handle(CausalityMessage::Cone);
     assert!(!session.feedback.spoken.is_empty());
     let focus = |session: &Session, hover| {
         session.causal_overlay_for(hover).and_then(|causal| causal.cone.as_ref().map(CausalCone::event))
@@ -57,9 +57,9 @@ fn a_cone_is_asked_for_and_worked_out_once() {
         session.causal_overlay_for(Some(HitTarget::Event(12))),
     );
     assert!(Rc::ptr_eq(&first.expect("asked for"), &again.expect("asked for")), "it was worked out twice");
-    session.update(PlaybackMessage::Step(1));
+    session.handle(PlaybackMessage::Step(1));
     assert_eq!(focus(&session, None), Some(21));
-    session.update(CausalityMessage::Cone);
+    session.handle(CausalityMessage::Cone);
     assert!(session.causal_overlay_for(None).is_none());
 }
 
@@ -67,7 +67,7 @@ fn a_cone_is_asked_for_and_worked_out_once() {
 fn a_mark_under_the_pointer_says_how_it_stands_to_what_is_looked_at() {
     let entry = catalog::find("raft").expect("in the catalogue");
     let mut session = Session::shipped(entry, entry.scenario("two-crowns").expect("shipped"));
-    session.update(PlaybackMessage::Seek(22));
+    session.handle(PlaybackMessage::Seek(22));
     let told = |session: &Session, event| session.tooltip_of(HitTarget::Event(event), "A mark.".to_owned());
     let mut words = [0; 3];
     for event in (1..=session.recording().last()).filter(|event| *event != 22) {

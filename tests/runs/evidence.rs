@@ -7,7 +7,7 @@ use orrery::catalog;
 use orrery::scene::words::consequence::outcome;
 use orrery::session::analysis::explanation::explanation;
 use orrery::session::lecture::presentation::caption;
-use orrery::session::{CausalityMessage, PlaybackMessage, Session, SessionMessage, StatusTone};
+use orrery::session::{CausalityMessage, Input, PlaybackMessage, Session, StatusTone};
 use orrery::sim::{ExpectedOutcome, PropertyKind, PropertyStatus};
 
 pub fn add_checks(walk: &mut Walk<RecordedScenario>) {
@@ -21,7 +21,7 @@ const MOST: usize = 7;
 fn violation(run: &RecordedScenario) -> Option<(Session, u8)> {
     let ExpectedOutcome::Violates(name) = run.shipped.expected else { return None };
     let mut session = session_of(run);
-    session.update(PlaybackMessage::Newest);
+    session.handle(PlaybackMessage::Newest);
     let infos = run.recording.algorithm().properties();
     let place = infos.iter().position(|info| info.name == name).expect("a property of the algorithm");
     Some((session, place as u8))
@@ -49,7 +49,7 @@ fn a_vote_forgotten_in_a_crash_is_told_in_its_order() {
     let entry = catalog::find("raft").expect("it is listed");
     let run = RecordedScenario::new(entry, entry.scenario("vote-forgotten").expect("it ships"));
     let (mut session, property) = violation(&run).expect("it violates a property");
-    session.update(SessionMessage::Causality(CausalityMessage::Explain(property)));
+    session.handle(Input::Causality(CausalityMessage::Explain(property)));
     let view = explanation(&session).expect("it is open");
     assert_eq!(view.property.state, StatusTone::Broken);
     let told: Vec<&str> = view.events.iter().map(|(_, sentence)| sentence.as_str()).collect();
@@ -62,8 +62,8 @@ fn a_vote_forgotten_in_a_crash_is_told_in_its_order() {
     // The rule that is off is the way out.
     let [rule] = &view.rules[..] else { panic!("{:?}", view.rules) };
     let restore = rule.restore.clone();
-    session.update(restore);
-    session.update(PlaybackMessage::Newest);
+    session.handle(restore);
+    session.handle(PlaybackMessage::Newest);
     let view = explanation(&session).expect("it stays open");
     assert!(view.property.state == StatusTone::Holds && view.events.is_empty() && view.rules.is_empty());
 }
@@ -71,14 +71,14 @@ fn a_vote_forgotten_in_a_crash_is_told_in_its_order() {
 #[test]
 fn properties_are_opened_and_closed() {
     let mut session = Session::landing();
-    let explain = |place| SessionMessage::Causality(CausalityMessage::Explain(place));
-    session.update(explain(0));
+    let explain = |place| Input::Causality(CausalityMessage::Explain(place));
+    session.handle(explain(0));
     assert!(explanation(&session).is_some_and(|view| !view.property.promise.is_empty()));
-    session.update(explain(0));
+    session.handle(explain(0));
     assert_eq!(explanation(&session), None);
-    session.update(explain(200));
+    session.handle(explain(200));
     assert_eq!(explanation(&session), None);
-    session.update(SessionMessage::Causality(CausalityMessage::ExplainNext));
+    session.handle(Input::Causality(CausalityMessage::ExplainNext));
     assert!(session.feedback.notice.as_ref().is_some_and(|notice| notice.bad), "nothing is violated here");
 }
 
@@ -89,7 +89,7 @@ fn captions_tell_what_an_event_comes_to() {
     let mut session = Session::shipped(entry, shipped);
     let captions: Vec<String> = (1..session.recording().last())
         .map(|event| {
-            session.update(PlaybackMessage::Seek(event));
+            session.handle(PlaybackMessage::Seek(event));
             caption(&session).text
         })
         .collect();

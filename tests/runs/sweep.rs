@@ -186,15 +186,15 @@ fn swept(session: &mut Session, seeds: std::ops::RangeInclusive<u64>) {
     let (number, job) = (sweep.number, sweep.job.clone());
     // As workers answer: in any order.
     let outcomes = seeds.rev().map(|seed| job.run(seed)).collect();
-    session.update(SweepMessage::Came { number, outcomes });
+    session.handle(SweepMessage::Came { number, outcomes });
 }
 
 #[test]
 fn a_person_sweeps_sorts_and_opens_a_run() {
     let entry = catalog::find("raft").expect("in the catalogue");
     let mut session = Session::shipped(entry, entry.scenario("cold-start").expect("shipped"));
-    session.update(SweepMessage::Seeds(20));
-    session.update(SweepMessage::Start);
+    session.handle(SweepMessage::Seeds(20));
+    session.handle(SweepMessage::Start);
     swept(&mut session, 1..=12);
     let sweep = |session: &Session| session.workspace.sweeps.last.clone().expect("a sweep");
     assert_eq!((sweep(&session).running, sweep(&session).tally.runs), (true, 12));
@@ -205,34 +205,34 @@ fn a_person_sweeps_sorts_and_opens_a_run() {
 
     let seeds = |session: &Session| sweep(session).rows().0.map(|outcome| outcome.seed).collect::<Vec<_>>();
     assert!(seeds(&session).into_iter().eq(1..=20));
-    session.update(SweepMessage::Sort(SweepSorting::Decision));
+    session.handle(SweepMessage::Sort(SweepSorting::Decision));
     let times: Vec<_> = sweep(&session).rows().0.map(|outcome| outcome.decided.map(|moment| moment.at)).collect();
     assert!(times.is_sorted_by(|a, b| a >= b), "{times:?}");
 
     let latest = sweep(&session).rows().0.next().cloned().expect("a row");
-    session.update(PanelMessage::Show(Panel::Sweep));
-    session.update(SweepMessage::Open(latest.seed));
+    session.handle(PanelMessage::Show(Panel::Sweep));
+    session.handle(SweepMessage::Open(latest.seed));
     assert_eq!((session.view.panel, session.recording().plan().seed), (Panel::None, latest.seed));
     assert_eq!(Some(session.playback.event), latest.decided.map(|moment| moment.event), "it opens at the decision");
     session.record_to(latest.events);
     assert_eq!(session.recording().head().digest(), latest.digest);
     assert_eq!(session.run.title, "The first election");
     assert_eq!(seeds(&session).len(), 20, "the sweep is still there");
-    session.update(SweepMessage::Open(999));
+    session.handle(SweepMessage::Open(999));
     assert_eq!(session.recording().plan().seed, latest.seed, "there is no such run");
 
     // Another one: the answers of the first are not for it.
-    session.update(SweepMessage::Start);
+    session.handle(SweepMessage::Start);
     let first = sweep(&session).number - 1;
     let outcomes = vec![sweep(&session).job.run(1)];
-    session.update(SweepMessage::Came { number: first, outcomes });
+    session.handle(SweepMessage::Came { number: first, outcomes });
     assert_eq!(sweep(&session).tally.runs, 0);
     swept(&mut session, 1..=3);
-    session.update(SweepMessage::Cancel);
+    session.handle(SweepMessage::Cancel);
     swept(&mut session, 4..=6);
     assert_eq!((sweep(&session).running, sweep(&session).tally.runs), (false, 3));
     for refused in [0, 10_001] {
-        session.update(SweepMessage::Seeds(refused));
+        session.handle(SweepMessage::Seeds(refused));
         let notice = session.feedback.notice.clone().expect("a refusal");
         assert!(
             notice.bad && notice.text.starts_with("In the app, a sweep can have between 1 and 10000 seeds"),
@@ -247,12 +247,12 @@ fn a_person_sweeps_sorts_and_opens_a_run() {
 fn a_run_with_a_violation_opens_where_it_happened() {
     let entry = catalog::find("rumor-mongering").expect("in the catalogue");
     let mut session = Session::shipped(entry, entry.scenario("resurrect").expect("shipped"));
-    session.update(SweepMessage::Start);
+    session.handle(SweepMessage::Start);
     swept(&mut session, 1..=30);
-    session.update(SweepMessage::Sort(SweepSorting::Outcome));
+    session.handle(SweepMessage::Sort(SweepSorting::Outcome));
     let worst = session.workspace.sweeps.last.as_ref().and_then(|sweep| sweep.rows().0.next().cloned()).expect("a row");
     assert_eq!(worst.standing(), FinalStatus::Violated);
-    session.update(SweepMessage::Open(worst.seed));
+    session.handle(SweepMessage::Open(worst.seed));
     let violated = worst.verdicts.iter().find_map(|verdict| verdict.since).expect("a moment");
     assert_eq!(session.playback.event, violated.event);
     assert!(

@@ -25,13 +25,13 @@ fn built() -> Session {
         (Fault::Pause { process: coordinator }, "A is only slow"),
     ];
     for (place, (fault, name)) in faults.into_iter().enumerate() {
-        session.update(BranchMessage::Switch(0));
-        session.update(PlaybackMessage::Seek(silent));
-        session.update(ActMessage::Action(Action::Fault(fault)));
-        session.update(BranchMessage::Rename(place + 1, name.to_owned()));
-        session.update(BranchMessage::Star(place + 1));
+        session.handle(BranchMessage::Switch(0));
+        session.handle(PlaybackMessage::Seek(silent));
+        session.handle(ActMessage::Action(Action::Fault(fault)));
+        session.handle(BranchMessage::Rename(place + 1, name.to_owned()));
+        session.handle(BranchMessage::Star(place + 1));
     }
-    session.update(PlaybackMessage::Step(12));
+    session.handle(PlaybackMessage::Step(12));
     session
 }
 
@@ -44,19 +44,19 @@ fn no_cohort_can_tell_a_crashed_coordinator_from_a_slow_one() {
     let kept = std::fs::read_to_string(FILE).unwrap_or_default().replace("\r\n", "\n");
     assert!(kept == text, "{FILE} is not what it was made from; UPDATE_GOLDEN=1 writes it anew");
     let mut session = Session::landing();
-    session.update(RunMessage::Open(kept));
+    session.handle(RunMessage::Open(kept));
     assert!(session.feedback.notice.is_none(), "{:?}", session.feedback.notice);
     assert_eq!(session.forks().len(), 3, "the run and its two forks");
 
     // The run without a fault is easy to tell from either fork.
-    session.update(CompareMessage::Toggle);
+    session.handle(CompareMessage::Toggle);
     let view = comparison(&session).expect("two forks are compared");
     assert!(view.knowledge()[1].sentence.starts_with("B can tell the runs apart"), "{:?}", view.knowledge());
 
-    session.update(CompareMessage::With(1));
+    session.handle(CompareMessage::With(1));
     let divergence = comparison(&session).expect("two forks are compared").divergence;
     assert!(divergence.ends_with("then they diverge. In run 1: Pause A. In run 2: Crash A."), "{divergence}");
-    session.update(CompareMessage::Align(Alignment::Time));
+    session.handle(CompareMessage::Align(Alignment::Time));
     let mut compared = 0;
     for _ in 0..20 {
         let view = comparison(&session).expect("two forks are compared");
@@ -69,7 +69,7 @@ fn no_cohort_can_tell_a_crashed_coordinator_from_a_slow_one() {
             let past = cohorts[0].sentence.split(' ').find_map(|word| word.parse::<u32>().ok());
             compared = compared.max(past.unwrap_or(0));
         }
-        session.update(PlaybackMessage::Step(1));
+        session.handle(PlaybackMessage::Step(1));
     }
     assert!(compared > 3, "nothing happened to the cohorts: {compared}");
 }

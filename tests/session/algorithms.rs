@@ -7,8 +7,7 @@ use orrery::scene::input::timestamps::TimestampKind;
 use orrery::scene::words::sentence;
 use orrery::scene::words::telling::narrate;
 use orrery::session::{
-    DiagramMessage, HistoryMessage, JudgementStatus, PlaybackMessage, RunMessage, Session, SessionMessage, ViewMessage,
-    outside,
+    DiagramMessage, HistoryMessage, Input, JudgementStatus, PlaybackMessage, RunMessage, Session, ViewMessage, outside,
 };
 use orrery::sim::flags;
 
@@ -29,7 +28,7 @@ fn what_is_held_back_is_not_called_delivered() {
     assert!(sentence::event(session.recording(), arrives).contains("receives and buffers DATA"));
     let serial = session.recording().row(arrives).expect("it happened").message;
     let at = |session: &mut Session, event: u32| {
-        session.update(PlaybackMessage::Seek(event));
+        session.handle(PlaybackMessage::Seek(event));
         sentence::message(&session.scene_input(event as f32, None, 1.0), serial)
     };
     assert!(at(&mut session, arrives).ends_with("received and buffered, but not delivered yet."));
@@ -49,7 +48,7 @@ fn only_a_resurrected_value_spoils_the_history_of_a_delete() {
     ] {
         let mut session =
             Session::shipped(entry("dynamo-quorum"), entry("dynamo-quorum").scenario(id).expect("it is listed"));
-        session.update(SessionMessage::History(HistoryMessage::Show));
+        session.handle(Input::History(HistoryMessage::Show));
         let (status, said) = session.workspace.histories.judged().expect("a history").verdict();
         assert_eq!(status, expected, "{id}: {said}");
     }
@@ -82,9 +81,9 @@ fn six_events_have_the_published_stamps_in_every_account_of_the_run() {
 fn scenarios_about_clocks_open_with_their_stamps() {
     let opened = |id: &str, scenario: &str| {
         let mut session = Session::landing();
-        session.update(RunMessage::Load { algorithm: id.to_owned(), scenario: Some(scenario.to_owned()) });
-        session.update(PlaybackMessage::Newest);
-        session.update(DiagramMessage::Fit);
+        session.handle(RunMessage::Load { algorithm: id.to_owned(), scenario: Some(scenario.to_owned()) });
+        session.handle(PlaybackMessage::Newest);
+        session.handle(DiagramMessage::Fit);
         session
     };
     let written = |session: &Session| {
@@ -112,12 +111,11 @@ fn scenarios_about_clocks_open_with_their_stamps() {
     ] {
         let mut session = opened(id, (entry(id).scenarios)()[0].id);
         assert_eq!(session.view.looks.stamp, stamp, "{id}");
-        let load =
-            |algorithm: &str| SessionMessage::Run(RunMessage::Load { algorithm: algorithm.to_owned(), scenario: None });
-        session.update(load("raft"));
+        let load = |algorithm: &str| Input::Run(RunMessage::Load { algorithm: algorithm.to_owned(), scenario: None });
+        session.handle(load("raft"));
         assert_eq!(session.view.looks.stamp, TimestampKind::None, "{id}: they go with it");
-        session.update(ViewMessage::SetTimestamps(TimestampKind::Lamport));
-        session.update(load("paxos"));
+        session.handle(ViewMessage::SetTimestamps(TimestampKind::Lamport));
+        session.handle(load("paxos"));
         assert_eq!(session.view.looks.stamp, TimestampKind::Lamport, "what a person has chosen stays");
     }
 }

@@ -34,7 +34,7 @@ fn next(algorithm: &str, scenario: &str, index: u16) -> QuestionRef {
 
 fn first() -> Session {
     let mut session = Session::landing();
-    session.update(QuestionMessage::Open(next("two-phase-commit", "both-voted-yes", 0)));
+    session.handle(QuestionMessage::Open(next("two-phase-commit", "both-voted-yes", 0)));
     session
 }
 
@@ -47,7 +47,7 @@ fn a_prediction_is_marked_by_the_run_and_the_outcome_can_be_turned() {
     let mut session = first();
     assert_eq!(view(&session).phase, Phase::Open);
     assert_eq!(session.visible().recording().last(), session.playback.event, "the future is hidden");
-    session.update(QuestionMessage::Answer(GivenAnswer::Choice(0)));
+    session.handle(QuestionMessage::Answer(GivenAnswer::Choice(0)));
     assert_eq!(view(&session).phase, Phase::Running);
     assert_eq!(view(&session).consequence, None);
     play(&mut session);
@@ -57,11 +57,11 @@ fn a_prediction_is_marked_by_the_run_and_the_outcome_can_be_turned() {
     assert!(told.consequence.as_deref().is_some_and(|text| text.starts_with("B is blocked.")), "{told:?}");
     assert!(told.why_not.is_some());
 
-    session.update(QuestionMessage::Turn);
+    session.handle(QuestionMessage::Turn);
     play(&mut session);
     let second = view(&session);
     assert_eq!((second.phase, second.ask.as_str()), (Phase::Open, "What will A decide?"));
-    session.update(QuestionMessage::Answer(GivenAnswer::Choice(1)));
+    session.handle(QuestionMessage::Answer(GivenAnswer::Choice(1)));
     play(&mut session);
     assert_eq!(view(&session).is_right, Some(true));
     assert!(view(&session).has_next);
@@ -70,9 +70,9 @@ fn a_prediction_is_marked_by_the_run_and_the_outcome_can_be_turned() {
 #[test]
 fn whoever_changes_the_run_before_answering_is_marked_by_that_run() {
     let mut session = first();
-    session.update(ActMessage::Action(Action::Fault(Fault::Recover { process: ProcessId(0) })));
+    session.handle(ActMessage::Action(Action::Fault(Fault::Recover { process: ProcessId(0) })));
     assert_eq!(view(&session).phase, Phase::Open, "what was done belongs to the past of the answer");
-    session.update(QuestionMessage::Answer(GivenAnswer::Choice(1)));
+    session.handle(QuestionMessage::Answer(GivenAnswer::Choice(1)));
     play(&mut session);
     assert_eq!(view(&session).is_right, Some(true), "{:?}", view(&session));
 }
@@ -91,15 +91,15 @@ fn while_a_question_is_open_keys_go_back_and_return_and_no_further() {
     ];
     for forward in moves {
         for back in [0, 2] {
-            session.update(PlaybackMessage::Step(-back));
-            session.update(forward.clone());
+            session.handle(PlaybackMessage::Step(-back));
+            session.handle(forward.clone());
             play(&mut session);
             assert!(session.playback.event <= stop, "{forward:?}");
             assert!(session.feedback.notice.is_none(), "{:?}", session.feedback.notice);
-            session.update(PlaybackMessage::Seek(stop));
+            session.handle(PlaybackMessage::Seek(stop));
         }
     }
-    session.update(ActMessage::Choose(3));
+    session.handle(ActMessage::Choose(3));
     play(&mut session);
     assert_eq!(view(&session).is_right, Some(true), "a digit answers");
 }
@@ -143,7 +143,7 @@ fn shown(whole: &Session) -> String {
 fn while_a_question_is_open_nothing_that_is_shown_depends_on_the_future(asked: &RecordedQuestion) -> usize {
     let question = &asked.question;
     let mut session = Session::landing();
-    session.update(QuestionMessage::Open(asked.reference.clone()));
+    session.handle(QuestionMessage::Open(asked.reference.clone()));
 
     let stop = session.playback.event;
     let (here, whole) = (shown(&session), session.recording().last());
@@ -159,8 +159,8 @@ fn while_a_question_is_open_nothing_that_is_shown_depends_on_the_future(asked: &
     assert!(whole > stop || other.last() > stop, "there is a future to be hidden");
     let branch = session.run.branch;
     session.run.branches.get_mut(branch).recording = other;
-    session.update(PlaybackMessage::Step(-1));
-    session.update(PlaybackMessage::Step(1));
+    session.handle(PlaybackMessage::Step(-1));
+    session.handle(PlaybackMessage::Step(1));
     let (here, there) = (here.lines(), shown(&session));
     for (before, after) in here.skip(1).zip(there.lines().skip(1)) {
         assert!(before == after, "{}", difference(before, after));
@@ -178,31 +178,31 @@ fn difference(before: &str, after: &str) -> String {
 #[test]
 fn the_future_of_any_run_can_be_hidden() {
     let mut session = Session::landing();
-    session.update(PlaybackMessage::Seek(4));
+    session.handle(PlaybackMessage::Seek(4));
     assert!(session.visible().recording().last() > 4);
-    session.update(QuestionMessage::HideFuture);
+    session.handle(QuestionMessage::HideFuture);
     assert_eq!(session.visible().recording().last(), 4);
-    session.update(PlaybackMessage::Step(1));
+    session.handle(PlaybackMessage::Step(1));
     assert_eq!(session.visible().recording().last(), 5);
-    session.update(RunMessage::Load { algorithm: "raft".to_owned(), scenario: None });
+    session.handle(RunMessage::Load { algorithm: "raft".to_owned(), scenario: None });
     assert_eq!(session.visible().recording().last(), session.playback.event, "it holds for other runs too");
-    session.update(QuestionMessage::HideFuture);
+    session.handle(QuestionMessage::HideFuture);
     assert!(session.visible().recording().last() > session.playback.event);
 }
 
 #[test]
 fn the_run_outlives_its_question() {
     let mut session = first();
-    session.update(QuestionMessage::ShowTools(false));
-    session.update(QuestionMessage::Leave);
+    session.handle(QuestionMessage::ShowTools(false));
+    session.handle(QuestionMessage::Leave);
     assert_eq!(session.visible().question_view(), None);
     assert!(session.visible().recording().last() > session.playback.event);
-    session.update(QuestionMessage::Again);
+    session.handle(QuestionMessage::Again);
     assert_eq!(view(&session).phase, Phase::Open);
     assert!(is_hidden_by_lens(session.visible(), Panel::Check), "a search would tell how it goes on");
-    session.update(QuestionMessage::Answer(GivenAnswer::Choice(7)));
+    session.handle(QuestionMessage::Answer(GivenAnswer::Choice(7)));
     assert!(session.feedback.notice.as_ref().is_some_and(|notice| notice.bad), "there are three answers");
-    session.update(BranchMessage::Undo);
+    session.handle(BranchMessage::Undo);
     assert_eq!(view(&session).phase, Phase::Open);
 }
 
@@ -212,29 +212,29 @@ fn questions_that_have_not_arrived_are_awaited() {
     let (title, wanted) = (session.run.title.clone(), next("raft", "two-crowns", 0));
     let text = serde_json::to_string(Questions::shipped().of_algorithm("raft")).expect("written");
     session.view.questions = Default::default();
-    session.update(QuestionMessage::Open(wanted));
+    session.handle(QuestionMessage::Open(wanted));
     assert_eq!(session.run.title, title, "a run that is shown too early gives its answer away");
     assert!(session.wanted_questions().contains(&"raft".to_owned()));
-    session.update(QuestionMessage::Loaded("raft".to_owned(), Some(text)));
+    session.handle(QuestionMessage::Loaded("raft".to_owned(), Some(text)));
     assert_eq!(session.run.entry.card.id, "raft");
     assert_eq!(view(&session).phase, Phase::Open);
     // Without the file that is said, and the run can be seen all the same.
-    session.update(QuestionMessage::Open(next("paxos", "two-proposers", 0)));
+    session.handle(QuestionMessage::Open(next("paxos", "two-proposers", 0)));
     assert_eq!(session.loading_view(), None, "the run that was chosen before stays until then");
-    session.update(QuestionMessage::Loaded("paxos".to_owned(), None));
+    session.handle(QuestionMessage::Loaded("paxos".to_owned(), None));
     assert!(session.loading_view().is_some_and(|coming| coming.has_failed && coming.can_show_run));
     assert!(!session.wanted_questions().contains(&"paxos".to_owned()), "it is not asked for over and over");
-    session.update(QuestionMessage::RetryLoading);
+    session.handle(QuestionMessage::RetryLoading);
     assert_eq!(session.wanted_questions(), ["paxos"]);
-    session.update(QuestionMessage::Loaded("paxos".to_owned(), None));
-    session.update(QuestionMessage::SkipLoading);
+    session.handle(QuestionMessage::Loaded("paxos".to_owned(), None));
+    session.handle(QuestionMessage::SkipLoading);
     assert_eq!((session.run.entry.card.id, session.question_view(), session.loading_view()), ("paxos", None, None));
 }
 
 #[test]
 fn a_run_that_the_search_finds_opens_at_the_question_of_its_row() {
     let mut session = first();
-    session.update(QuestionMessage::ShowTools(false));
+    session.handle(QuestionMessage::ShowTools(false));
     let (_, row) = search(&mut session, "two leaders").into_iter().find(|(group, _)| *group == "Runs").expect("a run");
     open_result(&mut session, row.destination);
     assert_eq!(row.about, format!("Raft · {}", view(&session).ask));

@@ -20,12 +20,12 @@ fn whatever_way_leads_to_an_event_it_looks_the_same() {
     for (algorithm, scenario) in [("raft", "two-crowns"), ("raft", "figure-8"), ("rumor-mongering", "loss-and-crashes")]
     {
         let mut session = Session::landing();
-        session.update(RunMessage::Load { algorithm: algorithm.to_owned(), scenario: Some(scenario.to_owned()) });
-        session.update(PlaybackMessage::Seek(0));
+        session.handle(RunMessage::Load { algorithm: algorithm.to_owned(), scenario: Some(scenario.to_owned()) });
+        session.handle(PlaybackMessage::Seek(0));
         let last = (session.recording().len() - 1).min(60);
         let mut forward = vec![seen(&session)];
         for _ in 0..last {
-            session.update(PlaybackMessage::Step(1));
+            session.handle(PlaybackMessage::Step(1));
             forward.push(seen(&session));
         }
         let different = forward.windows(2).filter(|pair| pair[0].0 != pair[1].0).count() as u32;
@@ -33,12 +33,12 @@ fn whatever_way_leads_to_an_event_it_looks_the_same() {
         let mut dice = Dice::new(1);
         for _ in 0..60 {
             let event = dice.below(last as usize + 1);
-            session.update(PlaybackMessage::Seek(event as u32));
+            session.handle(PlaybackMessage::Seek(event as u32));
             assert!(seen(&session) == forward[event], "{scenario}: event {event} after a jump");
         }
-        session.update(PlaybackMessage::Seek(last));
+        session.handle(PlaybackMessage::Seek(last));
         for event in (0..last as usize).rev() {
-            session.update(PlaybackMessage::Step(-1));
+            session.handle(PlaybackMessage::Step(-1));
             assert!(seen(&session) == forward[event], "{scenario}: back to event {event}");
         }
     }

@@ -11,7 +11,7 @@ use orrery::paint::svg::{SvgOptions, svg};
 use orrery::scene::charts::lattice::lattice;
 use orrery::scene::draw::display_list::HitTarget;
 use orrery::scene::draw::theme::{Theme, Tone};
-use orrery::session::{CausalityMessage, PlaybackMessage, SessionMessage, outside};
+use orrery::session::{CausalityMessage, Input, PlaybackMessage, outside};
 
 pub fn add_checks(walk: &mut Walk<RecordedScenario>) {
     walk.each(there_is_something_to_say_about_causality_at_every_event);
@@ -24,10 +24,10 @@ fn a_pinned_event_is_compared_with_the_one_at_the_playhead() {
     let last = session.recording().last();
     let (mut before, mut after, mut beside) = (0, 0, 0);
     for pinned in (1..last).step_by(7) {
-        session.update(PlaybackMessage::Seek(pinned));
-        session.update(CausalityMessage::Pin);
+        session.handle(PlaybackMessage::Seek(pinned));
+        session.handle(CausalityMessage::Pin);
         for event in (1..last).step_by(5).filter(|event| *event != pinned) {
-            session.update(PlaybackMessage::Seek(event));
+            session.handle(PlaybackMessage::Seek(event));
             let view = session.causality();
             let history = session.recording().causal_order();
             let (Some(a), Some(b)) = (history.point(pinned), history.point(event)) else {
@@ -52,8 +52,8 @@ fn a_pinned_event_is_compared_with_the_one_at_the_playhead() {
                 }
             }
         }
-        session.update(PlaybackMessage::Seek(pinned));
-        session.update(CausalityMessage::Pin);
+        session.handle(PlaybackMessage::Seek(pinned));
+        session.handle(CausalityMessage::Pin);
         assert_eq!(session.causality().pinned, None, "pinning it again lets it go");
     }
     assert!(before > 50 && after > 50 && beside > 20, "{before} before, {after} after, {beside} concurrent");
@@ -78,22 +78,22 @@ fn a_torn_cut_names_its_message_and_is_mended_both_ways() {
         let receipt = |event| Some((history.point(event)?, history.cause(history.point(event)?)?));
         (1..history.len()).filter_map(receipt).find(|(_, sent)| sent.event > 0).expect("a message between two events")
     };
-    session.update(PlaybackMessage::Seek(sent.event - 1));
-    session.update(CausalityMessage::CutHere);
-    session.update(PlaybackMessage::Seek(received.event));
-    session.update(CausalityMessage::CutHere);
+    session.handle(PlaybackMessage::Seek(sent.event - 1));
+    session.handle(CausalityMessage::CutHere);
+    session.handle(PlaybackMessage::Seek(received.event));
+    session.handle(CausalityMessage::CutHere);
     let cut = session.causality().cut.expect("there is one");
     assert!(!cut.consistent && cut.sentence.starts_with("This cut is inconsistent"), "{}", cut.sentence);
     assert_eq!(cut.torn.iter().map(|step| step.0).collect::<Vec<_>>(), [sent.event, received.event]);
     let torn = session.causality.cut.clone();
     for (inquiry, larger) in [(CausalityMessage::Widen, true), (CausalityMessage::Narrow, false)] {
         session.causality.cut = torn.clone();
-        session.update(SessionMessage::Causality(inquiry));
+        session.handle(Input::Causality(inquiry));
         assert!(session.causality().cut.is_some_and(|cut| cut.consistent && cut.torn.is_empty()));
         let (mended, torn) = (session.causality.cut.clone().expect("a cut"), torn.clone().expect("a cut"));
         assert_eq!(mended.size() > torn.size(), larger);
     }
-    session.update(CausalityMessage::NoCut);
+    session.handle(CausalityMessage::NoCut);
     assert_eq!(session.causality().cut, None);
 }
 
@@ -109,7 +109,7 @@ fn asking_about_causality_changes_nothing_of_the_run() {
         CausalityMessage::NoCut,
         CausalityMessage::Pin,
     ] {
-        session.update(SessionMessage::Causality(inquiry));
+        session.handle(Input::Causality(inquiry));
         let _ = (session.causality(), session.states(), session.violation_causes());
     }
     assert_eq!((session.recording().head().digest(), session.playback.event), (digest, event));
@@ -121,7 +121,7 @@ fn there_is_something_to_say_about_causality_at_every_event(run: &RecordedScenar
     }
     let mut session = session_of(run);
     for event in (0..session.recording().len()).step_by(11) {
-        session.update(PlaybackMessage::Seek(event));
+        session.handle(PlaybackMessage::Seek(event));
         let view = session.causality();
         assert!(!view.sentence.is_empty());
         let is_event = session.recording().causal_order().point(event).is_some();
@@ -141,7 +141,7 @@ fn a_violation_is_explained_from_its_causes_on(run: &RecordedScenario) -> usize 
     let mut explained = 0;
 
     let mut session = session_of(run);
-    session.update(PlaybackMessage::Newest);
+    session.handle(PlaybackMessage::Newest);
     for why in session.violation_causes() {
         let last = why.events.last().expect("at least the violation itself").0;
         let world = session.recording().head().clone();
@@ -155,7 +155,7 @@ fn a_violation_is_explained_from_its_causes_on(run: &RecordedScenario) -> usize 
 #[test]
 fn global_states_are_counted_and_drawn() {
     let mut session = open("raft", "two-crowns");
-    session.update(PlaybackMessage::Seek(14));
+    session.handle(PlaybackMessage::Seek(14));
     let view = session.states();
     assert!(!view.lattice.exceeded && view.lattice.len() > 11, "{} states", view.lattice.len());
     assert_eq!(view.path.first(), Some(&0));

@@ -8,8 +8,8 @@ use crate::support::search::{enter, search};
 use orrery::lesson::{ALL_LESSON_IDS, ActionKind, Attempt, Challenge, read_challenges, shipped_challenges};
 use orrery::scene::input::scene_input::Selection;
 use orrery::session::{
-    ActMessage, BranchMessage, ChallengeMessage, ChallengeView, Phase, PlaybackMessage, QuestionMessage,
-    SelectionMessage, Session, SessionMessage,
+    ActMessage, BranchMessage, ChallengeMessage, ChallengeView, Input, Phase, PlaybackMessage, QuestionMessage,
+    SelectionMessage, Session,
 };
 use orrery::sim::Action;
 use orrery::trace::Decision;
@@ -37,29 +37,29 @@ fn view(session: &Session) -> ChallengeView {
 
 fn opened(place: usize) -> Session {
     let mut session = Session::landing();
-    session.update(ChallengeMessage::Open(place as u16));
+    session.handle(ChallengeMessage::Open(place as u16));
     session
 }
 
 fn do_all(session: &mut Session, acts: &[Decision]) {
     for act in acts {
-        session.update(PlaybackMessage::Seek(act.after));
-        session.update(ActMessage::Action(act.action.clone()));
+        session.handle(PlaybackMessage::Seek(act.after));
+        session.handle(ActMessage::Action(act.action.clone()));
     }
     play(session);
 }
 
 /// Whether the page offers this act, in the list of acts and at the process that it is about.
 fn is_offered(session: &mut Session, act: &Decision) -> bool {
-    session.update(PlaybackMessage::Seek(act.after));
+    session.handle(PlaybackMessage::Seek(act.after));
     let is_listed =
         view(session).act_groups.iter().flat_map(|group| &group.acts).any(|(_, action)| *action == act.action);
     let (Action::Request { process, .. } | Action::Fire { process, .. }) = act.action else { return is_listed };
-    session.update(SelectionMessage::Select(Selection::Process(process)));
+    session.handle(SelectionMessage::Select(Selection::Process(process)));
     let touched = session.challenge_selection_menu().expect("choices");
-    let message = SessionMessage::from(ActMessage::Action(act.action.clone()));
+    let message = Input::from(ActMessage::Action(act.action.clone()));
     let is_at_process = touched.groups.iter().flatten().any(|choice| choice.message == message);
-    session.update(SelectionMessage::Select(Selection::Nothing));
+    session.handle(SelectionMessage::Select(Selection::Nothing));
     is_listed && is_at_process
 }
 
@@ -127,10 +127,10 @@ fn every_challenge_is_solved_by_what_the_page_offers() {
         expect(session.challenge_list()[place].is_solved == is_solved, "the near miss counts".to_owned());
 
         let again = ChallengeMessage::Restart;
-        session.update(if challenge.impossible.is_some() { ChallengeMessage::WithoutRule } else { again });
+        session.handle(if challenge.impossible.is_some() { ChallengeMessage::WithoutRule } else { again });
         for act in &challenge.solution {
             expect(is_offered(&mut session, act), format!("{act:?} is not offered"));
-            session.update(ActMessage::Action(act.action.clone()));
+            session.handle(ActMessage::Action(act.action.clone()));
         }
         play(&mut session);
         let done = view(&session);
@@ -144,10 +144,10 @@ fn every_challenge_is_solved_by_what_the_page_offers() {
         let link = session.workspace.challenges.challenge_link(&session).expect("a link").to_owned();
         expect(link.len() < 600, format!("the link has {} characters", link.len()));
         let mut friend = Session::landing();
-        friend.update(ChallengeMessage::OpenLink(link));
+        friend.handle(ChallengeMessage::OpenLink(link));
         let shown = view(&friend);
         expect(shown.is_replayed && shown.phase == Phase::Running, format!("a friend sees {shown:?}"));
-        friend.update(PlaybackMessage::TogglePlay);
+        friend.handle(PlaybackMessage::TogglePlay);
         play(&mut friend);
         expect(view(&friend).phase == Phase::Told, "a friend does not see the outcome".to_owned());
         expect(!friend.challenge_list()[place].is_solved, "it counts for a friend".to_owned());
@@ -165,7 +165,7 @@ fn act(session: &mut Session, verb: ActionKind, name: &str) {
     let acts = groups.iter().filter(|group| group.verb == verb).flat_map(|group| &group.acts);
     let (_, action) =
         acts.clone().find(|(what, _)| what.contains(name)).unwrap_or_else(|| panic!("no {name}: {groups:?}"));
-    session.update(ActMessage::Action(action.clone()));
+    session.handle(ActMessage::Action(action.clone()));
     play(session);
 }
 
@@ -176,13 +176,13 @@ fn what_is_impossible_is_said_after_three_different_attempts() {
     for (count, process) in ["A", "A", "B", "D"].into_iter().enumerate() {
         assert!(!view(&session).is_known_impossible, "after {count} attempts");
         act(&mut session, ActionKind::Pause, process);
-        session.update(ChallengeMessage::Restart);
+        session.handle(ChallengeMessage::Restart);
     }
     let told = view(&session).explanation.expect("a reason");
     assert!(told.starts_with("It can’t be done. There is only one token"), "{told}");
     assert!(session.challenge_list()[place].is_solved);
     // The same goal without the rule is open again.
-    session.update(ChallengeMessage::WithoutRule);
+    session.handle(ChallengeMessage::WithoutRule);
     let view = view(&session);
     assert_eq!((view.is_known_impossible, view.explanation, view.phase), (false, None, Phase::Open));
 }
@@ -190,18 +190,18 @@ fn what_is_impossible_is_said_after_three_different_attempts() {
 #[test]
 fn who_gives_up_is_right_or_sees_how_it_is_done() {
     let mut session = opened(place_of("answer-first"));
-    session.update(ChallengeMessage::GiveUp);
+    session.handle(ChallengeMessage::GiveUp);
     assert!(view(&session).is_known_impossible && session.challenge_list()[place_of("answer-first")].is_solved);
 
     let place = place_of("same-term") - 2;
     let mut session = opened(place);
     assert_eq!(challenges()[place].id, "gridlock");
-    session.update(ChallengeMessage::GiveUp);
+    session.handle(ChallengeMessage::GiveUp);
     assert!(session.playback.playing && view(&session).is_replayed);
     play(&mut session);
     assert_eq!((view(&session).phase, view(&session).acts_done), (Phase::Told, 4));
     assert!(!session.challenge_list()[place].is_solved, "to look is not to solve");
-    session.update(ChallengeMessage::Restart);
+    session.handle(ChallengeMessage::Restart);
     assert_eq!((view(&session).phase, view(&session).acts_done), (Phase::Open, 0));
 }
 
@@ -209,17 +209,17 @@ fn who_gives_up_is_right_or_sees_how_it_is_done() {
 fn an_act_beside_the_challenge_does_not_count_and_can_be_undone() {
     let mut session = opened(place_of("two-leaders"));
     let request = Action::Request { process: orrery::model::ProcessId(0), offer: 0, argument: 1 };
-    session.update(ActMessage::Action(request));
+    session.handle(ActMessage::Action(request));
     let remark = view(&session).remark.expect("a reason");
     assert!(remark.ends_with("Undo it."), "{remark}");
-    session.update(BranchMessage::Undo);
+    session.handle(BranchMessage::Undo);
     assert_eq!((view(&session).remark, view(&session).acts_done), (None, 0));
-    session.update(ChallengeMessage::ToggleHint);
+    session.handle(ChallengeMessage::ToggleHint);
     assert!(view(&session).hint.is_some());
     act(&mut session, ActionKind::Isolate, "A");
     assert_eq!(view(&session).phase, Phase::Told);
     // The key of the next question leads to the next challenge.
-    session.update(QuestionMessage::Next);
+    session.handle(QuestionMessage::Next);
     assert_eq!((view(&session).number, view(&session).phase), (2, Phase::Open));
 }
 
@@ -241,7 +241,7 @@ fn a_bad_link_or_file_is_refused_in_a_sentence() {
         .expect("a link");
     let long = format!("#challenge=alone/{}", "A".repeat(100_000));
     for link in ["#challenge=", "#challenge=nothing", "#challenge=alone/!!", "#challenge=alone/AAAA", &long, &far] {
-        session.update(ChallengeMessage::OpenLink(link.to_owned()));
+        session.handle(ChallengeMessage::OpenLink(link.to_owned()));
         let notice =
             session.feedback.notice.as_ref().unwrap_or_else(|| panic!("{}: no sentence", &link[..20.min(link.len())]));
         assert!(notice.bad && notice.text.ends_with('.'), "{}", notice.text);

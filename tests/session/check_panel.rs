@@ -2,14 +2,12 @@
 //! that was searched, and a rule that is restored is judged by what can happen then.
 
 use orrery::session::analysis::check_panel::checkable_properties;
-use orrery::session::{
-    CheckJob, CheckMessage, CheckTask, PlaybackMessage, PropertyReply, RunMessage, Session, SessionMessage,
-};
+use orrery::session::{CheckJob, CheckMessage, CheckTask, Input, PlaybackMessage, PropertyReply, RunMessage, Session};
 
 use crate::support::sessions::open;
 
 fn ask(session: &mut Session, message: CheckMessage) {
-    session.update(SessionMessage::Check(message));
+    session.handle(Input::Check(message));
 }
 
 fn choose(session: &mut Session, name: &str) {
@@ -71,10 +69,10 @@ fn what_is_asked_of_one_algorithm_is_not_asked_of_another() {
     choose(&mut session, "leader completeness");
     ask(&mut session, CheckMessage::Here(true));
     let document = open("raft", "cold-start").document().to_json().expect("a document");
-    session.update(RunMessage::Open(document));
+    session.handle(RunMessage::Open(document));
     assert!(session.workspace.checks.property.is_some(), "the same algorithm has the same properties");
     let document = open("abd-register", "no-write-back").document().to_json().expect("a document");
-    session.update(RunMessage::Open(document));
+    session.handle(RunMessage::Open(document));
     assert!(session.workspace.checks.property.is_none() && !session.workspace.checks.here);
 }
 
@@ -84,7 +82,7 @@ fn what_is_found_can_be_replayed_with_the_rule_restored_whatever_is_on_the_scree
     choose(&mut session, "election safety");
     let check = search(&mut session);
     assert!(check.breaks);
-    session.update(RunMessage::Open(open("paxos", "one-proposer").document().to_json().expect("a document")));
+    session.handle(RunMessage::Open(open("paxos", "one-proposer").document().to_json().expect("a document")));
     ask(&mut session, CheckMessage::Restore(0));
     assert_eq!((session.run.entry.card.id, session.recording().plan().variants.len()), ("raft", 0));
 }
@@ -92,7 +90,7 @@ fn what_is_found_can_be_replayed_with_the_rule_restored_whatever_is_on_the_scree
 #[test]
 fn with_the_rule_restored_only_what_is_of_the_schedule_happens() {
     let mut session = open("raft", "half-majority");
-    session.update(PlaybackMessage::Seek(3));
+    session.handle(PlaybackMessage::Seek(3));
     ask(&mut session, CheckMessage::Here(true));
     choose(&mut session, "log matching");
     let check = search(&mut session);
@@ -114,7 +112,7 @@ fn with_the_rule_restored_only_what_is_of_the_schedule_happens() {
 #[test]
 fn what_is_violated_already_needs_no_steps() {
     let mut session = open("raft", "half-majority");
-    session.update(PlaybackMessage::Newest);
+    session.handle(PlaybackMessage::Newest);
     choose(&mut session, "election safety");
     ask(&mut session, CheckMessage::Here(true));
     let check = search(&mut session);

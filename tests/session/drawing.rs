@@ -7,16 +7,16 @@ use orrery::session::{DrawMessage, RunMessage, Session, message_for_key, outside
 /// Fills in the chosen blank, and returns the verdict on it.
 fn fill_in(session: &mut Session, timestamp: &str) -> String {
     let event = session.workspace.drawing.chosen().expect("a blank is chosen");
-    session.update(DrawMessage::Answer(event, timestamp.to_owned()));
+    session.handle(DrawMessage::Answer(event, timestamp.to_owned()));
     session.workspace.drawing.verdict(event).expect("a verdict")
 }
 
 #[test]
 fn a_worksheet_says_which_rule_was_broken_and_moves_on_after_a_correct_answer() {
     let mut session = Session::landing();
-    session.update(DrawMessage::Show);
-    session.update(DrawMessage::Type("A: a1 a2\nB: b1\na1 -> b1".to_owned()));
-    session.update(DrawMessage::Blanks(Blanks::All));
+    session.handle(DrawMessage::Show);
+    session.handle(DrawMessage::Type("A: a1 a2\nB: b1\na1 -> b1".to_owned()));
+    session.handle(DrawMessage::Blanks(Blanks::All));
 
     assert_eq!(fill_in(&mut session, "1,0"), "a1 is correct.");
     assert_eq!(fill_in(&mut session, "1,0"), "a2: Every event adds 1 to A's own entry.");
@@ -32,11 +32,11 @@ fn the_executions_of_one_log_are_forks_that_can_be_compared() {
     let log = "=== one ===\na {\"a\":1}\nsends\nb {\"b\":1, \"a\":1}\nreceives\n\
                === two ===\na {\"a\":1}\nsends\nb {\"b\":1}\ngives up\n";
     let mut session = Session::landing();
-    session.update(RunMessage::Open(log.to_owned()));
+    session.handle(RunMessage::Open(log.to_owned()));
     let names: Vec<String> = outside::forks(&session).into_iter().map(|fork| fork.name).collect();
     assert_eq!(names, ["one", "two"]);
 
-    session.update(message_for_key("F", true).expect("the key that compares forks"));
+    session.handle(message_for_key("F", true).expect("the key that compares forks"));
     let comparison = comparison(&session).expect("the forks are compared");
     assert_eq!(comparison.names, ["one", "two"]);
     let divergence = comparison.divergence;

@@ -10,12 +10,12 @@ const DRAWING: &str = "A: a1 a2\nB: b1 b2\na1 -> b2: ping";
 fn every_text_format_of_a_drawing_opens_again() {
     let mut author = Session::landing();
     press(&mut author, &["@"]);
-    author.update(DrawMessage::Type(DRAWING.to_owned()));
+    author.handle(DrawMessage::Type(DRAWING.to_owned()));
     for form in [DrawingForm::Tikz, DrawingForm::Mermaid, DrawingForm::PlantUml, DrawingForm::Text, DrawingForm::Lines]
     {
         let (.., file) = author.workspace.drawing.file(form).expect("a text");
         let mut reader = Session::landing();
-        reader.update(RunMessage::Open(file));
+        reader.handle(RunMessage::Open(file));
         press(&mut reader, &["End", "^"]);
 
         let text = &reader.workspace.drawing.text;

@@ -19,8 +19,8 @@ const CALLS: &str = r#"{"process":"web","event":"asks for the price","sends":"w1
 
 fn opened(text: &str) -> Session {
     let mut session = Session::landing();
-    session.update(ReadMessage::Files(vec![("calls.jsonl".to_owned(), text.to_owned())]));
-    session.update(ReadMessage::Open);
+    session.handle(ReadMessage::Files(vec![("calls.jsonl".to_owned(), text.to_owned())]));
+    session.handle(ReadMessage::Open);
     assert_eq!(session.run.entry.card.id, "recorded");
     session
 }
@@ -75,7 +75,7 @@ fn patterns_of_exchange_are_found_in_a_record() {
 #[test]
 fn in_two_phase_commit_the_coordinator_asks_everybody_and_hears_from_everybody() {
     let mut session = Session::landing();
-    session.update(PlaybackMessage::Newest);
+    session.handle(PlaybackMessage::Newest);
     let recording = session.recording();
     for pattern in ExchangePattern::ALL {
         let all = recording.exchanges(pattern, 0, recording.last());
@@ -89,13 +89,13 @@ fn in_two_phase_commit_the_coordinator_asks_everybody_and_hears_from_everybody()
 #[test]
 fn the_search_goes_from_one_found_event_to_the_next() {
     let mut session = opened(CALLS);
-    session.update(PlaybackMessage::Start);
-    session.update(EventFilterMessage::Go(true));
+    session.handle(PlaybackMessage::Start);
+    session.handle(EventFilterMessage::Go(true));
     assert!(session.feedback.notice.take().is_some_and(|notice| notice.bad), "there is nothing to look for yet");
-    session.update(EventFilterMessage::Text("hears".to_owned()));
+    session.handle(EventFilterMessage::Text("hears".to_owned()));
     let mut stops = Vec::new();
     for forward in [true, true, true, false] {
-        session.update(EventFilterMessage::Go(forward));
+        session.handle(EventFilterMessage::Go(forward));
         stops.push(session.playback.event);
         assert_eq!(session.feedback.notice.take().is_some(), stops.len() == 3, "only the end is said");
     }
@@ -106,10 +106,10 @@ fn the_search_goes_from_one_found_event_to_the_next() {
 #[test]
 fn filters_show_one_process_or_one_kind() {
     let mut session = Session::landing();
-    session.update(PlaybackMessage::Newest);
+    session.handle(PlaybackMessage::Newest);
     let all = event_list(&session, &EventFilter::default(), 1_000).rows;
     for (place, (kind, name)) in EventFilter::KINDS.into_iter().enumerate() {
-        session.update(EventFilterMessage::Kind(place));
+        session.handle(EventFilterMessage::Kind(place));
         assert_eq!(session.workspace.events.kind, kind);
         let list = event_list(&session, &session.workspace.events, 1_000);
         assert!(list.rows.len() <= all.len(), "{name}");
@@ -118,8 +118,8 @@ fn filters_show_one_process_or_one_kind() {
             assert!(list.rows.iter().all(|(_, sentence, _)| sentence.contains("receives")), "{:?}", list.rows);
         }
     }
-    session.update(EventFilterMessage::Clear);
-    session.update(EventFilterMessage::Process(Some(ProcessId(1))));
+    session.handle(EventFilterMessage::Clear);
+    session.handle(EventFilterMessage::Process(Some(ProcessId(1))));
     let one = event_list(&session, &session.workspace.events, 1_000).rows;
     assert!(!one.is_empty() && one.len() < all.len());
 }
@@ -133,10 +133,10 @@ fn a_log_gets_the_name_of_its_file_as_its_title() {
 fn a_client_history_goes_to_the_panel_that_judges_it() {
     let mut session = Session::landing();
     let text = "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok :read 1\n";
-    session.update(ReadMessage::Files(vec![("history.txt".to_owned(), text.to_owned())]));
+    session.handle(ReadMessage::Files(vec![("history.txt".to_owned(), text.to_owned())]));
     let preview = session.workspace.reading.preview.clone().expect("a preview").expect("it is understood");
     assert!(preview[0].contains("2 operations"), "{preview:?}");
-    session.update(ReadMessage::Open);
+    session.handle(ReadMessage::Open);
     assert_eq!(session.view.panel, Panel::History);
     assert!(session.workspace.histories.judged().is_some());
 }
@@ -145,9 +145,9 @@ fn a_client_history_goes_to_the_panel_that_judges_it() {
 fn a_saved_drawing_opens_from_its_file_with_its_questions_and_notes() {
     let text = r#"{"orrery": 2, "title": "Mine", "recorded": {"text": "A -> B"}, "exercise": {"notes": [{"at": 1, "text": "here"}]}}"#;
     let mut session = Session::landing();
-    session.update(ReadMessage::Files(vec![("mine.orrery.json".to_owned(), text.to_owned())]));
-    session.update(ReadMessage::Open);
+    session.handle(ReadMessage::Files(vec![("mine.orrery.json".to_owned(), text.to_owned())]));
+    session.handle(ReadMessage::Open);
     assert_eq!((session.run.entry.card.id, &*session.run.title), ("recorded", "Mine"));
-    session.update(PlaybackMessage::Newest);
+    session.handle(PlaybackMessage::Newest);
     assert_eq!(notes(&session), [(1, "here".to_owned())]);
 }

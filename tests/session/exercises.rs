@@ -33,19 +33,19 @@ fn a_worksheet_travels_in_a_link_without_its_answers() {
         DrawMessage::Blanks(Blanks::Receipts),
         DrawMessage::Answer(2, "2".to_owned()),
     ] {
-        session.update(message);
+        session.handle(message);
     }
     let link = session.workspace.drawing.link().expect("a worksheet");
     let mut other = Session::landing();
-    other.update(RunMessage::Open(format!("https://example.org/{link}")));
+    other.handle(RunMessage::Open(format!("https://example.org/{link}")));
     let drawing = &other.workspace.drawing;
     assert_eq!((other.view.panel, &*drawing.text, drawing.answers.len()), (Panel::Draw, text, 0));
     assert_eq!((drawing.clock, drawing.blanks), (Some(LogicalClock::Lamport), Blanks::Receipts));
-    other.update(RunMessage::Open(link[..link.len() - 9].to_owned()));
+    other.handle(RunMessage::Open(link[..link.len() - 9].to_owned()));
     assert!(other.feedback.notice.is_some_and(|notice| notice.text.contains("corrupted")));
-    session.update(DrawMessage::Blanks(Blanks::None));
+    session.handle(DrawMessage::Blanks(Blanks::None));
     let mut reader = Session::landing();
-    reader.update(RunMessage::Open(session.workspace.drawing.link().expect("a drawing")));
+    reader.handle(RunMessage::Open(session.workspace.drawing.link().expect("a drawing")));
     assert_eq!((&*reader.workspace.drawing.text, reader.workspace.drawing.blanks), (text, Blanks::None));
 }
 
@@ -142,9 +142,9 @@ fn a_question_from_outside_cannot_hold_the_page_up() {
     let exercise = Exercise { questions: vec![question], ..Exercise::default() };
     let link = document.to_link_with(&exercise).expect("allowed");
     let mut session = Session::landing();
-    session.update(RunMessage::Open(link));
+    session.handle(RunMessage::Open(link));
     let begun = Stopwatch::start();
-    session.update(QuestionMessage::Answer(GivenAnswer::Choice(0)));
+    session.handle(QuestionMessage::Answer(GivenAnswer::Choice(0)));
     assert!(begun.elapsed() < Duration::from_secs(5), "{:?}", begun.elapsed());
 }
 
@@ -158,18 +158,18 @@ fn a_run_that_arrives_asks_its_questions_and_keeps_them() {
     let mut first = document();
     first.view.event = 4;
     let mut session = Session::landing();
-    session.update(RunMessage::Open(first.to_link_with(&exercise()).expect("it fits")));
+    session.handle(RunMessage::Open(first.to_link_with(&exercise()).expect("it fits")));
     assert_eq!(asked(&session), (Phase::Open, 4, true));
     assert!(session.view.wants_narration);
     assert_eq!(session.visible().recording().last(), 4, "the future is hidden");
     assert_eq!(session.exercise(), exercise());
-    session.update(QuestionMessage::Answer(GivenAnswer::Choice(1)));
+    session.handle(QuestionMessage::Answer(GivenAnswer::Choice(1)));
     play(&mut session);
     let view = session.visible().question_view().expect("asked");
     assert_eq!((view.phase, view.is_right), (Phase::Told, Some(true)));
     // Whoever gets the link later begins at the first question, too.
     assert_eq!(session.document_to_share().view.event, 4);
-    session.update(QuestionMessage::Next);
+    session.handle(QuestionMessage::Next);
     play(&mut session);
     assert_eq!(asked(&session), (Phase::Open, 6, false));
 }
@@ -179,26 +179,26 @@ fn a_link_to_a_question_that_ships_asks_it_again() {
     for (algorithm, scenario) in [("two-phase-commit", "both-voted-yes"), ("raft", "two-crowns")] {
         let mut session = Session::landing();
         let next = QuestionRef { algorithm: Some(algorithm.to_owned()), scenario: scenario.to_owned(), index: 0 };
-        session.update(QuestionMessage::Open(next));
+        session.handle(QuestionMessage::Open(next));
         let (link, expected) = (session.fragment(), asked(&session));
         let mut other = Session::landing();
-        other.update(RunMessage::Open(link.clone()));
+        other.handle(RunMessage::Open(link.clone()));
         assert_eq!(asked(&other), expected, "{algorithm}");
         // In a browser the questions may arrive after the run. Until then nothing of what follows is shown.
         let mut late = Session::landing();
         late.view.questions = Default::default();
-        late.update(RunMessage::Open(link));
+        late.handle(RunMessage::Open(link));
         assert_eq!(late.visible().recording().last(), expected.1, "{algorithm}");
         assert_eq!(late.wanted_questions(), [algorithm]);
         let text = serde_json::to_string(Questions::shipped().of_algorithm(algorithm)).expect("written");
-        late.update(QuestionMessage::Loaded(algorithm.to_owned(), Some(text)));
+        late.handle(QuestionMessage::Loaded(algorithm.to_owned(), Some(text)));
         assert_eq!(asked(&late), expected, "{algorithm}");
     }
 }
 
 /// Writes a part of the question.
 fn write(session: &mut Session, field: DraftField, text: &str) {
-    session.update(ExerciseMessage::Write(field, text.to_owned()));
+    session.handle(ExerciseMessage::Write(field, text.to_owned()));
 }
 
 /// Chooses when an answer is right.
@@ -216,15 +216,15 @@ fn right(session: &Session) -> Vec<bool> {
 fn somebody_writes_a_question_and_the_run_marks_it_at_once() {
     let mut session = Session::landing();
     let scenario = Some("both-voted-yes".to_owned());
-    session.update(RunMessage::Load { algorithm: "two-phase-commit".to_owned(), scenario });
-    session.update(PlaybackMessage::Seek(4));
-    session.update(ExerciseMessage::Title("<script>Monday's</script>\nlesson".to_owned()));
-    session.update(ExerciseMessage::Note("both are ready".to_owned()));
-    session.update(ExerciseMessage::Density(Some(Density::Simple)));
-    session.update(ExerciseMessage::Begin);
+    session.handle(RunMessage::Load { algorithm: "two-phase-commit".to_owned(), scenario });
+    session.handle(PlaybackMessage::Seek(4));
+    session.handle(ExerciseMessage::Title("<script>Monday's</script>\nlesson".to_owned()));
+    session.handle(ExerciseMessage::Note("both are ready".to_owned()));
+    session.handle(ExerciseMessage::Density(Some(Density::Simple)));
+    session.handle(ExerciseMessage::Begin);
     let view = draft_view(&session).expect("it has begun");
     assert!(!view.draft.situation.is_empty() && view.missing.is_some());
-    session.update(ExerciseMessage::Keep);
+    session.handle(ExerciseMessage::Keep);
     assert!(session.feedback.notice.as_ref().is_some_and(|notice| notice.bad), "nothing is asked yet");
 
     write(&mut session, DraftField::Ask, "What will B do?");
@@ -233,30 +233,30 @@ fn somebody_writes_a_question_and_the_run_marks_it_at_once() {
     write(&mut session, DraftField::Word(0), "commit");
     write(&mut session, DraftField::Answer(1), "Something else");
     assert_eq!(right(&session), [false, true], "the last answer is right when nothing of the others happens");
-    session.update(ExerciseMessage::AddAnswer);
+    session.handle(ExerciseMessage::AddAnswer);
     write(&mut session, DraftField::Answer(2), "They wait for ever");
     claim(&mut session, 2, &Claim::Property("everyone decides".to_owned(), ExpectedStatus::Waits));
     assert_eq!(right(&session)[0..2], [false, false]);
-    session.update(ExerciseMessage::RemoveAnswer(2));
+    session.handle(ExerciseMessage::RemoveAnswer(2));
     assert_eq!(right(&session), [false, true]);
     assert_eq!(draft_view(&session).and_then(|view| view.missing), None);
-    session.update(ExerciseMessage::Keep);
+    session.handle(ExerciseMessage::Keep);
     assert_eq!(asked(&session), (Phase::Open, 4, false), "it is asked at once, so that it can be tried");
 
     // Others get all of it, and nothing of it is markup.
     for text in [session.fragment_to_share(), session.file().expect("written").1] {
         let mut other = Session::landing();
-        other.update(RunMessage::Open(text));
+        other.handle(RunMessage::Open(text));
         assert_eq!(asked(&other), (Phase::Open, 4, false));
         assert_eq!((other.run.title.as_str(), other.view.wants_narration), ("<script>Monday's</script> lesson", true));
         assert_eq!(notes(&other), [(4, "both are ready".to_owned())]);
-        other.update(QuestionMessage::Answer(GivenAnswer::Choice(0)));
+        other.handle(QuestionMessage::Answer(GivenAnswer::Choice(0)));
         play(&mut other);
         let view = other.question_view().expect("asked");
         assert_eq!((view.is_right, view.answers[1].happened), (Some(false), true));
         assert_eq!(view.consequence.as_deref(), Some("In this run, the answer is “Something else”."));
     }
-    session.update(ExerciseMessage::Remove(0));
+    session.handle(ExerciseMessage::Remove(0));
     assert!(own_questions(&session).is_empty() && session.question_view().is_none());
 }
 
@@ -265,9 +265,9 @@ fn somebody_writes_a_question_and_the_run_marks_it_at_once() {
 fn whatever_is_on_offer_can_be_marked() {
     for entry in entries() {
         let mut session = Session::landing();
-        session.update(RunMessage::Load { algorithm: entry.card.id.to_owned(), scenario: None });
-        session.update(PlaybackMessage::Seek(3));
-        session.update(ExerciseMessage::Begin);
+        session.handle(RunMessage::Load { algorithm: entry.card.id.to_owned(), scenario: None });
+        session.handle(PlaybackMessage::Seek(3));
+        session.handle(ExerciseMessage::Begin);
         let count = draft_view(&session).expect("it has begun").claims.len();
         // The first says “nothing of the others”, like the other answer.
         for index in 1..count {
@@ -285,7 +285,7 @@ fn on_a_phone_every_timestamp_and_name_of_a_drawing_stands_at_its_own_event() {
     use orrery::scene::draw::display_list::DrawItem;
     use orrery::scene::draw::text::{FontTable, TextMeasure};
     let mut session = Session::landing();
-    session.update(orrery::session::DrawMessage::Show);
+    session.handle(orrery::session::DrawMessage::Show);
     let panel = &session.workspace.drawing;
     let ((list, layout), rule) = (panel.picture((390.0, 380.0)), panel.rule().expect("vectors"));
     for (event, stamp) in (0..).zip(rule.stamps(&panel.run)) {

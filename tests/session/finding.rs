@@ -2,8 +2,8 @@
 
 use orrery::explore::{Glossary, SearchTarget};
 use orrery::session::{
-    Destination, ExploreMessage, ExplorePage, LessonMessage, Panel, PanelMessage, QuestionMessage, Session,
-    SessionMessage, commands, message_for_key,
+    Destination, ExploreMessage, ExplorePage, Input, LessonMessage, Panel, PanelMessage, QuestionMessage, Session,
+    commands, message_for_key,
 };
 
 use crate::support::search::{self, open_result};
@@ -34,7 +34,7 @@ fn shown(session: &Session) -> (&'static str, Option<&'static str>) {
 #[test]
 fn a_mistyped_search_opens_the_run_that_is_meant() {
     let mut session = Session::landing();
-    session.update(PanelMessage::Show(Panel::Search));
+    session.handle(PanelMessage::Show(Panel::Search));
     assert_eq!(search(&mut session, "tow leadres").first().map(|(group, _)| *group), Some("Runs"));
     enter(&mut session);
     assert_eq!((shown(&session), session.view.panel), (("raft", Some("two-crowns")), Panel::None));
@@ -44,7 +44,7 @@ fn a_mistyped_search_opens_the_run_that_is_meant() {
 fn whoever_types_faster_than_the_list_follows_gets_what_was_typed() {
     let mut session = Session::landing();
     search(&mut session, "new");
-    session.update(ExploreMessage::Choose(1));
+    session.handle(ExploreMessage::Choose(1));
     let opened = session.workspace.explore.destination("jump to the newest", &session);
     let Some(Destination::InApp(SearchTarget::Command(number))) = opened else { panic!("{opened:?} is no command") };
     assert_eq!(commands()[usize::from(number)].name, "Jump to the latest step");
@@ -53,17 +53,17 @@ fn whoever_types_faster_than_the_list_follows_gets_what_was_typed() {
 #[test]
 fn the_arrows_go_round_through_all_answers() {
     let mut session = Session::landing();
-    session.update(PanelMessage::Show(Panel::Search));
+    session.handle(PanelMessage::Show(Panel::Search));
     let answers = search(&mut session, "leader");
     assert!(answers.len() > 8);
-    session.update(ExploreMessage::Choose(-1));
+    session.handle(ExploreMessage::Choose(-1));
     assert_eq!(session.workspace.explore.chosen, answers.len() - 1);
-    session.update(ExploreMessage::Choose(2));
+    session.handle(ExploreMessage::Choose(2));
     assert_eq!(session.workspace.explore.chosen, 1);
     search(&mut session, "no such thing as xyzzyplugh");
     assert_eq!(session.workspace.explore.chosen, 0, "a new search resets the selection");
     assert_eq!(search(&mut session, "xyzzyplugh"), []);
-    session.update(ExploreMessage::Choose(1));
+    session.handle(ExploreMessage::Choose(1));
     assert_eq!(session.workspace.explore.chosen, 0);
 }
 
@@ -71,7 +71,7 @@ fn the_arrows_go_round_through_all_answers() {
 fn every_command_is_found_by_its_name_and_done() {
     let mut session = Session::landing();
     for command in commands() {
-        session.update(PanelMessage::Show(Panel::Search));
+        session.handle(PanelMessage::Show(Panel::Search));
         let first = search(&mut session, command.name).into_iter().find(|(group, _)| *group != "Places");
         assert_eq!(first, Some(result("Commands", command.name)));
     }
@@ -83,7 +83,7 @@ fn every_command_is_found_by_its_name_and_done() {
 #[test]
 fn a_lesson_is_found_by_the_name_of_its_algorithm_and_begins() {
     let mut session = Session::landing();
-    session.update(PanelMessage::Show(Panel::Search));
+    session.handle(PanelMessage::Show(Panel::Search));
     assert!(search(&mut session, "raft").contains(&result("Lessons", "Raft: a log that everyone follows")));
     assert_eq!(search(&mut session, "raft lesson")[0], result("Lessons", "Raft: a log that everyone follows"));
     enter(&mut session);
@@ -93,7 +93,7 @@ fn a_lesson_is_found_by_the_name_of_its_algorithm_and_begins() {
 #[test]
 fn a_concept_leads_to_its_runs() {
     let mut session = Session::landing();
-    session.update(PanelMessage::Show(Panel::Search));
+    session.handle(PanelMessage::Show(Panel::Search));
     assert_eq!(search(&mut session, "split brain")[0], result("Concepts", "Split brain"));
     enter(&mut session);
     assert!(listed_runs(&mut session).contains(&Destination::InApp(SearchTarget::Scenario("raft", "two-crowns"))));
@@ -102,7 +102,7 @@ fn a_concept_leads_to_its_runs() {
 #[test]
 fn a_property_leads_to_the_runs_that_do_not_keep_it() {
     let mut session = Session::landing();
-    session.update(PanelMessage::Show(Panel::Search));
+    session.handle(PanelMessage::Show(Panel::Search));
     let (group, row) = search::search(&mut session, "election safety").remove(0);
     assert_eq!((group, row.about.as_str()), ("Properties", "Violated in 6 runs: Raft"));
     enter(&mut session);
@@ -112,15 +112,15 @@ fn a_property_leads_to_the_runs_that_do_not_keep_it() {
 #[test]
 fn escape_goes_back_one_thing_at_a_time() {
     let mut session = Session::landing();
-    session.update(PanelMessage::Show(Panel::Explore));
-    session.update(ExploreMessage::Show(ExplorePage::Concepts));
+    session.handle(PanelMessage::Show(Panel::Explore));
+    session.handle(ExploreMessage::Show(ExplorePage::Concepts));
     search(&mut session, "ring");
     let escape = || message_for_key("Escape", false).expect("a key");
-    session.update(escape());
+    session.handle(escape());
     assert_eq!((session.workspace.explore.query.as_str(), session.view.panel), ("", Panel::Explore));
-    session.update(escape());
+    session.handle(escape());
     assert_eq!((session.workspace.explore.page, session.view.panel), (ExplorePage::Course, Panel::Explore));
-    session.update(escape());
+    session.handle(escape());
     assert_eq!(session.view.panel, Panel::None);
 }
 
@@ -128,27 +128,27 @@ fn escape_goes_back_one_thing_at_a_time() {
 fn a_closed_search_is_forgotten() {
     let mut session = Session::landing();
     search(&mut session, "paxos");
-    session.update(PanelMessage::Show(Panel::None));
-    session.update(SessionMessage::Panel(PanelMessage::Show(Panel::Explore)));
+    session.handle(PanelMessage::Show(Panel::None));
+    session.handle(Input::Panel(PanelMessage::Show(Panel::Explore)));
     assert_eq!(session.workspace.explore.query, "");
 }
 
 #[test]
 fn what_arrives_takes_no_notice_away() {
     let mut session = Session::landing();
-    session.update(PanelMessage::Say("You can't do that now,".to_owned()));
-    session.update(ExploreMessage::Learn(Glossary::shipped()));
-    session.update(LessonMessage::Loaded("clocks".to_owned(), None));
-    session.update(QuestionMessage::Loaded("raft".to_owned(), None));
+    session.handle(PanelMessage::Say("You can't do that now,".to_owned()));
+    session.handle(ExploreMessage::Learn(Glossary::shipped()));
+    session.handle(LessonMessage::Loaded("clocks".to_owned(), None));
+    session.handle(QuestionMessage::Loaded("raft".to_owned(), None));
     assert!(session.feedback.notice.is_some());
 }
 
 #[test]
 fn letters_typed_before_the_search_has_the_keyboard_are_in_it() {
     let mut session = Session::landing();
-    session.update(PanelMessage::Show(Panel::Search));
+    session.handle(PanelMessage::Show(Panel::Search));
     for letter in ["r", "a", "f", "t"] {
-        session.update(ExploreMessage::Type(letter.to_owned()));
+        session.handle(ExploreMessage::Type(letter.to_owned()));
     }
     assert_eq!(session.workspace.explore.query, "raft");
 }
@@ -158,17 +158,17 @@ fn the_next_question_is_always_a_new_one_of_the_same_algorithm() {
     let questions = orrery::question::Questions::shipped();
     for (algorithm, scenario) in [("two-phase-commit", "both-voted-yes"), ("raft", "two-crowns"), ("hlc", "loop")] {
         let mut session = Session::landing();
-        session.update(QuestionMessage::ShowTools(false));
+        session.handle(QuestionMessage::ShowTools(false));
         open_result(&mut session, Destination::InApp(SearchTarget::Scenario(algorithm, scenario)));
         let mut seen = Vec::new();
         for _ in questions.of_algorithm(algorithm) {
-            session.update(QuestionMessage::Arrive);
+            session.handle(QuestionMessage::Arrive);
             let situation = session.question_view().expect("a question").situation;
             assert!(session.run.entry.card.id == algorithm && !seen.contains(&situation), "{situation}");
             seen.push(situation);
-            session.update(QuestionMessage::Answer(orrery::question::GivenAnswer::Choice(0)));
-            session.update(QuestionMessage::Arrive);
-            session.update(QuestionMessage::Next);
+            session.handle(QuestionMessage::Answer(orrery::question::GivenAnswer::Choice(0)));
+            session.handle(QuestionMessage::Arrive);
+            session.handle(QuestionMessage::Next);
         }
         assert!(session.watch_view().is_some_and(|view| view.summary.is_some()), "{algorithm} is not summed up");
     }
@@ -177,15 +177,15 @@ fn the_next_question_is_always_a_new_one_of_the_same_algorithm() {
 #[test]
 fn without_narration_a_notice_says_that_a_change_made_a_fork() {
     let mut session = Session::landing();
-    session.update(QuestionMessage::ShowTools(true));
+    session.handle(QuestionMessage::ShowTools(true));
     open_result(&mut session, Destination::InApp(SearchTarget::Scenario("raft", "cold-start")));
-    session.update(orrery::session::PlaybackMessage::Seek(1));
+    session.handle(orrery::session::PlaybackMessage::Seek(1));
     let crash = serde_json::from_str(r#"{"fault": {"crash": {"process": 1}}}"#).expect("an act");
-    session.update(orrery::session::ActMessage::Action(crash));
+    session.handle(orrery::session::ActMessage::Action(crash));
     let said = &session.feedback.notice.as_ref().expect("a notice").text;
     assert_eq!(said, "You changed the past, so you’re now in a fork. Undo takes you back.");
-    session.update(QuestionMessage::ShowTools(false));
+    session.handle(QuestionMessage::ShowTools(false));
     let end = session.watch_view().expect("it is watched").milestones.last().expect("an ending").event;
-    session.update(orrery::session::PlaybackMessage::Seek(end));
+    session.handle(orrery::session::PlaybackMessage::Seek(end));
     assert!(session.watch_view().expect("it is watched").sentence.starts_with("E is now the leader."));
 }

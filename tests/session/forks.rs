@@ -90,7 +90,7 @@ fn a_run_can_have_many_forks_and_one_too_many_is_refused_with_a_sentence() {
 
     // Its link still opens this run.
     let mut reopened = landing();
-    reopened.update(RunMessage::Open(session.fragment()));
+    reopened.handle(RunMessage::Open(session.fragment()));
     let reopened = position(&reopened);
     assert_eq!((reopened.digest, reopened.forks), (full.digest, full.forks));
 }

@@ -76,7 +76,7 @@ fn a_large_class_is_graded_whole_and_a_larger_one_is_refused() {
     let file = shell::file("too-many-links.txt", &links.join("\n"));
     shell::refused(&["mark", &file], &format!("{file}: {reason}"));
     let mut session = Session::landing();
-    session.update(LessonMessage::Receive(links.join("\n")));
+    session.handle(LessonMessage::Receive(links.join("\n")));
     assert_eq!(
         session.feedback.notice.as_ref().expect("a notice").text,
         format!("Couldn't open the submissions: {reason}.")
@@ -98,7 +98,7 @@ fn each_damaged_link_has_a_row_with_its_line() {
     let json = shell::json(&["mark", &file, "--json"], 0);
     assert_eq!((json[1]["line"].as_u64(), json[1]["problem"].is_string()), (Some(3), true));
     let mut session = Session::landing();
-    session.update(LessonMessage::Receive(text));
+    session.handle(LessonMessage::Receive(text));
     assert_eq!(session.workspace.learning.submissions.csv().replace("\r\n", "\n"), table);
 }
 
@@ -122,8 +122,8 @@ fn only_a_table_in_a_file_has_a_byte_order_mark() {
 fn students_without_names_who_give_the_same_answers_get_a_row_each() {
     let submit = || {
         let mut student = Session::landing();
-        student.update(LessonMessage::OpenAt("transactions".to_owned(), 0));
-        student.update(QuestionMessage::Answer(GivenAnswer::Choice(0)));
+        student.handle(LessonMessage::OpenAt("transactions".to_owned(), 0));
+        student.handle(QuestionMessage::Answer(GivenAnswer::Choice(0)));
         student.workspace.learning.submission_link("transactions").expect("a link")
     };
     let [first, second] = [submit(), submit()];
@@ -137,9 +137,9 @@ fn students_without_names_who_give_the_same_answers_get_a_row_each() {
 fn a_named_student_who_submits_the_same_work_on_two_visits_gets_one_row() {
     let submit = |name: &str, choice| {
         let mut student = Session::landing();
-        student.update(LessonMessage::SetLearnerName(name.to_owned()));
-        student.update(LessonMessage::OpenAt("transactions".to_owned(), 0));
-        student.update(QuestionMessage::Answer(GivenAnswer::Choice(choice)));
+        student.handle(LessonMessage::SetLearnerName(name.to_owned()));
+        student.handle(LessonMessage::OpenAt("transactions".to_owned(), 0));
+        student.handle(QuestionMessage::Answer(GivenAnswer::Choice(choice)));
         student.workspace.learning.submission_link("transactions").expect("a link")
     };
     let links = [submit("Ann", 0), submit("Bo", 0), submit("Ann", 0), submit("Bo", 1)];

@@ -12,17 +12,17 @@ use crate::support::shell;
 
 fn open(lesson: &str, part: u16) -> Session {
     let mut session = Session::landing();
-    session.update(LessonMessage::OpenAt(lesson.to_owned(), part));
+    session.handle(LessonMessage::OpenAt(lesson.to_owned(), part));
     session
 }
 
 fn answer(session: &mut Session, choice: u16) {
-    session.update(QuestionMessage::Answer(GivenAnswer::Choice(choice)));
+    session.handle(QuestionMessage::Answer(GivenAnswer::Choice(choice)));
 }
 
 fn crash(session: &mut Session, process: u16) {
     let action = serde_json::from_value(json!({"fault": {"crash": {"process": process}}})).expect("a move");
-    session.update(ActMessage::Action(action));
+    session.handle(ActMessage::Action(action));
 }
 
 /// What `orrery mark --json` says about the student's link. `name` is the name of the file that holds it.
@@ -48,9 +48,9 @@ fn a_wrong_first_answer_stays_on_record_after_a_right_one() {
     // The student comes back the next day.
     let stored = session.workspace.learning.progress.write();
     let mut session = open("transactions", 0);
-    session.update(LessonMessage::Recall(stored));
+    session.handle(LessonMessage::Recall(stored));
     answer(&mut session, 2);
-    session.update(QuestionMessage::Again);
+    session.handle(QuestionMessage::Again);
     answer(&mut session, 1);
     let row = graded(&session, "transactions", "third-try.txt");
     assert_eq!(history(&row, 0), json!(["right", "wrong", 3]));
@@ -66,7 +66,7 @@ fn progress_from_an_earlier_release_claims_no_first_try() {
     let old = r#"{"transactions":[{"answer":{"choice":0}}]}"#;
     assert_eq!(Progress::read(old).write(), old);
     let mut session = open("transactions", 0);
-    session.update(LessonMessage::Recall(old.to_owned()));
+    session.handle(LessonMessage::Recall(old.to_owned()));
     answer(&mut session, 1);
     let row = graded(&session, "transactions", "old-progress.txt");
     assert_eq!(history(&row, 0), json!(["right", null, null]));
@@ -76,14 +76,14 @@ fn progress_from_an_earlier_release_claims_no_first_try() {
 #[test]
 fn each_check_of_different_blanks_is_a_try() {
     let mut session = open("mutual-exclusion", 7);
-    session.update(LessonMessage::Check);
-    session.update(LessonMessage::Fill(0, "3".to_owned()));
-    session.update(LessonMessage::Fill(1, "9".to_owned()));
-    session.update(LessonMessage::Check);
-    session.update(LessonMessage::Check);
+    session.handle(LessonMessage::Check);
+    session.handle(LessonMessage::Fill(0, "3".to_owned()));
+    session.handle(LessonMessage::Fill(1, "9".to_owned()));
+    session.handle(LessonMessage::Check);
+    session.handle(LessonMessage::Check);
     assert_eq!(history(&graded(&session, "mutual-exclusion", "blanks-1.txt"), 7), json!(["missing", "wrong", 1]));
-    session.update(LessonMessage::Fill(1, "1".to_owned()));
-    session.update(LessonMessage::Check);
+    session.handle(LessonMessage::Fill(1, "1".to_owned()));
+    session.handle(LessonMessage::Check);
     let row = graded(&session, "mutual-exclusion", "blanks-2.txt");
     assert_eq!((history(&row, 7), &row["beats"][7]["first_answer"]), (json!(["right", "wrong", 2]), &json!("3, 9")));
 }
@@ -95,10 +95,10 @@ fn editing_a_blank_removes_the_marks_of_the_last_check() {
         other => panic!("expected blanks, but found {other:?}"),
     };
     let mut session = open("mutual-exclusion", 7);
-    session.update(LessonMessage::Fill(0, "9".to_owned()));
-    session.update(LessonMessage::Check);
+    session.handle(LessonMessage::Fill(0, "9".to_owned()));
+    session.handle(LessonMessage::Check);
     assert_eq!(first_mark(&session), Some(false));
-    session.update(LessonMessage::Fill(0, "3".to_owned()));
+    session.handle(LessonMessage::Fill(0, "3".to_owned()));
     assert_eq!(first_mark(&session), None);
 }
 
@@ -110,7 +110,7 @@ fn several_moves_are_one_try_until_the_student_takes_one_back() {
 
     let mut session = open("transactions", 2);
     crash(&mut session, 1);
-    session.update(BranchMessage::Undo);
+    session.handle(BranchMessage::Undo);
     crash(&mut session, 0);
     assert_eq!(history(&graded(&session, "transactions", "moves-2.txt"), 2), json!(["right", "wrong", 2]));
 }
@@ -120,16 +120,16 @@ fn a_task_says_when_its_goal_is_out_of_reach() {
     // The run has been played to its end, and 1 has been chosen.
     let mut session = open("paxos", 9);
     let start = session.playback.event;
-    session.update(PlaybackMessage::Step(60));
+    session.handle(PlaybackMessage::Step(60));
     assert!(remark(&session).contains("can't reach the goal"), "{}", remark(&session));
-    session.update(PlaybackMessage::Seek(start));
+    session.handle(PlaybackMessage::Seek(start));
     assert_eq!(remark(&session), "");
 
     // The only crash has been spent on the wrong process.
     let mut session = open("transactions", 2);
     crash(&mut session, 1);
     assert!(remark(&session).contains("can't reach the goal"), "{}", remark(&session));
-    session.update(BranchMessage::Undo);
+    session.handle(BranchMessage::Undo);
     assert_eq!(remark(&session), "");
 }
 
@@ -137,8 +137,8 @@ fn a_task_says_when_its_goal_is_out_of_reach() {
 fn learn_opens_with_its_list_after_the_summary_was_closed() {
     let mut session = open("transactions", 99);
     assert!(session.workspace.learning.lesson_end().is_some());
-    session.update(PanelMessage::Close);
-    session.update(PanelMessage::Show(Panel::Learn));
+    session.handle(PanelMessage::Close);
+    session.handle(PanelMessage::Show(Panel::Learn));
     assert_eq!(session.workspace.learning.lesson_end(), None);
 }
 
@@ -159,10 +159,10 @@ fn own_lesson(ask: &str) -> String {
 fn a_lesson_file_is_done_and_graded_without_being_built_in() {
     let do_homework = |ask: &str| {
         let mut session = Session::landing();
-        session.update(RunMessage::Open(own_lesson(ask)));
+        session.handle(RunMessage::Open(own_lesson(ask)));
         let beat = session.beat_view().unwrap_or_else(|| panic!("{:?}", session.feedback.notice));
-        session.update(LessonMessage::Fill(0, "2".to_owned()));
-        session.update(LessonMessage::Check);
+        session.handle(LessonMessage::Fill(0, "2".to_owned()));
+        session.handle(LessonMessage::Check);
         graded(&session, &beat.lesson, "own-lesson.txt")
     };
     let row = do_homework("How many processes are there?");
@@ -176,7 +176,7 @@ fn homework_that_cannot_be_opened_says_why() {
     let unknown_algorithm = own_lesson("How many?").replace("lamport-clock", "lamprot");
     for (text, reason) in [("#homework=AAAA", "the link is corrupted"), (&unknown_algorithm, "part 1: run:")] {
         let mut session = Session::landing();
-        session.update(RunMessage::Open(text.to_owned()));
+        session.handle(RunMessage::Open(text.to_owned()));
         let notice = session.feedback.notice.as_ref().expect("a notice");
         assert!(notice.bad && notice.text.contains(reason), "{}", notice.text);
     }

@@ -25,7 +25,7 @@ fn at_latest_step() -> Session {
 
 fn select_first_message(session: &mut Session) {
     let serial = session.choices().iter().filter(|row| row.possible).find_map(|row| row.message);
-    session.update(SelectionMessage::Select(Selection::Message(serial.expect("a message is in flight"))));
+    session.handle(SelectionMessage::Select(Selection::Message(serial.expect("a message is in flight"))));
 }
 
 /// Presses a key that must cause exactly one event, and returns that event's sentence.
@@ -104,7 +104,7 @@ fn a_request_by_key_and_one_from_the_list_write_different_values() {
     let before = session.playback.event;
     let mut requests = session.choices().into_iter().filter(|row| row.possible && row.kind == NextUpKind::Request);
     let write = requests.find(|row| row.text.contains("write x=")).expect("the leader accepts a write");
-    session.update(ActMessage::Action(write.action));
+    session.handle(ActMessage::Action(write.action));
     assert_eq!(session.playback.event, before + 1);
     assert_ne!(value(&sentence(&session)), first);
 }

@@ -233,7 +233,7 @@ fn the_search_finds_each_and_a_damaged_link_is_refused() {
     for named in
         ["", "early", "read/7", "read/p9", "read/p1s9", "read/b0", "partition/w1", "certain/c99999999999", "read/é"]
     {
-        session.update(LabMessage::Open(format!("#lab={named}")));
+        session.handle(LabMessage::Open(format!("#lab={named}")));
         assert!(session.view.panel == Panel::None && session.feedback.notice.take().is_some(), "{named}");
     }
     for (query, link) in [("consistency", "#lab=read"), ("CAP", "#lab=partition"), ("FLP", "#lab=certain")] {
@@ -247,13 +247,13 @@ fn the_search_finds_each_and_a_damaged_link_is_refused() {
 #[test]
 fn the_search_finds_a_move_only_from_its_laboratory() {
     let mut session = Session::landing();
-    session.update(LabMessage::Open("#lab=certain/n0".to_owned()));
+    session.handle(LabMessage::Open("#lab=certain/n0".to_owned()));
     let presses = screen(session.workspace.labs.open.as_ref().unwrap()).searchable_actions().into_iter();
     let moves = presses.filter_map(|(name, press)| match press {
         ButtonAction::Move(made) => Some((name, LabMessage::Play(made).into())),
         _ => None,
     });
-    session.update(LabMessage::Search(moves.collect()));
+    session.handle(LabMessage::Search(moves.collect()));
     let delay = session.workspace.explore.destination("delay it", &session);
     enter(&mut session, "delay it");
     assert_eq!((session.view.panel, session.workspace.labs.link.as_str()), (Panel::Lab, "#lab=certain/n0l1"));
@@ -287,30 +287,30 @@ fn choose(session: &mut Session, name: &str) -> TooLateView {
         .into_iter()
         .find(|(other, _)| other == name)
         .expect(name);
-    session.update(message);
+    session.handle(message);
     session.workspace.labs.too_late_view(session).unwrap()
 }
 
 #[test]
 fn too_late_is_asked_first_and_understood_by_a_flat_curve_but_not_by_a_lucky_seed() {
     let mut session = Session::landing();
-    session.update(LabMessage::Open("#lab=late".to_owned()));
+    session.handle(LabMessage::Open("#lab=late".to_owned()));
     let story = session.workspace.labs.too_late_view(&session).unwrap();
     assert!(story.sentence.starts_with("Watch this run first.") && story.playhead == 0, "{story:?}");
     let asked = choose(&mut session, "Skip to the end");
     assert!(asked.sentence.starts_with("This run violates") && asked.violation_percents.is_empty(), "{asked:?}");
     let told = choose(&mut session, "Choose this step");
     assert!(told.sentence.starts_with("You chose step 22. The violation became likely at step 13: D "), "{told:?}");
-    session.update(LabMessage::Search(told.choices));
+    session.handle(LabMessage::Search(told.choices));
     enter(&mut session, "go there");
     assert_eq!((session.view.panel, session.playback.event), (Panel::None, 13));
-    session.update(RunMessage::Configure(SetupMessage::Seed(1)));
+    session.handle(RunMessage::Configure(SetupMessage::Seed(1)));
     let lucky = session.workspace.labs.too_late_view(&session).unwrap();
     assert!(lucky.sentence.starts_with("This run has no violation, but"), "{lucky:?}");
     assert_eq!(session.workspace.labs.badges, 0);
     assert!(choose(&mut session, "Enable the rule").is_solved);
     assert_eq!(session.workspace.labs.badges, TOO_LATE_BADGE);
-    session.update(PanelMessage::Close);
+    session.handle(PanelMessage::Close);
     assert_eq!(session.workspace.labs.too_late_view(&session), None);
 }
 
@@ -318,14 +318,14 @@ fn too_late_is_asked_first_and_understood_by_a_flat_curve_but_not_by_a_lucky_see
 fn a_run_without_chance_is_given_some_and_the_curve_belongs_to_its_run() {
     let load = |scenario: &str| RunMessage::Load { algorithm: "raft".to_owned(), scenario: Some(scenario.to_owned()) };
     let mut session = Session::landing();
-    session.update(load("vote-forgotten"));
-    session.update(TooLateMessage::Ask);
+    session.handle(load("vote-forgotten"));
+    session.handle(TooLateMessage::Ask);
     assert!(choose(&mut session, "Just show me").violation_percents.iter().all(|(_, share)| *share == 100));
     choose(&mut session, "Randomize the delays");
     assert!(choose(&mut session, "Just show me").violation_percents[0].1 < 100);
-    session.update(load("cold-start"));
+    session.handle(load("cold-start"));
     assert_eq!(session.workspace.labs.too_late_view(&session), None);
-    session.update(TooLateMessage::Ask);
+    session.handle(TooLateMessage::Ask);
     assert!(session.feedback.notice.as_ref().is_some_and(|notice| notice.bad));
 }
 
@@ -338,12 +338,12 @@ fn random_delays_keep_a_violation_that_the_user_s_move_caused() {
     let last = shipped.plan.script.pop().unwrap();
     let event = (1..whole.recording().last()).rfind(|event| whole.recording().act(*event) == Some(&last.act)).unwrap();
     let mut session = Session::shipped(entry, shipped);
-    session.update(orrery::session::PlaybackMessage::Seek(event - 1));
-    session.update(orrery::session::ActMessage::Action(last.act));
+    session.handle(orrery::session::PlaybackMessage::Seek(event - 1));
+    session.handle(orrery::session::ActMessage::Action(last.act));
     session.record_to(whole.recording().len());
-    session.update(TooLateMessage::Ask);
+    session.handle(TooLateMessage::Ask);
     choose(&mut session, "Just show me");
-    session.update(TooLateMessage::VaryDelays);
+    session.handle(TooLateMessage::VaryDelays);
     assert_eq!(session.recording().decisions().last().map(|made| &made.action), whole.recording().act(event));
     assert!(choose(&mut session, "Just show me").violation_percents[0].1 < 100);
 }

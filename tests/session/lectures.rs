@@ -21,7 +21,7 @@ fn every_shipped_lecture_is_given_from_start_to_end_with_page_down_alone() {
     assert_eq!(shipped.len(), 12);
     for row in shipped {
         let mut session = Session::landing();
-        session.update(LectureMessage::Present(row.id.clone()));
+        session.handle(LectureMessage::Present(row.id.clone()));
         assert_eq!(
             session.workspace.lectures.lecture_slide(&session).map(|slide| slide.sentence),
             Some(row.question.clone())
@@ -51,7 +51,7 @@ fn every_shipped_lecture_is_given_from_start_to_end_with_page_down_alone() {
             press(&mut session, "PageUp");
             assert_eq!(refused(&session), None, "{}, on the way back", row.title);
         }
-        session.update(PresentMessage::Toggle);
+        session.handle(PresentMessage::Toggle);
         assert_eq!(
             (session.workspace.lectures.lecture_progress(), session.workspace.lectures.lecture_slide(&session)),
             (None, None)
@@ -63,7 +63,7 @@ fn every_shipped_lecture_is_given_from_start_to_end_with_page_down_alone() {
 fn page_down_alone_asks_frames_and_reveals_every_question_of_every_lecture() {
     for (index, lecture) in (0..).zip(Lecture::read_all(include_str!("../../crates/app/src/lesson/lectures.json"))) {
         let mut session = Session::landing();
-        session.update(LectureMessage::Present(LectureId::Shipped(index)));
+        session.handle(LectureMessage::Present(LectureId::Shipped(index)));
         // For each step, what the audience saw of its question: the phase, the frame, and whether an answer is ticked.
         let mut seen = vec![Vec::new(); lecture.steps.len()];
         press(&mut session, "PageDown");
@@ -99,7 +99,7 @@ fn page_down_reveals_every_question_and_fills_every_blank_of_a_presented_lesson(
     let learning = &landing.workspace.learning;
     for lesson in learning.lessons().iter().map(|lesson| learning.row_of(lesson)) {
         let mut session = Session::landing();
-        session.update(LectureMessage::Present(LectureId::Lesson(lesson.id.clone())));
+        session.handle(LectureMessage::Present(LectureId::Lesson(lesson.id.clone())));
         let mut unrevealed = BTreeSet::new();
         press(&mut session, "PageDown");
         for _ in 0..400 {
@@ -127,19 +127,19 @@ fn page_down_reveals_every_question_and_fills_every_blank_of_a_presented_lesson(
 #[test]
 fn a_lecture_of_ones_own_is_put_together_from_what_is_shown() {
     let mut session = Session::landing();
-    session.update(RunMessage::Load { algorithm: "raft".to_owned(), scenario: Some("cold-start".to_owned()) });
-    session.update(PlaybackMessage::Start);
-    session.update(LectureMessage::New);
+    session.handle(RunMessage::Load { algorithm: "raft".to_owned(), scenario: Some("cold-start".to_owned()) });
+    session.handle(PlaybackMessage::Start);
+    session.handle(LectureMessage::New);
     let of_question = |algorithm: &str, scenario: &str| {
         let (algorithm, scenario) = (Some(algorithm.to_owned()), scenario.to_owned());
         QuestionMessage::Open(orrery::question::QuestionRef { algorithm, scenario, index: 0 })
     };
-    session.update(of_question("two-phase-commit", "both-voted-yes"));
-    session.update(LectureMessage::AddShown);
-    session.update(LectureMessage::MoveStep(1, -1));
-    session.update(LectureMessage::SetField(LectureField::Title, "Monday".to_owned()));
-    session.update(LectureMessage::SetField(LectureField::Note(0), "Let them vote.".to_owned()));
-    session.update(LectureMessage::SetField(LectureField::Minutes(0), "many".to_owned()));
+    session.handle(of_question("two-phase-commit", "both-voted-yes"));
+    session.handle(LectureMessage::AddShown);
+    session.handle(LectureMessage::MoveStep(1, -1));
+    session.handle(LectureMessage::SetField(LectureField::Title, "Monday".to_owned()));
+    session.handle(LectureMessage::SetField(LectureField::Note(0), "Let them vote.".to_owned()));
+    session.handle(LectureMessage::SetField(LectureField::Minutes(0), "many".to_owned()));
     let view = session.lecture_view().expect("its steps are shown");
     assert_eq!(view.lecture.title, "Monday");
     assert_eq!(view.step_titles[0], "What can B do now?");
@@ -153,7 +153,7 @@ fn a_lecture_of_ones_own_is_put_together_from_what_is_shown() {
     for (text, lecture) in [(view.link.expect("short enough"), &without_notes), (view.lecture.to_json(), &view.lecture)]
     {
         let mut other = Session::landing();
-        other.update(RunMessage::Open(text));
+        other.handle(RunMessage::Open(text));
         assert_eq!(other.lecture_view().map(|view| view.lecture), Some(lecture.clone()));
     }
     let kept = session.workspace.lectures.own_to_json();
@@ -161,21 +161,21 @@ fn a_lecture_of_ones_own_is_put_together_from_what_is_shown() {
     let stored: serde_json::Value = serde_json::from_str(&kept).expect("JSON");
     let show = serde_json::json!({ "question": "two-phase-commit/both-voted-yes/1" });
     assert_eq!(stored[0]["steps"][0], serde_json::json!({ "show": show, "minutes": 2, "note": "Let them vote." }));
-    session.update(LectureMessage::Delete(0));
+    session.handle(LectureMessage::Delete(0));
     assert_eq!(session.lecture_view(), None);
-    session.update(LectureMessage::UndoDelete);
+    session.handle(LectureMessage::UndoDelete);
     assert_eq!(session.workspace.lectures.lecture_list().0.len(), 1);
 }
 
 #[test]
 fn a_lesson_is_a_lecture_too() {
     let mut session = Session::landing();
-    session.update(LectureMessage::Present(LectureId::Lesson("transactions".to_owned())));
+    session.handle(LectureMessage::Present(LectureId::Lesson("transactions".to_owned())));
     press(&mut session, "PageDown");
     assert_eq!(session.workspace.learning.lesson_and_beat(&session), Some(("transactions", 0)));
     press(&mut session, "PageDown");
     press(&mut session, "PageDown");
-    session.update(QuestionMessage::Arrive);
+    session.handle(QuestionMessage::Arrive);
     press(&mut session, "PageDown");
     assert_eq!(session.workspace.learning.lesson_and_beat(&session), Some(("transactions", 1)));
 }
@@ -183,15 +183,15 @@ fn a_lesson_is_a_lecture_too() {
 #[test]
 fn hands_are_counted_before_and_after_neighbours_have_talked() {
     let mut session = Session::landing();
-    session.update(LectureMessage::Present(LectureId::Shipped(10)));
+    session.handle(LectureMessage::Present(LectureId::Shipped(10)));
     press(&mut session, "PageDown");
     assert_eq!(session.workspace.lectures.votes_view(&session), None, "nobody has asked for it");
     press(&mut session, "v");
     for (answer, hands) in [(0, 12), (1, 30), (2, 7), (1, -2), (9, 5)] {
-        session.update(LectureMessage::AddVotes(answer, hands));
+        session.handle(LectureMessage::AddVotes(answer, hands));
     }
-    session.update(LectureMessage::VoteAgain);
-    session.update(LectureMessage::AddVotes(2, 40));
+    session.handle(LectureMessage::VoteAgain);
+    session.handle(LectureMessage::AddVotes(2, 40));
     let votes = session.workspace.lectures.votes_view(&session).expect("votes");
     let hands: Vec<&[u16]> = votes.answers.iter().map(|(_, hands)| hands.as_slice()).collect();
     assert_eq!(hands, [[12, 0], [28, 0], [7, 40]]);
@@ -202,11 +202,11 @@ fn hands_are_counted_before_and_after_neighbours_have_talked() {
 fn a_vote_is_held_up_and_tells_nothing() {
     let mut session = Session::landing();
     let (algorithm, scenario) = (Some("two-phase-commit".to_owned()), "both-voted-yes".to_owned());
-    session.update(QuestionMessage::Open(orrery::question::QuestionRef { algorithm, scenario, index: 0 }));
-    session.update(QuestionMessage::Vote(Some(1)));
+    session.handle(QuestionMessage::Open(orrery::question::QuestionRef { algorithm, scenario, index: 0 }));
+    session.handle(QuestionMessage::Vote(Some(1)));
     let view = session.question_view().expect("asked");
     assert_eq!((view.vote, view.phase, view.consequence), (Some(1), Phase::Open, None));
-    session.update(QuestionMessage::Answer(orrery::question::GivenAnswer::Choice(1)));
+    session.handle(QuestionMessage::Answer(orrery::question::GivenAnswer::Choice(1)));
     let view = session.question_view().expect("answered");
     assert_eq!((view.vote, view.phase), (None, Phase::Running));
 }

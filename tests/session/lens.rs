@@ -26,8 +26,8 @@ use orrery::session::run_page::picture::lens::lens_sentence;
 use orrery::session::run_page::picture::lens::lenses;
 use orrery::session::setup::script::tracks;
 use orrery::session::{
-    ActMessage, EventFilter, LensMessage, PlaybackMessage, RunMessage, SelectionMessage, Session, SessionMessage,
-    ViewMessage, message_for_key,
+    ActMessage, EventFilter, Input, LensMessage, PlaybackMessage, RunMessage, SelectionMessage, Session, ViewMessage,
+    message_for_key,
 };
 use orrery::sim::{Action, BuiltinScenario, DeliveryStatus, Plan, flags};
 use orrery::trace::{BranchTree, KnownRun, NEVER, Recording};
@@ -126,8 +126,8 @@ fn what_a_process_knows_is_its_causal_past_and_nothing_else() {
 /// A session on this run, with the lens of this process at this event.
 fn seen(entry: &'static CatalogEntry, recording: &Recording, process: ProcessId, event: u32) -> Session {
     let mut session = Session::from_branches(entry, BranchTree::new(recording.clone()), 0, event);
-    session.update(ViewMessage::ToggleCharts);
-    session.update(LensMessage::SeeAs(Some(process)));
+    session.handle(ViewMessage::ToggleCharts);
+    session.handle(LensMessage::SeeAs(Some(process)));
     session
 }
 
@@ -189,20 +189,20 @@ fn everything(session: &mut Session) -> Output {
         .chain((0..messages).rev().take(6).map(Selection::Message))
         .chain([Selection::Link(ProcessId(0), ProcessId(1))]);
     for selection in chosen {
-        let meant = session.to_whole_run(SessionMessage::Select(SelectionMessage::Select(selection)));
-        session.update(meant);
+        let meant = session.to_whole_run(Input::Select(SelectionMessage::Select(selection)));
+        session.handle(meant);
         let shown = session.visible();
         say(
             &format!("{selection:?}"),
             format!("{:?} {:?} {:?}", shown.selection.selection, inspector(shown), shown.causality()),
         );
         for key in ["x", "h", "w", "t"] {
-            if let Some(SessionMessage::Act(ActMessage::Quick(verb))) = message_for_key(key, false) {
+            if let Some(Input::Act(ActMessage::Quick(verb))) = message_for_key(key, false) {
                 say(&format!("{selection:?} {key}"), format!("{:?}", shown.action_for(verb)));
             }
         }
     }
-    session.update(SelectionMessage::Select(Selection::Nothing));
+    session.handle(SelectionMessage::Select(Selection::Nothing));
     Output { texts, pictures }
 }
 
@@ -372,20 +372,20 @@ fn a_value_written_at_an_isolated_leader_is_in_no_other_view_whatever_key_is_pre
         let menus = format!("{:?} {:?}", selection_menu(session.visible()), what_if_choices(session.visible()));
         let mut texts = everything(session).texts;
         texts.push(("menus".to_owned(), menus));
-        session.update(SelectionMessage::Select(selection));
+        session.handle(SelectionMessage::Select(selection));
         texts.into_iter().find(|(_, text)| text.contains(PLANTED))
     };
     let moves = ["ArrowRight", "ArrowRight", "ArrowLeft", "End", "ArrowUp", "ArrowUp", "ArrowDown", "Escape"];
     let panels = ["e", "q", "m", "d", ".", "a", "s"].into_iter().flat_map(|key| [key, "Escape"]);
     for process in ProcessId::all(5).filter(|process| *process != leader) {
-        session.update(LensMessage::SeeAs(Some(process)));
+        session.handle(LensMessage::SeeAs(Some(process)));
         assert_eq!(leak(&mut session), None, "{process}");
         for key in moves.into_iter().chain(panels.clone()) {
             press(&mut session, &[key]);
             assert_eq!(leak(&mut session), None, "{process} after {key}");
         }
     }
-    session.update(LensMessage::SeeAs(Some(leader)));
+    session.handle(LensMessage::SeeAs(Some(leader)));
     assert!(leak(&mut session).is_some(), "the leader knows what it wrote");
 }
 
@@ -393,27 +393,27 @@ fn a_value_written_at_an_isolated_leader_is_in_no_other_view_whatever_key_is_pre
 fn a_lens_is_turned_by_a_key_and_kept_in_a_link() {
     let mut session = Session::landing();
     for _ in 0..12 {
-        session.update(PlaybackMessage::Step(1));
+        session.handle(PlaybackMessage::Step(1));
     }
     let event = session.playback.event;
-    session.update(SelectionMessage::Select(Selection::Process(ProcessId(1))));
-    session.update(message_for_key("E", true).expect("Shift and E"));
+    session.handle(SelectionMessage::Select(Selection::Process(ProcessId(1))));
+    session.handle(message_for_key("E", true).expect("Shift and E"));
     assert_eq!((session.lens.process, session.playback.event), (Some(ProcessId(1)), event));
     assert!(session.visible().lens.viewpoint().is_some());
     assert!(session.visible().recording().last() < event, "something is hidden");
     let fragment = session.fragment();
     let mut opened = Session::landing();
-    opened.update(RunMessage::Open(fragment));
+    opened.handle(RunMessage::Open(fragment));
     assert_eq!((opened.lens.process, opened.playback.event), (Some(ProcessId(1)), event));
     assert!(opened.visible().lens.viewpoint().is_some(), "the opened run is shown through the lens");
     // A step is one of the process's own events.
     let known = session.visible().recording().causal_order().events_of(ProcessId(1)).len();
-    session.update(PlaybackMessage::Step(1));
+    session.handle(PlaybackMessage::Step(1));
     assert_eq!(session.visible().recording().causal_order().events_of(ProcessId(1)).len(), known + 1);
     assert_eq!(session.recording().row(session.playback.event).and_then(|row| row.at_process()), Some(ProcessId(1)));
-    session.update(PlaybackMessage::Step(-1));
+    session.handle(PlaybackMessage::Step(-1));
     assert_eq!(session.visible().recording().causal_order().events_of(ProcessId(1)).len(), known);
-    session.update(LensMessage::Toggle);
+    session.handle(LensMessage::Toggle);
     assert!(session.lens.process.is_none() && session.visible().lens.viewpoint().is_none());
 }
 
@@ -421,8 +421,8 @@ fn a_lens_is_turned_by_a_key_and_kept_in_a_link() {
 fn nothing_heard_is_said() {
     let session = {
         let mut session = Session::landing();
-        session.update(PlaybackMessage::Start);
-        session.update(LensMessage::SeeAs(Some(ProcessId(2))));
+        session.handle(PlaybackMessage::Start);
+        session.handle(LensMessage::SeeAs(Some(ProcessId(2))));
         session
     };
     assert_eq!(lens_sentence(session.visible()).as_deref(), Some("C hasn't received any messages yet."));

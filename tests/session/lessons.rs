@@ -258,7 +258,7 @@ fn play(session: &mut Session) {
         if !session.playback.playing {
             return;
         }
-        session.update(PlaybackMessage::Tick(3));
+        session.handle(PlaybackMessage::Tick(3));
     }
     panic!("it never stops");
 }
@@ -270,24 +270,24 @@ fn phase(session: &Session) -> Phase {
 /// Does in the session what the work says.
 fn do_in(session: &mut Session, work: &Work) {
     match work {
-        Work::Answer(given) => session.update(QuestionMessage::Answer(given.clone())),
+        Work::Answer(given) => session.handle(QuestionMessage::Answer(given.clone())),
         Work::Acts(acts) => {
             for act in acts {
-                session.update(PlaybackMessage::Seek(act.after));
-                session.update(ActMessage::Action(act.action.clone()));
+                session.handle(PlaybackMessage::Seek(act.after));
+                session.handle(ActMessage::Action(act.action.clone()));
             }
         }
         Work::Cut(lanes) => {
             for (process, inside) in lanes.iter().enumerate() {
-                session.update(LessonMessage::Cut(orrery::model::ProcessId(process as u16), *inside));
+                session.handle(LessonMessage::Cut(orrery::model::ProcessId(process as u16), *inside));
             }
-            session.update(LessonMessage::Check);
+            session.handle(LessonMessage::Check);
         }
         Work::Filled(filled) => {
             for (place, text) in filled.iter().enumerate() {
-                session.update(LessonMessage::Fill(place as u16, text.clone()));
+                session.handle(LessonMessage::Fill(place as u16, text.clone()));
             }
-            session.update(LessonMessage::Check);
+            session.handle(LessonMessage::Check);
         }
     }
     play(session);
@@ -298,7 +298,7 @@ fn every_lesson_can_be_done_from_its_beginning_to_its_end() {
     let (lessons, questions) = (lessons(), Questions::shipped());
     for lesson in lessons.iter() {
         let mut session = Session::landing();
-        session.update(LessonMessage::Open(lesson.id.clone()));
+        session.handle(LessonMessage::Open(lesson.id.clone()));
         for (turn, place) in lesson.beat_order().into_iter().enumerate() {
             let name = format!("{}, beat {}", lesson.id, place + 1);
             let view = session.beat_view().unwrap_or_else(|| panic!("{name}: {:?}", session.feedback.notice));
@@ -311,13 +311,13 @@ fn every_lesson_can_be_done_from_its_beginning_to_its_end() {
             if !matches!(right, Work::Answer(_)) {
                 do_in(&mut session, &wrong[0]);
                 assert_eq!(phase(&session), Phase::Open, "{name}: {:?} does not do it", wrong[0]);
-                session.update(LessonMessage::Again);
+                session.handle(LessonMessage::Again);
             }
             do_in(&mut session, &right);
             let view = session.beat_view().expect("still open");
             assert_eq!((view.phase, view.told.is_some()), (Phase::Told, true), "{name}: {:?}", view.remark);
             assert_eq!(session.workspace.learning.progress.done(&lesson.id), turn + 1, "{name}");
-            session.update(LessonMessage::Next);
+            session.handle(LessonMessage::Next);
         }
         assert_eq!(session.beat_view(), None, "{} is over", lesson.id);
         assert_eq!(session.workspace.learning.lesson_end().expect("it has ended").takeaways, lesson.remember);
@@ -333,11 +333,11 @@ fn every_lesson_can_be_done_from_its_beginning_to_its_end() {
 fn no_goal_is_called_out_of_reach_on_the_way_to_it() {
     for (lesson, part, solution, _) in WAYS {
         let mut session = Session::landing();
-        session.update(LessonMessage::OpenAt((*lesson).to_owned(), *part as u16));
+        session.handle(LessonMessage::OpenAt((*lesson).to_owned(), *part as u16));
         for act in acts(solution, session.playback.event) {
-            session.update(PlaybackMessage::Seek(act.after));
+            session.handle(PlaybackMessage::Seek(act.after));
             assert_eq!(session.beat_view().expect("a beat").remark, None, "{lesson}, beat {}", part + 1);
-            session.update(ActMessage::Action(act.action));
+            session.handle(ActMessage::Action(act.action));
         }
     }
 }
@@ -346,12 +346,12 @@ fn no_goal_is_called_out_of_reach_on_the_way_to_it() {
 fn a_task_that_needs_several_tries_counts_them() {
     let (.., solution, _) = WAYS.iter().find(|way| (way.0, way.1) == ("paxos", 7)).expect("the task about retries");
     let mut session = Session::landing();
-    session.update(LessonMessage::OpenAt("paxos".to_owned(), 7));
+    session.handle(LessonMessage::OpenAt("paxos".to_owned(), 7));
     let mut shown = Vec::new();
     for act in acts(solution, session.playback.event) {
-        session.update(PlaybackMessage::Seek(act.after));
+        session.handle(PlaybackMessage::Seek(act.after));
         shown.push(session.task_progress().expect("progress"));
-        session.update(ActMessage::Action(act.action));
+        session.handle(ActMessage::Action(act.action));
     }
     assert_eq!(shown, ["Try 1 of 3", "Try 1 of 3", "Try 2 of 3", "Try 2 of 3"]);
 }
@@ -364,10 +364,10 @@ fn an_answer_counts_as_soon_as_it_is_given() {
     let mut session = Session::landing();
     let (mut given, mut on_their_way) = (0, 0);
     for (place, _) in lesson.beats.iter().enumerate().filter(|(_, beat)| is_question(beat)) {
-        session.update(LessonMessage::OpenAt(lesson.id.clone(), place as u16));
-        session.update(QuestionMessage::Answer(GivenAnswer::Choice(0)));
+        session.handle(LessonMessage::OpenAt(lesson.id.clone(), place as u16));
+        session.handle(QuestionMessage::Answer(GivenAnswer::Choice(0)));
         (given, on_their_way) = (given + 1, on_their_way + usize::from(phase(&session) == Phase::Running));
-        session.update(LessonMessage::Next);
+        session.handle(LessonMessage::Next);
         assert_eq!(session.workspace.learning.progress.done(&lesson.id), given, "beat {}", place + 1);
     }
     assert!(on_their_way > 0, "every run has decided at once");
@@ -376,24 +376,24 @@ fn an_answer_counts_as_soon_as_it_is_given() {
 #[test]
 fn an_act_beside_the_task_does_not_count_and_can_be_undone() {
     let mut session = Session::landing();
-    session.update(LessonMessage::Open("quorums".to_owned()));
-    session.update(LessonMessage::Go(2));
+    session.handle(LessonMessage::Open("quorums".to_owned()));
+    session.handle(LessonMessage::Go(2));
     let crash = |process: u16| {
         let action = format!(r#"{{"fault": {{"crash": {{"process": {process}}}}}}}"#);
         ActMessage::Action(serde_json::from_str(&action).expect("an act"))
     };
     let pause = serde_json::from_str(r#"{"fault": {"pause": {"process": 1}}}"#).expect("an act");
-    session.update(ActMessage::Action(pause));
+    session.handle(ActMessage::Action(pause));
     let remark = |session: &Session| session.beat_view().and_then(|view| view.remark).unwrap_or_default();
     assert!(remark(&session).contains("Undo it"), "{}", remark(&session));
-    session.update(BranchMessage::Undo);
+    session.handle(BranchMessage::Undo);
     assert_eq!(remark(&session), "");
     for process in 1..=3 {
-        session.update(crash(process));
+        session.handle(crash(process));
     }
     play(&mut session);
     assert_eq!(phase(&session), Phase::Told);
-    session.update(LessonMessage::Again);
+    session.handle(LessonMessage::Again);
     assert_eq!(phase(&session), Phase::Open);
 }
 
@@ -410,7 +410,7 @@ fn a_link_cannot_claim_what_was_not_done() {
         let wrong = (0..lesson.beats.len()).map(|place| ways(lesson, place, &questions).1.pop());
         let link = LessonWork { lesson: lesson.id.clone(), work: wrong.collect() }.to_link().expect("a link");
         let mut session = Session::landing();
-        session.update(LessonMessage::Receive(format!("https://example.org/{link}")));
+        session.handle(LessonMessage::Receive(format!("https://example.org/{link}")));
         let reports = reports(&session);
         assert_eq!(reports[0].lesson, lesson.title);
         let marks: Vec<Grade> = reports[0].beats.iter().map(|beat| beat.mark).collect();
@@ -424,21 +424,21 @@ fn a_link_cannot_claim_what_was_not_done() {
 #[test]
 fn a_class_is_marked_at_once_and_a_lesson_ends_with_what_was_learnt() {
     let mut session = Session::landing();
-    session.update(LessonMessage::OpenAt("transactions".to_owned(), 0));
-    session.update(QuestionMessage::Answer(GivenAnswer::Choice(2)));
-    session.update(LessonMessage::Go(99));
+    session.handle(LessonMessage::OpenAt("transactions".to_owned(), 0));
+    session.handle(QuestionMessage::Answer(GivenAnswer::Choice(2)));
+    session.handle(LessonMessage::Go(99));
     let end = session.workspace.learning.lesson_end().expect("it has ended");
     assert!(!end.takeaways.is_empty() && end.report.beats.len() > 5 && end.next_lesson.is_some());
     let right = end.report.right;
-    session.update(LessonMessage::SetLearnerName(" Berta \u{7}Meier ".to_owned()));
+    session.handle(LessonMessage::SetLearnerName(" Berta \u{7}Meier ".to_owned()));
     let link = session.workspace.learning.submission_link("transactions").expect("a link");
-    session.update(LessonMessage::PutAway);
+    session.handle(LessonMessage::PutAway);
     assert_eq!(session.workspace.learning.lesson_end(), None);
     let [carl, dana] = ["Carl", "Dana"].map(|name| {
-        session.update(LessonMessage::SetLearnerName(name.to_owned()));
+        session.handle(LessonMessage::SetLearnerName(name.to_owned()));
         session.workspace.learning.submission_link("transactions").expect("a link")
     });
-    session.update(LessonMessage::Receive(format!("Re: homework\n{carl}\n\n{dana} and\nhttps://example.org/{link}")));
+    session.handle(LessonMessage::Receive(format!("Re: homework\n{carl}\n\n{dana} and\nhttps://example.org/{link}")));
     let reports = reports(&session);
     assert_eq!(reports.len(), 3);
     assert_eq!((reports[2].name.as_str(), reports[2].right), ("Berta Meier", right));
@@ -449,9 +449,9 @@ fn a_class_is_marked_at_once_and_a_lesson_ends_with_what_was_learnt() {
 #[test]
 fn whoever_begins_a_part_again_is_past_the_end_of_the_lesson() {
     let mut session = Session::landing();
-    session.update(LessonMessage::OpenAt("transactions".to_owned(), 99));
+    session.handle(LessonMessage::OpenAt("transactions".to_owned(), 99));
     assert!(session.workspace.learning.lesson_end().is_some());
-    session.update(LessonMessage::OpenAt("transactions".to_owned(), 0));
+    session.handle(LessonMessage::OpenAt("transactions".to_owned(), 0));
     assert_eq!(session.workspace.learning.lesson_end(), None);
 }
 
@@ -461,7 +461,7 @@ fn what_comes_from_outside_is_refused_in_a_sentence() {
     let long = format!("#learn={}", "A".repeat(100_000));
     let other = LessonWork { lesson: "nothing".to_owned(), work: Vec::new() }.to_link().expect("a link");
     for link in ["#learn=", "#learn=!!", "#learn=AAAA", &long, &other, ""] {
-        session.update(LessonMessage::Receive(link.to_owned()));
+        session.handle(LessonMessage::Receive(link.to_owned()));
         let notice = session.feedback.notice.as_ref().expect("a sentence");
         assert!(notice.bad && notice.text.ends_with('.'), "{}", notice.text);
         assert!(session.workspace.learning.submissions.rows.iter().all(|row| row.problem().is_some()));
@@ -496,11 +496,11 @@ fn what_comes_from_outside_is_refused_in_a_sentence() {
 fn raft_begins_with_the_election_and_links_keep_their_beats() {
     let mut session = Session::landing();
     let ask = |session: &Session| session.beat_view().expect("a beat").ask;
-    session.update(LessonMessage::Open("raft".to_owned()));
+    session.handle(LessonMessage::Open("raft".to_owned()));
     assert_eq!(ask(&session), "Make E the leader without injecting any faults.");
-    session.update(LessonMessage::OpenAt("raft".to_owned(), 0));
+    session.handle(LessonMessage::OpenAt("raft".to_owned(), 0));
     assert_eq!(ask(&session), "Whose write will be committed?");
-    session.update(LessonMessage::Previous);
+    session.handle(LessonMessage::Previous);
     assert_eq!(session.workspace.learning.lesson_and_beat(&session), Some(("raft", 14)));
 }
 
@@ -514,7 +514,7 @@ fn timestamps_stand_at_their_events_unless_they_are_asked_for() {
         (7, "", "1|2|3|4|1"),
     ] {
         let mut session = Session::landing();
-        session.update(LessonMessage::OpenAt("clocks".to_owned(), place));
+        session.handle(LessonMessage::OpenAt("clocks".to_owned(), place));
         assert_eq!(notes(&session), before);
         do_in(&mut session, &ways(lessons.get("clocks").expect("it ships"), place.into(), &questions).0);
         assert_eq!(notes(&session), after);

@@ -9,8 +9,8 @@ fn open_takes_a_lecture_as_share_does() {
     lecture.title = "Mine".to_owned();
     for text in [lecture.to_json(), lecture.to_link().unwrap()] {
         let (mut shared, mut opened) = (Session::landing(), Session::landing());
-        shared.update(RunMessage::Opening(OpenMessage::Begin(text.clone())));
-        opened.update(ReadMessage::Files(vec![("lecture.json".to_owned(), text)]));
+        shared.handle(RunMessage::Opening(OpenMessage::Begin(text.clone())));
+        opened.handle(ReadMessage::Files(vec![("lecture.json".to_owned(), text)]));
         assert!(shared.lecture_view().is_some());
         assert_eq!((opened.view.panel, opened.lecture_view().is_some()), (shared.view.panel, true));
     }

@@ -13,9 +13,8 @@ use orrery::scene::draw::text::{FontTable, TextMeasure};
 use orrery::scene::draw::theme::{Theme, Tone};
 use orrery::scene::input::scene_input::Selection;
 use orrery::session::{
-    ActMessage, HistoryMessage, JudgedHistory, JudgementStatus, MAX_HISTORY_BYTES, Panel, PanelMessage,
-    PlaybackMessage, QuickAction, RunMessage, SelectionMessage, Session, SessionMessage, consistencies,
-    message_for_key, models,
+    ActMessage, HistoryMessage, Input, JudgedHistory, JudgementStatus, MAX_HISTORY_BYTES, Panel, PanelMessage,
+    PlaybackMessage, QuickAction, RunMessage, SelectionMessage, Session, consistencies, message_for_key, models,
 };
 
 use crate::support::exemptions::Failure;
@@ -43,7 +42,7 @@ fn shown(algorithm: &str, id: &str) -> Session {
 }
 
 fn tell(session: &mut Session, message: HistoryMessage) {
-    session.update(SessionMessage::History(message));
+    session.handle(Input::History(message));
 }
 
 fn judged_history(session: &Session) -> &JudgedHistory {
@@ -199,7 +198,7 @@ fn what_proposers_were_told_is_judged() {
 fn points_are_moved_by_hand_and_put_back() {
     let mut session = shown("abd-register", "read-beside-write");
     let message = message_for_key("x", true).expect("a key");
-    assert_eq!(message, SessionMessage::History(HistoryMessage::Show));
+    assert_eq!(message, Input::History(HistoryMessage::Show));
     assert_eq!(judged_history(&session).summary(), "3 operations by 3 clients (model: register).");
     assert_eq!(judged_history(&session).history.clients, ["B", "D", "E"]);
     let order = |session: &Session| {
@@ -229,7 +228,7 @@ fn points_are_moved_by_hand_and_put_back() {
     sound(judged_history(&session));
     assert!(judged_history(&session).has_moved());
     // The panel was closed and opened again: what was done is kept.
-    session.update(PanelMessage::Close);
+    session.handle(PanelMessage::Close);
     tell(&mut session, HistoryMessage::Show);
     assert!(judged_history(&session).has_moved());
     tell(&mut session, HistoryMessage::PutBack);
@@ -268,7 +267,7 @@ fn where_no_order_can_be_found_every_order_fails() {
     assert_eq!(ask(&mut session, "pram").0, JudgementStatus::Fits);
     assert_eq!(judged_history(&session).orders().len(), judged_history(&session).history.clients.len());
     // The choice outlives the run.
-    session.update(RunMessage::Load { algorithm: "abd-register".into(), scenario: Some("same-number".into()) });
+    session.handle(RunMessage::Load { algorithm: "abd-register".into(), scenario: Some("same-number".into()) });
     tell(&mut session, HistoryMessage::Show);
     assert!(judged_history(&session).verdict().1.starts_with("pram: "));
 }
@@ -299,10 +298,10 @@ fn what_is_asked_before_a_crash_is_never_answered() {
             .0,
     );
     let Some(orrery::sim::Action::Request { process, .. }) = asker.cloned() else { panic!("a request") };
-    session.update(PlaybackMessage::Newest);
-    session.update(SelectionMessage::Select(Selection::Process(process)));
+    session.handle(PlaybackMessage::Newest);
+    session.handle(SelectionMessage::Select(Selection::Process(process)));
     for verb in [QuickAction::Kill, QuickAction::Revive, QuickAction::Request] {
-        session.update(ActMessage::Quick(verb));
+        session.handle(ActMessage::Quick(verb));
         assert!(session.feedback.notice.as_ref().is_none_or(|notice| !notice.bad), "{:?}", session.feedback.notice);
     }
     tell(&mut session, HistoryMessage::Show);
@@ -325,7 +324,7 @@ fn files_are_opened_judged_and_refused() {
         (Some("kv"), JudgementStatus::Fits)
     );
     // It stays open over another run, until the run is asked for.
-    session.update(RunMessage::Load { algorithm: "abd-register".into(), scenario: None });
+    session.handle(RunMessage::Load { algorithm: "abd-register".into(), scenario: None });
     tell(&mut session, HistoryMessage::Show);
     assert_eq!(judged_history(&session).file.as_deref(), Some("pasted"));
     // What is refused changes nothing.

@@ -12,12 +12,12 @@ fn crash(process: ProcessId) -> Action {
 }
 
 fn step(session: &mut Session, steps: i32) {
-    session.update(PlaybackMessage::Step(steps));
+    session.handle(PlaybackMessage::Step(steps));
 }
 
 /// Changes a setting, and returns the notice.
 fn change(session: &mut Session, setting: SetupMessage) -> String {
-    session.update(RunMessage::Configure(setting));
+    session.handle(RunMessage::Configure(setting));
     session.feedback.notice.as_ref().map_or(String::new(), |notice| notice.text.clone())
 }
 
@@ -33,7 +33,7 @@ fn raft_with_two_crashes() -> Session {
     let mut session = Session::free_run(catalog::find("raft").unwrap());
     for process in [B, E] {
         step(&mut session, 15);
-        session.update(ActMessage::Action(crash(process)));
+        session.handle(ActMessage::Action(crash(process)));
     }
     step(&mut session, 10);
     session
@@ -52,13 +52,13 @@ fn moves_keep_their_times_through_one_change_after_another_and_it_can_be_undone(
     assert!(session.world().now() <= now && now <= next, "the current step is the last one up to {now}");
     assert_ne!(session.world().digest(), digest);
     let mut reopened = Session::free_run(catalog::find("paxos").unwrap());
-    reopened.update(RunMessage::Open(session.fragment()));
+    reopened.handle(RunMessage::Open(session.fragment()));
     assert_eq!(reopened.world().digest(), session.world().digest());
 
     change(&mut session, SetupMessage::Parameter("heartbeat".to_owned(), 30));
     assert_eq!(moves(&session), made);
-    session.update(BranchMessage::Undo);
-    session.update(BranchMessage::Undo);
+    session.handle(BranchMessage::Undo);
+    session.handle(BranchMessage::Undo);
     assert_eq!(session.world().digest(), digest);
 }
 
@@ -76,18 +76,18 @@ fn the_notice_lists_a_move_that_no_longer_applies() {
 #[test]
 fn a_scenario_stays_a_fork_of_its_original_and_the_same_settings_give_the_same_run() {
     let mut session = Session::free_run(catalog::find("raft").unwrap());
-    session.update(RunMessage::Load {
+    session.handle(RunMessage::Load {
         algorithm: "two-phase-commit".to_owned(),
         scenario: Some("both-voted-yes".to_owned()),
     });
-    session.update(PlaybackMessage::Seek(2));
+    session.handle(PlaybackMessage::Seek(2));
     let in_flight = session.world().pending().iter().find_map(|pending| match &pending.what {
         PendingEvent::Message(message) => Some(message.id),
         PendingEvent::Timer { .. } => None,
     });
-    session.update(ActMessage::Action(Action::Fault(Fault::Drop { message: in_flight.unwrap() })));
+    session.handle(ActMessage::Action(Action::Fault(Fault::Drop { message: in_flight.unwrap() })));
     // The move is now in the future of the current step.
-    session.update(PlaybackMessage::Seek(1));
+    session.handle(PlaybackMessage::Seek(1));
     let (last, seed) = (session.recording().last(), session.recording().plan().seed);
     let digest = session.recording().head().digest();
 

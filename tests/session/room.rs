@@ -8,9 +8,8 @@ use orrery::session::questions::draft::draft_view;
 use orrery::session::questions::sharing::question_fragment;
 use orrery::session::run_page::picture::figure;
 use orrery::session::{
-    ActMessage, Claim, DraftField, DrawMessage, ExerciseMessage, ExportField, ExportOptions, FieldId, LectureId,
+    ActMessage, Claim, DraftField, DrawMessage, ExerciseMessage, ExportField, ExportOptions, FieldId, Input, LectureId,
     LectureMessage, PanelMessage, Phase, PlaybackMessage, PresentMessage, QuestionMessage, RunMessage, Session,
-    SessionMessage,
 };
 
 use crate::support::sessions::{play, press};
@@ -19,14 +18,14 @@ const FIRST: &str = "two-phase-commit/both-voted-yes/1";
 
 fn asked() -> Session {
     let mut session = Session::landing();
-    session.update(QuestionMessage::ShowTools(false));
-    session.update(QuestionMessage::Open(QuestionRef::parse(FIRST).expect("a name")));
+    session.handle(QuestionMessage::ShowTools(false));
+    session.handle(QuestionMessage::Open(QuestionRef::parse(FIRST).expect("a name")));
     session
 }
 
 fn answer(session: &mut Session, place: u16) {
-    session.update(QuestionMessage::Answer(GivenAnswer::Choice(place)));
-    session.update(QuestionMessage::Arrive);
+    session.handle(QuestionMessage::Answer(GivenAnswer::Choice(place)));
+    session.handle(QuestionMessage::Arrive);
 }
 
 fn texts(list: &DisplayList) -> String {
@@ -36,25 +35,25 @@ fn texts(list: &DisplayList) -> String {
 
 /// Writes a question whose second answer is right because its author says so.
 fn write_question(session: &mut Session, ask: &str) {
-    session.update(ExerciseMessage::Begin);
+    session.handle(ExerciseMessage::Begin);
     for (field, text) in [(DraftField::Ask, ask), (DraftField::Answer(0), "No"), (DraftField::Answer(1), "Yes")] {
-        session.update(ExerciseMessage::Write(field, text.to_owned()));
+        session.handle(ExerciseMessage::Write(field, text.to_owned()));
     }
     let view = draft_view(session).expect("begun");
     assert!(view.missing.is_some() && view.answers.iter().all(|answer| !answer.is_right));
     let marked = view.claims.iter().position(|claim| claim.claim == Claim::AlwaysRight).expect("on offer");
-    session.update(ExerciseMessage::Write(DraftField::Claim(1), marked.to_string()));
-    session.update(ExerciseMessage::Keep);
+    session.handle(ExerciseMessage::Write(DraftField::Claim(1), marked.to_string()));
+    session.handle(ExerciseMessage::Keep);
 }
 
 #[test]
 fn a_saved_picture_says_that_a_rule_is_left_out() {
     let mut session = asked();
-    session.update(QuestionMessage::Leave);
+    session.handle(QuestionMessage::Leave);
     let says_so =
         |session: &Session| texts(&session.calm_figure(&ExportOptions::default())).contains("a rule disabled");
     assert!(!says_so(&session));
-    session.update(session.toggle_variant_message(session.run.entry.card.variants[0].id));
+    session.handle(session.toggle_variant_message(session.run.entry.card.variants[0].id));
     assert!(says_so(&session));
 }
 
@@ -68,29 +67,29 @@ fn the_calm_view_is_saved_as_shown_and_tells_no_answer_early() {
     );
     answer(&mut session, 0);
     assert!(texts(&session.chosen_figure(&figure)).contains("B is blocked"));
-    session.update(QuestionMessage::Leave);
+    session.handle(QuestionMessage::Leave);
     assert!(texts(&session.chosen_figure(&figure)).contains(&session.watch_view().expect("watched").sentence));
     for quarter in 0..24 {
         assert!(texts(&film_frame(&session, &figure, quarter as f32 / 4.0)).contains("now"));
     }
     let of_tools = figure::figure(&session, &figure, session.playback.event as f32);
-    session.update(SessionMessage::Field(FieldId::Figure(ExportField::Views), "1".to_owned()));
+    session.handle(Input::Field(FieldId::Figure(ExportField::Views), "1".to_owned()));
     assert_eq!(texts(&session.chosen_figure(&session.view.picture)), texts(&of_tools));
 }
 
 #[test]
 fn the_code_on_the_wall_asks_the_question_that_is_shown() {
     let mut session = asked();
-    session.update(PlaybackMessage::Seek(2));
+    session.handle(PlaybackMessage::Seek(2));
     write_question(&mut session, "May A still abort?");
     answer(&mut session, 0);
     write_question(&mut session, "Is B in doubt?");
     answer(&mut session, 0);
     let mut phone = Session::landing();
-    phone.update(RunMessage::Open(question_fragment(&session).expect("asked")));
+    phone.handle(RunMessage::Open(question_fragment(&session).expect("asked")));
     phone.view.is_voting = true;
     answer(&mut phone, 0);
-    phone.update(ActMessage::Choose(2));
+    phone.handle(ActMessage::Choose(2));
     let view = phone.question_view().expect("asked");
     assert_eq!((view.ask.as_str(), view.phase, view.vote), ("Is B in doubt?", Phase::Open, Some(1)));
     answer(&mut phone, 1);
@@ -103,10 +102,10 @@ fn a_question_goes_by_its_name_only_while_that_opens_what_is_shown() {
     let mut session = asked();
     assert_eq!(session.linkable_question(), QuestionRef::parse(FIRST));
     answer(&mut session, 0);
-    session.update(QuestionMessage::Turn);
-    session.update(QuestionMessage::Arrive);
+    session.handle(QuestionMessage::Turn);
+    session.handle(QuestionMessage::Arrive);
     let mut friend = Session::landing();
-    friend.update(RunMessage::Open(session.fragment_to_share()));
+    friend.handle(RunMessage::Open(session.fragment_to_share()));
     assert_eq!((session.linkable_question(), friend.linkable_question()), (None, None));
     let seen =
         |session: &Session| (session.run.branch, session.playback.event, session.question_view().map(|view| view.ask));
@@ -116,28 +115,28 @@ fn a_question_goes_by_its_name_only_while_that_opens_what_is_shown() {
 #[test]
 fn a_drawing_is_one_step_of_a_lecture() {
     let mut session = asked();
-    session.update(LectureMessage::AddShown);
-    session.update(DrawMessage::Show);
-    session.update(LectureMessage::AddDrawing);
-    session.update(LectureMessage::AddShown);
-    session.update(DrawMessage::New);
-    session.update(LectureMessage::Present(LectureId::Own(0)));
-    (0..3).for_each(|_| session.update(PresentMessage::On));
-    session.update(QuestionMessage::Arrive);
-    session.update(PresentMessage::On);
+    session.handle(LectureMessage::AddShown);
+    session.handle(DrawMessage::Show);
+    session.handle(LectureMessage::AddDrawing);
+    session.handle(LectureMessage::AddShown);
+    session.handle(DrawMessage::New);
+    session.handle(LectureMessage::Present(LectureId::Own(0)));
+    (0..3).for_each(|_| session.handle(PresentMessage::On));
+    session.handle(QuestionMessage::Arrive);
+    session.handle(PresentMessage::On);
     let (title, picture) = session.workspace.lectures.lecture_drawing().expect("the second step");
     assert!(title == "Vector clocks" && texts(&picture).contains("(1, 0, 0)"));
     assert!(session.workspace.drawing.run.events.is_empty(), "the desk stays as it is");
-    session.update(PresentMessage::On);
+    session.handle(PresentMessage::On);
     assert_eq!(session.workspace.lectures.lecture_progress(), Some((3, 3)));
-    (0..2).for_each(|_| session.update(PresentMessage::Back));
+    (0..2).for_each(|_| session.handle(PresentMessage::Back));
     assert_eq!(session.workspace.lectures.lecture_progress(), Some((1, 3)));
 }
 
 #[test]
 fn a_lecture_never_grows_beyond_what_can_be_read_again() {
     let mut session = asked();
-    (0..70).for_each(|_| session.update(LectureMessage::AddShown));
+    (0..70).for_each(|_| session.handle(LectureMessage::AddShown));
     let kept = Lecture::read_all(&session.workspace.lectures.own_to_json());
     assert_eq!((kept[0].steps.len(), &kept[0].steps[0].show), (60, &LectureItem::Question(FIRST.to_owned())));
 }
@@ -147,10 +146,10 @@ fn escape_takes_away_one_thing_at_a_time() {
     let mut session = asked();
     for message in [PresentMessage::Toggle, PresentMessage::Code, PresentMessage::ToggleVotes, PresentMessage::Curtain]
     {
-        session.update(message);
+        session.handle(message);
     }
     let left = [(); 4].map(|()| {
-        session.update(PanelMessage::Close);
+        session.handle(PanelMessage::Close);
         session.view.presenting.map(|room| (room.curtain, room.counts_votes, room.code))
     });
     assert_eq!(left, [Some((false, true, true)), Some((false, false, true)), Some((false, false, false)), None]);
@@ -159,19 +158,19 @@ fn escape_takes_away_one_thing_at_a_time() {
 #[test]
 fn a_room_sees_the_calm_picture_and_never_the_future() {
     let mut session = Session::landing();
-    session.update(PresentMessage::Toggle);
+    session.handle(PresentMessage::Toggle);
     assert!(session.is_watched());
-    session.update(QuestionMessage::ToggleTools);
+    session.handle(QuestionMessage::ToggleTools);
     assert_eq!(session.visible().recording().last(), session.playback.event);
 }
 
 #[test]
 fn after_an_answer_the_remote_leads_to_the_next_question() {
     let mut session = asked();
-    session.update(PresentMessage::Toggle);
+    session.handle(PresentMessage::Toggle);
     answer(&mut session, 2);
     assert!((0..20).any(|_| {
-        session.update(PresentMessage::On);
+        session.handle(PresentMessage::On);
         session.question_view().is_some_and(|view| view.phase == Phase::Open)
     }));
 }
@@ -179,7 +178,7 @@ fn after_an_answer_the_remote_leads_to_the_next_question() {
 #[test]
 fn page_up_leads_back_to_a_question_that_page_down_then_frames_and_reveals() {
     let mut session = asked();
-    session.update(PresentMessage::Toggle);
+    session.handle(PresentMessage::Toggle);
     let stop = session.playback.event;
     answer(&mut session, 2);
     assert!((0..20).any(|_| {
@@ -213,9 +212,9 @@ fn each_row_of_the_commands_table_ends_with_its_last_field() {
 #[test]
 fn a_step_after_a_violation_recalls_it() {
     let mut session = crate::support::sessions::open("token-ring-mutex", "second-token");
-    session.update(QuestionMessage::ShowTools(false));
+    session.handle(QuestionMessage::ShowTools(false));
     let mut text_at = |event| {
-        session.update(PlaybackMessage::Seek(event));
+        session.handle(PlaybackMessage::Seek(event));
         texts(&session.calm_figure(&ExportOptions::default()))
     };
     let (after, before) = (text_at(7), text_at(2));
@@ -227,8 +226,8 @@ fn a_step_after_a_violation_recalls_it() {
 #[test]
 fn after_two_violations_a_step_recalls_the_later_one() {
     let mut session = crate::support::sessions::open("maekawa", "lock-for-all");
-    session.update(QuestionMessage::ShowTools(false));
-    session.update(PlaybackMessage::Seek(11));
+    session.handle(QuestionMessage::ShowTools(false));
+    session.handle(PlaybackMessage::Seek(11));
     let text = texts(&session.calm_figure(&ExportOptions::default()));
     assert!(text.contains("violated “mutual exclusion.”"), "{text}");
 }

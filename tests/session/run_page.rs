@@ -5,7 +5,7 @@
 
 use orrery::session::outside::{self, EventRecord};
 use orrery::session::run_page::picture::arena;
-use orrery::session::{ActMessage, PlaybackMessage, RunMessage, Session, SessionMessage};
+use orrery::session::{ActMessage, Input, PlaybackMessage, RunMessage, Session};
 
 /// The run that the page opens with. It is narrated, as every run on the page is.
 pub fn landing() -> Session {
@@ -23,7 +23,7 @@ pub fn loaded(algorithm: &str, scenario: &str) -> Session {
 }
 
 /// Sends a message as a script does, without the narration. The error is the sentence that refuses it.
-pub fn call(session: &mut Session, message: impl Into<SessionMessage>) -> Result<(), String> {
+pub fn call(session: &mut Session, message: impl Into<Input>) -> Result<(), String> {
     session.view.wants_narration = false;
     let result = session.apply_or_explain(message.into());
     session.view.wants_narration = true;
@@ -43,7 +43,7 @@ pub fn act(session: &mut Session, json: &str) -> Result<(), String> {
 pub fn press(session: &mut Session, keys: &[&str]) {
     for key in keys {
         let message = arena::key(session, key.trim_start_matches("Shift+"), key.starts_with("Shift+"));
-        session.update(message.unwrap_or_else(|| panic!("{key} has no command")));
+        session.handle(message.unwrap_or_else(|| panic!("{key} has no command")));
     }
 }
 

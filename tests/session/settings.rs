@@ -13,8 +13,8 @@ use orrery::session::setup::plan::single_link_fields;
 use orrery::session::setup::plan::unmet_assumptions;
 use orrery::session::setup::script::script_acts;
 use orrery::session::{
-    ActMessage, FORM_ACTIONS, FieldControl, FieldId, FieldView, FormAction, LinkField, Panel, PanelMessage,
-    PlaybackMessage, RunMessage, SelectionMessage, Session, SessionMessage, SetupMessage, outside,
+    ActMessage, FORM_ACTIONS, FieldControl, FieldId, FieldView, FormAction, Input, LinkField, Panel, PanelMessage,
+    PlaybackMessage, RunMessage, SelectionMessage, Session, SetupMessage, outside,
 };
 use orrery::sim::Plan;
 
@@ -29,7 +29,7 @@ fn raft() -> Session {
 }
 
 fn set(session: &mut Session, field_id: FieldId, text: &str) {
-    session.update(SessionMessage::Field(field_id, text.to_owned()));
+    session.handle(Input::Field(field_id, text.to_owned()));
 }
 
 fn plan(session: &Session) -> Plan {
@@ -104,7 +104,7 @@ fn every_part_of_a_link_can_be_set_and_is_shown_as_set() {
 #[test]
 fn one_direction_of_one_link_differs_from_the_others() {
     let mut session = raft();
-    session.update(SelectionMessage::Select(Selection::Link(A, B)));
+    session.handle(SelectionMessage::Select(Selection::Link(A, B)));
     let own = |part| FieldId::Links(Some((A, B)), part);
     let sign = |session: &Session, row: usize, column: usize| link_table(session).expect("a table")[row][column].sign;
     set(&mut session, own(LinkField::Preset), "continents");
@@ -127,11 +127,11 @@ fn one_direction_of_one_link_differs_from_the_others() {
     set(&mut session, own(LinkField::Preset), "none");
     assert_eq!((sign(&session, 0, 1), sign(&session, 1, 0)), ("×", "≠"));
     // Fewer processes: what is about nobody goes.
-    session.update(SelectionMessage::Select(Selection::Link(ProcessId(4), A)));
+    session.handle(SelectionMessage::Select(Selection::Link(ProcessId(4), A)));
     set(&mut session, FieldId::Links(Some((ProcessId(4), A)), LinkField::Preset), "none");
-    session.update(RunMessage::Configure(SetupMessage::Processes(3)));
+    session.handle(RunMessage::Configure(SetupMessage::Processes(3)));
     assert_eq!((said(&session), session.selection.selection), (String::new(), Selection::Nothing));
-    session.update(RunMessage::Configure(SetupMessage::Alike));
+    session.handle(RunMessage::Configure(SetupMessage::Alike));
     assert!(plan(&session).links.is_empty());
 }
 
@@ -155,7 +155,7 @@ fn time_clocks_and_disks() {
     set(&mut session, FieldId::Offset(B), "0");
     assert!(plan(&session).clocks.is_empty(), "a perfect clock needs no setting");
     set(&mut session, FieldId::Drift(A), "-7");
-    session.update(RunMessage::Configure(SetupMessage::PerfectClocks));
+    session.handle(RunMessage::Configure(SetupMessage::PerfectClocks));
     assert!(plan(&session).clocks.is_empty());
     set(&mut session, FieldId::Stack, "2");
     set(&mut session, FieldId::Resend, "30");
@@ -230,7 +230,7 @@ fn the_link_carries_every_setting() {
         assert_eq!(said(&session), "", "{field_id:?}");
     }
     let mut opened = Session::landing();
-    opened.update(RunMessage::Open(session.fragment()));
+    opened.handle(RunMessage::Open(session.fragment()));
     assert_eq!(plan(&opened), plan(&session));
 }
 
@@ -243,39 +243,39 @@ fn drafted(session: &Session, field_id: FieldId) -> FieldControl {
 #[test]
 fn faults_happen_to_what_is_selected_and_close_the_panel() {
     let mut session = raft();
-    session.update(ActMessage::Form(FormAction::OmitSending));
+    session.handle(ActMessage::Form(FormAction::OmitSending));
     assert_eq!(said(&session), "Select a process or a link first.");
-    session.update(SelectionMessage::Select(Selection::Process(B)));
-    session.update(PanelMessage::Show(Panel::Interfere));
+    session.handle(SelectionMessage::Select(Selection::Process(B)));
+    session.handle(PanelMessage::Show(Panel::Interfere));
     set(&mut session, FieldId::Share, "300");
-    session.update(ActMessage::Form(FormAction::OmitReceiving));
+    session.handle(ActMessage::Form(FormAction::OmitReceiving));
     assert_eq!(session.view.panel, Panel::None);
     assert_eq!(session.world().host(B).map(|host| host.omission()), Some((0, 300)));
-    session.update(ActMessage::Form(FormAction::CureOmission));
+    session.handle(ActMessage::Form(FormAction::CureOmission));
     assert_eq!(session.world().host(B).map(|host| host.omission()), Some((0, 0)));
     let clock = |session: &Session| session.world().host(B).map(|host| host.clock(session.world().true_time()).0);
     let before = clock(&session);
     set(&mut session, FieldId::Jump, "2.5");
-    session.update(ActMessage::Form(FormAction::ClockForward));
+    session.handle(ActMessage::Form(FormAction::ClockForward));
     assert_eq!(clock(&session), before.map(|before| before + 2_500));
-    session.update(SelectionMessage::ToggleGroup(A));
-    session.update(ActMessage::Form(FormAction::Lie));
+    session.handle(SelectionMessage::ToggleGroup(A));
+    session.handle(ActMessage::Form(FormAction::Lie));
     assert!([A, B].iter().all(|liar| session.world().host(*liar).is_some_and(|host| host.is_byzantine())), "both lie");
     set(&mut session, FieldId::Count, "0");
-    session.update(ActMessage::Form(FormAction::CrashPoint));
+    session.handle(ActMessage::Form(FormAction::CrashPoint));
     assert!(session.world().host(B).is_some_and(|host| host.armed_crash().is_some()));
     set(&mut session, FieldId::Peer, "2");
     set(&mut session, FieldId::InTransit, "2");
-    session.update(ActMessage::Form(FormAction::CutOneWay));
+    session.handle(ActMessage::Form(FormAction::CutOneWay));
     assert!(session.world().is_cut(B, ProcessId(2)) && !session.world().is_cut(ProcessId(2), B));
-    session.update(ActMessage::Form(FormAction::CutOneWay));
+    session.handle(ActMessage::Form(FormAction::CutOneWay));
     assert!(said(&session).starts_with("You can't do that now: "), "{}", said(&session));
-    session.update(ActMessage::Form(FormAction::HealLink));
+    session.handle(ActMessage::Form(FormAction::HealLink));
     assert!(!session.world().is_cut(B, ProcessId(2)));
     for (process, side) in [(A, "1"), (B, "1"), (ProcessId(3), "2")] {
         set(&mut session, FieldId::Side(process), side);
     }
-    session.update(ActMessage::Form(FormAction::Partition));
+    session.handle(ActMessage::Form(FormAction::Partition));
     assert!(session.world().is_cut(A, ProcessId(3)) && session.world().is_cut(ProcessId(3), B));
     assert!(!session.world().is_cut(A, ProcessId(2)), "who is in no group is a bridge");
 }
@@ -283,7 +283,7 @@ fn faults_happen_to_what_is_selected_and_close_the_panel() {
 #[test]
 fn what_is_put_together_can_be_scripted_and_nothing_is_out_of_reach() {
     let mut session = raft();
-    session.update(SelectionMessage::Select(Selection::Process(B)));
+    session.handle(SelectionMessage::Select(Selection::Process(B)));
     let last = script_acts(&session).pop().expect("groups");
     assert_eq!(last.1.len(), FORM_ACTIONS.len());
     // Nonsense in any field is refused or bounded, never worse.
@@ -306,11 +306,11 @@ fn what_is_put_together_can_be_scripted_and_nothing_is_out_of_reach() {
     ]) {
         for text in ["999999999999", "-999999999999", "x"] {
             set(&mut session, field_id, text);
-            FORM_ACTIONS.iter().for_each(|(action, _)| session.update(ActMessage::Form(*action)));
+            FORM_ACTIONS.iter().for_each(|(action, _)| session.handle(ActMessage::Form(*action)));
             assert!(!fault_form_groups(&session).is_empty());
             inspector(&session);
         }
-        session.update(SelectionMessage::Select(Selection::Process(B)));
+        session.handle(SelectionMessage::Select(Selection::Process(B)));
     }
     assert!(matches!(drafted(&session, FieldId::Strategy), FieldControl::Choice { .. }));
 }
@@ -318,15 +318,15 @@ fn what_is_put_together_can_be_scripted_and_nothing_is_out_of_reach() {
 #[test]
 fn a_crash_shows_what_it_takes() {
     let mut session = open("raft", "cold-start");
-    session.update(PlaybackMessage::Newest);
-    session.update(SelectionMessage::Select(Selection::Process(A)));
-    session.update(ActMessage::Quick(orrery::session::QuickAction::Kill));
+    session.handle(PlaybackMessage::Newest);
+    session.handle(SelectionMessage::Select(Selection::Process(A)));
+    session.handle(ActMessage::Quick(orrery::session::QuickAction::Kill));
     let view = inspector(&session);
     let (lost, left): (Vec<_>, Vec<_>) = view.variables.iter().partition(|variable| variable.lost);
     assert!(lost.iter().any(|variable| variable.name == "commitIndex"), "{lost:?}");
     assert!(lost.iter().all(|variable| variable.was.is_some() && !variable.durable));
     assert!(left.iter().any(|variable| variable.name == "currentTerm" && variable.durable));
-    session.update(PlaybackMessage::Step(1));
+    session.handle(PlaybackMessage::Step(1));
     assert!(inspector(&session).variables.iter().all(|variable| !variable.lost), "only at the crash itself");
 }
 
@@ -360,7 +360,7 @@ fn every_key_of_the_table_does_what_the_table_says() {
         for key in command.keys {
             let (key, shift) = key.strip_prefix("Shift+").map_or((*key, false), |key| (key, true));
             let message = orrery::session::message_for_key(key, shift);
-            assert_eq!(message.as_ref(), Some(&command.message), "{key}");
+            assert_eq!(message.as_ref(), Some(&command.input), "{key}");
         }
     }
 }
@@ -371,7 +371,7 @@ fn the_same_seed_gives_the_same_run() {
     let own_seed = plan(&session).seed;
     let first = session.recording().head().digest();
     let mut digest_with = |seed| {
-        session.update(RunMessage::Configure(SetupMessage::Seed(seed)));
+        session.handle(RunMessage::Configure(SetupMessage::Seed(seed)));
         session.recording().head().digest()
     };
     let other = digest_with(77);
@@ -396,7 +396,7 @@ fn a_crashed_process_gets_a_new_disk_by_key() {
 #[test]
 fn the_script_offers_a_fault_with_the_numbers_of_the_form() {
     let mut session = raft();
-    session.update(SelectionMessage::Select(Selection::Process(A)));
+    session.handle(SelectionMessage::Select(Selection::Process(A)));
     set(&mut session, FieldId::Share, "300");
     let (_, offered) = script_acts(&session).pop().expect("the last group has the form's faults");
     assert!(offered.iter().any(|(label, _)| label.contains("A fails to send 30% of its messages")), "{offered:?}");

@@ -11,12 +11,12 @@ pub fn add_question_checks(walk: &mut Walk<RecordedQuestion>) {
 }
 
 fn view(session: &mut Session) -> QuestionView {
-    session.update(QuestionMessage::Arrive);
+    session.handle(QuestionMessage::Arrive);
     session.visible().question_view().expect("a question is asked")
 }
 
 fn answer(session: &mut Session, place: usize) -> QuestionView {
-    session.update(QuestionMessage::Answer(GivenAnswer::Choice(place as u16)));
+    session.handle(QuestionMessage::Answer(GivenAnswer::Choice(place as u16)));
     view(session)
 }
 
@@ -40,7 +40,7 @@ fn turn(session: &mut Session, question: &Question, name: &str) {
     let Some(turn) = &question.turn else { return };
     let before = outside::summary(session).digest;
     let process_count = session.recording().plan().processes;
-    session.update(QuestionMessage::Turn);
+    session.handle(QuestionMessage::Turn);
     let turned = view(session);
     if turned.phase == Phase::Open {
         // The change leads to the question that follows.
@@ -64,7 +64,7 @@ fn turn(session: &mut Session, question: &Question, name: &str) {
     let has_other_processes = session.recording().plan().processes != process_count;
     assert!(!has_other_processes || turned.answers.is_empty(), "{name}: the answers are about other processes");
     assert_ne!(outside::summary(session).digest, before, "{name}: the change has changed nothing");
-    session.update(QuestionMessage::Again);
+    session.handle(QuestionMessage::Again);
     let notice = session.feedback.notice.clone();
     if view(session).phase == Phase::Open {
         assert!(
@@ -81,7 +81,7 @@ fn each_question_is_marked_by_its_run_tells_the_consequence_and_can_be_turned(as
     let question = &asked.question;
     let name = &question.ask;
     let mut session = Session::landing();
-    session.update(QuestionMessage::Open(asked.reference.clone()));
+    session.handle(QuestionMessage::Open(asked.reference.clone()));
     let open = view(&mut session);
     assert_eq!((open.phase, &open.ask), (Phase::Open, &question.ask));
     assert_eq!(open.answers.len(), question.answers.len());
@@ -90,7 +90,7 @@ fn each_question_is_marked_by_its_run_tells_the_consequence_and_can_be_turned(as
     // The other way round: right after wrong, or wrong after right.
     let other = first.answers.iter().position(|answer| answer.happened != first.answers[0].happened);
     let other = other.unwrap_or_else(|| panic!("every answer is right"));
-    session.update(QuestionMessage::Again);
+    session.handle(QuestionMessage::Again);
     assert_eq!(view(&mut session).phase, Phase::Open);
     let second = answer(&mut session, other);
     check(&second, other, question, name);
@@ -103,10 +103,10 @@ fn each_question_is_marked_by_its_run_tells_the_consequence_and_can_be_turned(as
 fn the_fourth_general_is_loyal_and_c_is_still_the_traitor() {
     let mut session = Session::landing();
     let place = QuestionRef::parse("byzantine-generals/three-generals-lieutenant/1").expect("a path");
-    session.update(QuestionMessage::Open(place));
+    session.handle(QuestionMessage::Open(place));
     answer(&mut session, 2);
     let script = session.recording().plan().script.clone();
-    session.update(QuestionMessage::Turn);
+    session.handle(QuestionMessage::Turn);
     assert_eq!((session.recording().plan().processes, &session.recording().plan().script), (4, &script));
     assert!(view(&mut session).answers.is_empty());
     assert!(session.playback.event >= 20, "the run plays until B has attacked");

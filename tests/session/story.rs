@@ -20,10 +20,10 @@ const PATIENCE: usize = 40;
 #[test]
 fn escape_closes_the_code_before_it_ends_the_presentation() {
     let mut session = Session::landing();
-    session.update(PresentMessage::Toggle);
+    session.handle(PresentMessage::Toggle);
     press(&mut session, "y");
     let codes = [(); 2].map(|()| {
-        session.update(PanelMessage::Close);
+        session.handle(PanelMessage::Close);
         session.view.presenting.map(|presenting| presenting.code)
     });
     assert_eq!(codes, [Some(false), None]);
@@ -50,10 +50,10 @@ fn to_the_end(session: &mut Session) -> usize {
 fn every_story_has_an_end_that_a_talk_gets_to(run: &RecordedScenario) {
     let (algorithm, scenario) = (run.entry.card.id.to_owned(), run.shipped.id.to_owned());
     let mut session = Session::landing();
-    session.update(RunMessage::Load { algorithm, scenario: Some(scenario) });
-    session.update(PresentMessage::Toggle);
-    session.update(QuestionMessage::ShowTools(true));
-    session.update(PlaybackMessage::Start);
+    session.handle(RunMessage::Load { algorithm, scenario: Some(scenario) });
+    session.handle(PresentMessage::Toggle);
+    session.handle(QuestionMessage::ShowTools(true));
+    session.handle(PlaybackMessage::Start);
     let presses = to_the_end(&mut session);
     let end = session.playback.event;
     assert_eq!(story(&session).last(), Some(&end));
@@ -67,19 +67,19 @@ fn at_a_question_the_first_press_frames_the_answers_and_the_second_reveals_the_r
             let place =
                 QuestionRef { algorithm: Some(algorithm.to_owned()), scenario: question.scenario.clone(), index: 0 };
             let mut session = Session::landing();
-            session.update(QuestionMessage::Open(place.clone()));
-            session.update(PresentMessage::Toggle);
+            session.handle(QuestionMessage::Open(place.clone()));
+            session.handle(PresentMessage::Toggle);
             assert!(session.view.wants_narration, "the question is what is shown");
             let (stop, ask) = (session.playback.event, session.question_view().expect("asked").ask);
             press(&mut session, "PageDown");
             assert_eq!(seen(&session), (stop, Some(Phase::Open), true), "{ask}");
             press(&mut session, "PageDown");
-            session.update(QuestionMessage::Arrive);
+            session.handle(QuestionMessage::Arrive);
             let revealed = session.question_view().expect("still asked");
             assert_eq!((&revealed.ask, revealed.is_right), (&ask, None));
             assert!(revealed.answers.iter().any(|answer| answer.happened), "{ask}");
-            session.update(QuestionMessage::Open(place));
-            session.update(QuestionMessage::Answer(GivenAnswer::Choice(0)));
+            session.handle(QuestionMessage::Open(place));
+            session.handle(QuestionMessage::Answer(GivenAnswer::Choice(0)));
             press(&mut session, "PageDown");
             assert_eq!(session.question_view().map(|view| view.phase), Some(Phase::Told), "{ask}");
             // Back leads to the question, not past it.
@@ -91,7 +91,7 @@ fn at_a_question_the_first_press_frames_the_answers_and_the_second_reveals_the_r
             assert!(session.playback.event < stop || stop == 0);
             press(&mut session, "PageDown");
             assert!(session.playback.event <= stop, "{ask}");
-            session.update(PresentMessage::Toggle);
+            session.handle(PresentMessage::Toggle);
             assert!(!session.view.wants_narration, "the desk is as it was");
         }
     }
@@ -100,9 +100,9 @@ fn at_a_question_the_first_press_frames_the_answers_and_the_second_reveals_the_r
 #[test]
 fn nothing_moves_behind_the_curtain() {
     let mut session = Session::landing();
-    session.update(QuestionMessage::Open(QuestionRef { algorithm: None, scenario: "two-crowns".to_owned(), index: 0 }));
-    session.update(PresentMessage::Toggle);
-    session.update(QuestionMessage::Answer(GivenAnswer::Choice(0)));
+    session.handle(QuestionMessage::Open(QuestionRef { algorithm: None, scenario: "two-crowns".to_owned(), index: 0 }));
+    session.handle(PresentMessage::Toggle);
+    session.handle(QuestionMessage::Answer(GivenAnswer::Choice(0)));
     assert!(session.playback.playing);
     press(&mut session, "b");
     let before = seen(&session);
@@ -110,11 +110,11 @@ fn nothing_moves_behind_the_curtain() {
     for key in ["PageDown", "PageUp", "y"] {
         press(&mut session, key);
     }
-    session.update(PlaybackMessage::Step(1));
-    session.update(PlaybackMessage::Tick(3));
-    session.update(PlaybackMessage::Newest);
-    session.update(ActMessage::Primary);
-    session.update(QuestionMessage::Next);
+    session.handle(PlaybackMessage::Step(1));
+    session.handle(PlaybackMessage::Tick(3));
+    session.handle(PlaybackMessage::Newest);
+    session.handle(ActMessage::Primary);
+    session.handle(QuestionMessage::Next);
     assert_eq!(seen(&session), before);
     press(&mut session, "b");
     assert!(session.playback.playing, "what was on its way goes on");

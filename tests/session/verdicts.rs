@@ -11,7 +11,7 @@ use orrery::scene::words::telling::narrate;
 use orrery::session::run_page::footer::stops::story_milestones;
 use orrery::session::run_page::menus::selection::selection_menu;
 use orrery::session::{
-    ActMessage, MenuChoice, PlaybackMessage, QuestionMessage, RunMessage, SelectionMessage, Session, SessionMessage,
+    ActMessage, Input, MenuChoice, PlaybackMessage, QuestionMessage, RunMessage, SelectionMessage, Session,
     SetupMessage,
 };
 use orrery::sim::{Action, DeliveryStatus, LivenessProgress, ProcessStatus, Step, World};
@@ -111,8 +111,8 @@ fn is_true_of_success(line: &str, world: &World) -> bool {
 
 fn watch(algorithm: &str, scenario: &str) -> Session {
     let mut session = open(algorithm, scenario);
-    session.update(QuestionMessage::ShowTools(false));
-    session.update(PlaybackMessage::Start);
+    session.handle(QuestionMessage::ShowTools(false));
+    session.handle(PlaybackMessage::Start);
     session
 }
 
@@ -121,22 +121,22 @@ fn headline(session: &Session) -> String {
 }
 
 fn choices_for(session: &mut Session, selection: Selection) -> Vec<MenuChoice> {
-    session.update(SelectionMessage::Select(selection));
+    session.handle(SelectionMessage::Select(selection));
     selection_menu(session).into_iter().flat_map(|menu| menu.groups).flatten().collect()
 }
 
 /// One of the moves that are possible at this step. Each `sort` picks from other ones.
-fn pick_move(session: &mut Session, sort: usize, dice: &mut Dice) -> Option<SessionMessage> {
+fn pick_move(session: &mut Session, sort: usize, dice: &mut Dice) -> Option<Input> {
     let process = ProcessId(dice.below(usize::from(session.recording().plan().processes)) as u16);
     let newest_message = session.world().serials().saturating_sub(1 + dice.below(2) as u32);
-    let act = |action: Action| SessionMessage::from(ActMessage::Action(action));
+    let act = |action: Action| Input::from(ActMessage::Action(action));
     let mut choices = match sort {
         0 => choices_for(session, Selection::Process(process)),
         1 => choices_for(session, Selection::Message(newest_message)),
         2 => return Some(act(Action::Fault(Fault::Isolate { group: vec![process] }))),
         3 => return Some(act(Action::Fault(Fault::Crash { process }))),
         4 => {
-            session.update(act(Action::Fault(Fault::Crash { process })));
+            session.handle(act(Action::Fault(Fault::Crash { process })));
             return Some(act(Action::Fault(Fault::NewDisk { process })));
         }
         _ => {
@@ -144,20 +144,20 @@ fn pick_move(session: &mut Session, sort: usize, dice: &mut Dice) -> Option<Sess
             return dice.pick(&requests).map(|request| act(request.action.clone()));
         }
     };
-    choices.retain(|choice| choice.refusal.is_none() && matches!(choice.message, SessionMessage::Act(_)));
+    choices.retain(|choice| choice.refusal.is_none() && matches!(choice.message, Input::Act(_)));
     dice.pick(&choices).map(|choice| choice.message.clone())
 }
 
-fn change_and_play(session: &mut Session, change: impl Into<SessionMessage>) {
-    session.update(change);
-    session.update(PlaybackMessage::TogglePlay);
+fn change_and_play(session: &mut Session, change: impl Into<Input>) {
+    session.handle(change);
+    session.handle(PlaybackMessage::TogglePlay);
     while session.playback.playing {
-        session.update(PlaybackMessage::Tick(50));
+        session.handle(PlaybackMessage::Tick(50));
     }
 }
 
 fn fault(session: &mut Session, fault: Fault) {
-    session.update(ActMessage::Action(Action::Fault(fault)));
+    session.handle(ActMessage::Action(Action::Fault(fault)));
 }
 
 /// The headline and the second line at the end of a changed run.
@@ -169,9 +169,9 @@ fn outcome(session: &Session) -> (String, String) {
 }
 
 /// Makes a move and plays to its outcome. Returns the kinds of the headlines on the way, and what is wrong with them.
-fn check_move(session: &mut Session, change: SessionMessage) -> (Vec<&'static str>, Vec<String>) {
+fn check_move(session: &mut Session, change: Input) -> (Vec<&'static str>, Vec<String>) {
     let (mut kinds, mut mistakes, before) = (Vec::new(), Vec::new(), session.recording().decisions().to_vec());
-    session.update(change);
+    session.handle(change);
     let (moved, recording) = (session.playback.event, session.recording());
     if recording.decisions() == before || recording.decisions().last().is_none_or(|last| last.after + 1 != moved) {
         return (kinds, mistakes);
@@ -180,7 +180,7 @@ fn check_move(session: &mut Session, change: SessionMessage) -> (Vec<&'static st
     let mut outline = Outline::of(session.recording(), &ColumnChoice::default(), moved);
     outline.cover(session.recording(), end.min(moved + 100), 0);
     for event in (moved..end).filter(|event| outline.news(*event).is_some()).take(4).chain([end]) {
-        session.update(PlaybackMessage::Seek(event));
+        session.handle(PlaybackMessage::Seek(event));
         let (view, recording) = (session.watch_view().expect("the run is watched"), session.recording());
         if view.context_line.starts_with("Counterexample") || session.run.branch == 0 && moved == 1 {
             continue;
@@ -212,7 +212,7 @@ fn every_headline_after_a_move_is_true_and_about_that_move() {
         for sort in 0..if plays_all() { 12 } else { 6 } {
             let mut session = watch(entry.card.id, scenario.id);
             let end = *story_milestones(&session).last().expect("every run has key events");
-            session.update(PlaybackMessage::Seek(1 + dice.below(end as usize) as u32));
+            session.handle(PlaybackMessage::Seek(1 + dice.below(end as usize) as u32));
             // Half of the moves are followed by a request, which may run into the fault.
             for sort in [sort % 6, 5].into_iter().take(1 + dice.below(2)) {
                 let Some(change) = pick_move(&mut session, sort, &mut dice) else { continue };
@@ -233,7 +233,7 @@ fn a_write_to_a_stale_leader_is_followed_until_it_is_overwritten() {
     let [a, b] = [0, 1].map(ProcessId);
     let write = |process, argument| ActMessage::Action(Action::Request { process, offer: 0, argument });
     let mut session = watch("raft", "cold-start");
-    session.update(PlaybackMessage::Seek(59));
+    session.handle(PlaybackMessage::Seek(59));
     change_and_play(&mut session, ActMessage::Action(Action::Fault(Fault::Isolate { group: vec![a, b] })));
     assert!(headline(&session).ends_with(" is now a leader too, and B hasn’t stepped down."), "{}", headline(&session));
     let mut others = (2..5).map(ProcessId);
@@ -251,7 +251,7 @@ fn a_write_to_a_stale_leader_is_followed_until_it_is_overwritten() {
 #[test]
 fn a_lost_disk_is_told_with_what_was_on_it() {
     let (mut session, process) = (watch("raft", "cold-start"), ProcessId(3));
-    session.update(PlaybackMessage::Seek(story("raft", "cold-start").expect("it has a story").ends_at));
+    session.handle(PlaybackMessage::Seek(story("raft", "cold-start").expect("it has a story").ends_at));
     fault(&mut session, Fault::Crash { process });
     change_and_play(&mut session, ActMessage::Action(Action::Fault(Fault::NewDisk { process })));
     let (headline, second_line) = outcome(&session);
@@ -263,7 +263,7 @@ fn a_lost_disk_is_told_with_what_was_on_it() {
 fn a_client_that_reads_something_else_is_named() {
     let scenario = (orrery::catalog::find("sequential-consistency").expect("it ships").scenarios)()[0].id;
     let mut session = watch("sequential-consistency", scenario);
-    session.update(PlaybackMessage::Step(2));
+    session.handle(PlaybackMessage::Step(2));
     let sent = session.recording().sent_between(2, 2).filter_map(|serial| session.recording().message(serial));
     let message = sent.last().expect("the sequencer broadcasts the write").id;
     change_and_play(&mut session, ActMessage::Action(Action::Fault(Fault::Drop { message })));
@@ -275,7 +275,7 @@ fn a_client_that_reads_something_else_is_named() {
 #[test]
 fn nothing_about_the_changed_run_follows_the_sentence_about_the_original() {
     let mut session = watch("paxos", "two-proposers");
-    session.update(PlaybackMessage::Seek(7));
+    session.handle(PlaybackMessage::Seek(7));
     let sent = session.recording().sent_between(7, 7).filter_map(|serial| session.recording().message(serial));
     let message = sent.last().expect("A promises").id;
     change_and_play(&mut session, ActMessage::Action(Action::Fault(Fault::Drop { message })));
@@ -290,7 +290,7 @@ fn a_second_proposer_is_played_until_it_has_decided() {
     let scenarios = (orrery::catalog::find("paxos").expect("it ships").scenarios)();
     let scenario = scenarios.iter().find(|scenario| scenario.title.starts_with("One proposer")).expect("it ships");
     let mut session = watch("paxos", scenario.id);
-    session.update(PlaybackMessage::Step(5));
+    session.handle(PlaybackMessage::Step(5));
     let choices = choices_for(&mut session, Selection::Process(ProcessId(4)));
     let propose = choices.into_iter().find(|choice| choice.name.starts_with("Propose")).expect("E can propose");
     change_and_play(&mut session, propose.message);
@@ -303,7 +303,7 @@ fn a_second_proposer_is_played_until_it_has_decided() {
 #[test]
 fn a_run_that_keeps_trying_is_not_said_to_fail_forever() {
     let mut session = watch("raft", "cold-start");
-    session.update(PlaybackMessage::Seek(1));
+    session.handle(PlaybackMessage::Seek(1));
     for process in [0, 2].map(ProcessId) {
         fault(&mut session, Fault::Crash { process });
     }
@@ -319,8 +319,8 @@ fn the_ending_of_a_scenario_is_not_told_about_a_run_with_other_settings() {
     let mut session = watch("raft", "cold-start");
     let seed = session.recording().plan().seed;
     for (seed, is_told) in [(seed + 1, false), (seed, true)] {
-        session.update(RunMessage::Configure(SetupMessage::Seed(seed)));
-        session.update(PlaybackMessage::Seek(story.ends_at));
+        session.handle(RunMessage::Configure(SetupMessage::Seed(seed)));
+        session.handle(PlaybackMessage::Seek(story.ends_at));
         assert_eq!(headline(&session) == story.ending, is_told, "seed {seed}");
     }
 }

@@ -37,19 +37,19 @@ const PATIENCE: f32 = 6.0;
 
 fn opened(algorithm: &str, scenario: &str) -> Session {
     let mut session = Session::landing();
-    session.update(QuestionMessage::ShowTools(false));
-    session.update(RunMessage::Load { algorithm: algorithm.to_owned(), scenario: Some(scenario.to_owned()) });
-    session.update(PlaybackMessage::Start);
+    session.handle(QuestionMessage::ShowTools(false));
+    session.handle(RunMessage::Load { algorithm: algorithm.to_owned(), scenario: Some(scenario.to_owned()) });
+    session.handle(PlaybackMessage::Start);
     session
 }
 
 /// Plays until the run stops by itself. Returns the seconds that it took.
 fn play(session: &mut Session) -> f32 {
-    session.update(PlaybackMessage::TogglePlay);
+    session.handle(PlaybackMessage::TogglePlay);
     let mut seconds = 0.0;
     while session.playback.playing {
         seconds += 1.0 / session.pace();
-        session.update(PlaybackMessage::Tick(1));
+        session.handle(PlaybackMessage::Tick(1));
         assert!(seconds < 1_000.0, "it never stops");
     }
     seconds
@@ -112,13 +112,13 @@ fn playing_goes_from_mark_to_mark_up_to_the_end_of_the_story() {
 #[test]
 fn what_is_touched_can_be_broken_and_the_run_goes_on_from_there() {
     let mut session = opened("raft", "cold-start");
-    session.update(PlaybackMessage::Seek(7));
-    session.update(SelectionMessage::Select(Selection::Process(ProcessId(1))));
+    session.handle(PlaybackMessage::Seek(7));
+    session.handle(SelectionMessage::Select(Selection::Process(ProcessId(1))));
     let touched = selection_menu(&session).expect("a process has choices");
     let choices: Vec<_> = touched.groups.iter().flatten().collect();
     assert!(choices[0].name.starts_with("Write"), "a client comes first: {choices:?}");
     let crash = choices.iter().find(|choice| choice.name == "Crash B").expect("it can crash");
-    session.update(crash.message.clone());
+    session.handle(crash.message.clone());
     assert_eq!(session.watch_view().expect("it is watched").sentence, "You crash B.");
     play(&mut session);
     assert!(session.playback.event > 8 && session.watch_view().expect("it is watched").can_undo);
@@ -129,20 +129,20 @@ fn what_is_touched_can_be_broken_and_the_run_goes_on_from_there() {
         view.original.map(|original| (original.branch, original.label)),
         Some((0, "Show the original run".to_owned()))
     );
-    session.update(BranchMessage::Undo);
+    session.handle(BranchMessage::Undo);
     assert_eq!((session.run.branch, session.playback.event), (0, 7));
 }
 
 #[test]
 fn a_duplicate_is_followed_to_its_arrival() {
     let mut session = opened("raft", "cold-start");
-    session.update(PlaybackMessage::Seek(7));
+    session.handle(PlaybackMessage::Seek(7));
     let heartbeat = session.recording().row(7).expect("it is recorded").first_sent;
-    session.update(SelectionMessage::Select(Selection::Message(heartbeat)));
+    session.handle(SelectionMessage::Select(Selection::Message(heartbeat)));
     let touched = selection_menu(&session).expect("it is on its way");
     let choices = || touched.groups.iter().flatten();
     let twice = choices().find(|choice| choice.name == "Duplicate").expect("it can be duplicated");
-    session.update(twice.message.clone());
+    session.handle(twice.message.clone());
     play(&mut session);
     assert_eq!(
         session.watch_view().expect("it is watched").sentence,
@@ -153,8 +153,8 @@ fn a_duplicate_is_followed_to_its_arrival() {
 #[test]
 fn the_space_between_two_processes_splits_the_network() {
     let mut session = opened("raft", "cold-start");
-    session.update(PlaybackMessage::Seek(7));
-    session.update(SelectionMessage::Select(Selection::Link(ProcessId(1), ProcessId(2))));
+    session.handle(PlaybackMessage::Seek(7));
+    session.handle(SelectionMessage::Select(Selection::Link(ProcessId(1), ProcessId(2))));
     let touched = selection_menu(&session).expect("a link has choices");
     let split = &touched.groups[0][0];
     assert_eq!(
@@ -166,22 +166,22 @@ fn the_space_between_two_processes_splits_the_network() {
 #[test]
 fn a_message_on_its_way_can_be_lost() {
     let mut session = opened("raft", "cold-start");
-    session.update(PlaybackMessage::Seek(1));
+    session.handle(PlaybackMessage::Seek(1));
     let serial = session.recording().row(1).expect("it is recorded").first_sent;
-    session.update(SelectionMessage::Select(Selection::Message(serial)));
+    session.handle(SelectionMessage::Select(Selection::Message(serial)));
     let touched = selection_menu(&session).expect("it is on its way");
     let names: Vec<&str> = touched.groups[0].iter().map(|choice| choice.name.as_str()).collect();
     assert_eq!(names, ["Deliver now", "Delay", "Drop", "Hold", "Duplicate"]);
     // Once it has arrived nothing can be done to it.
-    session.update(PlaybackMessage::Seek(20));
+    session.handle(PlaybackMessage::Seek(20));
     assert_eq!(selection_menu(&session), None);
 }
 
 #[test]
 fn a_crash_during_a_run_is_told_as_what_it_does() {
     let mut session = opened("two-generals", "last-messenger");
-    session.update(PlaybackMessage::Seek(2));
-    session.update(ActMessage::Action(Action::Fault(Fault::Pause { process: ProcessId(0) })));
+    session.handle(PlaybackMessage::Seek(2));
+    session.handle(ActMessage::Action(Action::Fault(Fault::Pause { process: ProcessId(0) })));
     let sentence = session.watch_view().expect("it is watched").sentence;
     assert_eq!(sentence, "You pause A.");
 }
@@ -189,13 +189,13 @@ fn a_crash_during_a_run_is_told_as_what_it_does() {
 #[test]
 fn a_remote_leads_from_mark_to_mark_and_on_to_the_next_run() {
     let mut session = opened("raft", "cold-start");
-    session.update(PresentMessage::Toggle);
+    session.handle(PresentMessage::Toggle);
     let marks = story_milestones(&session);
     for mark in &marks[1..] {
-        session.update(PresentMessage::On);
+        session.handle(PresentMessage::On);
         assert_eq!(session.playback.event, *mark);
     }
-    session.update(PresentMessage::On);
+    session.handle(PresentMessage::On);
     assert_ne!(session.run.shipped.as_ref().map(|shipped| shipped.id), Some("cold-start"));
 }
 
@@ -204,8 +204,8 @@ fn after_three_runs_it_is_said_what_they_were_about() {
     let mut session = opened("raft", "cold-start");
     for run in ["cold-start", "split-vote", "deposed-leader"] {
         let next = QuestionRef { algorithm: Some("raft".to_owned()), scenario: run.to_owned(), index: 0 };
-        session.update(QuestionMessage::Open(next));
-        session.update(QuestionMessage::Leave);
+        session.handle(QuestionMessage::Open(next));
+        session.handle(QuestionMessage::Leave);
         while session.playback.event < *story_milestones(&session).last().expect("every run has marks") {
             play(&mut session);
         }
@@ -213,29 +213,29 @@ fn after_three_runs_it_is_said_what_they_were_about() {
     let ways = session.watch_view().expect("it is watched").suggestions;
     let sum_up = ways.last().expect("the run is over").choice.clone();
     assert_eq!(sum_up.name, "Show summary");
-    session.update(sum_up.message);
+    session.handle(sum_up.message);
     let summary = session.watch_view().and_then(|view| view.summary).expect("it was asked for");
     assert_eq!((summary.name.as_str(), summary.outcomes.len()), ("Raft", 3));
     assert_eq!(summary.laboratory, Some(orrery::lab::LabKind::Flp));
     // Whoever goes on has read it.
-    session.update(PlaybackMessage::Step(-1));
+    session.handle(PlaybackMessage::Step(-1));
     assert_eq!(session.watch_view().and_then(|view| view.summary), None);
 }
 
 #[test]
 fn arrow_keys_reach_the_messages_on_their_way() {
     let mut session = opened("raft", "cold-start");
-    session.update(PlaybackMessage::Seek(1));
-    (0..6).for_each(|_| session.update(SelectionMessage::Next(1)));
+    session.handle(PlaybackMessage::Seek(1));
+    (0..6).for_each(|_| session.handle(SelectionMessage::Next(1)));
     assert_eq!(selection_menu(&session).expect("a message follows the five servers").groups[0][0].name, "Deliver now");
 }
 
 #[test]
 fn a_request_takes_the_value_that_is_typed() {
     let mut session = opened("raft", "cold-start");
-    session.update(PlaybackMessage::Seek(17));
-    session.update(SelectionMessage::Select(Selection::Process(ProcessId(1))));
-    session.update(SelectionMessage::RequestValue(0, 42));
+    session.handle(PlaybackMessage::Seek(17));
+    session.handle(SelectionMessage::Select(Selection::Process(ProcessId(1))));
+    session.handle(SelectionMessage::RequestValue(0, 42));
     assert_eq!(selection_menu(&session).expect("B is touched").groups[0][0].name, "Write x=42");
 }
 
@@ -251,13 +251,13 @@ fn what_a_crash_would_lose_is_crossed_out_before_and_the_crash_stays_in_view_aft
     };
     let is_cross = |item: &&DrawItem| matches!(item, DrawItem::Glyph(glyph) if glyph.kind == GlyphKind::Lost);
     let mut session = opened("raft", "cold-start");
-    session.update(PlaybackMessage::Seek(7));
-    session.update(SelectionMessage::Select(Selection::Process(ProcessId(1))));
+    session.handle(PlaybackMessage::Seek(7));
+    session.handle(SelectionMessage::Select(Selection::Process(ProcessId(1))));
     assert_eq!(picture(&session).items.iter().filter(is_cross).count(), 0);
     let crash = selection_menu(&session).expect("B is touched").groups[1][0].clone();
-    session.update(crash.preview_message());
+    session.handle(crash.preview_message());
     assert_eq!(picture(&session).items.iter().filter(is_cross).count(), 2);
-    session.update(crash.message);
+    session.handle(crash.message);
     play(&mut session);
     assert!(session.playback.event > 25 && picture(&session).label(HitTarget::Event(8)).is_some());
 }
@@ -265,9 +265,9 @@ fn what_a_crash_would_lose_is_crossed_out_before_and_the_crash_stays_in_view_aft
 #[test]
 fn a_leader_that_the_others_have_yet_to_hear_of_is_no_failed_election() {
     let mut session = opened("raft", "cold-start");
-    session.update(PlaybackMessage::Seek(1));
+    session.handle(PlaybackMessage::Seek(1));
     let message = session.recording().message(2).expect("B asks D").id;
-    session.update(ActMessage::Action(Action::Fault(Fault::Drop { message })));
+    session.handle(ActMessage::Action(Action::Fault(Fault::Drop { message })));
     play(&mut session);
     assert_eq!(session.watch_view().expect("it is watched").sentence, "B is now the leader.");
 }
@@ -285,9 +285,9 @@ fn a_new_disk_is_told_as_one_and_every_run_goes_on_after_it() {
         }
     }
     let mut session = opened("raft", "cold-start");
-    session.update(PlaybackMessage::Seek(12));
+    session.handle(PlaybackMessage::Seek(12));
     for fault in [Fault::Crash { process: ProcessId(1) }, Fault::NewDisk { process: ProcessId(1) }] {
-        session.update(ActMessage::Action(Action::Fault(fault)));
+        session.handle(ActMessage::Action(Action::Fault(fault)));
     }
     assert_eq!(step_sentence(&session), "B restarts with a new, empty disk.");
 }
@@ -310,7 +310,7 @@ fn each_kind_of_step_is_told_in_the_same_words_from_its_link() {
         let mut session = loaded(algorithm, scenario);
         seek(&mut session, event);
         let mut friend = landing();
-        friend.update(RunMessage::Open(session.fragment()));
+        friend.handle(RunMessage::Open(session.fragment()));
         assert!(told(&session).is_some());
         assert_eq!(told(&friend), told(&session), "{algorithm} {scenario} {event}");
     }
@@ -321,7 +321,7 @@ fn the_question_in_the_manual_is_answered_asked_again_and_turned() {
     let manual = std::fs::read_to_string(project::top().join("docs/teaching-formats.md")).expect("the manual");
     let file = manual.split("```").find_map(|block| block.strip_prefix("json")).expect("an example");
     let mut session = landing();
-    session.update(RunMessage::Open(file.trim().to_owned()));
+    session.handle(RunMessage::Open(file.trim().to_owned()));
     let question_after = |session: &mut Session, keys: &[&str]| {
         press(session, keys);
         sessions::play(session);
@@ -332,7 +332,7 @@ fn the_question_in_the_manual_is_answered_asked_again_and_turned() {
     assert_eq!(question_after(&mut session, &["'"]).consequence, None);
 
     assert_eq!(question_after(&mut session, &["1"]).turn.as_deref(), Some("Recover A"));
-    session.update(QuestionMessage::Turn);
+    session.handle(QuestionMessage::Turn);
     let turned = question_after(&mut session, &[]);
     assert_eq!(turned.consequence.as_deref(), Some("A finds no decision in its log, and aborts."));
 }

@@ -23,15 +23,15 @@ fn text(session: &Session) -> String {
 /// Ricart and Agrawala's algorithm, as a program of the person's own.
 fn exclusion() -> Session {
     let mut session = Session::landing();
-    session.update(WriteMessage::OpenExample(EXCLUSION));
-    session.update(WriteMessage::CloseList);
+    session.handle(WriteMessage::OpenExample(EXCLUSION));
+    session.handle(WriteMessage::CloseList);
     session
 }
 
 fn change(session: &mut Session, from: &str, to: &str) {
     let changed = text(session).replacen(from, to, 1);
     assert_ne!(changed, text(session), "{from}");
-    session.update(WriteMessage::SetText(changed));
+    session.handle(WriteMessage::SetText(changed));
 }
 
 #[test]
@@ -39,7 +39,7 @@ fn steps_that_miss_a_liveness_property_are_not_called_all_right() {
     let mut session = exclusion();
     let program = "state:\n    done = False\non start:\n    send GO to others\non GO:\n    pass\n\
                    eventually \"it ends\": A.done\n";
-    session.update(WriteMessage::SetText(program.to_owned()));
+    session.handle(WriteMessage::SetText(program.to_owned()));
     search(&mut session);
     let heading = view(&session).heading.unwrap();
     assert!(heading.context_line.starts_with(": bug found after searching "), "{heading:?}");
@@ -50,16 +50,16 @@ fn steps_that_miss_a_liveness_property_are_not_called_all_right() {
 #[test]
 fn a_step_is_announced_without_a_role_if_the_process_has_none() {
     let mut session = exclusion();
-    session.update(WriteMessage::SetText("language 2\non start when me == A: send GO to B\non GO: pass\n".to_owned()));
-    session.update(PlaybackMessage::Seek(0));
-    session.update(PlaybackMessage::Seek(1));
+    session.handle(WriteMessage::SetText("language 2\non start when me == A: send GO to B\non GO: pass\n".to_owned()));
+    session.handle(PlaybackMessage::Seek(0));
+    session.handle(PlaybackMessage::Seek(1));
     assert_eq!(session.feedback.spoken, "Step 1. B receives GO from A.");
 }
 
 #[test]
 fn a_found_bug_says_what_a_crash_left_on_disk() {
     let mut session = exclusion();
-    session.update(WriteMessage::SetText(include_str!("../data/plain-check/vote-in-two-writes.orr").to_owned()));
+    session.handle(WriteMessage::SetText(include_str!("../data/plain-check/vote-in-two-writes.orr").to_owned()));
     search(&mut session);
     let sentence = view(&session).heading.and_then(|heading| heading.sentence).unwrap_or_default();
     assert!(sentence.contains("vote_term = 2 to disk, but not vote_for = "), "{sentence}");
@@ -68,7 +68,7 @@ fn a_found_bug_says_what_a_crash_left_on_disk() {
 #[test]
 fn a_found_bug_names_its_processes_and_counts_the_start_as_run() {
     let mut session = exclusion();
-    session.update(WriteMessage::SetText(include_str!("../data/plain-check/ack-after-vote.orr").to_owned()));
+    session.handle(WriteMessage::SetText(include_str!("../data/plain-check/ack-after-vote.orr").to_owned()));
     search(&mut session);
     let found = view(&session);
     let sentence = found.heading.and_then(|heading| heading.sentence).unwrap_or_default();
@@ -83,7 +83,7 @@ fn a_found_bug_names_its_processes_and_counts_the_start_as_run() {
 #[test]
 fn a_found_liveness_bug_stops_where_the_property_turns_false() {
     let mut session = exclusion();
-    session.update(WriteMessage::SetText(include_str!("../data/plain-check/old-death-rumor.orr").to_owned()));
+    session.handle(WriteMessage::SetText(include_str!("../data/plain-check/old-death-rumor.orr").to_owned()));
     search(&mut session);
     let watched = session.watch_view().expect("a run");
     let turn = watched.milestones.iter().find(|stop| stop.label == "Turns false").expect("a stop").event;
@@ -99,10 +99,10 @@ fn a_fork_with_an_edited_script_is_not_a_counterexample() {
     let mut session = exclusion();
     let program =
         "state: n = 0\non start: send GO to others\non GO: n += 1\nalways \"few\": all(p.n < 1 for p in processes)\n";
-    session.update(WriteMessage::SetText(program.to_owned()));
-    session.update(PlaybackMessage::Seek(1));
+    session.handle(WriteMessage::SetText(program.to_owned()));
+    session.handle(PlaybackMessage::Seek(1));
     let act = Action::Fault(Fault::Crash { process: ProcessId(2) });
-    session.update(ScriptMessage::Add(ScriptEntry { when: When::At(Time(1)), act }));
+    session.handle(ScriptMessage::Add(ScriptEntry { when: When::At(Time(1)), act }));
     let fork = session.forks().pop().expect("a fork");
     assert_eq!((fork.from, fork.current, fork.violated), (Some(0), true, true));
     let context = session.watch_view().expect("a run").context_line;
@@ -111,7 +111,7 @@ fn a_fork_with_an_edited_script_is_not_a_counterexample() {
 
 /// Presses *Find a bug*, and waits for the end.
 fn search(session: &mut Session) {
-    session.update(WriteMessage::FindBug(String::new()));
+    session.handle(WriteMessage::FindBug(String::new()));
     await_search(session);
 }
 
@@ -127,7 +127,7 @@ fn await_search(session: &mut Session) {
             break news;
         }
     };
-    session.update(CheckMessage::News(check.number, news));
+    session.handle(CheckMessage::News(check.number, news));
 }
 
 fn told(lines: &[LineView]) -> Vec<String> {
@@ -138,34 +138,34 @@ fn told(lines: &[LineView]) -> Vec<String> {
 fn the_page_begins_with_a_program_that_runs() {
     let mut session = Session::landing();
     assert_eq!(session.write_view(), None);
-    session.update(QuestionMessage::ToggleTools);
-    session.update(WriteMessage::Show);
+    session.handle(QuestionMessage::ToggleTools);
+    session.handle(WriteMessage::Show);
     let begin = view(&session);
     assert!(begin.is_choosing_program && begin.text == EXAMPLE_PROGRAMS[0].text);
     assert_eq!(begin.heading.unwrap().sentence.as_deref(), Some("Start from a working example."));
     for (place, example) in EXAMPLE_PROGRAMS.iter().enumerate() {
-        session.update(WriteMessage::OpenExample(place));
+        session.handle(WriteMessage::OpenExample(place));
         assert_eq!((session.card().name, text(&session).as_str()), (example.name(), example.text));
         assert!(session.recording().len() > 3, "{}: something happens", example.name());
     }
-    session.update(WriteMessage::CloseList);
+    session.handle(WriteMessage::CloseList);
     assert!(!view(&session).is_choosing_program && session.workspace.writing.saved.list.is_empty());
 }
 
 #[test]
 fn the_run_follows_the_text_at_the_same_step() {
     let mut session = exclusion();
-    session.update(PlaybackMessage::Seek(5));
+    session.handle(PlaybackMessage::Seek(5));
     let opened = session.run.opened;
     for word in ["in 2 ms", "in 25 ms", "in 250 ms"] {
         let line = text(&session).lines().find(|line| line.contains("timer leave in")).unwrap().to_owned();
         change(&mut session, &line, &format!("    timer leave {word}"));
         assert_eq!((session.playback.event, session.run.opened), (5, opened));
     }
-    session.update(WriteMessage::Undo);
+    session.handle(WriteMessage::Undo);
     assert_eq!(text(&session), EXAMPLE_PROGRAMS[EXCLUSION].text, "letters in one line are one change");
-    session.update(PlaybackMessage::Seek(5));
-    session.update(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(2) })));
+    session.handle(PlaybackMessage::Seek(5));
+    session.handle(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(2) })));
     change(&mut session, "first_clock = 0", "first_clock = 1");
     assert_eq!((session.run.branches.list().len(), session.run.branch), (2, 1), "what was broken stays broken");
     assert!(session.recording().act(6).is_some());
@@ -174,7 +174,7 @@ fn the_run_follows_the_text_at_the_same_step() {
 #[test]
 fn a_mistake_takes_the_last_good_run_away_from_nobody() {
     let mut session = exclusion();
-    session.update(PlaybackMessage::Seek(6));
+    session.handle(PlaybackMessage::Seek(6));
     let lit = view(&session).lines;
     change(&mut session, "if phase == held", "if phase == hold");
     let wrong = view(&session);
@@ -186,14 +186,14 @@ fn a_mistake_takes_the_last_good_run_away_from_nobody() {
     let others = || lit.iter().filter(|view| view.line != 28).cloned().collect::<Vec<_>>();
     assert!(!others().is_empty());
     assert_eq!(wrong.lines, others(), "the lines that did not change stay lit");
-    session.update(PlaybackMessage::Step(1));
+    session.handle(PlaybackMessage::Step(1));
     assert_eq!(session.playback.event, 7);
-    session.update(WriteMessage::FindBug(String::new()));
+    session.handle(WriteMessage::FindBug(String::new()));
     assert!(session.feedback.notice.as_ref().is_some_and(|notice| notice.bad), "the search waits");
-    session.update(WriteMessage::ApplyCorrection);
+    session.handle(WriteMessage::ApplyCorrection);
     assert_eq!((view(&session).first_error, text(&session).as_str()), (None, EXAMPLE_PROGRAMS[EXCLUSION].text));
     change(&mut session, "if phase", "if if phase");
-    session.update(WriteMessage::Undo);
+    session.handle(WriteMessage::Undo);
     assert_eq!(text(&session), EXAMPLE_PROGRAMS[EXCLUSION].text);
 }
 
@@ -201,12 +201,12 @@ fn a_mistake_takes_the_last_good_run_away_from_nobody() {
 fn in_a_long_run_a_line_is_counted_only_in_the_steps_that_were_searched() {
     let mut session = exclusion();
     let program = "state:\n    n = 0\non start:\n    timer tick in 1 ms\non timer tick:\n    timer tick in 1 ms\n";
-    session.update(WriteMessage::SetText(program.to_owned()));
-    session.update(PlaybackMessage::Start);
-    session.update(PlaybackMessage::Step(2_500));
+    session.handle(WriteMessage::SetText(program.to_owned()));
+    session.handle(PlaybackMessage::Start);
+    session.handle(PlaybackMessage::Step(2_500));
     assert_eq!(session.playback.event, 2_500);
     let mut sentence_of = |line| {
-        session.update(WriteMessage::SelectLine(line));
+        session.handle(WriteMessage::SelectLine(line));
         view(&session).heading.unwrap().sentence.unwrap()
     };
     assert_eq!(sentence_of(4), "This line hasn't run in the last 2,000 steps.");
@@ -217,13 +217,13 @@ fn in_a_long_run_a_line_is_counted_only_in_the_steps_that_were_searched() {
 #[test]
 fn lines_and_events_find_each_other() {
     let mut session = exclusion();
-    session.update(PlaybackMessage::Seek(8));
+    session.handle(PlaybackMessage::Seek(8));
     assert_eq!(
         told(&view(&session).lines),
         ["33 q = C", "34 granted = {B, C}", "36", "37 phase = held", "38", "39 30 ms"]
     );
     let line = text(&session).lines().position(|line| line.contains("send REPLY to q")).unwrap() as u16 + 1;
-    session.update(WriteMessage::SelectLine(line));
+    session.handle(WriteMessage::SelectLine(line));
     let looked = view(&session);
     let heading = looked.heading.unwrap();
     assert_eq!(heading.context_line, format!("Line {line}: send REPLY to q"));
@@ -233,7 +233,7 @@ fn lines_and_events_find_each_other() {
     change(&mut session, "state:", "# Who is inside?\nstate:");
     assert_eq!(session.selection.program_line, Some(line + 1), "a line is found again below a change");
     assert_eq!(numbered_events(&session), events);
-    session.update(WriteMessage::SelectLine(line + 1));
+    session.handle(WriteMessage::SelectLine(line + 1));
     assert_eq!(session.selection.program_line, None);
 }
 
@@ -262,7 +262,7 @@ fn a_bug_is_found_and_explained_by_its_lines() {
     change(&mut session, "if phase == wanted", "if phase == held or phase == wanted");
     assert_eq!(session.playback.event, last);
     assert_eq!(view(&session).heading.unwrap().sentence.as_deref(), Some("These steps no longer cause a violation."));
-    session.update(WriteMessage::BackToRun);
+    session.handle(WriteMessage::BackToRun);
     assert_eq!((session.run.branches.list().len(), view(&session).shows_found_bug), (1, false));
     assert_ne!(text(&session), own, "what was changed since then stays");
 }
@@ -271,24 +271,24 @@ fn a_bug_is_found_and_explained_by_its_lines() {
 fn programs_are_kept_by_name_with_their_moment() {
     let mut session = exclusion();
     change(&mut session, "Ricart–Agrawala", "Mine");
-    session.update(PlaybackMessage::Seek(4));
+    session.handle(PlaybackMessage::Seek(4));
     let mine = text(&session);
-    session.update(WriteMessage::OpenExample(0));
+    session.handle(WriteMessage::OpenExample(0));
     change(&mut session, "Greeting", "Hello");
     let names = |session: &Session| {
         session.workspace.writing.saved.list.iter().map(|kept| kept.name.clone()).collect::<Vec<_>>()
     };
     assert_eq!(names(&session), ["Hello", "Mine"]);
-    session.update(WriteMessage::OpenSaved(1));
+    session.handle(WriteMessage::OpenSaved(1));
     assert_eq!((text(&session), session.playback.event), (mine.clone(), 4));
     let place = names(&session).iter().position(|name| name == "Hello").unwrap();
-    session.update(WriteMessage::DeleteSaved(place));
+    session.handle(WriteMessage::DeleteSaved(place));
     assert_eq!(names(&session), ["Mine"]);
-    session.update(WriteMessage::Undo);
+    session.handle(WriteMessage::Undo);
     assert_eq!(names(&session).len(), 2);
     let mut other = Session::landing();
-    other.update(WriteMessage::RestoreSaved(session.workspace.writing.saved.to_json()));
-    other.update(WriteMessage::Show);
+    other.handle(WriteMessage::RestoreSaved(session.workspace.writing.saved.to_json()));
+    other.handle(WriteMessage::Show);
     assert_eq!(names(&other), names(&session));
     assert!(!view(&other).is_choosing_program);
 }
@@ -299,33 +299,33 @@ fn a_program_from_a_link_says_where_it_came_from() {
     change(&mut session, "Ricart–Agrawala", "Mine");
     assert_eq!(view(&session).hint, "Edit any line to update the run.");
     let mut other = Session::landing();
-    other.update(RunMessage::Open(session.fragment()));
+    other.handle(RunMessage::Open(session.fragment()));
     assert_eq!(view(&other).hint, "This program was loaded from a link.");
 }
 
 fn load(session: &mut Session, algorithm: &str, scenario: &str) {
-    session.update(RunMessage::Load { algorithm: algorithm.to_owned(), scenario: Some(scenario.to_owned()) });
+    session.handle(RunMessage::Load { algorithm: algorithm.to_owned(), scenario: Some(scenario.to_owned()) });
 }
 
 #[test]
 fn the_run_of_a_shipped_algorithm_goes_on_as_a_program() {
     let mut session = Session::landing();
     load(&mut session, "ricart-agrawala", "two-at-once");
-    session.update(PlaybackMessage::Seek(7));
-    session.update(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(1) })));
+    session.handle(PlaybackMessage::Seek(7));
+    session.handle(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(1) })));
     let told = |session: &Session| {
         let rows = session.recording().rows(0, 12).map(|(_, row)| (row.at, row.kind, row.process, row.sent));
         (session.playback.event, session.run.branch, session.run.title.clone(), rows.collect::<Vec<_>>())
     };
     let (before, document) = (told(&session), session.document());
-    session.update(WriteMessage::ChangeAlgorithm);
+    session.handle(WriteMessage::ChangeAlgorithm);
     assert_eq!((told(&session), session.feedback.notice.is_none()), (before, true));
     assert_eq!(Some(text(&session).as_str()), equivalent_program("ricart-agrawala").map(|program| program.text));
     assert!(!view(&session).is_choosing_program && session.workspace.writing.saved.list.is_empty());
     change(&mut session, "phase == held or ", "");
     assert_eq!(session.workspace.writing.saved.list.len(), 1, "now it is a program of the person's own");
-    session.update(WriteMessage::Undo);
-    session.update(WriteMessage::Undo);
+    session.handle(WriteMessage::Undo);
+    session.handle(WriteMessage::Undo);
     assert_eq!(session.document(), document);
 }
 
@@ -335,18 +335,18 @@ fn what_a_program_does_not_have_is_said_when_a_run_goes_on_with_it() {
     let notice =
         |session: &Session| session.feedback.notice.as_ref().map_or(String::new(), |notice| notice.text.clone());
     load(&mut session, "ricart-agrawala", "no-tiebreak");
-    session.update(WriteMessage::ChangeAlgorithm);
+    session.handle(WriteMessage::ChangeAlgorithm);
     let rule = "When two requests have equal clock values, the one from the process with the lower ID comes first.";
     assert_eq!(
         notice(&session),
         format!("The program can't reproduce this run exactly. It doesn't support disabling this rule: {rule}")
     );
     load(&mut session, "ricart-agrawala", "two-at-once");
-    session.update(RunMessage::Configure(SetupMessage::Processes(12)));
-    session.update(WriteMessage::ChangeAlgorithm);
+    session.handle(RunMessage::Configure(SetupMessage::Processes(12)));
+    session.handle(WriteMessage::ChangeAlgorithm);
     assert_eq!(notice(&session), "plan: processes: Program requires 2 to 9 processes, not 12.");
     load(&mut session, "raft", "cold-start");
-    session.update(WriteMessage::ChangeAlgorithm);
+    session.handle(WriteMessage::ChangeAlgorithm);
     assert_eq!(
         notice(&session),
         "“Raft” isn't available as a program yet. Start from an example under Create instead."
@@ -369,22 +369,22 @@ fn a_verdict_names_its_bounds_and_ends_with_the_program_that_it_is_about() {
         bounds.starts_with("3 processes, up to 3 requests, any number of timeouts, messages in any order"),
         "{bounds}"
     );
-    session.update(WriteMessage::FindBug("duplicates=0".to_owned()));
+    session.handle(WriteMessage::FindBug("duplicates=0".to_owned()));
     await_search(&mut session);
     assert_eq!(view(&session).search_bounds, "on FIFO channels, with at most 3 timeouts and 2 requests");
     change(&mut session, "phase == held or ", "");
     assert_eq!(view(&session).search, BugSearch::Idle);
     search(&mut session);
     assert!(view(&session).shows_found_bug);
-    session.update(WriteMessage::SetText(EXAMPLE_PROGRAMS[0].text.to_owned()));
+    session.handle(WriteMessage::SetText(EXAMPLE_PROGRAMS[0].text.to_owned()));
     assert!(!view(&session).shows_found_bug);
 }
 
 #[test]
 fn the_late_write_of_a_second_client_is_found_and_a_fencing_token_mends_it() {
     let mut session = exclusion();
-    session.update(WriteMessage::SetText(include_str!("../data/programs/lease-and-storage.orr").to_owned()));
-    session.update(RunMessage::Configure(SetupMessage::Processes(4)));
+    session.handle(WriteMessage::SetText(include_str!("../data/programs/lease-and-storage.orr").to_owned()));
+    session.handle(RunMessage::Configure(SetupMessage::Processes(4)));
     search(&mut session);
     assert!(view(&session).heading.unwrap().sentence.unwrap().starts_with("“No late write” is violated"));
     change(&mut session, "on WRITE(t) from q:", "on WRITE(t) from q when all(t >= known for known in log):");
@@ -399,7 +399,7 @@ fn a_property_that_cannot_be_evaluated_is_not_said_to_hold() {
         [("sum(p.x == 0 for p in processes) == 3", vec![Holds]), ("1 // A.x == 1", vec![Broken, Open])]
     {
         let mut session = exclusion();
-        session.update(WriteMessage::SetText(format!("state:\n    x = 0\n\nalways \"p\": {property}\n")));
+        session.handle(WriteMessage::SetText(format!("state:\n    x = 0\n\nalways \"p\": {property}\n")));
         assert_eq!(program_properties(&session).iter().map(|(_, view)| view.state).collect::<Vec<_>>(), states);
     }
 }
@@ -410,19 +410,19 @@ fn a_text_with_a_mistake_comes_back_after_a_look_at_an_example() {
     change(&mut session, "phase == held or ", "phase = held or ");
     let own = view(&session);
     assert_eq!(own.first_error.unwrap().sentence, "“=” assigns to a variable; to compare, write “==”.");
-    session.update(WriteMessage::OpenExample(0));
-    session.update(WriteMessage::OpenExample(1));
-    session.update(WriteMessage::Undo);
+    session.handle(WriteMessage::OpenExample(0));
+    session.handle(WriteMessage::OpenExample(1));
+    session.handle(WriteMessage::Undo);
     assert_eq!(text(&session), own.text);
 }
 
 #[test]
 fn lamports_mutual_exclusion_falls_once_messages_may_overtake() {
     let mut session = exclusion();
-    session.update(WriteMessage::SetText(equivalent_program("lamport-mutex").unwrap().text.to_owned()));
+    session.handle(WriteMessage::SetText(equivalent_program("lamport-mutex").unwrap().text.to_owned()));
     search(&mut session);
     assert!(view(&session).search_bounds.contains("FIFO links"));
-    session.update(WriteMessage::AllowOvertaking);
+    session.handle(WriteMessage::AllowOvertaking);
     await_search(&mut session);
     assert!(view(&session).shows_found_bug);
 }
@@ -438,7 +438,7 @@ fn find_a_bug_tries_what_the_program_assumes_and_opens_a_run_that_stays_violated
     ];
     for program in programs {
         let mut session = exclusion();
-        session.update(WriteMessage::SetText(program.to_owned()));
+        session.handle(WriteMessage::SetText(program.to_owned()));
         let own_run = session.document();
         search(&mut session);
         assert!(view(&session).shows_found_bug, "{program}");
@@ -447,9 +447,9 @@ fn find_a_bug_tries_what_the_program_assumes_and_opens_a_run_that_stays_violated
             statuses.iter().any(|status| matches!(status, orrery::sim::PropertyStatus::Broken { .. }))
         };
         assert!(is_violated(&session), "{program}");
-        session.update(WriteMessage::SetText(format!("{program}\n# A comment changes nothing.\n")));
+        session.handle(WriteMessage::SetText(format!("{program}\n# A comment changes nothing.\n")));
         assert!(is_violated(&session), "an edit keeps the steps: {program}");
-        session.update(WriteMessage::BackToRun);
+        session.handle(WriteMessage::BackToRun);
         assert_eq!(session.document().plan.network, own_run.plan.network);
     }
 }

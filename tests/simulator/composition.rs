@@ -326,7 +326,7 @@ fn what_it_stands_on_can_be_folded_away() {
     use orrery::session::Session;
     use orrery::session::outside::picture;
     let mut session = open("causal-broadcast", "reliable-crash");
-    session.update(PlaybackMessage::Seek(4));
+    session.handle(PlaybackMessage::Seek(4));
     let marks = |session: &Session| {
         let list = picture(session, "space-time", orrery::scene::draw::theme::Theme::Light, (900.0, 400.0));
         list.expect("it is a picture").items.len()
@@ -337,13 +337,13 @@ fn what_it_stands_on_can_be_folded_away() {
     };
     let unfolded = marks(&session);
     assert_eq!(layers(&session), (3, Some(1)), "eager: the detector has a text but no variables");
-    session.update(ViewMessage::ToggleLayers);
+    session.handle(ViewMessage::ToggleLayers);
     assert_eq!(layers(&session), (1, Some(0)));
     assert!(marks(&session) < unfolded, "the relays are gone");
-    session.update(ViewMessage::ToggleLayers);
+    session.handle(ViewMessage::ToggleLayers);
     assert_eq!((layers(&session), marks(&session)), ((3, Some(1)), unfolded));
 
     let mut raft = open("raft", "two-crowns");
-    raft.update(ViewMessage::ToggleLayers);
+    raft.handle(ViewMessage::ToggleLayers);
     assert!(!raft.view.looks.folded && raft.feedback.notice.is_some(), "there is nothing to fold, and it says so");
 }

@@ -105,15 +105,15 @@ fn a_long_run_opens_in_slices_and_can_be_stopped() {
     let text = far(60_000).to_json().expect("a document");
     let mut session = Session::landing();
     let landing = session.fragment();
-    let begin = |session: &mut Session| session.update(RunMessage::Opening(OpenMessage::Begin(text.clone())));
+    let begin = |session: &mut Session| session.handle(RunMessage::Opening(OpenMessage::Begin(text.clone())));
     begin(&mut session);
     let (done, all) = session.run.opening.as_ref().expect("there is more to do").progress();
     assert!(done > 0 && done < all && all == 60_001, "{done} of {all}");
     assert_eq!(session.fragment(), landing);
     // The page lives on meanwhile.
-    session.update(PlaybackMessage::Step(1));
+    session.handle(PlaybackMessage::Step(1));
     assert!(session.run.opening.is_some());
-    session.update(RunMessage::Opening(OpenMessage::Stop));
+    session.handle(RunMessage::Opening(OpenMessage::Stop));
     assert!(session.run.opening.is_none());
     assert_eq!(
         session.feedback.notice.as_ref().expect("told").text,
@@ -121,15 +121,15 @@ fn a_long_run_opens_in_slices_and_can_be_stopped() {
     );
     // Escape stops it too, and nothing else.
     begin(&mut session);
-    session.update(PanelMessage::Close);
+    session.handle(PanelMessage::Close);
     assert!(session.run.opening.is_none());
     begin(&mut session);
     while session.run.opening.is_some() {
-        session.update(RunMessage::Opening(OpenMessage::Go(0)));
+        session.handle(RunMessage::Opening(OpenMessage::Go(0)));
     }
     assert_eq!((session.run.title.as_str(), session.playback.event), ("Far", 60_000));
     begin(&mut session);
-    session.update(RunMessage::Opening(OpenMessage::Go(60_001)));
+    session.handle(RunMessage::Opening(OpenMessage::Go(60_001)));
     let notice = session.feedback.notice.as_ref().expect("refused");
     assert!(
         notice.bad && notice.text.starts_with("Couldn't open the run: replaying the run took more than 60 seconds"),

@@ -198,12 +198,12 @@ fn changing_what_is_past_forks_and_changing_the_future_does_not() {
 #[test]
 fn what_was_done_by_hand_can_become_the_script() {
     let mut session = Session::landing();
-    session.update(ActMessage::Action(crash(ProcessId(4))));
-    session.update(PlaybackMessage::Step(3));
-    session.update(ActMessage::Action(Action::Fault(Fault::Recover { process: ProcessId(4) })));
+    session.handle(ActMessage::Action(crash(ProcessId(4))));
+    session.handle(PlaybackMessage::Step(3));
+    session.handle(ActMessage::Action(Action::Fault(Fault::Recover { process: ProcessId(4) })));
     let by_hand = session.recording().clone();
     assert_eq!(by_hand.decisions().len(), 2);
-    session.update(ScriptMessage::Keep);
+    session.handle(ScriptMessage::Keep);
     let scripted = session.recording();
     assert!(scripted.decisions().is_empty());
     let last = by_hand.last().min(scripted.last());
@@ -212,7 +212,7 @@ fn what_was_done_by_hand_can_become_the_script() {
 
     // And it comes back from its link.
     let mut again = Session::landing();
-    again.update(RunMessage::Open(session.fragment()));
+    again.handle(RunMessage::Open(session.fragment()));
     assert_eq!(again.feedback.notice, None);
     again.record_to(scripted.len());
     assert_eq!(digests(again.recording()), digests(scripted));

@@ -4,7 +4,7 @@ use orrery::session::{Destination, ExploreMessage, Input, ResultRow, Session};
 
 /// Types a query. Returns each result with the title of its group.
 pub fn search(session: &mut Session, query: &str) -> Vec<(&'static str, ResultRow)> {
-    session.update(ExploreMessage::Search(query.to_owned()));
+    session.handle(ExploreMessage::Search(query.to_owned()));
     let mut rows = Vec::new();
     for group in session.workspace.explore.results(query, session).groups {
         rows.extend(group.rows.into_iter().map(|row| (group.title, row)));

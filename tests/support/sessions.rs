@@ -27,7 +27,7 @@ pub fn play(session: &mut Session) {
         if !session.playback.playing {
             return;
         }
-        session.update(PlaybackMessage::Tick(1));
+        session.handle(PlaybackMessage::Tick(1));
     }
     panic!("it plays on for ever");
 }
@@ -35,5 +35,5 @@ pub fn play(session: &mut Session) {
 /// Presses a key of the presenter's remote.
 pub fn press(session: &mut Session, key: &str) {
     let message = presenter_key(session, key).expect("a key of the remote");
-    session.update(message);
+    session.handle(message);
 }

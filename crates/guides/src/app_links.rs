@@ -29,7 +29,7 @@ pub fn in_page(html: &str) -> BTreeSet<String> {
 /// A session with the challenges in the source tree, which may be newer than those that were compiled in.
 fn start_session(library: &Library) -> Session {
     let mut session = Session::landing();
-    session.update(LessonMessage::Loaded(CHALLENGES_FILE_ID.to_owned(), Some(library.challenge_file.clone())));
+    session.handle(LessonMessage::Loaded(CHALLENGES_FILE_ID.to_owned(), Some(library.challenge_file.clone())));
     session
 }
 

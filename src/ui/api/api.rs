@@ -14,8 +14,8 @@ use crate::scene::input::time_scale::TimeAxis;
 use crate::session::address::{part_address, part_message};
 use crate::session::outside;
 use crate::session::{
-    ActMessage, BranchMessage, ExportColours, ExportOptions, ExportViews, Picture, PlaybackMessage, RunMessage,
-    Session, SessionMessage, Shown,
+    ActMessage, BranchMessage, ExportColours, ExportOptions, ExportViews, Input, Picture, PlaybackMessage, RunMessage,
+    Session, Shown,
 };
 use crate::ui::app::{SharedPicture, SharedSession};
 use crate::ui::browser::browser;
@@ -75,7 +75,7 @@ pub(in crate::ui) fn to_js_value(value: &impl Serialize) -> Result<JsValue, Stri
 /// Applies a message, and turns what the user would read as a refusal into an error.
 ///
 /// The session is changed synchronously: Yew queues a component's messages, so the script would read the old state.
-fn perform(message: SessionMessage) -> Result<(), JsValue> {
+fn perform(message: Input) -> Result<(), JsValue> {
     change_session(|session| session.apply_or_explain(message))
 }
 
@@ -84,7 +84,7 @@ fn perform(message: SessionMessage) -> Result<(), JsValue> {
 fn open(text: String) -> Result<(), JsValue> {
     let remark = change_session(|session| {
         let opened_before = session.run.opened;
-        match session.apply_or_explain(SessionMessage::Run(RunMessage::Open(text))) {
+        match session.apply_or_explain(Input::Run(RunMessage::Open(text))) {
             Err(remark) if session.run.opened != opened_before => Ok(Some(remark)),
             result => result.map(|()| None),
         }
@@ -121,7 +121,7 @@ impl Orrery {
         match field("algorithm").and_then(|algorithm| algorithm.as_string()) {
             Some(algorithm) if field("orrery").is_none() && field("plan").is_none() => {
                 let options = CallOptions::new("load", what, &["algorithm", "scenario"]);
-                perform(SessionMessage::Run(RunMessage::Load { algorithm, scenario: options.text("scenario") }))
+                perform(Input::Run(RunMessage::Load { algorithm, scenario: options.text("scenario") }))
             }
             _ => open(arguments::json("load", &what)?),
         }
@@ -129,14 +129,12 @@ impl Orrery {
 
     /// Moves the playhead by this number of events; back if it is negative.
     pub fn step(&self, events: JsValue) -> Result<u32, JsValue> {
-        perform(SessionMessage::Playback(PlaybackMessage::Step(
-            arguments::number("step", &events)?.unwrap_or(1.0) as i32
-        )))?;
+        perform(Input::Playback(PlaybackMessage::Step(arguments::number("step", &events)?.unwrap_or(1.0) as i32)))?;
         self.event()
     }
 
     pub fn seek(&self, event: JsValue) -> Result<u32, JsValue> {
-        perform(SessionMessage::Playback(PlaybackMessage::Seek(arguments::count("seek", &event)?.unwrap_or(0))))?;
+        perform(Input::Playback(PlaybackMessage::Seek(arguments::count("seek", &event)?.unwrap_or(0))))?;
         self.event()
     }
 
@@ -151,7 +149,7 @@ impl Orrery {
             if name != "search" {
                 session.borrow_mut().adopt_run();
             }
-            session.borrow_mut().update(message);
+            session.borrow_mut().handle(message);
             on_change.emit(());
             Ok(())
         })
@@ -170,7 +168,7 @@ impl Orrery {
     /// Performs an action, as a click does. An action in the past makes a fork.
     pub fn act(&self, action: JsValue) -> Result<(), JsValue> {
         let action = outside::action(&arguments::json("act", &action)?).map_err(|text| js_error(&text))?;
-        perform(SessionMessage::Act(ActMessage::Action(action)))
+        perform(Input::Act(ActMessage::Action(action)))
     }
 
     /// The events in this range; without a range, those of the whole run.
@@ -215,9 +213,7 @@ impl Orrery {
     /// Goes to the fork with this number, from 0.
     #[wasm_bindgen(js_name = switchTo)]
     pub fn switch_to(&self, fork: JsValue) -> Result<(), JsValue> {
-        perform(SessionMessage::Branch(BranchMessage::Switch(
-            arguments::count("switchTo", &fork)?.unwrap_or(0) as usize
-        )))
+        perform(Input::Branch(BranchMessage::Switch(arguments::count("switchTo", &fork)?.unwrap_or(0) as usize)))
     }
 
     /// The picture of this moment: `{view: "space-time" | "arena" | "watch", theme: "light" | "dark" | "projector",

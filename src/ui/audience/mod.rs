@@ -12,9 +12,7 @@ use yew::prelude::*;
 use crate::paint::qr::full_screen_qr_code;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::questions::view::question_progress;
-use crate::session::{
-    Input, LectureMessage, PresentMessage, Session, SessionMessage, Shown, SpeakerMessage, VotesView,
-};
+use crate::session::{Input, LectureMessage, PresentMessage, Session, Shown, SpeakerMessage, VotesView};
 use crate::ui::browser::reach;
 use crate::ui::run_page::overlay::vote::{card_class, card_name};
 use crate::ui::run_page::panels::share;
@@ -121,7 +119,7 @@ fn vote_counter(view: &VotesView, dispatch: &Callback<Input>) -> Html {
 /// Buttons of the presenter. They appear when the pointer reaches them or the lower edge of the screen.
 fn presenter_buttons(dispatch: &Callback<Input>) -> Html {
     let control_button = |message: PresentMessage, title: &'static str, glyph: GlyphKind| {
-        button(dispatch, SessionMessage::Present(message), "", title, icon(glyph))
+        button(dispatch, Input::Present(message), "", title, icon(glyph))
     };
     html! {
         <div class="band-doors">

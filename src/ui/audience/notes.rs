@@ -63,7 +63,7 @@ impl OpenWindow {
             let message = SpeakerNotes::key_message(&session.borrow(), &event.key(), event.shift_key());
             if let Some(message) = message {
                 event.prevent_default();
-                key_dispatch.emit(message.into());
+                key_dispatch.emit(message);
             }
         });
         let on_close = EventListener::new(&window, "pagehide", move |_| {

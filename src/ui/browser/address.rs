@@ -84,7 +84,7 @@ pub fn names_home() -> bool {
 pub fn input_for(address: &str) -> Option<Input> {
     match address.strip_prefix("?algorithm=").and_then(|rest| rest.strip_suffix("&page=playground")) {
         Some(algorithm) => Some(Input::Play(PlayMessage::Open(Some(algorithm.to_owned())))),
-        None if address.starts_with('#') => Some(open_message(address.to_owned()).into()),
+        None if address.starts_with('#') => Some(open_message(address.to_owned())),
         None => Route::read(address).map(Input::Go),
     }
 }
@@ -107,7 +107,7 @@ pub fn open_algorithm(session: &mut Session, algorithm: String) {
     }
     let starter = || explore::starter_scenario(&algorithm).map(str::to_owned);
     let scenario = browser::query_parameter("scenario").or_else(starter);
-    session.update(RunMessage::Load { algorithm, scenario });
+    session.handle(RunMessage::Load { algorithm, scenario });
 }
 
 /// The picture in `picture=network`, `picture=timeline`, or `picture=state`.

@@ -20,7 +20,7 @@ use crate::scene::draw::theme::Tone;
 use crate::session::route::Page;
 use crate::session::run_page::panels::export::{figure_fields, figure_name, film_fields, film_length};
 use crate::session::run_page::picture::figure::figure;
-use crate::session::{ExportColours, ExportOptions, Input, Panel, PanelMessage, Session, SessionMessage, Shown};
+use crate::session::{ExportColours, ExportOptions, Input, Panel, PanelMessage, Session, Shown};
 use crate::ui::app::{App, AppMessage, SharedSession};
 use crate::ui::browser::browser;
 use crate::ui::draw;
@@ -276,7 +276,7 @@ pub fn panel(shown: &Shown, link: &Scope<App>, film_progress: Option<f64>) -> Ht
 pub fn panel_button(dispatch: &Callback<Input>) -> Html {
     text_button(
         dispatch,
-        SessionMessage::Panel(PanelMessage::Show(Panel::Picture)),
+        Input::Panel(PanelMessage::Show(Panel::Picture)),
         "boxed",
         html! { <>{ icon(GlyphKind::IconPicture) }{ "Export or print" }</> },
     )

@@ -76,7 +76,7 @@ impl Component for Cluster {
             Message::Input(input) => self.demo.handle(input),
             Message::Repaint => self.surface.iter_mut().for_each(Surface::invalidate),
             Message::OpenPlayground => ctx.props().dispatch.emit(match self.demo.is_taken_over {
-                true => open_message(self.demo.session.fragment()).into(),
+                true => open_message(self.demo.session.fragment()),
                 false => Input::Play(PlayMessage::Open(Some(ALGORITHM.to_owned()))),
             }),
         }

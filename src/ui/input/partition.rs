@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::pointer::MIN_SPLIT_LINE_PX;
 use crate::model::{ProcessId, Set};
 use crate::scene::draw::path::{Point, pt};
-use crate::session::{Picture, PlaybackMessage, SessionMessage, SplitMessage};
+use crate::session::{Input, Picture, PlaybackMessage, SplitMessage};
 use crate::ui::app::{App, AppMessage};
 
 fn point_of(event: &PointerEvent) -> Point {
@@ -31,7 +31,7 @@ impl App {
             // The button was released outside the picture.
             self.split_start = None;
             if self.session.borrow().selection.split.open {
-                ctx.link().send_message(AppMessage::Session(SessionMessage::Split(SplitMessage::Toggle).into()));
+                ctx.link().send_message(AppMessage::Session(Input::Split(SplitMessage::Toggle)));
             }
             return false;
         }
@@ -43,7 +43,7 @@ impl App {
         let group: Set<ProcessId> =
             discs.into_iter().filter(|(_, at)| is_left(*at)).map(|(process, _)| process).collect();
         let message = SplitMessage::Line([from, to], group.iter().copied().collect());
-        ctx.link().send_message(AppMessage::Session(SessionMessage::Split(message).into()));
+        ctx.link().send_message(AppMessage::Session(Input::Split(message)));
         true
     }
 
@@ -54,7 +54,7 @@ impl App {
         }
         let has_two_sides = self.session.borrow().dragged_partition().is_some();
         let message = if has_two_sides { SplitMessage::Apply } else { SplitMessage::Toggle };
-        self.perform(ctx, SessionMessage::Split(message).into());
+        self.perform(ctx, Input::Split(message));
         if has_two_sides && !self.session.borrow().is_live() {
             self.perform(ctx, PlaybackMessage::TogglePlay.into());
         }

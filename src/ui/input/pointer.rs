@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::input::scene_input::Selection;
-use crate::session::{CausalityMessage, CompareMessage, QuestionMessage, SelectionMessage, SessionMessage, Tool};
+use crate::session::{CausalityMessage, CompareMessage, Input, QuestionMessage, SelectionMessage, Tool};
 use crate::ui::app::App;
 use crate::ui::audience::screen;
 use crate::ui::browser::browser;
@@ -77,9 +77,9 @@ impl App {
         let message = hit.and_then(|id| run_page::click_message(&self.session.borrow(), id));
         let message = message.or_else(|| self.move_cut_message(x, y));
         let is_event = matches!(hit, Some(HitTarget::Event(_)));
-        let is_answer = matches!(message, Some(SessionMessage::Question(_)));
+        let is_answer = matches!(message, Some(Input::Question(_)));
         if let Some(message) = message {
-            self.perform(ctx, message.into());
+            self.perform(ctx, message);
         }
         if matches!(hit, Some(HitTarget::Cell(..))) {
             // A row of the table opens the variables. They exist only after the page has been rendered.
@@ -92,7 +92,7 @@ impl App {
     }
 
     /// Message that moves the cut of a question's answer to the pressed point of a lane.
-    fn move_cut_message(&self, x: f32, y: f32) -> Option<SessionMessage> {
+    fn move_cut_message(&self, x: f32, y: f32) -> Option<Input> {
         let session = self.session.borrow();
         session.question_view()?.cut?;
         let recording = session.recording();

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::model::ProcessId;
 use crate::scene::draw::hit::HitTarget;
-use crate::session::{CausalityMessage, PlaybackMessage, QuestionMessage, SessionMessage};
+use crate::session::{CausalityMessage, Input, PlaybackMessage, QuestionMessage};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
 
@@ -86,7 +86,7 @@ impl App {
             let session = self.session.borrow();
             let shown = session.visible();
             let target_event = target_event.min(shown.recording().last());
-            let seek = session.to_whole_run(SessionMessage::Playback(PlaybackMessage::Seek(target_event)));
+            let seek = session.to_whole_run(Input::Playback(PlaybackMessage::Seek(target_event)));
             (target_event != shown.playback.event).then_some(seek)
         };
         seek.into_iter().for_each(|seek| ctx.link().send_message(AppMessage::Session(seek.into())));
@@ -94,7 +94,7 @@ impl App {
     }
 
     /// The message that moves a question's cut, or else the user's own, to this position on a lane, if it isn't there.
-    fn move_cut_to(&self, process: ProcessId, position: f32) -> Option<SessionMessage> {
+    fn move_cut_to(&self, process: ProcessId, position: f32) -> Option<Input> {
         let session = self.session.borrow();
         let order = session.recording().causal_order();
         let events = order.events_of(process);

@@ -7,7 +7,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::lab::{DragHandle, Figure, Move, MoveKind, Shape};
-use crate::session::{Input, LabMessage, SessionMessage};
+use crate::session::{Input, LabMessage};
 use crate::ui::widgets::buttons::on_click_send;
 
 /// Drag in the figure.
@@ -69,7 +69,7 @@ pub fn figure(figure: &Figure, label: String, drag: &Rc<Drag>, dispatch: &Callba
 }
 
 fn drag_handle(index: usize, handle: &DragHandle, drag: &Rc<Drag>, dispatch: &Callback<Input>) -> Html {
-    let select = move || SessionMessage::from(LabMessage::Play(MoveKind::Select.with_number(index)));
+    let select = move || Input::from(LabMessage::Play(MoveKind::Select.with_number(index)));
     let grip = |(outline, lab_move): &(String, Move)| {
         let (drag, dispatch, lab_move) = (drag.clone(), dispatch.clone(), *lab_move);
         let onpointerdown = Callback::from(move |event: PointerEvent| {

@@ -10,7 +10,7 @@ use super::{LAB_TEXTS, NARROW_WINDOW_QUERY, understood_badge};
 use crate::lab::{Button, ButtonAction, ButtonGroup, LabTexts, Screen, Slider};
 use crate::paint::qr::full_screen_qr_code;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{HistoryMessage, Input, LabMessage, PresentMessage, Session, SessionMessage};
+use crate::session::{HistoryMessage, Input, LabMessage, PresentMessage, Session};
 use crate::ui::audience::screen;
 use crate::ui::browser::{address, browser, clipboard};
 use crate::ui::run_page::overlay::vote::card_class;
@@ -34,7 +34,7 @@ pub fn page(session: &Session, texts: &LabTexts, drag: &Rc<Drag>, dispatch: &Cal
             let leaves_step = is_lecture_step && event.key().starts_with("Page");
             if let Some(message) = key_message(&screen, &event, is_presenting).filter(|_| !leaves_step) {
                 event.prevent_default();
-                dispatch.emit(message.into());
+                dispatch.emit(message);
             }
         })
     };
@@ -92,7 +92,7 @@ pub fn header_actions(session: &Session, dispatch: &Callback<Input>) -> Html {
     }
 }
 
-fn action_message(action: ButtonAction) -> Option<SessionMessage> {
+fn action_message(action: ButtonAction) -> Option<Input> {
     Some(match action {
         ButtonAction::Disabled => return None,
         ButtonAction::Move(lab_move) => LabMessage::Play(lab_move).into(),
@@ -103,7 +103,7 @@ fn action_message(action: ButtonAction) -> Option<SessionMessage> {
 }
 
 /// Message for a key. A button keeps Enter, and a slider its arrows.
-fn key_message(screen: &Screen, event: &KeyboardEvent, is_presenting: bool) -> Option<SessionMessage> {
+fn key_message(screen: &Screen, event: &KeyboardEvent, is_presenting: bool) -> Option<Input> {
     let (key, tag) = (event.key(), event.target_dyn_into::<Element>()?.tag_name());
     let name = match key.as_str() {
         _ if event.alt_key() => return None,

@@ -26,8 +26,8 @@ use crate::session::combined::spoken_state::spoken_state;
 use crate::session::run_page::picture::arena;
 use crate::session::write::act::is_writing;
 use crate::session::{
-    ActMessage, Input, Panel, PanelMessage, Phase, PlaybackMessage, QuestionView, SelectionMessage, Session,
-    SessionMessage, Tool, ViewMessage,
+    ActMessage, Input, Panel, PanelMessage, Phase, PlaybackMessage, QuestionView, SelectionMessage, Session, Tool,
+    ViewMessage,
 };
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
@@ -148,7 +148,7 @@ pub fn question_parts(session: &Session, dispatch: &Callback<Input>) -> WatchPar
 }
 
 /// Message for a click on this mark of the picture.
-pub fn click_message(session: &Session, hit: HitTarget) -> Option<SessionMessage> {
+pub fn click_message(session: &Session, hit: HitTarget) -> Option<Input> {
     let question = session.question_view();
     if let Some(answer) = question.as_ref().and_then(|question| answers::answer_message(question, hit)) {
         return Some(answer.into());
@@ -171,7 +171,7 @@ pub fn click_message(session: &Session, hit: HitTarget) -> Option<SessionMessage
 }
 
 /// The message that a key sends on the page of a run.
-pub fn key_message(session: &Session, key: &str, shift: bool) -> Option<SessionMessage> {
+pub fn key_message(session: &Session, key: &str, shift: bool) -> Option<Input> {
     let question = session.visible().question_view().filter(|question| question.phase == Phase::Open);
     if key == "ArrowRight"
         && question.as_ref().is_some_and(|question| !answers::is_before_question(session.visible(), question))
@@ -187,8 +187,8 @@ pub fn key_message(session: &Session, key: &str, shift: bool) -> Option<SessionM
         return None;
     }
     let is_allowed = match &message {
-        SessionMessage::Act(ActMessage::Choose(_)) => question.is_some() || session.open_tool() == Some(Tool::Steps),
-        SessionMessage::Act(_) => session.is_watched() || session.open_tool().is_some(),
+        Input::Act(ActMessage::Choose(_)) => question.is_some() || session.open_tool() == Some(Tool::Steps),
+        Input::Act(_) => session.is_watched() || session.open_tool().is_some(),
         _ => true,
     };
     is_allowed.then_some(message)

@@ -5,22 +5,16 @@ use yew::prelude::*;
 use super::icon::icon;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Theme;
-use crate::session::{Input, QuickActionView, SessionMessage, ViewMessage};
+use crate::session::{Input, QuickActionView, ViewMessage};
 
 /// A button that sends `message`. `label` is its tooltip and its accessible name.
-pub fn button(
-    dispatch: &Callback<Input>,
-    message: SessionMessage,
-    class: &'static str,
-    label: &str,
-    content: Html,
-) -> Html {
+pub fn button(dispatch: &Callback<Input>, message: Input, class: &'static str, label: &str, content: Html) -> Html {
     let onclick = on_click_send(dispatch, message);
     html! { <button type="button" {class} {onclick} aria-label={label.to_owned()} title={label.to_owned()}>{ content }</button> }
 }
 
 /// A button that sends `message`, and whose visible text is its accessible name.
-pub fn text_button(dispatch: &Callback<Input>, message: SessionMessage, class: &'static str, content: Html) -> Html {
+pub fn text_button(dispatch: &Callback<Input>, message: Input, class: &'static str, content: Html) -> Html {
     let onclick = on_click_send(dispatch, message);
     html! { <button type="button" {class} {onclick}>{ content }</button> }
 }
@@ -54,7 +48,7 @@ pub fn next_theme_button(theme: Theme, dispatch: &Callback<Input>) -> Html {
         Theme::Dark => (GlyphKind::IconMoon, "Dark theme; switch to projector"),
         Theme::Projector => (GlyphKind::IconProjector, "Projector theme; switch to light"),
     };
-    button(dispatch, SessionMessage::View(ViewMessage::NextTheme), "", name, icon(glyph))
+    button(dispatch, Input::View(ViewMessage::NextTheme), "", name, icon(glyph))
 }
 
 /// Ignores the second click of a double click. After a row is deleted, that click would hit the row that takes its place.

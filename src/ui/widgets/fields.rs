@@ -73,7 +73,7 @@ pub fn setting(setting: &Setting, dispatch: &Callback<Input>, note: Html) -> Htm
     let control = match control {
         Control::Switch(is_on, message) => {
             let message = message.clone();
-            switch(name, description, *is_on, dispatch.reform(move |_| message.clone().into()))
+            switch(name, description, *is_on, dispatch.reform(move |_| message.clone()))
         }
         Control::Number(quantity) => html! {
             <NumberField name={name.clone()} description={hint.clone()} quantity={quantity.clone()} dispatch={dispatch.clone()} />
@@ -109,7 +109,7 @@ pub(crate) fn list(name: &str, description: Option<String>, choices: &[Choice], 
     let onchange = move |event: Event| {
         let value = browser::field_text(&event);
         if let Some(choice) = offered.iter().find(|choice| choice.value == value) {
-            dispatch.emit(choice.message.clone().into());
+            dispatch.emit(choice.message.clone());
         }
     };
     html! {

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::buttons::{button, text_button};
 use super::icon::icon;
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{Input, OpenMessage, Panel, PanelMessage, RunMessage, Session, SessionMessage};
+use crate::session::{Input, OpenMessage, Panel, PanelMessage, RunMessage, Session};
 
 /// The notice of what was refused or what changed. Hidden while the history panel shows it.
 pub fn notice(session: &Session, dispatch: &Callback<Input>) -> Html {
@@ -22,7 +22,7 @@ pub fn notice(session: &Session, dispatch: &Callback<Input>) -> Html {
         <div {class} role="alert">
             { icon(if notice.bad { GlyphKind::IconLock } else { GlyphKind::IconTick }) }
             <span>{ notice.text.clone() }</span>
-            { button(dispatch, SessionMessage::Panel(PanelMessage::Dismiss), "", "Dismiss", icon(GlyphKind::IconClose)) }
+            { button(dispatch, Input::Panel(PanelMessage::Dismiss), "", "Dismiss", icon(GlyphKind::IconClose)) }
         </div>
     }
 }
@@ -37,7 +37,7 @@ pub fn progress_notice(session: &Session, dispatch: &Callback<Input>) -> Html {
             <span role="status">{ "To open this run, Orrery is replaying it from the start." }</span>
             <progress aria-label="Events replayed" value={replayed_events.to_string()} max={total_events.to_string()} />
             <span aria-hidden="true">{ format!("{replayed_events} of {total_events}") }</span>
-            { text_button(dispatch, SessionMessage::Run(RunMessage::Opening(OpenMessage::Stop)), "boxed", html! { "Stop" }) }
+            { text_button(dispatch, Input::Run(RunMessage::Opening(OpenMessage::Stop)), "boxed", html! { "Stop" }) }
         </div>
     }
 }

@@ -54,7 +54,7 @@ impl Component for NumberField {
         self.draft = None;
         match edit {
             Edit::Draft(text) => self.draft = Some(text),
-            Edit::Apply(text) if text != quantity.text => dispatch.emit(quantity.message(name, &text).into()),
+            Edit::Apply(text) if text != quantity.text => dispatch.emit(quantity.message(name, &text)),
             Edit::Apply(_) | Edit::Discard => {}
         }
         true

@@ -88,7 +88,7 @@ impl BackgroundJobs {
             let (earlier_ms, started_ms) = (spent_ms.get(), browser::now_ms());
             let mut worked_ms = 0.0;
             while session.borrow().run.opening.is_some() && worked_ms < SLICE_MS {
-                session.borrow_mut().update(RunMessage::Opening(OpenMessage::Go((earlier_ms + worked_ms) as u32)));
+                session.borrow_mut().handle(RunMessage::Opening(OpenMessage::Go((earlier_ms + worked_ms) as u32)));
                 worked_ms = browser::now_ms() - started_ms;
             }
             spent_ms.set(earlier_ms + worked_ms);

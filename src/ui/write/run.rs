@@ -12,8 +12,8 @@ use crate::session::write::bug::KEEP_GOING;
 use crate::session::write::unsent::unsent_explanation;
 use crate::session::write::view::{numbered_events, program_properties};
 use crate::session::{
-    BugSearch, CheckJob, CheckMessage, Input, Panel, PanelMessage, Session, SessionMessage, Shown, StatusTone,
-    WriteHeading, WriteMessage, WriteView,
+    BugSearch, CheckJob, CheckMessage, Input, Panel, PanelMessage, Session, Shown, StatusTone, WriteHeading,
+    WriteMessage, WriteView,
 };
 use crate::ui::browser::browser;
 use crate::ui::run_page::WatchParts;
@@ -96,7 +96,7 @@ fn properties_row(session: &Session, view: &WriteView, dispatch: &Callback<Input
 }
 
 fn bug_search(view: &WriteView, check: Option<&CheckJob>, dispatch: &Callback<Input>) -> Html {
-    let button = |message: SessionMessage, name: &'static str| {
+    let button = |message: Input, name: &'static str| {
         html! { <button type="button" class="boxed" disabled={view.first_error.is_some()} onclick={on_click_send(dispatch, message)}>{ name }</button> }
     };
     let search_button = |fault_budget: &str, name| button(WriteMessage::FindBug(fault_budget.to_owned()).into(), name);

@@ -19,7 +19,7 @@ pub fn controls(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let current = current_scenario(shown);
     let rule_switch = |rule: &Variant<&str>| {
         let message = shown.toggle_variant_message(rule.id);
-        let onchange = dispatch.reform(move |_: Event| message.clone().into());
+        let onchange = dispatch.reform(move |_: Event| message.clone());
         html! {
             <label title={rule.rule.to_owned()}>
                 <input type="checkbox" checked={!shown.has_variant(rule.id)} {onchange} />{ rule.id.replace('-', "_") }

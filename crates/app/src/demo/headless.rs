@@ -38,12 +38,12 @@ impl HeadlessPlayground {
     /// Pauses at this event, or at the last one if the run ends earlier.
     pub fn jump_to(&mut self, event: u32) {
         let steps = event.cast_signed() - self.event().cast_signed();
-        self.session.update(if steps > 0 { PlaybackMessage::Step(steps) } else { PlaybackMessage::Seek(event) });
+        self.session.handle(if steps > 0 { PlaybackMessage::Step(steps) } else { PlaybackMessage::Seek(event) });
         self.render();
     }
 
     pub fn step_back(&mut self) {
-        self.session.update(PlaybackMessage::Step(-1));
+        self.session.handle(PlaybackMessage::Step(-1));
         self.render();
     }
 

@@ -15,7 +15,7 @@ use crate::session::run_page::playground::buttons::button;
 use crate::session::run_page::playground::clock::{is_full, is_request_due, live_clock, motion};
 use crate::session::run_page::playground::experiment::key_events;
 use crate::session::run_page::playground::headline;
-use crate::session::{ActMessage, Input, PlayButton, PlayMessage, Session, SessionMessage};
+use crate::session::{ActMessage, Input, PlayButton, PlayMessage, Session};
 use crate::sim::Action;
 
 pub const ALGORITHM: &str = "raft";
@@ -118,7 +118,7 @@ impl Demo {
     /// Presses a button. The usual headline would tell the visitor that they did it.
     fn make_move(&mut self, pressed: PlayButton) {
         let message = button(&self.session, pressed).map(|choice| choice.message);
-        let Some(SessionMessage::Act(ActMessage::Action(action))) = message else { return };
+        let Some(Input::Act(ActMessage::Action(action))) = message else { return };
         self.session.handle(Input::Play(PlayMessage::Press(pressed)));
         let headline = match action {
             Action::Fault(Fault::Crash { process }) => format!("The leader, {process}, crashes."),

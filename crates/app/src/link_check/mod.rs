@@ -2,7 +2,7 @@
 
 use crate::session::address::{open_message, part_message};
 use crate::session::route::Route;
-use crate::session::{Input, OpenMessage, PlayMessage, RunMessage, Session, SessionMessage};
+use crate::session::{Input, OpenMessage, PlayMessage, RunMessage, Session};
 use crate::{charts, side_by_side};
 
 /// The parameters of the query that only change how the page presents what it has opened.
@@ -48,11 +48,11 @@ pub fn check_link(session: &mut Session, address: &str) -> Result<(), String> {
     }
 }
 
-fn deliver(session: &mut Session, message: SessionMessage) -> Result<(), String> {
+fn deliver(session: &mut Session, message: Input) -> Result<(), String> {
     session.feedback.notice = None;
-    session.update(message);
+    session.handle(message);
     while session.run.opening.is_some() {
-        session.update(RunMessage::Opening(OpenMessage::Go(0)));
+        session.handle(RunMessage::Opening(OpenMessage::Go(0)));
     }
     refusal(session)
 }

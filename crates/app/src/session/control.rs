@@ -3,8 +3,7 @@
 use crate::model::Time;
 use crate::session::field::{FieldControl, FieldView, MS_DECIMALS, format_decimal, parse_decimal};
 use crate::session::message::{
-    ExportField, FieldId, LinkField, PanelMessage, RunMessage, ScriptMessage, SelectionMessage, SessionMessage,
-    SetupMessage,
+    ExportField, FieldId, Input, LinkField, PanelMessage, RunMessage, ScriptMessage, SelectionMessage, SetupMessage,
 };
 
 #[derive(Clone, Debug, PartialEq)]
@@ -17,7 +16,7 @@ pub struct Setting {
 #[derive(Clone, Debug, PartialEq)]
 pub enum Control {
     /// Whether it is on, and the message that flips it.
-    Switch(bool, SessionMessage),
+    Switch(bool, Input),
     /// One of a few short names.
     Segments(Vec<Choice>),
     List(Vec<Choice>),
@@ -31,7 +30,7 @@ pub struct Choice {
     pub value: String,
     pub name: String,
     pub is_chosen: bool,
-    pub message: SessionMessage,
+    pub message: Input,
 }
 
 /// A number that can be typed.
@@ -64,12 +63,12 @@ impl Quantity {
     }
 
     /// The message that sets the number to this text, or that says what is wrong with the text.
-    pub fn message(&self, name: &str, text: &str) -> SessionMessage {
+    pub fn message(&self, name: &str, text: &str) -> Input {
         let (min, max) = self.range.unwrap_or_default();
         let integer = parse_decimal(text, 0).filter(|value| (min..=max).contains(value));
-        let configure = |setting| SessionMessage::from(RunMessage::Configure(setting));
+        let configure = |setting| Input::from(RunMessage::Configure(setting));
         let message = match self.target {
-            Target::Field(id) => Some(SessionMessage::Field(id, text.to_owned())),
+            Target::Field(id) => Some(Input::Field(id, text.to_owned())),
             Target::Processes => {
                 integer.and_then(|count| count.try_into().ok()).map(SetupMessage::Processes).map(configure)
             }
@@ -77,7 +76,7 @@ impl Quantity {
             Target::Seed => text.trim().parse().ok().map(SetupMessage::Seed).map(configure),
             Target::Percentage(id) => {
                 let thousandths = parse_decimal(text, 1).filter(|value| (0..=1_000).contains(value));
-                thousandths.map(|value| SessionMessage::Field(id, value.to_string()))
+                thousandths.map(|value| Input::Field(id, value.to_string()))
             }
             Target::ScriptTime(cue) => {
                 let micros = parse_decimal(text, MS_DECIMALS).and_then(|micros| micros.try_into().ok());
@@ -100,7 +99,7 @@ impl From<&FieldView> for Setting {
     fn from(field: &FieldView) -> Setting {
         use FieldId::{Figure, Links, OneWay};
         let id = field.id();
-        let set = |id, text: &str| SessionMessage::Field(id, text.to_owned());
+        let set = |id, text: &str| Input::Field(id, text.to_owned());
         let control = match (&field.control, id) {
             (
                 FieldControl::Choice { chosen, .. },

@@ -4,7 +4,7 @@
 
 use crate::links::CutPolicy;
 use crate::model::ProcessId;
-use crate::session::message::{FieldId, SessionMessage};
+use crate::session::message::{FieldId, Input};
 
 /// Control of a field, with its value.
 #[derive(Clone, Debug, PartialEq)]
@@ -118,7 +118,7 @@ pub(in crate::session) fn parse_decimal(text: &str, decimals: u32) -> Option<i64
 pub struct QuickActionView {
     pub name: String,
     pub key: &'static str,
-    pub message: SessionMessage,
+    pub message: Input,
     /// Reason of a refusal. `None`: the action is possible.
     pub refused: Option<String>,
 }

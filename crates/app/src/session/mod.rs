@@ -1,7 +1,7 @@
 //! Session: the state of the page as one value, and every message that changes it.
 //!
 //! A key, a click, a name in the search, and a call of the page's JavaScript interface all become one
-//! [`SessionMessage`] for [`Session::update`]. Nothing here knows a browser.
+//! [`Input`] for [`Session::handle`]. Nothing here knows a browser.
 //!
 //! To follow a message, start in `update`. To read one feature, start with its file in `message`, and then its folder.
 //! The table of folders in docs/layers.md lists them from the bottom up.
@@ -54,7 +54,7 @@ pub use analysis::sweep::{MOST_SEEDS, SweepJob, SweepPanel};
 pub use challenge::opening::Challenges;
 pub use challenge::view::{ChallengeRow, ChallengeView};
 pub use combined::loading::LoadingView;
-pub use commands::command::{Command, commands};
+pub use commands::command::{Command, commands, shortcut_commands};
 pub use commands::keymap::{Keymap, key_name, message_for_key};
 pub use drawing::draw::DrawingPanel;
 pub use drawing::export::DrawingForm;
@@ -82,8 +82,8 @@ pub use message::{
     ExploreMessage, ExplorePage, ExportField, FORM_ACTIONS, FieldId, FormAction, HistoryMessage, KeymapMessage,
     LabMessage, LaneMessage, LectureField, LectureId, LectureMessage, LensMessage, LessonMessage, LinkField,
     NewEntryForm, OpenMessage, Panel, PanelMessage, PlaybackMessage, PresentMessage, PropertyReply, QuestionMessage,
-    QuickAction, ReadMessage, RunMessage, ScriptMessage, SelectionMessage, SessionMessage, SetupMessage, SplitMessage,
-    SweepMessage, SweepSorting, TooLateMessage, ViewMessage, WriteMessage,
+    QuickAction, ReadMessage, RunMessage, ScriptMessage, SelectionMessage, SetupMessage, SplitMessage, SweepMessage,
+    SweepSorting, TooLateMessage, ViewMessage, WriteMessage,
 };
 pub use opening::reading::{PASTED, ReadingPanel};
 pub use questions::asked::QuestionState;

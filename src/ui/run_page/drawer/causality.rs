@@ -123,11 +123,7 @@ fn one_process(shown: &Shown, dispatch: &Callback<Input>) -> Html {
         html! { <ProcessList class="lens" name="See as" none="All" run={shown.run.opened} {count} {chosen} {choose} /> }
     } else {
         let options = lenses(shown).options.into_iter();
-        segments(
-            "See as",
-            options.map(|option| (option.name, option.chosen, option.message.into())).collect(),
-            dispatch,
-        )
+        segments("See as", options.map(|option| (option.name, option.chosen, option.message)).collect(), dispatch)
     };
     html! {
         <details class="tool-fold" open={chosen.is_some()}>

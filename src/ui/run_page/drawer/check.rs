@@ -14,7 +14,7 @@ use crate::session::analysis::lab_findings::findings_view;
 use crate::session::run_page::picture::lens::is_hidden_by_lens;
 use crate::session::{
     CausalityMessage, CheckMessage, ExplanationView, HistoryMessage, Input, Panel, PanelMessage, PlaybackMessage,
-    PropertyView, RunMessage, Session, SessionMessage, Shown, StatusTone, SweepMessage, TooLateMessage,
+    PropertyView, RunMessage, Session, Shown, StatusTone, SweepMessage, TooLateMessage,
 };
 use crate::ui::run_page::heading::{with_names, with_plain_names};
 use crate::ui::widgets::buttons::{on_click_send, text_button};
@@ -30,11 +30,11 @@ pub fn check(session: &Session, dispatch: &Callback<Input>) -> Html {
         return findings(shown, &view, dispatch);
     }
     let (algorithm, properties) = (shown.recording().algorithm(), shown.property_views());
-    let start = |panel: Panel, message: SessionMessage| {
+    let start = |panel: Panel, message: Input| {
         let dispatch = dispatch.clone();
         Callback::from(move |_: MouseEvent| {
             dispatch.emit(PanelMessage::Show(panel).into());
-            dispatch.emit(message.clone().into());
+            dispatch.emit(message.clone());
         })
     };
     // A search could give away the answer to an open question.

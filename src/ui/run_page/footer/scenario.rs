@@ -11,7 +11,7 @@ use crate::session::run_page::drawer::code::pseudocode;
 use crate::session::run_page::menus::choices::what_if_choices;
 use crate::session::{
     BranchMessage, Input, MenuChoice, MilestoneView, PlayMessage, PlaybackMessage, QuestionMessage, SPEEDS, Session,
-    SessionMessage, Shown, TooLateMessage, ViewMessage, WatchView,
+    Shown, TooLateMessage, ViewMessage, WatchView,
 };
 use crate::ui::browser::browser;
 use crate::ui::run_page::fit::TIMELINE_ID;
@@ -33,8 +33,8 @@ const WATCHED_SPEEDS: [(usize, &str); 4] = [(1, "½×"), (2, "1×"), (3, "2×"),
 
 pub fn footer(shown: &Session, view: &WatchView, dispatch: &Callback<Input>) -> Html {
     let suggested = view.suggestions.iter().map(|suggestion| &suggestion.choice);
-    let (onward, changes): (Vec<&MenuChoice>, Vec<&MenuChoice>) = suggested
-        .partition(|choice| matches!(choice.message, SessionMessage::Question(_) | SessionMessage::Playback(_)));
+    let (onward, changes): (Vec<&MenuChoice>, Vec<&MenuChoice>) =
+        suggested.partition(|choice| matches!(choice.message, Input::Question(_) | Input::Playback(_)));
     let too_late = changes.iter().skip(1).find(|choice| choice.message == TooLateMessage::Ask.into());
     html! {
         <footer class="foot watch-foot">
@@ -67,10 +67,8 @@ pub fn footer(shown: &Session, view: &WatchView, dispatch: &Callback<Input>) -> 
 fn continue_button(shown: &Shown, view: &WatchView, onward: Option<&MenuChoice>, dispatch: &Callback<Input>) -> Html {
     let next_stop = view.milestones.iter().find(|stop| !stop.is_past).filter(|_| shown.playback.playing);
     let (label, title, message) = match onward.map(|choice| (&choice.message, choice.name.clone())) {
-        Some((message @ SessionMessage::Question(QuestionMessage::Open(_)), name)) => {
-            ("Next run", name, message.clone())
-        }
-        Some((message @ SessionMessage::Question(_), name)) => ("Summary", name, message.clone()),
+        Some((message @ Input::Question(QuestionMessage::Open(_)), name)) => ("Next run", name, message.clone()),
+        Some((message @ Input::Question(_), name)) => ("Summary", name, message.clone()),
         _ => {
             let message = next_stop.map_or(PlaybackMessage::TogglePlay, |stop| PlaybackMessage::Seek(stop.event));
             ("Continue", "Go to the next key event".to_owned(), message.into())

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::session::run_page::heading::parameters::{Stepper, steppers};
-use crate::session::{Input, SessionMessage, Shown};
+use crate::session::{Input, Shown};
 use crate::ui::widgets::buttons::on_click_send;
 
 /// The steppers, if the run has any. Changing a parameter restarts the run and returns to the same step.
@@ -20,7 +20,7 @@ pub fn parameters(shown: &Shown, dispatch: &Callback<Input>) -> Option<Html> {
 }
 
 pub fn stepper(stepper: &Stepper, dispatch: &Callback<Input>) -> Html {
-    let button = |sign: &'static str, verb: &str, message: &Option<SessionMessage>| {
+    let button = |sign: &'static str, verb: &str, message: &Option<Input>| {
         // A disabled button would lose the focus when it reaches the end of the range.
         html! {
             <button type="button" aria-label={format!("{verb} {}", stepper.name)} aria-disabled={message.is_none().then_some("true")}

@@ -10,7 +10,7 @@ use crate::session::{Input, MenuChoice, PlaybackMessage, SelectionMessage};
 
 /// Click handler that sends the choice's message, closes the menu, and plays on if the choice changes the run.
 pub(super) fn on_choose(dispatch: &Callback<Input>, choice: &MenuChoice) -> Callback<MouseEvent> {
-    on_choose_input(dispatch, choice.message.clone().into(), choice.plays_on)
+    on_choose_input(dispatch, choice.message.clone(), choice.plays_on)
 }
 
 fn on_choose_input(dispatch: &Callback<Input>, input: Input, plays_on: bool) -> Callback<MouseEvent> {

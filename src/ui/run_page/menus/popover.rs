@@ -11,7 +11,7 @@ use crate::scene::input::scene_input::Selection;
 use crate::scene::words::sentence::{capital, with_full_stop};
 use crate::session::combined::popover::{self, Entry, Section};
 use crate::session::run_page::menus::term::{TermView, explained_variable, message_lines};
-use crate::session::{Input, MenuChoice, PinMessage, PlaybackMessage, SelectionMessage, Session, SessionMessage};
+use crate::session::{Input, MenuChoice, PinMessage, PlaybackMessage, SelectionMessage, Session};
 use crate::ui::browser::browser;
 use crate::ui::run_page::heading::{with_names, with_plain_names};
 use crate::ui::run_page::picture::marks::{POPOVER_ID, VARIABLES_ID};
@@ -176,7 +176,7 @@ fn value(entry: &Entry) -> Html {
 fn action(session: &Session, index: usize, choice: &MenuChoice, dispatch: &Callback<Input>) -> Html {
     // Going back in time leaves the popover open, because the message can be changed there. A panel needs the selection.
     let onclick = match choice.message {
-        SessionMessage::Playback(_) | SessionMessage::Panel(_) => on_click_send(dispatch, choice.message.clone()),
+        Input::Playback(_) | Input::Panel(_) => on_click_send(dispatch, choice.message.clone()),
         _ => on_choose_input(dispatch, popover::input_of(session, choice), choice.plays_on),
     };
     // Requests come and go while a playground runs, and a field has to stay with its own.

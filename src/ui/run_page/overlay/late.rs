@@ -5,7 +5,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{Input, LabMessage, PlaybackMessage, SessionMessage, TooLateMessage, TooLateView};
+use crate::session::{Input, LabMessage, PlaybackMessage, TooLateMessage, TooLateView};
 use crate::ui::browser::browser;
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::icon;
@@ -53,7 +53,7 @@ impl Component for TooLateStrip {
             Callback::from(move |event: KeyboardEvent| {
                 if let Some(message) = key_message(&view, &event, is_presenting, is_in_lecture) {
                     event.prevent_default();
-                    dispatch.emit(message.into());
+                    dispatch.emit(message);
                 }
             })
         };
@@ -62,7 +62,7 @@ impl Component for TooLateStrip {
             let step = browser::field_number(&event);
             PlaybackMessage::Seek(step.unwrap_or(playhead)).into()
         });
-        let choice_button = |(index, (name, message)): (usize, &(String, SessionMessage))| {
+        let choice_button = |(index, (name, message)): (usize, &(String, Input))| {
             html! {
                 <button key={name.clone()} type="button" class={if index == 0 { "primary" } else { "boxed" }}
                     aria-keyshortcuts={(index + 1).to_string()} onclick={on_click_send(dispatch, message.clone())}>{ name.clone() }</button>
@@ -93,12 +93,7 @@ fn focus_slider() {
 
 /// Message for a key. Page Up and Page Down, the keys of a presenter's remote control, are enough to guess and to go
 /// on.
-fn key_message(
-    view: &TooLateView,
-    event: &KeyboardEvent,
-    is_presenting: bool,
-    is_in_lecture: bool,
-) -> Option<SessionMessage> {
+fn key_message(view: &TooLateView, event: &KeyboardEvent, is_presenting: bool, is_in_lecture: bool) -> Option<Input> {
     let choice = |index: usize| view.choices.get(index).map(|(_, message)| message.clone());
     let awaits_curve = view.playhead >= view.event_range.1 && view.violation_percents.is_empty();
     match event.key().as_str() {

@@ -15,7 +15,7 @@ use crate::session::analysis::check_verdict::{
 };
 use crate::session::analysis::plain_check::PlainNews;
 use crate::session::{
-    CheckJob, CheckMessage, CheckProgress, Input, MAY_WAIT, PropertyReply, Session, SessionMessage, Shown, budget_words,
+    CheckJob, CheckMessage, CheckProgress, Input, MAY_WAIT, PropertyReply, Session, Shown, budget_words,
 };
 use crate::ui::browser::browser;
 use crate::ui::run_page::heading::with_plain_names;
@@ -115,7 +115,7 @@ pub fn panel(session: &Session, dispatch: &Callback<Input>) -> Html {
                     onclick={on_click_send(dispatch, if running { CheckMessage::Cancel } else { CheckMessage::Start })}>
                     { if running { "Stop" } else { "Search" } }
                 </button>
-                if running && is_other_run { { text_button(dispatch, SessionMessage::Check(CheckMessage::Start), "boxed", html! { "Search this run instead" }) } }
+                if running && is_other_run { { text_button(dispatch, Input::Check(CheckMessage::Start), "boxed", html! { "Search this run instead" }) } }
             </div>
             { field_error("wrong-budget", budget_error) }
             { field_error("wrong-states", states_error) }
@@ -244,7 +244,7 @@ fn open_stuck_run(check: &CheckJob, goal: usize, dispatch: &Callback<Input>) -> 
     html! {
         if !check.running && check.stuck_run().is_some_and(|stuck| stuck.goal == goal) {
             <p class="search-acts">
-                { text_button(dispatch, SessionMessage::Check(CheckMessage::Open(goal)), "boxed", html! { "Open the stuck run" }) }
+                { text_button(dispatch, Input::Check(CheckMessage::Open(goal)), "boxed", html! { "Open the stuck run" }) }
             </p>
         }
     }
@@ -295,9 +295,9 @@ fn property_result(
             if has_counterexample {
                 for freedom in check.found_run().iter().flat_map(|found| &found.freedoms) { <p>{ freedom.describe() }</p> }
                 <p class="search-acts">
-                    { text_button(dispatch, SessionMessage::Check(CheckMessage::Open(property_index)), "boxed", html! { { open_label } }) }
+                    { text_button(dispatch, Input::Check(CheckMessage::Open(property_index)), "boxed", html! { { open_label } }) }
                     if check.breaks {
-                        { text_button(dispatch, SessionMessage::Check(CheckMessage::Restore(property_index)), "boxed", html! { "Replay with the rule enabled" }) }
+                        { text_button(dispatch, Input::Check(CheckMessage::Restore(property_index)), "boxed", html! { "Replay with the rule enabled" }) }
                     }
                 </p>
                 <ol class="search-steps">

@@ -16,7 +16,7 @@ use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::session::{
     HistoryMessage, Input, JudgedHistory, JudgementStatus, LabMessage, MAX_HISTORY_BYTES, OrderView, PanelMessage,
-    Session, SessionMessage, consistencies, models, too_long,
+    Session, consistencies, models, too_long,
 };
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
@@ -32,7 +32,7 @@ const DRAG_THRESHOLD: f32 = 4.0;
 const ZOOM_STEP: f32 = 1.5;
 
 fn on_click_send_history(dispatch: &Callback<Input>, message: HistoryMessage) -> Callback<MouseEvent> {
-    on_click_send(dispatch, SessionMessage::History(message))
+    on_click_send(dispatch, Input::History(message))
 }
 
 /// Button that opens the history in the laboratory, if that can show it.
@@ -44,7 +44,7 @@ fn laboratory_button(judged: &JudgedHistory, dispatch: &Callback<Input>) -> Opti
 }
 
 fn message_button(dispatch: &Callback<Input>, message: HistoryMessage, name: &str) -> Html {
-    text_button(dispatch, SessionMessage::History(message), "boxed", html! { name.to_owned() })
+    text_button(dispatch, Input::History(message), "boxed", html! { name.to_owned() })
 }
 
 /// Click handler for a button that cannot be pressed again afterwards: it moves the focus to the element `focus_id`.
@@ -104,9 +104,7 @@ fn on_file_chosen(dispatch: Callback<Input>) -> Callback<Event> {
         browser::read_file(&file, move |text| {
             dispatch.emit(match text {
                 Ok(text) => HistoryMessage::Read { name, text }.into(),
-                Err(error) => {
-                    SessionMessage::Panel(PanelMessage::Say(format!("Couldn't open the history: {error}."))).into()
-                }
+                Err(error) => Input::Panel(PanelMessage::Say(format!("Couldn't open the history: {error}."))),
             });
         });
     })

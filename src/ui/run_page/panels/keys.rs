@@ -9,8 +9,8 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::route::Page;
 use crate::session::run_page::picture::arena;
 use crate::session::{
-    Command, ExploreMessage, Input, KeymapMessage, LectureMessage, Panel, PanelMessage, PresentMessage, Session,
-    SessionMessage, Shown, commands, key_name,
+    Command, ExploreMessage, Input, KeymapMessage, LectureMessage, Panel, PanelMessage, PresentMessage, Session, Shown,
+    key_name, shortcut_commands,
 };
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
@@ -21,7 +21,7 @@ use crate::ui::widgets::icon::icon;
 
 impl App {
     /// Message that a key sends here and now, unless the key is not meant for the page.
-    pub(in crate::ui) fn key_message(&self, event: &KeyboardEvent) -> Option<SessionMessage> {
+    pub(in crate::ui) fn key_message(&self, event: &KeyboardEvent) -> Option<Input> {
         let key = event.key();
         let session = self.session.borrow();
         if session.view.keymap.awaits.is_some()
@@ -30,7 +30,7 @@ impl App {
             && !event.meta_key()
             && !event.alt_key()
         {
-            return Some(SessionMessage::Keymap(KeymapMessage::Pressed { key, shift: event.shift_key() }));
+            return Some(Input::Keymap(KeymapMessage::Pressed { key, shift: event.shift_key() }));
         }
         // A component may have handled the key already.
         if event.default_prevented() || event.alt_key() {
@@ -54,7 +54,7 @@ impl App {
         if session.view.panel == Panel::Draw && !is_character {
             // Either key for adding to a lecture means the drawing here, because the run isn't on screen.
             let adds_step = arena::key(&session, &key, event.shift_key()).is_some_and(|message| {
-                matches!(message, SessionMessage::Lecture(LectureMessage::AddShown | LectureMessage::AddDrawing))
+                matches!(message, Input::Lecture(LectureMessage::AddShown | LectureMessage::AddDrawing))
             });
             if adds_step {
                 return Some(LectureMessage::AddDrawing.into());
@@ -67,16 +67,16 @@ impl App {
             let message = arena::key(&session, &key, event.shift_key()).filter(|_| !has_command_key)?;
             // Labs and the drawing editor have keys of their own.
             let works_here = match &message {
-                SessionMessage::Panel(PanelMessage::Show(Panel::Search)) => true,
-                SessionMessage::Panel(PanelMessage::Show(Panel::Keys)) => matches!(page, Page::Home | Page::TitleSlide),
-                SessionMessage::Panel(PanelMessage::Show(Panel::Share)) if page == Page::Draw => true,
-                SessionMessage::Present(_) if page == Page::TitleSlide => true,
-                SessionMessage::Present(_) if page == Page::Problem => true,
-                SessionMessage::Lecture(LectureMessage::AddShown) if page == Page::Lab => true,
-                SessionMessage::Present(PresentMessage::Toggle) if page == Page::Lab => {
+                Input::Panel(PanelMessage::Show(Panel::Search)) => true,
+                Input::Panel(PanelMessage::Show(Panel::Keys)) => matches!(page, Page::Home | Page::TitleSlide),
+                Input::Panel(PanelMessage::Show(Panel::Share)) if page == Page::Draw => true,
+                Input::Present(_) if page == Page::TitleSlide => true,
+                Input::Present(_) if page == Page::Problem => true,
+                Input::Lecture(LectureMessage::AddShown) if page == Page::Lab => true,
+                Input::Present(PresentMessage::Toggle) if page == Page::Lab => {
                     session.workspace.lectures.is_at_paused_lecture(&session)
                 }
-                other => !matches!(page, Page::Lab | Page::Draw) && needs_no_run(&other.clone().into()),
+                other => !matches!(page, Page::Lab | Page::Draw) && needs_no_run(other),
             };
             let is_enabled = self.uses_single_keys || !is_character;
             return (works_here && is_enabled || key == "Escape" && has_run).then_some(message);
@@ -92,8 +92,7 @@ impl App {
         let key = if has_command_key { format!("Ctrl+{}", key.to_ascii_lowercase()) } else { key };
         if session.shows_loading() {
             // While the run is loading, only the keys of panels work.
-            return arena::key(&session, &key, event.shift_key())
-                .filter(|message| matches!(message, SessionMessage::Panel(_)));
+            return arena::key(&session, &key, event.shift_key()).filter(|message| matches!(message, Input::Panel(_)));
         }
         run_page::key_message(&session, &key, event.shift_key())
     }
@@ -110,11 +109,11 @@ fn key_cap(shown: &Shown, command: &Command) -> Html {
 /// The commands with their keys: those that can do something now, or with `shows_all` every one.
 pub fn panel(session: &Session, link: &Scope<App>, uses_single_keys: bool, shows_all: bool) -> Html {
     let dispatch = link.callback(AppMessage::Session);
-    let all_commands = commands();
+    let all_commands = shortcut_commands();
     let onchange = link.callback(move |_: Event| AppMessage::SetSingleKeys(!uses_single_keys));
     let onfilter = link.callback(move |_: Event| AppMessage::ShowAllKeys(!shows_all));
     let is_listed = |command: &&Command| {
-        shows_all || (!session.view.keymap.keys(command).is_empty() && session.can(&command.message))
+        shows_all || (!session.view.keymap.keys(command).is_empty() && session.can(&command.input))
     };
     html! {
         <div class="keys">
@@ -151,8 +150,8 @@ fn row(shown: &Shown, dispatch: &Callback<Input>, command: &Command) -> Html {
     let name = command.name;
     let is_capturing_key = shown.view.keymap.awaits == Some(name);
     let has_custom_key = shown.view.keymap.is_own(command);
-    let toggle_capture = SessionMessage::Keymap(KeymapMessage::Await((!is_capturing_key).then_some(name)));
-    let has_fixed_key = command.message == SessionMessage::Panel(PanelMessage::Close);
+    let toggle_capture = Input::Keymap(KeymapMessage::Await((!is_capturing_key).then_some(name)));
+    let has_fixed_key = command.input == Input::Panel(PanelMessage::Close);
     html! {
         <li key={name}>
             <span>{ name }</span>

@@ -6,7 +6,7 @@ use crate::document::full_title;
 use crate::model::{Map, Time};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Hue;
-use crate::session::{Input, MOST_SEEDS, Session, SessionMessage, SweepJob, SweepMessage, SweepSorting};
+use crate::session::{Input, MOST_SEEDS, Session, SweepJob, SweepMessage, SweepSorting};
 use crate::sweep::{Distribution, FinalStatus, RunOutcome, SeedVerdict};
 use crate::ui::widgets::buttons::{on_click_send, text_button};
 use crate::ui::widgets::field_label::FieldLabel;
@@ -14,7 +14,7 @@ use crate::ui::widgets::fields::on_change;
 use crate::ui::widgets::icon::coloured_icon;
 
 fn on_click_send_sweep(dispatch: &Callback<Input>, message: SweepMessage) -> Callback<MouseEvent> {
-    on_click_send(dispatch, SessionMessage::Sweep(message))
+    on_click_send(dispatch, Input::Sweep(message))
 }
 
 pub fn panel(session: &Session, dispatch: &Callback<Input>) -> Html {
@@ -30,8 +30,8 @@ pub fn panel(session: &Session, dispatch: &Callback<Input>) -> Html {
                 <FieldLabel>{ "Seeds" }
                     <input id="panel-field" class="field" type="number" min="1" max={MOST_SEEDS.to_string()} value={sweeps.seeds.to_string()} onchange={on_seeds_change} />
                 </FieldLabel>
-                if running { { text_button(dispatch, SessionMessage::Sweep(SweepMessage::Cancel), "boxed", html! { "Stop" }) } }
-                else { { text_button(dispatch, SessionMessage::Sweep(SweepMessage::Start), "boxed", html! { "Run" }) } }
+                if running { { text_button(dispatch, Input::Sweep(SweepMessage::Cancel), "boxed", html! { "Stop" }) } }
+                else { { text_button(dispatch, Input::Sweep(SweepMessage::Start), "boxed", html! { "Run" }) } }
             </div>
             if let Some(sweep) = &sweeps.last { { results(sweep, dispatch) } }
         </div>
@@ -177,7 +177,7 @@ fn table(sweep: &SweepJob, dispatch: &Callback<Input>) -> Html {
                 <tbody>for outcome in rows { { row(outcome, dispatch) } }</tbody>
             </table>
             if hidden_count > 0 {
-                { text_button(dispatch, SessionMessage::Sweep(SweepMessage::MoreRows), "boxed", html! { format!("Show more ({hidden_count} hidden)") }) }
+                { text_button(dispatch, Input::Sweep(SweepMessage::MoreRows), "boxed", html! { format!("Show more ({hidden_count} hidden)") }) }
             }
         </>
     }

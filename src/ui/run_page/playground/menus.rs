@@ -10,9 +10,7 @@ use crate::session::labels::rule_name;
 use crate::session::run_page::menus::requests::request_choices;
 use crate::session::run_page::playground::buttons::{INTERVALS_MS, request_every, requesters};
 use crate::session::run_page::playground::experiment;
-use crate::session::{
-    ActMessage, Input, MenuChoice, PlayButton, PlayMessage, SelectionMessage, SessionMessage, Shown, Tool,
-};
+use crate::session::{ActMessage, Input, MenuChoice, PlayButton, PlayMessage, SelectionMessage, Shown, Tool};
 use crate::sim::Action;
 use crate::ui::browser::browser;
 use crate::ui::run_page::heading::with_names;
@@ -61,7 +59,7 @@ fn experiments(shown: &Shown, dispatch: &Callback<Input>) -> Html {
 
 fn requests(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let request = |process: ProcessId, choice: MenuChoice| {
-        let SessionMessage::Act(ActMessage::Action(Action::Request { offer, .. })) = choice.message else {
+        let Input::Act(ActMessage::Action(Action::Request { offer, .. })) = choice.message else {
             return None;
         };
         // Requests come and go while the run goes on, and the focus has to stay with its own.

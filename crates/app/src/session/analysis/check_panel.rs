@@ -221,7 +221,7 @@ mod tests {
     fn a_check_that_is_stopped_or_fails_in_its_first_pass_is_undecided() {
         for has_failed in [false, true] {
             let mut session = Session::landing();
-            session.update(CheckMessage::Start);
+            session.handle(CheckMessage::Start);
             let mut job = session.workspace.checks.last.clone().unwrap();
             let news = CheckTask::begin(&job.task.to_text()).unwrap().work(0.0, || 0.0);
             job.update(CheckMessage::News(job.number, news));

@@ -4,7 +4,7 @@ use crate::faults::Fault;
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::HitTarget;
 use crate::session::analysis::compare::comparison;
-use crate::session::message::{CompareMessage, SessionMessage};
+use crate::session::message::{CompareMessage, Input};
 use crate::session::session::Session;
 use crate::session::{ActMessage, BranchMessage, PanelMessage, PlaybackMessage, ViewMessage};
 use crate::sim::Action;
@@ -12,13 +12,13 @@ use crate::sim::Action;
 /// The landing page, and a fork of it in which a process crashes at this event.
 fn forked_by_crash(event: u32, process: u16) -> Session {
     let mut session = Session::landing();
-    session.update(PlaybackMessage::Seek(event));
-    session.update(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(process) })));
+    session.handle(PlaybackMessage::Seek(event));
+    session.handle(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(process) })));
     session
 }
 
 fn send(session: &mut Session, message: CompareMessage) {
-    session.update(SessionMessage::Compare(message));
+    session.handle(Input::Compare(message));
 }
 
 #[test]
@@ -66,7 +66,7 @@ fn the_abandoned_future_shows_only_lost_events_and_leads_to_its_branch() {
 fn swapping_twice_changes_nothing_and_switching_keeps_the_pair() {
     let mut session = forked_by_crash(20, 3);
     send(&mut session, CompareMessage::Toggle);
-    session.update(PlaybackMessage::Step(4));
+    session.handle(PlaybackMessage::Step(4));
     let before = comparison(&session).expect("compared");
     assert_eq!((before.base, before.moments), (20, [25, 25]));
     send(&mut session, CompareMessage::Swap);
@@ -77,9 +77,9 @@ fn swapping_twice_changes_nothing_and_switching_keeps_the_pair() {
     }
     send(&mut session, CompareMessage::Swap);
     assert_eq!(comparison(&session).expect("compared"), before);
-    session.update(BranchMessage::Switch(0));
+    session.handle(BranchMessage::Switch(0));
     assert_eq!(session.comparison.compare.map(|compare| compare.other), Some(1));
-    session.update(SessionMessage::Branch(crate::session::BranchMessage::Remove(1)));
+    session.handle(Input::Branch(crate::session::BranchMessage::Remove(1)));
     assert!(session.comparison.compare.is_none() && comparison(&session).is_none());
 }
 
@@ -92,7 +92,7 @@ fn the_table_has_what_differs_and_nothing_else() {
     assert!(view.differences.iter().all(|row| row.values[0] != row.values[1]));
     let crashed = view.differences.iter().find(|row| row.process == ProcessId(3) && row.variable == "role");
     assert!(crashed.is_some_and(|row| row.values[0].contains("crashed")), "{:?}", view.differences);
-    session.update(PlaybackMessage::Seek(12));
+    session.handle(PlaybackMessage::Seek(12));
     let before = comparison(&session).expect("compared");
     assert_eq!((before.moments, before.differences.len()), ([12, 12], 0));
     assert!(before.knowledge().iter().all(|knowledge| knowledge.twin));
@@ -111,7 +111,7 @@ fn a_process_that_has_noticed_nothing_cannot_tell_the_runs_apart() {
         "{:?}",
         view.knowledge()[0]
     );
-    session.update(PlaybackMessage::Newest);
+    session.handle(PlaybackMessage::Newest);
     let late = comparison(&session).expect("compared");
     let noticed = late.knowledge().iter().find(|row| !row.twin && row.process != ProcessId(3));
     assert!(noticed.is_some_and(|row| row.sentence.contains("run 1, step")), "{:?}", late.knowledge());
@@ -126,11 +126,11 @@ fn charts_and_code_are_refused_until_escape_ends_the_comparison() {
     send(&mut session, CompareMessage::Toggle);
     session.feedback.notice = None;
     for message in [
-        SessionMessage::View(ViewMessage::ToggleCharts),
-        SessionMessage::View(ViewMessage::ToggleCode),
-        SessionMessage::View(ViewMessage::ToggleSource),
+        Input::View(ViewMessage::ToggleCharts),
+        Input::View(ViewMessage::ToggleCode),
+        Input::View(ViewMessage::ToggleSource),
     ] {
-        session.update(message);
+        session.handle(message);
         assert!(
             session
                 .feedback
@@ -140,9 +140,9 @@ fn charts_and_code_are_refused_until_escape_ends_the_comparison() {
         );
         assert!(!session.view.looks.charts && !session.view.looks.code && session.comparison.compare.is_some());
     }
-    session.update(PanelMessage::Close);
+    session.handle(PanelMessage::Close);
     assert!(session.comparison.compare.is_none());
-    session.update(ViewMessage::ToggleCharts);
+    session.handle(ViewMessage::ToggleCharts);
     assert!(session.view.looks.charts);
 }
 
@@ -150,7 +150,7 @@ fn charts_and_code_are_refused_until_escape_ends_the_comparison() {
 fn keys_compare_two_forks_step_through_them_and_change_the_layout() {
     let mut session = forked_by_crash(20, 3);
     let press = |session: &mut Session, key: &str, has_shift: bool| {
-        session.update(session.view.keymap.message(key, has_shift).expect("a command"));
+        session.handle(session.view.keymap.message(key, has_shift).expect("a command"));
         comparison(session).map(|view| (view.moments[0], view.overlaid))
     };
     assert_eq!(press(&mut session, "F", true), Some((21, false)));

@@ -4,7 +4,7 @@ use orrery_scene::internal::MAX_KEPT_AGE;
 
 use crate::scene::words::consequence;
 use crate::session::events::causality::EventLink;
-use crate::session::message::SessionMessage;
+use crate::session::message::Input;
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
 use crate::session::{PropertyView, StatusTone, Zoom};
@@ -14,7 +14,7 @@ use crate::sim::PropertyStatus;
 #[derive(Clone, Debug, PartialEq)]
 pub struct RuleView {
     pub rule: &'static str,
-    pub restore: SessionMessage,
+    pub restore: Input,
 }
 
 /// An opened property.

@@ -6,7 +6,7 @@ use crate::check::{Budget, SchedulingMode};
 use crate::session::analysis::check_panel::checkable_properties;
 use crate::session::api::check_records::{MoveRecord, PropertyRecord, move_records, overall_verdict};
 use crate::session::api::records::describe_json_error;
-use crate::session::message::{CheckMessage, CheckProgress, PlaybackMessage, PropertyReply, SessionMessage};
+use crate::session::message::{CheckMessage, CheckProgress, Input, PlaybackMessage, PropertyReply};
 use crate::session::session::Session;
 use crate::session::shown::Shown;
 use crate::session::{CheckJob, CheckPanel};
@@ -100,15 +100,15 @@ impl Session {
             if from > last {
                 return Err(format!("from: the run ends at event {last}, so it has no event {from}"));
             }
-            self.apply_or_explain(SessionMessage::Playback(PlaybackMessage::Seek(from)))?;
+            self.apply_or_explain(Input::Playback(PlaybackMessage::Seek(from)))?;
         }
         let (here, budget) = (options.from.is_some(), options.budget);
         self.workspace.checks =
             CheckPanel { property, pace, here, budget, symmetry, ..self.workspace.checks.with_defaults() };
         if let Some(states) = options.states {
-            self.update(CheckMessage::States(states.to_string()));
+            self.handle(CheckMessage::States(states.to_string()));
         }
-        self.apply_or_explain(SessionMessage::Check(CheckMessage::Start))?;
+        self.apply_or_explain(Input::Check(CheckMessage::Start))?;
         self.workspace
             .checks
             .last
@@ -118,8 +118,8 @@ impl Session {
     }
 
     /// Applies a message. The error is the notice with which it was refused.
-    pub fn apply_or_explain(&mut self, message: SessionMessage) -> Result<(), String> {
-        self.update(message);
+    pub fn apply_or_explain(&mut self, message: Input) -> Result<(), String> {
+        self.handle(message);
         match &self.feedback.notice {
             Some(notice) if notice.bad => Err(notice.text.clone()),
             _ => Ok(()),

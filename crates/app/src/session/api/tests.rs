@@ -11,9 +11,9 @@ use crate::sim::Action;
 #[test]
 fn stacked_forks_each_have_their_name() {
     let mut session = Session::landing();
-    session.update(PlaybackMessage::Seek(20));
-    session.update(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(3) })));
-    session.update(session.view.keymap.message("F", true).expect("a command"));
+    session.handle(PlaybackMessage::Seek(20));
+    session.handle(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(3) })));
+    session.handle(session.view.keymap.message("F", true).expect("a command"));
 
     let drawn = format!("{:?}", picture(&session, "space-time", Theme::Light, (1046.0, 544.0)));
     assert!(drawn.contains("This fork") && drawn.contains("Original run"));

@@ -41,16 +41,16 @@ mod tests {
              on TICK:\n    n += 1\n    send TICK to me including me\nalways \"low\": A.n < {limit}\n"
         );
         let mut session = Session::landing();
-        session.update(WriteMessage::OpenExample(0));
-        session.update(WriteMessage::CloseList);
-        session.update(WriteMessage::SetText(program));
-        session.update(WriteMessage::FindBug(String::new()));
+        session.handle(WriteMessage::OpenExample(0));
+        session.handle(WriteMessage::CloseList);
+        session.handle(WriteMessage::SetText(program));
+        session.handle(WriteMessage::FindBug(String::new()));
 
         let check = session.workspace.checks.last.clone().unwrap();
         let mut task = CheckTask::begin(&check.task.to_text()).unwrap();
         let time = std::cell::Cell::new(0.0);
         let mut slices = std::iter::repeat_with(|| task.work(f64::MAX, || time.replace(time.get() + 12.0)));
-        session.update(CheckMessage::News(check.number, slices.find(|news| news.over).unwrap()));
+        session.handle(CheckMessage::News(check.number, slices.find(|news| news.over).unwrap()));
         assert!(session.incident().is_some());
         folded_messages(&session).map(|serials| serials.len())
     }

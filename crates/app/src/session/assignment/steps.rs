@@ -223,12 +223,12 @@ mod tests {
         let source = "language 2\nstate: n = 0\non start when me == A: send ASK to B\non ASK: n += 1\n";
         let document = Document::of_program(source).unwrap();
         let mut session = Session::blank();
-        session.update(RunMessage::Open(document.to_json().unwrap()));
-        session.update(PlaybackMessage::Start);
+        session.handle(RunMessage::Open(document.to_json().unwrap()));
+        session.handle(PlaybackMessage::Start);
 
         let message = MessageId::new(ProcessId(0), ProcessId(1), 0);
         let loss = Action::Fault(Fault::Drop { message });
-        session.update(ActMessage::Action(loss.clone()));
+        session.handle(ActMessage::Action(loss.clone()));
         let run = StageRun { plan: document.plan, start_event: 0, acts: vec![(0, loss)], events: 1 };
         assert_eq!(step_sentence(&session, &run), "The network loses ASK from A to B.");
     }

@@ -9,7 +9,7 @@ use crate::scene::words::sentence;
 use crate::session::challenge::opening::Challenges;
 use crate::session::lesson::acts::possible_acts;
 use crate::session::lesson::learning::Learning;
-use crate::session::message::{ActMessage, SessionMessage};
+use crate::session::message::{ActMessage, Input};
 use crate::session::run_page::menus::selection::selection_menu;
 use crate::session::shown::Shown;
 use crate::session::{ActGroup, MenuChoice, Phase, SelectionMenu};
@@ -155,7 +155,7 @@ fn allowed_acts(shown: &Shown, allowed_kinds: &[ActionKind]) -> Vec<ActGroup> {
 fn allowed_selection_menu(shown: &Shown, allowed_kinds: &[ActionKind]) -> Option<SelectionMenu> {
     let mut view = selection_menu(shown)?;
     let is_allowed = |choice: &MenuChoice| match &choice.message {
-        SessionMessage::Act(ActMessage::Action(action)) => {
+        Input::Act(ActMessage::Action(action)) => {
             ActionKind::of(action).is_some_and(|kind| allowed_kinds.contains(&kind))
         }
         _ => false,
@@ -167,7 +167,7 @@ fn allowed_selection_menu(shown: &Shown, allowed_kinds: &[ActionKind]) -> Option
     }
     if let Selection::Process(process) = shown.selection.selection {
         let is_offered = |action: &Action| {
-            let message = SessionMessage::from(ActMessage::Action(action.clone()));
+            let message = Input::from(ActMessage::Action(action.clone()));
             view.groups.iter().flatten().any(|choice| choice.message == message)
         };
         let acts = allowed_acts(shown, allowed_kinds).into_iter().flat_map(|group| group.acts);

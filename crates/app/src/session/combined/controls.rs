@@ -1,7 +1,7 @@
 //! The controls of the run: which ones are enabled, what can happen next, and how fast the run plays.
 
 use crate::session::interfere::next_up::NextUpRow;
-use crate::session::message::{ActMessage, CompareMessage, PlaybackMessage, RunMessage, SessionMessage, ViewMessage};
+use crate::session::message::{ActMessage, CompareMessage, Input, PlaybackMessage, RunMessage, ViewMessage};
 use crate::session::run_page::footer::stops::pace_to_milestone;
 use crate::session::session::Session;
 use crate::session::shown::{DEFAULT_SPEED_INDEX, SPEEDS};
@@ -13,24 +13,24 @@ const CATCH_UP_SECONDS: f32 = 1.5;
 
 impl Session {
     /// Whether this message would have an effect now. True when in doubt.
-    pub fn can(&self, message: &SessionMessage) -> bool {
+    pub fn can(&self, message: &Input) -> bool {
         use crate::session::CausalityMessage;
         use crate::session::StatusTone;
-        use crate::session::message::SessionMessage;
         match message {
-            SessionMessage::Act(ActMessage::Quick(quick_action)) => {
+            Input::Act(ActMessage::Quick(quick_action)) => {
                 self.action_for(*quick_action).is_ok_and(|action| self.world().refusal(&action).is_none())
             }
-            SessionMessage::Playback(PlaybackMessage::Step(by)) if *by < 0 => self.playback.event > 0,
-            SessionMessage::Playback(PlaybackMessage::Start)
-            | SessionMessage::Playback(PlaybackMessage::PreviousInteresting) => self.playback.event > 0,
-            SessionMessage::Playback(PlaybackMessage::Newest) => self.playback.event < self.recording().last(),
-            SessionMessage::Causality(CausalityMessage::Widen | CausalityMessage::Narrow | CausalityMessage::NoCut) => {
+            Input::Playback(PlaybackMessage::Step(by)) if *by < 0 => self.playback.event > 0,
+            Input::Playback(PlaybackMessage::Start) | Input::Playback(PlaybackMessage::PreviousInteresting) => {
+                self.playback.event > 0
+            }
+            Input::Playback(PlaybackMessage::Newest) => self.playback.event < self.recording().last(),
+            Input::Causality(CausalityMessage::Widen | CausalityMessage::Narrow | CausalityMessage::NoCut) => {
                 self.causality.cut.is_some()
             }
-            SessionMessage::View(ViewMessage::ToggleLayers) => self.layers().len() > 1,
-            SessionMessage::Run(RunMessage::Opening(_)) => self.run.opening.is_some(),
-            SessionMessage::Causality(CausalityMessage::ExplainNext) => {
+            Input::View(ViewMessage::ToggleLayers) => self.layers().len() > 1,
+            Input::Run(RunMessage::Opening(_)) => self.run.opening.is_some(),
+            Input::Causality(CausalityMessage::ExplainNext) => {
                 self.property_views().iter().any(|property| property.state == StatusTone::Broken)
             }
             _ => true,
@@ -62,7 +62,7 @@ impl Session {
     }
 
     /// Message that compares the shown fork with another.
-    pub fn compare_with(other: usize) -> SessionMessage {
-        SessionMessage::Compare(CompareMessage::With(other))
+    pub fn compare_with(other: usize) -> Input {
+        Input::Compare(CompareMessage::With(other))
     }
 }

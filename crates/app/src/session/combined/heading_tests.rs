@@ -11,12 +11,12 @@ use crate::session::session::Session;
 #[test]
 fn a_move_that_breaks_the_algorithm_is_called_correct_before_the_run_has_played() {
     let mut session = Session::landing();
-    session.update(open_message("#practice=break/1/33".to_owned()));
-    session.update(PlaybackMessage::Seek(3));
+    session.handle(open_message("#practice=break/1/33".to_owned()));
+    session.handle(PlaybackMessage::Seek(3));
     let ExerciseView::Act { groups, .. } = session.beat_view().unwrap().exercise else { panic!("it has no moves") };
     let mut delays = groups.into_iter().filter(|group| group.verb == ActionKind::Delay).flat_map(|group| group.acts);
     let (_, delay) = delays.find(|(label, _)| label.starts_with("B→A MARKER")).unwrap();
-    session.update(ActMessage::Action(delay));
+    session.handle(ActMessage::Action(delay));
 
     assert!(session.playback.playing);
     assert_eq!(Heading::of_exercise(&session, &session.beat_view().unwrap()).verdict, Some(true));
@@ -26,8 +26,8 @@ fn a_move_that_breaks_the_algorithm_is_called_correct_before_the_run_has_played(
 fn the_manuals_program_with_parts_plays_its_experiment_to_the_ending() {
     let (_, rest) = include_str!("../../../../../docs/parts.md").split_once("```orr\n").unwrap();
     let mut session = Session::landing();
-    session.update(WriteMessage::Show);
-    session.update(WriteMessage::SetText(rest.split_once("```").unwrap().0.to_owned()));
+    session.handle(WriteMessage::Show);
+    session.handle(WriteMessage::SetText(rest.split_once("```").unwrap().0.to_owned()));
     session.handle(Input::Play(PlayMessage::Open(None)));
     assert_eq!(Heading::of_playground(&session).headline, "Can the server keep up with a burst?");
 

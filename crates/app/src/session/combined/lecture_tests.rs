@@ -25,8 +25,8 @@ fn a_text_slide_is_written_shared_restored_and_presented() {
     send(&mut session, SpeakerMessage::AddText { is_new_lecture: false });
     let body = "- Terms & votes\n- #draw=A -> B";
     send(&mut session, SpeakerMessage::SetText { index: 1, title: "Agenda".to_owned(), body: body.to_owned() });
-    session.update(LectureMessage::MoveStep(1, -1));
-    session.update(LectureMessage::RemoveStep(0));
+    session.handle(LectureMessage::MoveStep(1, -1));
+    session.handle(LectureMessage::RemoveStep(0));
     send(&mut session, SpeakerMessage::RestoreStep);
     let view = session.lecture_view().unwrap();
     assert_eq!(view.step_titles, ["Agenda", "Empty text slide"]);
@@ -34,12 +34,12 @@ fn a_text_slide_is_written_shared_restored_and_presented() {
     assert_eq!(Lecture::read_all(&session.workspace.lectures.own_to_json()), std::slice::from_ref(&view.lecture));
     for text in [view.link.unwrap(), view.lecture.to_json()] {
         let mut other = Session::landing();
-        other.update(RunMessage::Open(text));
-        other.update(LectureMessage::Present(LectureId::Own(0)));
-        other.update(PresentMessage::On);
+        other.handle(RunMessage::Open(text));
+        other.handle(LectureMessage::Present(LectureId::Own(0)));
+        other.handle(PresentMessage::On);
         assert_eq!(other.workspace.lectures.lecture_text(), Some(("Agenda", body)));
         assert!(SpeakerNotes::of(&other).sections.contains(&("On the slide", body.to_owned())));
-        other.update(PresentMessage::On);
+        other.handle(PresentMessage::On);
         assert_eq!(slide_number(&other), 2);
     }
 }
@@ -48,11 +48,11 @@ fn a_text_slide_is_written_shared_restored_and_presented() {
 fn an_experiment_plays_from_its_start_and_the_remote_stops_at_its_turning_points() {
     let mut session = Session::landing();
     session.handle(Input::Play(PlayMessage::Open(Some("raft".to_owned()))));
-    session.update(LectureMessage::AddShown);
+    session.handle(LectureMessage::AddShown);
     session.handle(Input::Play(PlayMessage::Open(Some("raft".to_owned()))));
     session.handle(Input::Play(PlayMessage::Try(Some(1))));
     session.run_clock(5_000_000);
-    session.update(LectureMessage::AddShown);
+    session.handle(LectureMessage::AddShown);
     send(&mut session, SpeakerMessage::AddSlide(LectureItem::of_text("The end", "")));
     send(&mut session, SpeakerMessage::RenameStep(1, "Watch B".to_owned()));
     let view = session.lecture_view().unwrap();
@@ -71,12 +71,12 @@ fn an_experiment_plays_from_its_start_and_the_remote_stops_at_its_turning_points
     let mut stops = Vec::new();
     while slide_number(&session) == 2 && stops.len() < 20 {
         stops.push(session.playback.event);
-        session.update(PresentMessage::On);
+        session.handle(PresentMessage::On);
     }
     assert!(stops.len() > 2 && stops.last() == Some(&experiment.ends_at), "{stops:?}");
 
     // Coming back plays it again, and leaving it stops the clock.
-    session.update(PresentMessage::Back);
+    session.handle(PresentMessage::Back);
     assert!(session.playback.playing && session.playback.event == experiment.starts_at);
     send(&mut session, SpeakerMessage::NextStep);
     assert!(!session.playback.playing);
@@ -99,13 +99,13 @@ playground:
     try "Lose it": lost
 "#;
     let mut session = Session::landing();
-    session.update(RunMessage::Open(program.to_owned()));
+    session.handle(RunMessage::Open(program.to_owned()));
     session.handle(Input::Play(PlayMessage::Open(None)));
     session.handle(Input::Play(PlayMessage::Try(Some(0))));
     assert!(scripted(&session).is_some(), "{:?}", session.feedback.notice);
-    session.update(LectureMessage::AddShown);
+    session.handle(LectureMessage::AddShown);
     let mut other = Session::landing();
-    other.update(RunMessage::Open(session.lecture_view().unwrap().link.unwrap()));
+    other.handle(RunMessage::Open(session.lecture_view().unwrap().link.unwrap()));
     send(&mut other, SpeakerMessage::PresentFrom(LectureId::Own(0), 0));
     assert_eq!(scripted(&other).map(|experiment| experiment.scenario.ending.as_str()), Some("B never hears from A."));
     assert!(other.playback.playing);
@@ -114,7 +114,7 @@ playground:
 fn own_lecture(session: &mut Session, title: &str, items: Vec<LectureItem>) {
     let steps = items.into_iter().map(|item| LectureStep::new(item, 2)).collect();
     let lecture = Lecture { title: title.to_owned(), steps, remember: "Done".to_owned(), ..Lecture::default() };
-    session.update(LectureMessage::Import(lecture.to_json()));
+    session.handle(LectureMessage::Import(lecture.to_json()));
 }
 
 fn texts(count: usize) -> Vec<LectureItem> {
@@ -127,8 +127,8 @@ fn leaving_a_slide_that_has_only_text_returns_to_the_lectures_page() {
         let mut session = Session::landing();
         own_lecture(&mut session, "Given", texts(1));
         own_lecture(&mut session, "Other", texts(2));
-        session.update(LectureMessage::Present(LectureId::Own(1)));
-        (0..presses).for_each(|_| session.update(PresentMessage::On));
+        session.handle(LectureMessage::Present(LectureId::Own(1)));
+        (0..presses).for_each(|_| session.handle(PresentMessage::On));
         send(&mut session, SpeakerMessage::Escape);
         assert_eq!((session.current_route().page, session.view.presenting), (Page::Lecture, None));
         assert_eq!(session.lecture_view().unwrap().lecture.title, "Given");
@@ -156,7 +156,7 @@ fn a_scenarios_slide_runs_from_its_first_key_event_to_its_last() {
     send(&mut session, SpeakerMessage::PresentFrom(LectureId::Own(0), 0));
     for stop in &stops[2..=4] {
         assert_eq!((session.playback.event, session.workspace.lectures.lecture_slide(&session)), (*stop, None));
-        session.update(PresentMessage::On);
+        session.handle(PresentMessage::On);
     }
     assert!(session.workspace.lectures.lecture_slide(&session).is_some());
 }
@@ -166,16 +166,16 @@ fn a_removed_slide_waits_for_room_and_returns_to_its_own_lecture() {
     let mut session = Session::landing();
     own_lecture(&mut session, "Full", texts(60));
     own_lecture(&mut session, "Deleted", texts(1));
-    session.update(LectureMessage::Delete(0));
-    session.update(LectureMessage::Select(Some(LectureId::Own(0))));
-    session.update(LectureMessage::RemoveStep(0));
+    session.handle(LectureMessage::Delete(0));
+    session.handle(LectureMessage::Select(Some(LectureId::Own(0))));
+    session.handle(LectureMessage::RemoveStep(0));
     send(&mut session, SpeakerMessage::AddText { is_new_lecture: false });
     send(&mut session, SpeakerMessage::RestoreStep);
     assert!(session.feedback.notice.as_ref().is_some_and(|notice| notice.bad));
     assert!(session.workspace.lectures.last_removed.is_some());
 
-    session.update(LectureMessage::RemoveStep(0));
-    session.update(LectureMessage::UndoDelete);
+    session.handle(LectureMessage::RemoveStep(0));
+    session.handle(LectureMessage::UndoDelete);
     send(&mut session, SpeakerMessage::RestoreStep);
     let view = session.lecture_view().unwrap();
     assert_eq!((view.lecture.title.as_str(), view.step_titles[0].as_str()), ("Full", "2"));
@@ -195,7 +195,7 @@ fn a_huge_name_is_kept_but_shown_shortened() {
 #[test]
 fn only_the_speaker_learns_whether_the_page_works_offline() {
     let mut session = Session::landing();
-    session.update(LectureMessage::Present(LectureId::Shipped(0)));
+    session.handle(LectureMessage::Present(LectureId::Shipped(0)));
     send(&mut session, SpeakerMessage::Prefetched { is_complete: true });
     assert_eq!(session.feedback.notice, None);
     let status = ("Offline use", "Orrery is ready to use offline.".to_owned());
@@ -220,16 +220,16 @@ fn notes_are_shared_only_on_request_and_survive_opening_the_link() {
     let mut session = Session::landing();
     let shared = |session: &Session| Lecture::from_link(&session.lecture_view().unwrap().link.unwrap()).unwrap();
     let has_notes = |lecture: &Lecture| lecture.steps.iter().any(|step| !step.note.is_empty());
-    session.update(LectureMessage::Copy(LectureId::Shipped(0)));
+    session.handle(LectureMessage::Copy(LectureId::Shipped(0)));
     let own = session.workspace.lectures.own.clone();
     assert!(has_notes(&own[0]) && !has_notes(&shared(&session)));
-    session.update(RunMessage::Open(session.lecture_view().unwrap().link.unwrap()));
+    session.handle(RunMessage::Open(session.lecture_view().unwrap().link.unwrap()));
     assert_eq!(session.workspace.lectures.own, own);
 
     // The choice is only for this lecture.
     send(&mut session, SpeakerMessage::ToggleSharedNotes);
     assert_eq!(shared(&session), own[0]);
-    session.update(LectureMessage::Select(Some(LectureId::Shipped(1))));
+    session.handle(LectureMessage::Select(Some(LectureId::Shipped(1))));
     assert!(!has_notes(&shared(&session)));
 }
 
@@ -237,9 +237,9 @@ fn notes_are_shared_only_on_request_and_survive_opening_the_link() {
 fn escape_closes_the_code_before_the_drawer_and_that_before_the_presentation() {
     let mut session = Session::landing();
     session.drawer = Some(Drawer::default());
-    session.update(PresentMessage::Toggle);
-    session.update(QuestionMessage::ToggleTools);
-    session.update(PresentMessage::Code);
+    session.handle(PresentMessage::Toggle);
+    session.handle(QuestionMessage::ToggleTools);
+    session.handle(PresentMessage::Code);
 
     // Whether the code is shown, if the presentation goes on, and whether the drawer is open.
     for expected in [(Some(true), true), (Some(false), true), (Some(false), false), (None, false)] {
@@ -247,7 +247,7 @@ fn escape_closes_the_code_before_the_drawer_and_that_before_the_presentation() {
             (session.view.presenting.map(|presenting| presenting.code), session.open_tool().is_some()),
             expected
         );
-        session.update(PanelMessage::Close);
+        session.handle(PanelMessage::Close);
     }
 }
 
@@ -255,8 +255,8 @@ fn escape_closes_the_code_before_the_drawer_and_that_before_the_presentation() {
 fn closing_the_form_for_a_question_returns_to_teach() {
     let mut session = Session::landing();
     session.handle(Input::Go(Page::Teach.into()));
-    session.update(PanelMessage::Show(Panel::Exercise));
+    session.handle(PanelMessage::Show(Panel::Exercise));
     assert_eq!((session.current_route().page, session.view.panel), (Page::Teach, Panel::Exercise));
-    session.update(PanelMessage::Close);
+    session.handle(PanelMessage::Close);
     assert_eq!((session.current_route().page, session.view.panel), (Page::Teach, Page::Teach.panel()));
 }

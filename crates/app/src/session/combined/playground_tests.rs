@@ -85,7 +85,7 @@ fn a_state_picture_is_beside_the_network_and_the_table_is_one_click_away() {
     for choice in [Picture::State, Picture::Network] {
         let mut session = playground("merkle-anti-entropy");
         session.handle(Input::Pin(PinMessage::Picture(choice)));
-        session.update(RunMessage::Load { algorithm: "merkle-anti-entropy".to_owned(), scenario: None });
+        session.handle(RunMessage::Load { algorithm: "merkle-anti-entropy".to_owned(), scenario: None });
         assert_eq!(session.picture(), Picture::Timeline, "{choice:?}");
     }
 }
@@ -119,8 +119,8 @@ fn a_program_can_open_with_its_table_beside_the_network() {
     let program = orrery_atlas::internal::listing("two-phase-locking").unwrap().current_text();
     let side_pane = |more: &str| {
         let mut session = Session::landing();
-        session.update(WriteMessage::Show);
-        session.update(WriteMessage::SetText(format!("{program}{more}")));
+        session.handle(WriteMessage::Show);
+        session.handle(WriteMessage::SetText(format!("{program}{more}")));
         session.handle(Input::Play(PlayMessage::Open(None)));
         session.side_pane()
     };
@@ -142,7 +142,7 @@ fn a_live_chart_is_beside_the_network_and_follows_a_move_and_its_undo() {
 
     session.handle(Input::Play(PlayMessage::Press(PlayButton::CrashOrRestart)));
     assert!(shows(&session, "Server: crash") && in_words(&session).contains("Fault: Server crash"));
-    session.update(BranchMessage::Undo);
+    session.handle(BranchMessage::Undo);
     assert!(!shows(&session, "Server: crash") && !in_words(&session).contains("Fault"));
 
     session.handle(Input::Pin(PinMessage::Picture(Picture::Network)));
@@ -152,7 +152,7 @@ fn a_live_chart_is_beside_the_network_and_follows_a_move_and_its_undo() {
 #[test]
 fn the_chart_of_a_long_run_has_no_numbers_until_it_has_caught_up() {
     let mut session = playground("retry-storm");
-    session.update(PlaybackMessage::Step(2_500));
+    session.handle(PlaybackMessage::Step(2_500));
     let is_measuring = |session: &Session| {
         let items = format!("{:?}", drawn(session).items);
         assert_ne!(items.contains("Measuring the run"), items.contains("goodput"));
@@ -165,14 +165,14 @@ fn the_chart_of_a_long_run_has_no_numbers_until_it_has_caught_up() {
 #[test]
 fn an_exported_picture_has_the_chart_of_its_own_moment() {
     let mut session = playground("retry-storm");
-    session.update(PlaybackMessage::Step(2_500));
+    session.handle(PlaybackMessage::Step(2_500));
     let options = RunOptions { is_exported: true, ..RunOptions::default() };
     let exported = |session: &Session| {
         let input = session.scene_input(500.0, None, 1.0);
         format!("{:?}", session.draw_picture(&input, &outline_at(session, 500), &options, (1280.0, 600.0)).list.items)
     };
     let from_the_end = exported(&session);
-    session.update(PlaybackMessage::Seek(500));
+    session.handle(PlaybackMessage::Seek(500));
     assert!(from_the_end.contains("goodput") && from_the_end == exported(&session));
 }
 

@@ -10,7 +10,7 @@ use crate::scene::input::scene_input::Selection;
 use crate::scene::words::{sentence, short};
 use crate::session::interfere::typing::requests_for;
 use crate::session::lesson::acts::move_name;
-use crate::session::message::{ActMessage, Picture, PlaybackMessage, SessionMessage};
+use crate::session::message::{ActMessage, Picture, PlaybackMessage};
 use crate::session::run_page::menus::choices::last_event_in_flight;
 use crate::session::run_page::menus::inspector::{abridged_text, inspector};
 use crate::session::run_page::menus::selection::selection_menu;
@@ -101,7 +101,7 @@ fn actions(session: &Session) -> Vec<Vec<MenuChoice>> {
     if matches!(session.selection.selection, Selection::Link(..)) && session.picture() == Picture::Network {
         // Only between two lanes does a link say where to split the processes.
         let is_split = |choice: &MenuChoice| {
-            matches!(choice.message, SessionMessage::Act(ActMessage::Action(Action::Fault(Fault::Isolate { .. }))))
+            matches!(choice.message, Input::Act(ActMessage::Action(Action::Fault(Fault::Isolate { .. }))))
         };
         menu.iter_mut().flat_map(|menu| &mut menu.groups).for_each(|group| group.retain(|choice| !is_split(choice)));
     }
@@ -218,7 +218,7 @@ fn process_contents(session: &Session, process: ProcessId) -> Popover {
 /// The request of this choice and the text in its field, unless that is empty.
 fn typed_request<'a>(session: &'a Session, choice: &MenuChoice) -> Option<(Action, &'a str)> {
     let text = session.typed_texts.get(&choice.request_value.as_ref()?.offer)?;
-    let SessionMessage::Act(ActMessage::Action(request)) = &choice.message else { return None };
+    let Input::Act(ActMessage::Action(request)) = &choice.message else { return None };
     if text.is_empty() {
         return None;
     }
@@ -240,6 +240,6 @@ fn show_typed_text(session: &Session, choice: &mut MenuChoice) {
 pub fn input_of(session: &Session, choice: &MenuChoice) -> Input {
     match typed_request(session, choice) {
         Some((request, text)) => Input::TypeText(request, text.to_owned()),
-        None => choice.message.clone().into(),
+        None => choice.message.clone(),
     }
 }

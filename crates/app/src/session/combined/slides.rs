@@ -143,7 +143,7 @@ mod tests {
     fn the_slides_of_an_open_question_end_where_it_stops() {
         let mut session = Session::landing();
         session.view.wants_narration = true;
-        session.update(QuestionMessage::Open(QuestionRef::parse("two-phase-commit/both-voted-yes/1").unwrap()));
+        session.handle(QuestionMessage::Open(QuestionRef::parse("two-phase-commit/both-voted-yes/1").unwrap()));
         let limit = session.reveal_limit().unwrap();
         assert!(limit < session.recording().last());
         assert!(key_events(&session).iter().all(|event| *event <= limit));

@@ -3,7 +3,7 @@
 use crate::question::GivenAnswer;
 use crate::session::Phase;
 use crate::session::lecture::emphasis::without_marks;
-use crate::session::message::{ActMessage, PresentMessage, SessionMessage};
+use crate::session::message::{ActMessage, Input, PresentMessage};
 use crate::session::questions::exercise::own_note;
 use crate::session::run_page::picture::arena;
 use crate::session::session::Session;
@@ -79,10 +79,10 @@ impl SpeakerNotes {
 
     /// The message for a key that was pressed in the notes window. A remote control sends its keys there while that
     /// window has the focus.
-    pub fn key_message(session: &Session, key: &str, shift: bool) -> Option<SessionMessage> {
+    pub fn key_message(session: &Session, key: &str, shift: bool) -> Option<Input> {
         session.workspace.lectures.remote_key(session, key).or_else(|| {
             arena::key(session, key, shift).filter(|message| match message {
-                SessionMessage::Act(ActMessage::Choose(_)) => {
+                Input::Act(ActMessage::Choose(_)) => {
                     session.questions.active.as_ref().is_some_and(|active| active.phase == Phase::Open)
                 }
                 message => *message == PresentMessage::Toggle.into(),

@@ -133,7 +133,7 @@ fn a_cell_that_changed_twice_in_a_moment_says_what_it_was_before_its_last_change
 
     // The same holds when the store isn't the process that acted last.
     play(&mut session, PlayMessage::SetSpeed(100_000));
-    session.update(ActMessage::Action(Action::Fault(Fault::Pause { process: ProcessId(1) })));
+    session.handle(ActMessage::Action(Action::Fault(Fault::Pause { process: ProcessId(1) })));
     let after_move = table_texts(&session);
     assert!(after_move.contains(&"was 3".to_owned()) && !after_move.contains(&"was 1".to_owned()), "{after_move:?}");
 }
@@ -142,8 +142,8 @@ fn a_cell_that_changed_twice_in_a_moment_says_what_it_was_before_its_last_change
 fn a_long_run_draws_its_latest_entries_from_cells_that_stay_small() {
     for (algorithm, latest) in [("reliable-link", "#"), ("primary-backup", "x="), ("uniform-reliable-broadcast", "A")] {
         let mut session = playground(algorithm);
-        session.update(PlaybackMessage::Step(6_000));
-        session.update(PlaybackMessage::Step(-1));
+        session.handle(PlaybackMessage::Step(6_000));
+        session.handle(PlaybackMessage::Step(-1));
         let table = crate::session::combined::spoken_state::spoken_state(&session);
         let cells = table.rows.iter().flat_map(|row| row.cells.iter().chain(row.pairs.iter().map(|(_, cell)| cell)));
         let longest = cells.map(|cell| cell.content.items()).max_by_key(|items| items.len()).unwrap();

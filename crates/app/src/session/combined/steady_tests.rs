@@ -41,7 +41,7 @@ fn timeline(session: &Session, (screen, size): Window) -> RunPicture {
 
 fn step(session: &mut Session, count: u32) {
     for _ in 0..count {
-        session.update(PlaybackMessage::Step(1));
+        session.handle(PlaybackMessage::Step(1));
     }
 }
 
@@ -131,7 +131,7 @@ fn raft_keeps_its_log_with_six_servers_on_a_projector() {
         step(&mut session, 30);
         session.handle(Input::Play(PlayMessage::Press(button)));
     }
-    session.update(RunMessage::Configure(SetupMessage::Processes(6)));
+    session.handle(RunMessage::Configure(SetupMessage::Processes(6)));
     let picture = network(&session, (Screen::Room, (1280.0, 484.0)));
     let headings = headings(&picture);
     assert_eq!((picture.table.rows.len(), &*headings[0].0, &*headings[1].0), (6, "term", "log"));
@@ -247,7 +247,7 @@ fn the_timeline_leaves_no_room_for_a_hidden_future() {
         picture.geometry.now - now_line(&picture)
     };
     assert!(room(&session) > 100.0);
-    session.update(QuestionMessage::HideFuture);
+    session.handle(QuestionMessage::HideFuture);
     assert!(room(&session).abs() < 0.1);
 }
 
@@ -264,8 +264,8 @@ fn the_trial_of_a_slow_program_ends_early() {
     let program = "language 2\nstate:\n    total = 0\non start:\n    timer t in 10ms\non timer t:\n    timer t in 10ms\n    \
                    for i in range(120):\n        for j in range(120):\n            total = i + j\n";
     let mut session = Session::landing();
-    session.update(WriteMessage::Show);
-    session.update(WriteMessage::SetText(program.to_owned()));
+    session.handle(WriteMessage::Show);
+    session.handle(WriteMessage::SetText(program.to_owned()));
     session.handle(Input::Play(PlayMessage::Open(None)));
 
     let recording = session.recording();

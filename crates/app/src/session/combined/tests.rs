@@ -25,14 +25,14 @@ const B: ProcessId = ProcessId(1);
 
 fn narrated() -> Session {
     let mut session = Session::landing();
-    session.update(QuestionMessage::ShowTools(false));
+    session.handle(QuestionMessage::ShowTools(false));
     session
 }
 
 pub(super) fn watch(algorithm: &str, scenario: &str, step: u32) -> Session {
     let mut session = narrated();
-    session.update(RunMessage::Load { algorithm: algorithm.to_owned(), scenario: Some(scenario.to_owned()) });
-    session.update(PlaybackMessage::Seek(step));
+    session.handle(RunMessage::Load { algorithm: algorithm.to_owned(), scenario: Some(scenario.to_owned()) });
+    session.handle(PlaybackMessage::Seek(step));
     session
 }
 
@@ -40,7 +40,7 @@ pub(super) fn watch(algorithm: &str, scenario: &str, step: u32) -> Session {
 fn open(algorithm: &str, scenario: &str, index: u16) -> Session {
     let mut session = narrated();
     let (algorithm, scenario) = (Some(algorithm.to_owned()), scenario.to_owned());
-    session.update(QuestionMessage::Open(QuestionRef { algorithm, scenario, index }));
+    session.handle(QuestionMessage::Open(QuestionRef { algorithm, scenario, index }));
     session
 }
 
@@ -52,7 +52,7 @@ fn heading(session: &Session) -> Heading {
 }
 
 fn inspect(session: &mut Session, selection: Selection) -> Popover {
-    session.update(SelectionMessage::Select(selection));
+    session.handle(SelectionMessage::Select(selection));
     popover(session).expect("the selection has a popover")
 }
 
@@ -69,8 +69,8 @@ fn action_names(popover: &Popover) -> Vec<&str> {
 fn after_a_turn_the_heading_says_what_changed_and_what_came_of_it() {
     let mut session = open("raft", "two-crowns", 0);
     for message in [QuestionMessage::Answer(GivenAnswer::Choice(0)), QuestionMessage::Turn] {
-        session.update(message);
-        session.update(QuestionMessage::Arrive);
+        session.handle(message);
+        session.handle(QuestionMessage::Arrive);
     }
     let turned = heading(&session);
     assert!(turned.title.iter().any(|part| part.starts_with("What changed: Crash C.")), "{turned:?}");
@@ -85,8 +85,8 @@ fn a_verdict_says_whether_the_answer_was_correct() {
         let open = heading(&session);
         assert_eq!((open.verdict, &open.headline, &open.detail), (None, &question.ask, &question.situation));
         assert!(!open.title.contains(&session.run.title), "the scenario's title could give the answer away");
-        session.update(QuestionMessage::Answer(GivenAnswer::Choice(answer)));
-        session.update(QuestionMessage::Arrive);
+        session.handle(QuestionMessage::Answer(GivenAnswer::Choice(answer)));
+        session.handle(QuestionMessage::Arrive);
         let consequence = session.question_view().and_then(|question| question.consequence).expect("it is settled");
         let told = heading(&session);
         assert!(told.spoken().starts_with(&format!("{verdict} {consequence}")), "{told:?}");
@@ -121,7 +121,7 @@ fn every_annotation_is_the_second_line_of_its_step_and_keeps_the_verdict() {
             let annotations = &listed_scenario(entry.card.id, scenario.id).unwrap().declared.annotations;
             let mut session = watch(entry.card.id, scenario.id, 0);
             for annotation in annotations {
-                session.update(PlaybackMessage::Seek(annotation.event));
+                session.handle(PlaybackMessage::Seek(annotation.event));
                 let (_, detail) = watched_text_at(&session, annotation.event);
                 let has_verdict = |rest: &str| rest.contains("violates") || !is_violated_at(&session, annotation.event);
                 if !detail.strip_prefix(&annotation.text).is_some_and(has_verdict) {
@@ -159,9 +159,9 @@ fn during_playback_the_text_follows_every_step_but_the_routine_ones() {
     let (mut expected, mut counts) = (heading(&session).headline, [0, 0]);
     while session.playback.event + 1 < end {
         if !session.playback.playing {
-            session.update(PlaybackMessage::TogglePlay);
+            session.handle(PlaybackMessage::TogglePlay);
         }
-        session.update(PlaybackMessage::Tick(1));
+        session.handle(PlaybackMessage::Tick(1));
         let step = narration(session.recording(), session.playback.event);
         if session.playback.playing {
             counts[usize::from(step.is_routine)] += 1;
@@ -192,9 +192,9 @@ fn a_scenario_with_a_long_setup_opens_after_it_but_a_link_opens_at_its_own_step(
     assert_eq!((session.playback.event, &story_milestones(&session)[..2]), (start, &[0, start][..]));
     assert_eq!(heading(&session).headline, crate::explore::story("raft", "figure-7").expect("it has one").question);
     for step in [0, 3] {
-        session.update(PlaybackMessage::Seek(step));
+        session.handle(PlaybackMessage::Seek(step));
         let mut friend = narrated();
-        friend.update(RunMessage::Open(session.fragment()));
+        friend.handle(RunMessage::Open(session.fragment()));
         assert_eq!((friend.run.title.as_str(), friend.playback.event), (session.run.title.as_str(), step));
     }
 }
@@ -210,16 +210,16 @@ fn a_message_shows_its_fields_and_leads_back_to_when_it_could_be_changed() {
     assert!(term.value.to_string() == "1" && !term.meaning.is_empty(), "{term:?}");
     assert!(action_names(&in_flight).contains(&"Drop"));
 
-    session.update(PlaybackMessage::Seek(17));
+    session.handle(PlaybackMessage::Seek(17));
     let arrived = inspect(&mut session, message);
     assert_eq!(
         (&arrived.sections, action_names(&arrived)),
         (&in_flight.sections, vec!["Go back to before it arrived"])
     );
-    session.update(arrived.actions[0][0].message.clone());
+    session.handle(arrived.actions[0][0].message.clone());
     assert!(action_names(&inspect(&mut session, message)).contains(&"Drop"));
 
-    session.update(PlaybackMessage::Start);
+    session.handle(PlaybackMessage::Start);
     assert_eq!(popover(&session), None, "the message hasn't been sent yet");
 }
 
@@ -250,7 +250,7 @@ fn a_pinned_variable_becomes_a_column_in_every_view_of_the_run() {
     session.handle(Input::Pin(PinMessage::Column(variable)));
     assert!(has_column(&session, variable));
     assert_eq!(entry(&inspect(&mut session, Selection::Process(B)), variable).is_pinned, Some(true));
-    session.update(LensMessage::SeeAs(Some(B)));
+    session.handle(LensMessage::SeeAs(Some(B)));
     assert!(has_column(&session, variable));
     session.handle(Input::Pin(PinMessage::Column(variable)));
     assert!(!has_column(&session, variable));
@@ -265,9 +265,9 @@ fn a_run_opens_with_its_own_picture_until_the_user_chooses_one() {
     session.handle(Input::Pin(PinMessage::Picture(Picture::Network)));
     let frame = crate::session::combined::export::film_frame(&session, &session.view.picture, 7.0);
     assert!(frame.hits.iter().any(|hit| hit.label == "The link between A and B."), "a video shows it too");
-    session.update(RunMessage::Load { algorithm: "raft".to_owned(), scenario: Some("two-crowns".to_owned()) });
+    session.handle(RunMessage::Load { algorithm: "raft".to_owned(), scenario: Some("two-crowns".to_owned()) });
     assert_eq!(session.picture(), Picture::Network);
-    session.update(RunMessage::Load { algorithm: "paxos".to_owned(), scenario: None });
+    session.handle(RunMessage::Load { algorithm: "paxos".to_owned(), scenario: None });
     assert_eq!(session.picture(), Picture::Timeline);
     assert!(session.has_picture_switch() && !open("two-phase-commit", "both-voted-yes", 0).has_picture_switch());
 }
@@ -277,7 +277,7 @@ fn a_link_keeps_its_pinned_columns() {
     let mut session = watch("raft", "cold-start", 7);
     session.handle(Input::Pin(PinMessage::Column("log")));
     let mut opened = narrated();
-    opened.update(crate::session::address::open_message(session.fragment_to_share()));
+    opened.handle(crate::session::address::open_message(session.fragment_to_share()));
     assert_eq!(opened.pins.columns, ["log"]);
     assert_eq!(opened.fragment(), session.fragment());
 }
@@ -285,16 +285,16 @@ fn a_link_keeps_its_pinned_columns() {
 #[test]
 fn once_a_question_is_answered_a_message_can_be_dropped() {
     let mut session = open("paxos", "no-backoff", 0);
-    session.update(QuestionMessage::Arrive);
+    session.handle(QuestionMessage::Arrive);
     let stop = session.playback.event;
-    session.update(QuestionMessage::Answer(GivenAnswer::Choice(2)));
-    session.update(QuestionMessage::Arrive);
+    session.handle(QuestionMessage::Answer(GivenAnswer::Choice(2)));
+    session.handle(QuestionMessage::Arrive);
     assert_eq!(session.playback.event, stop + 25, "the answer shows each proposer being preempted, and no more");
-    session.update(PlaybackMessage::Seek(stop));
+    session.handle(PlaybackMessage::Seek(stop));
     let serial = session.world().serials() - 1;
     let popover = inspect(&mut session, Selection::Message(serial));
     let drop = popover.actions.iter().flatten().find(|choice| choice.name == "Drop").expect("it can be dropped");
-    session.update(drop.message.clone());
+    session.handle(drop.message.clone());
     assert_eq!(heading(&session).headline, "A’s PREPARE message to C is lost.");
 }
 
@@ -316,7 +316,7 @@ fn a_stepper_reruns_the_scenario_with_another_value() {
     let note = |session: &Session| session.recording().algorithm().settings_note(session.recording().plan());
     let (before, note_before) = (read_quorum(&session).expect("it has a read quorum"), note(&session));
     assert_eq!(before.text, "R = 2");
-    session.update(before.decrease.expect("it can be 1"));
+    session.handle(before.decrease.expect("it can be 1"));
     let after = read_quorum(&session).expect("it has a read quorum");
     assert_eq!((after.text.as_str(), after.decrease, session.playback.event), ("R = 1", None, 5));
     assert_ne!(note(&session), note_before);
@@ -351,7 +351,7 @@ fn the_moves_of_a_lesson_tell_messages_apart_and_are_in_their_popovers() {
     for lesson in narrated().workspace.learning.lessons().iter().filter(|lesson| lesson.id.contains("paxos")) {
         for beat in 0..lesson.beats.len() as u16 {
             let mut session = narrated();
-            session.update(LessonMessage::OpenAt(lesson.id.clone(), beat));
+            session.handle(LessonMessage::OpenAt(lesson.id.clone(), beat));
             let Some(ExerciseView::Act { groups, .. }) = session.beat_view().map(|beat| beat.exercise) else {
                 continue;
             };
@@ -377,7 +377,7 @@ fn the_moves_of_a_lesson_tell_messages_apart_and_are_in_their_popovers() {
 fn a_change_of_the_past_needs_no_notice_because_the_page_shows_it() {
     for (algorithm, scenario, event) in [("paxos", "two-proposers", 7), ("raft", "cold-start", 5)] {
         let mut session = watch(algorithm, scenario, event);
-        session.update(ActMessage::Action(Action::Fault(Fault::Crash { process: B })));
+        session.handle(ActMessage::Action(Action::Fault(Fault::Crash { process: B })));
         assert!(session.watch_view().is_some_and(|view| view.original.is_some()), "{algorithm}");
         assert_eq!(session.feedback.notice.as_ref().map(|notice| &notice.text), None);
     }
@@ -397,7 +397,7 @@ fn a_process_that_crashes_right_after_a_write_shows_what_it_wrote() {
 fn an_algorithm_without_a_state_picture_keeps_its_timeline() {
     for (algorithm, expected) in [("maekawa", Picture::State), ("lamport-clock", Picture::Timeline)] {
         let mut session = narrated();
-        session.update(RunMessage::Load { algorithm: algorithm.to_owned(), scenario: None });
+        session.handle(RunMessage::Load { algorithm: algorithm.to_owned(), scenario: None });
         session.handle(Input::Pin(PinMessage::Picture(Picture::State)));
         assert_eq!(session.picture(), expected, "{algorithm}");
         let is_refused = session.feedback.notice.as_ref().is_some_and(|notice| notice.bad);
@@ -410,7 +410,7 @@ fn the_headline_says_which_way_a_clock_was_moved() {
     let mut session = watch("raft", "cold-start", 7);
     for (micros, expected) in [(50_000, "B’s clock jumps 50 ms forward."), (-20_000, "B’s clock jumps 20 ms back.")]
     {
-        session.update(ActMessage::Action(Action::Fault(Fault::StepClock { process: B, micros })));
+        session.handle(ActMessage::Action(Action::Fault(Fault::StepClock { process: B, micros })));
         assert_eq!(heading(&session).headline, expected);
     }
 }

@@ -1,8 +1,13 @@
 //! Every command by name and key: one table for the keyboard, the search and the sheet of keys.
 
 use crate::lab::LabKind;
+use crate::lesson::practice::{MIX_LINK, NEXT_LINK};
 use crate::scene::input::arrangement::ArenaLayout;
-use crate::session::message::SessionMessage;
+use crate::session::message::route::Page;
+use crate::session::message::{
+    AssignmentMessage, DeckSource, Input, LessonMessage, LinkFor, Picture, PinMessage, ProblemMessage, ScenarioMessage,
+    SideBySideCommand, SpeakerMessage, Tool, WorkMessage,
+};
 use crate::session::{
     ActMessage, ArenaMessage, BranchMessage, CausalityMessage, ChallengeMessage, CompareMessage, DiagramMessage,
     DrawMessage, EventFilterMessage, FORM_ACTIONS, HistoryMessage, LabMessage, LaneMessage, LectureMessage,
@@ -18,16 +23,22 @@ pub struct Command {
     /// before a key that must be typed with it. Some commands have no key and are found by name.
     pub keys: &'static [&'static str],
     pub group: &'static str,
-    pub message: SessionMessage,
+    /// Other words under which search finds the command.
+    pub synonyms: &'static [&'static str],
+    pub input: Input,
 }
 
 fn command(
     group: &'static str,
     name: &'static str,
     keys: &'static [&'static str],
-    message: impl Into<SessionMessage>,
+    message: impl Into<Input>,
 ) -> Command {
-    Command { name, keys, group, message: message.into() }
+    Command { name, keys, group, synonyms: &[], input: message.into() }
+}
+
+fn searched(name: &'static str, synonyms: &'static [&'static str], input: impl Into<Input>) -> Command {
+    Command { synonyms, ..command("Search", name, &[], input) }
 }
 
 fn time_command(name: &'static str, keys: &'static [&'static str], message: PlaybackMessage) -> Command {
@@ -38,16 +49,23 @@ fn fault_command(name: &'static str, keys: &'static [&'static str], quick: Quick
     command("Faults and requests", name, keys, ActMessage::Quick(quick))
 }
 
-fn view_command(name: &'static str, keys: &'static [&'static str], message: impl Into<SessionMessage>) -> Command {
+fn view_command(name: &'static str, keys: &'static [&'static str], message: impl Into<Input>) -> Command {
     command("View", name, keys, message)
 }
 
-fn run_command(name: &'static str, keys: &'static [&'static str], message: impl Into<SessionMessage>) -> Command {
+fn run_command(name: &'static str, keys: &'static [&'static str], message: impl Into<Input>) -> Command {
     command("Run", name, keys, message)
 }
 
-/// All commands, grouped as the sheet of keys shows them.
+/// All commands.
 pub fn commands() -> Vec<Command> {
+    let mut all = shortcut_commands();
+    all.extend(searched_commands());
+    all
+}
+
+/// The commands that can have a key, grouped as the sheet of keys shows them. The first download holds only these.
+pub fn shortcut_commands() -> Vec<Command> {
     let groups = [time_commands(), fault_commands(), view_commands(), run_commands(), keyless_commands()];
     groups.into_iter().flatten().collect()
 }
@@ -190,7 +208,7 @@ fn run_commands() -> Vec<Command> {
     ]
 }
 
-/// Commands of several groups that are found by name only.
+/// Commands of several groups that have no key by default.
 fn keyless_commands() -> Vec<Command> {
     let layouts = ArenaLayout::ALL.into_iter().filter(|layout| *layout != ArenaLayout::Free);
     let mut all: Vec<Command> =
@@ -211,6 +229,199 @@ fn keyless_commands() -> Vec<Command> {
     all
 }
 
+/// The commands that only search finds.
+fn searched_commands() -> Vec<Command> {
+    vec![
+        searched("Show the legend", &["symbols", "colors", "what the arrows mean"], PanelMessage::Show(Panel::Legend)),
+        searched(
+            "Switch to the Network picture",
+            &["animation", "messages in flight", "ring", "tree", "topology"],
+            Input::Pin(PinMessage::Picture(Picture::Network)),
+        ),
+        searched(
+            "Switch to the Timeline picture",
+            &["space-time diagram", "lanes"],
+            Input::Pin(PinMessage::Picture(Picture::Timeline)),
+        ),
+        searched(
+            "Switch to the state picture",
+            &["draw the idea", "grid", "intervals", "curve"],
+            Input::Pin(PinMessage::Picture(Picture::State)),
+        ),
+        searched(
+            "Show the chart beside the network",
+            &["live chart", "side pane"],
+            Input::Pin(PinMessage::Picture(Picture::Chart)),
+        ),
+        searched(
+            "Export the key events as slides",
+            &["pdf", "slide deck", "powerpoint", "keynote"],
+            PanelMessage::Show(Panel::Picture),
+        ),
+        searched(
+            "Open the Causality tool",
+            &["vector timestamps of an event", "consistent cut", "happened before"],
+            Input::Tool(Tool::Causality),
+        ),
+        searched(
+            "Open the Check tool",
+            &["checker", "status of the properties", "assumptions"],
+            Input::Tool(Tool::Check),
+        ),
+        searched("Show this lesson's intro", &["reread the introduction"], Input::ShowLessonIdea),
+        searched(
+            "Write your first program",
+            &["tutorial", "learn the language", "writing an algorithm"],
+            Input::FirstProgram(0),
+        ),
+        searched(
+            "Show your saved work",
+            &["my programs", "my drawings", "unfinished questions", "storage"],
+            WorkMessage::Show,
+        ),
+        searched("Export everything", &["backup", "back up my work", "export all"], WorkMessage::Export),
+        searched("Import a backup", &["restore my work", "import everything"], WorkMessage::ChooseBackup),
+        searched("Download this program", &["save as .orr", "orr file"], WorkMessage::DownloadProgram(None)),
+        searched(
+            "Open this program's next scenario",
+            &["pick a scenario from my program"],
+            Input::Scenario(ScenarioMessage::OpenNext),
+        ),
+        searched(
+            "Assign your own questions as homework",
+            &["assignment", "set homework"],
+            PanelMessage::Show(Panel::Share),
+        ),
+        searched("Copy a lesson's link", &["assign a lesson"], Input::Go(Page::Teach.into())),
+        searched("Submit homework", &["hand in homework"], Input::Go(Page::Practice.into())),
+        searched("Grade homework", &["submissions", "gradebook"], Input::Go(Page::Teach.into())),
+    ]
+    .into_iter()
+    .chain(lecture_commands())
+    .chain(playground_commands())
+    .chain(side_by_side_commands())
+    .chain(charts_commands())
+    .chain(problem_commands())
+    .chain(assignment_commands())
+    .chain(editor_commands())
+    .collect()
+}
+
+fn lecture_commands() -> [Command; 3] {
+    let command = |name, synonyms, message| searched(name, synonyms, Input::Speaker(message));
+    [
+        command(
+            "Continue the lecture from the next slide",
+            &["next slide", "stop improvising"][..],
+            SpeakerMessage::NextStep,
+        ),
+        command(
+            "Add a text slide to your lecture",
+            &["bullet points", "agenda slide"],
+            SpeakerMessage::AddText { is_new_lecture: false },
+        ),
+        command(
+            "Save the lecture as a PDF",
+            &["export a lecture", "print a lecture"],
+            SpeakerMessage::Preview(Some(DeckSource::Lecture)),
+        ),
+    ]
+}
+
+fn playground_commands() -> [Command; 10] {
+    use crate::session::message::{PlayButton, PlayMessage};
+    let command = |name, synonyms, message| searched(name, synonyms, Input::Play(message));
+    let press = PlayMessage::Press;
+    [
+        command("Open this algorithm's playground", &["sandbox", "free run", "live demo"][..], PlayMessage::Open(None)),
+        command("Continue this run in the playground", &["keep running", "drop the script"], PlayMessage::Continue),
+        command("Restart the playground", &["reset the playground"], PlayMessage::StartAgain),
+        command("Try the playground's next experiment", &["try this"], PlayMessage::Try(None)),
+        command("Leave the experiment", &["back to the free run"], PlayMessage::LeaveExperiment),
+        command("Partition or heal the playground's network", &[], press(PlayButton::PartitionOrHeal)),
+        command("Crash or restart the playground's leader", &["kill the leader"], press(PlayButton::CrashOrRestart)),
+        command("Send the playground's main request", &[], press(PlayButton::MainRequest)),
+        command(
+            "Turn automatic requests on or off",
+            &["workload", "load generator"],
+            press(PlayButton::AutomaticRequests),
+        ),
+        searched(
+            "Give the network the whole width",
+            &["wide", "hide the table"],
+            Input::Pin(PinMessage::Picture(Picture::Wide)),
+        ),
+    ]
+}
+
+fn side_by_side_commands() -> [Command; 5] {
+    let command = |name, synonyms, command| searched(name, synonyms, Input::SideBySide(command));
+    [
+        command(
+            "Compare with another algorithm, parameter, or rule",
+            &["side by side", "compare two algorithms", "make a comparison"][..],
+            SideBySideCommand::CompareWith,
+        ),
+        command("Show all side-by-side comparisons", &["built-in comparisons"], SideBySideCommand::ShowList),
+        command(
+            "Add a fault to both runs of a comparison",
+            &["same fault in both", "break both runs of a comparison"],
+            SideBySideCommand::BreakBoth,
+        ),
+        command("Undo the last fault in both runs", &[], SideBySideCommand::Undo),
+        command("Copy a link to this comparison", &["share a comparison"], SideBySideCommand::CopyLink),
+    ]
+}
+
+fn problem_commands() -> [Command; 4] {
+    let command = |name, input: Input| searched(name, &[], input);
+    [
+        command("Continue practicing", LessonMessage::Open(NEXT_LINK.to_owned()).into()),
+        command("Practice a mix of problems", LessonMessage::Open(MIX_LINK.to_owned()).into()),
+        command("New problem", ProblemMessage::New.into()),
+        command("Step through the solution", ProblemMessage::ShowSolution.into()),
+    ]
+}
+
+fn assignment_commands() -> [Command; 5] {
+    let command = |name, message| searched(name, &[], Input::Assignment(message));
+    [
+        command("Check all stages", AssignmentMessage::Check),
+        command("Stop checking the stages", AssignmentMessage::Cancel),
+        command("Replay with my changes", AssignmentMessage::Replay),
+        command("Restore my best version", AssignmentMessage::RestoreBest),
+        command("Copy the submission link for my solution", AssignmentMessage::CopyLink(LinkFor::Teacher)),
+    ]
+}
+
+fn editor_commands() -> [Command; 10] {
+    use crate::session::message::EditorCommand::*;
+    let command = |name, synonyms, command| searched(name, synonyms, Input::Editor(command));
+    [
+        command("Find and replace in the editor", &["rename a variable"][..], Find),
+        command("Complete the word at the cursor", &["autocomplete", "suggestions"], Complete),
+        command("Explain the keyword at the cursor", &[], Explain),
+        command("Comment or uncomment the selected lines", &[], ToggleComment),
+        command("Indent the selected lines", &[], Indent),
+        command("Unindent the selected lines", &["dedent", "outdent"], Unindent),
+        command("Move the selected lines up", &[], MoveUp),
+        command("Move the selected lines down", &[], MoveDown),
+        command("Take back the last edit in the editor", &[], Undo),
+        command("Repeat the edit that you took back", &[], Redo),
+    ]
+}
+
+fn charts_commands() -> [Command; 4] {
+    use crate::session::message::ChartsCommand::{Compare, CopyLink, OverTime, Sweep};
+    let command = |name, synonyms, command| searched(name, synonyms, Input::Charts(command));
+    [
+        command("Chart this run's measures", &["plot over time", "gauges and counters"][..], OverTime),
+        command("Chart this run with and without a rule", &["compare measures"], Compare),
+        command("Sweep a parameter and chart a measure", &["plot against a parameter"], Sweep),
+        command("Copy a link to these charts", &["share charts"], CopyLink),
+    ]
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -218,17 +429,17 @@ mod tests {
     #[test]
     fn no_key_means_two_things_and_every_usual_command_has_one() {
         let mut seen = std::collections::BTreeSet::new();
-        for command in commands() {
+        for command in shortcut_commands() {
             let is_keyless = matches!(
-                command.message,
-                SessionMessage::Act(ActMessage::Form(_))
-                    | SessionMessage::Arena(ArenaMessage::SetLayout(_))
-                    | SessionMessage::Arena(ArenaMessage::PutBack)
-                    | SessionMessage::Run(RunMessage::CurrentRules)
-                    | SessionMessage::Write(WriteMessage::ChangeAlgorithm)
-                    | SessionMessage::Lab(_)
-                    | SessionMessage::Lecture(LectureMessage::Resume)
-                    | SessionMessage::Run(RunMessage::Opening(_))
+                command.input,
+                Input::Act(ActMessage::Form(_))
+                    | Input::Arena(ArenaMessage::SetLayout(_))
+                    | Input::Arena(ArenaMessage::PutBack)
+                    | Input::Run(RunMessage::CurrentRules)
+                    | Input::Write(WriteMessage::ChangeAlgorithm)
+                    | Input::Lab(_)
+                    | Input::Lecture(LectureMessage::Resume)
+                    | Input::Run(RunMessage::Opening(_))
             );
             assert!(!command.keys.is_empty() || is_keyless, "{} has no key", command.name);
             for key in command.keys {

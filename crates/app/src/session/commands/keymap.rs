@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use crate::model::Map;
-use crate::session::commands::command::{Command, commands};
+use crate::session::commands::command::{Command, shortcut_commands};
 use crate::session::commands::former;
-use crate::session::message::{ActMessage, KeymapMessage, PanelMessage, SessionMessage};
+use crate::session::message::{ActMessage, Input, KeymapMessage, PanelMessage};
 use crate::session::response::Response;
 
 /// Custom keys by command name. Each replaces the command's default keys.
@@ -40,7 +40,7 @@ const MAX_KEY_CHARS: usize = 24;
 
 thread_local! {
     /// Every key press searches them.
-    static COMMANDS: Rc<Vec<Command>> = Rc::new(commands());
+    static COMMANDS: Rc<Vec<Command>> = Rc::new(shortcut_commands());
 }
 
 impl Keymap {
@@ -68,9 +68,9 @@ impl Keymap {
     }
 
     /// Message that a key sends. `key` is the browser's name of the key; digits choose from the next-up list.
-    pub fn message(&self, key: &str, shift: bool) -> Option<SessionMessage> {
+    pub fn message(&self, key: &str, shift: bool) -> Option<Input> {
         if let (Some(digit @ b'1'..=b'9'), 1) = (key.bytes().next(), key.len()) {
-            return Some(SessionMessage::Act(ActMessage::Choose(digit - b'0')));
+            return Some(Input::Act(ActMessage::Choose(digit - b'0')));
         }
         let normalised = normalise_case(key);
         let commands = COMMANDS.with(Rc::clone);
@@ -81,7 +81,7 @@ impl Keymap {
         } else {
             bound_to(&normalised)
         };
-        found.map(|command| command.message.clone())
+        found.map(|command| command.input.clone())
     }
 
     /// Label of the current key of the command whose default key is `default_key`. Empty if another command has taken
@@ -89,7 +89,7 @@ impl Keymap {
     pub fn key_label(&self, default_key: &str) -> String {
         let wanted = normalise_case(default_key);
         // Called for every quick action at every step, so skip the search when there are no custom keys.
-        let command = || commands().into_iter().find(|command| command.keys.contains(&wanted.as_str()));
+        let command = || shortcut_commands().into_iter().find(|command| command.keys.contains(&wanted.as_str()));
         let custom = self.has_own().then(command).flatten().and_then(|command| self.custom.get(command.name).cloned());
         match custom {
             None if self.is_custom_key(&wanted) => String::new(),
@@ -102,7 +102,7 @@ impl Keymap {
         if let Some(why) = why_reserved(key) {
             return Some(why);
         }
-        let all = commands();
+        let all = shortcut_commands();
         let other = all.iter().find(|command| {
             command.name != name
                 && self
@@ -122,12 +122,12 @@ impl Keymap {
     /// default key, which may have been free when the person chose it.
     pub fn read(text: &str) -> Keymap {
         let mut map = Keymap::default();
-        let all = commands();
+        let all = shortcut_commands();
         for (key, name) in text.lines().filter_map(|line| line.split_once('\t')) {
             let name = former::current_name(name);
-            let known = all.iter().find(|command| {
-                command.name == name && !matches!(command.message, SessionMessage::Panel(PanelMessage::Close))
-            });
+            let known = all
+                .iter()
+                .find(|command| command.name == name && !matches!(command.input, Input::Panel(PanelMessage::Close)));
             let is_valid_key =
                 !key.is_empty() && key.chars().count() <= MAX_KEY_CHARS && !key.chars().any(char::is_control);
             if let Some(command) = known
@@ -143,7 +143,7 @@ impl Keymap {
 }
 
 /// Message that a key sends in the default keymap.
-pub fn message_for_key(key: &str, shift: bool) -> Option<SessionMessage> {
+pub fn message_for_key(key: &str, shift: bool) -> Option<Input> {
     Keymap::default().message(key, shift)
 }
 
@@ -153,7 +153,7 @@ impl Keymap {
             KeymapMessage::Await(name) => self.awaits = name,
             KeymapMessage::Pressed { key, shift } => return self.bind_key(&key, shift),
             KeymapMessage::Reset(name) => {
-                let all = commands();
+                let all = shortcut_commands();
                 let default_keys =
                     all.iter().find(|command| command.name == name).map_or(&[][..], |command| command.keys);
                 let old = self.custom.remove(&name);
@@ -252,8 +252,8 @@ mod tests {
     const NEXT_EVENT: &str = "Next step";
 
     fn rebind(session: &mut Session, name: &'static str, key: &str, shift: bool) {
-        session.update(KeymapMessage::Await(Some(name)));
-        session.update(KeymapMessage::Pressed { key: key.to_owned(), shift });
+        session.handle(KeymapMessage::Await(Some(name)));
+        session.handle(KeymapMessage::Pressed { key: key.to_owned(), shift });
     }
 
     fn notice_and_is_error(session: &Session) -> (String, bool) {
@@ -263,16 +263,16 @@ mod tests {
     #[test]
     fn keys_are_found_with_and_without_shift() {
         let map = Keymap::default();
-        assert_eq!(map.message("ArrowRight", false), Some(SessionMessage::Playback(PlaybackMessage::Step(1))));
-        assert_eq!(map.message("ArrowRight", true), Some(SessionMessage::Playback(PlaybackMessage::NextInteresting)));
+        assert_eq!(map.message("ArrowRight", false), Some(Input::Playback(PlaybackMessage::Step(1))));
+        assert_eq!(map.message("ArrowRight", true), Some(Input::Playback(PlaybackMessage::NextInteresting)));
         assert_eq!(
             map.message("X", false),
-            Some(SessionMessage::Act(ActMessage::Quick(QuickAction::Kill))),
+            Some(Input::Act(ActMessage::Quick(QuickAction::Kill))),
             "with the capitals locked"
         );
-        assert_eq!(map.message("X", true), Some(SessionMessage::History(HistoryMessage::Show)));
-        assert_eq!(map.message("?", true), Some(SessionMessage::Panel(PanelMessage::Show(Panel::Keys))));
-        assert_eq!(map.message("3", false), Some(SessionMessage::Act(ActMessage::Choose(3))));
+        assert_eq!(map.message("X", true), Some(Input::History(HistoryMessage::Show)));
+        assert_eq!(map.message("?", true), Some(Input::Panel(PanelMessage::Show(Panel::Keys))));
+        assert_eq!(map.message("3", false), Some(Input::Act(ActMessage::Choose(3))));
         assert_eq!(map.message("F9", false), None);
     }
 
@@ -281,28 +281,22 @@ mod tests {
         let mut session = Session::landing();
         rebind(&mut session, NEXT_EVENT, "F9", false);
         assert!(!notice_and_is_error(&session).1, "{}", notice_and_is_error(&session).0);
-        assert_eq!(session.view.keymap.message("F9", false), Some(SessionMessage::Playback(PlaybackMessage::Step(1))));
+        assert_eq!(session.view.keymap.message("F9", false), Some(Input::Playback(PlaybackMessage::Step(1))));
         assert_eq!(session.view.keymap.message("ArrowRight", false), None);
         assert_eq!(session.view.keymap.key_label("→").as_str(), "→", "a name is no key");
         assert_eq!(session.view.keymap.key_label("ArrowRight"), "F9");
         // Another command can take the freed key; a reset is then refused.
         rebind(&mut session, "Previous step", "ArrowRight", false);
-        assert_eq!(
-            session.view.keymap.message("ArrowRight", false),
-            Some(SessionMessage::Playback(PlaybackMessage::Step(-1)))
-        );
-        session.update(KeymapMessage::Reset(NEXT_EVENT));
+        assert_eq!(session.view.keymap.message("ArrowRight", false), Some(Input::Playback(PlaybackMessage::Step(-1))));
+        session.handle(KeymapMessage::Reset(NEXT_EVENT));
         assert!(
             notice_and_is_error(&session).1 && notice_and_is_error(&session).0.contains("Previous step"),
             "{}",
             notice_and_is_error(&session).0
         );
-        assert_eq!(session.view.keymap.message("F9", false), Some(SessionMessage::Playback(PlaybackMessage::Step(1))));
-        session.update(KeymapMessage::ResetAll);
-        assert_eq!(
-            session.view.keymap.message("ArrowRight", false),
-            Some(SessionMessage::Playback(PlaybackMessage::Step(1)))
-        );
+        assert_eq!(session.view.keymap.message("F9", false), Some(Input::Playback(PlaybackMessage::Step(1))));
+        session.handle(KeymapMessage::ResetAll);
+        assert_eq!(session.view.keymap.message("ArrowRight", false), Some(Input::Playback(PlaybackMessage::Step(1))));
     }
 
     #[test]
@@ -351,20 +345,20 @@ mod tests {
     #[test]
     fn can_is_false_for_messages_without_effect() {
         let mut session = Session::landing();
-        session.update(PlaybackMessage::Start);
-        session.update(SelectionMessage::Select(crate::scene::input::scene_input::Selection::Nothing));
+        session.handle(PlaybackMessage::Start);
+        session.handle(SelectionMessage::Select(crate::scene::input::scene_input::Selection::Nothing));
         for message in [
-            SessionMessage::Playback(PlaybackMessage::Step(-1)),
-            SessionMessage::Playback(PlaybackMessage::Start),
-            SessionMessage::Act(ActMessage::Quick(QuickAction::Kill)),
-            SessionMessage::Causality(crate::session::CausalityMessage::Widen),
+            Input::Playback(PlaybackMessage::Step(-1)),
+            Input::Playback(PlaybackMessage::Start),
+            Input::Act(ActMessage::Quick(QuickAction::Kill)),
+            Input::Causality(crate::session::CausalityMessage::Widen),
         ] {
             assert!(!session.can(&message), "{message:?}");
         }
-        session.update(PlaybackMessage::Step(1));
+        session.handle(PlaybackMessage::Step(1));
         assert!(
-            session.can(&SessionMessage::Playback(PlaybackMessage::Step(-1)))
-                && session.can(&SessionMessage::Playback(PlaybackMessage::Newest))
+            session.can(&Input::Playback(PlaybackMessage::Step(-1)))
+                && session.can(&Input::Playback(PlaybackMessage::Newest))
         );
     }
 }

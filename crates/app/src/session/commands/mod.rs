@@ -2,5 +2,4 @@
 
 pub(in crate::session) mod command;
 pub(in crate::session) mod former;
-pub(in crate::session) mod input_commands;
 pub(in crate::session) mod keymap;

@@ -6,12 +6,12 @@ use crate::explore::{CommandNames, SearchHit, SearchTarget};
 use crate::history::counted;
 use crate::question::QuestionRef;
 use crate::session::commands::former::former_names;
-use crate::session::commands::input_commands::input_commands;
 use crate::session::explore::page::Explore;
+use crate::session::explore::results::{Destination, ResultGroup, ResultRow};
 use crate::session::message::route::{Page, Route};
 use crate::session::message::{
     ChallengeMessage, ExploreMessage, ExplorePage, Input, LessonMessage, Panel, PanelMessage, QuestionMessage,
-    RunMessage, SessionMessage,
+    RunMessage,
 };
 use crate::session::shown::Shown;
 use crate::session::{Command, commands, key_name};
@@ -20,31 +20,9 @@ use crate::{catalog, lesson};
 /// Most results that a group shows.
 pub(super) const MAX_RESULTS: usize = 8;
 
-/// Number under which the search knows the first of the [`input_commands`]. It is above those of all other commands,
-/// lessons, and challenges.
-const FIRST_INPUT_COMMAND_NUMBER: u16 = 9_000;
-
 /// Number under which the search knows a laboratory's first move. It is above those of all commands, lessons and
 /// challenges.
 const FIRST_LAB_MOVE_NUMBER: u16 = 10_000;
-
-/// Search results of one kind.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FoundGroupView {
-    pub title: &'static str,
-    pub answers: Vec<FoundView>,
-    /// Number of further results.
-    pub more: usize,
-}
-
-/// One search result.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FoundView {
-    pub thing: SearchTarget,
-    pub title: &'static str,
-    /// Text beside the result; for a command its key.
-    pub about: String,
-}
 
 impl Explore {
     /// The inputs that open a result, in order.
@@ -77,14 +55,10 @@ impl Explore {
         match number {
             FIRST_LAB_MOVE_NUMBER.. => {
                 let (_, message) = self.lab_moves.get(usize::from(number - FIRST_LAB_MOVE_NUMBER))?;
-                Some(message.clone().into())
-            }
-            FIRST_INPUT_COMMAND_NUMBER.. => {
-                let index = usize::from(number - FIRST_INPUT_COMMAND_NUMBER);
-                input_commands().into_iter().nth(index).map(|command| command.input)
+                Some(message.clone())
             }
             _ => Some(match (commands().into_iter().nth(usize::from(number)), lesson_id_of(number)) {
-                (Some(command), _) => command.message.into(),
+                (Some(command), _) => command.input,
                 (None, Some(id)) => LessonMessage::Open(id.to_owned()).into(),
                 (None, None) => ChallengeMessage::Open(challenge_index_of(number)).into(),
             }),
@@ -92,8 +66,8 @@ impl Explore {
     }
 
     /// Sorts hits into groups. The group with the first hit comes first.
-    pub(super) fn group_hits(&self, hits: &[SearchHit], shown: &Shown) -> Vec<FoundGroupView> {
-        let mut groups: Vec<FoundGroupView> = Vec::new();
+    pub(super) fn group_hits(&self, hits: &[SearchHit], shown: &Shown) -> Vec<ResultGroup> {
+        let mut groups: Vec<ResultGroup> = Vec::new();
         for hit in hits {
             let title = match hit.thing {
                 SearchTarget::Algorithm(_) => "Algorithms",
@@ -101,20 +75,22 @@ impl Explore {
                 SearchTarget::Concept(_) => "Concepts",
                 SearchTarget::Property(_) => "Properties",
                 SearchTarget::Command(FIRST_LAB_MOVE_NUMBER..) => "In this lab",
-                SearchTarget::Command(FIRST_INPUT_COMMAND_NUMBER..) => "Commands",
                 SearchTarget::Command(number) if lesson_id_of(number).is_some() => "Lessons",
                 SearchTarget::Command(number) if usize::from(number) >= commands().len() => "Challenges",
                 SearchTarget::Command(_) => "Commands",
             };
             let index = groups.iter().position(|group| group.title == title).unwrap_or_else(|| {
-                groups.push(FoundGroupView { title, answers: Vec::new(), more: 0 });
+                groups.push(ResultGroup { title, rows: Vec::new(), more: 0 });
                 groups.len() - 1
             });
-            if groups[index].answers.len() == MAX_RESULTS {
+            if groups[index].rows.len() == MAX_RESULTS {
                 groups[index].more += 1;
             } else {
-                let answer = FoundView { thing: hit.thing, title: hit.title, about: self.result_caption(hit, shown) };
-                groups[index].answers.push(answer);
+                groups[index].rows.push(ResultRow {
+                    destination: Destination::InApp(hit.thing),
+                    title: hit.title.to_owned(),
+                    about: self.result_caption(hit, shown),
+                });
             }
         }
         groups
@@ -156,25 +132,17 @@ fn challenge_index_of(number: u16) -> u16 {
 }
 
 /// All commands, numbered as they stand in their list, and then the lessons, the challenges and the moves.
-pub(super) fn command_names(
-    challenges: &[&'static str],
-    moves: &[(&'static str, SessionMessage)],
-) -> Vec<CommandNames> {
+pub(super) fn command_names(challenges: &[&'static str], moves: &[(&'static str, Input)]) -> Vec<CommandNames> {
     let names = |(number, command): (u16, Command)| CommandNames {
         number,
         name: command.name,
-        others: former_names(command.name).collect(),
+        others: former_names(command.name).chain(command.synonyms.iter().copied()).collect(),
     };
     let mut all: Vec<CommandNames> = (0..).zip(commands()).map(names).collect();
     let lessons = (all.len() as u16..).zip(lesson::ALL_LESSON_TITLES.iter().copied());
     all.extend(lessons.map(|(number, name)| CommandNames { number, name, others: vec!["lesson", "course"] }));
     let challenges = (all.len() as u16..).zip(challenges.iter().copied());
     all.extend(challenges.map(|(number, name)| CommandNames { number, name, others: vec!["challenge", "puzzle"] }));
-    all.extend((FIRST_INPUT_COMMAND_NUMBER..).zip(input_commands()).map(|(number, command)| CommandNames {
-        number,
-        name: command.name,
-        others: command.synonyms.to_vec(),
-    }));
     all.extend((FIRST_LAB_MOVE_NUMBER..).zip(moves).map(|(number, &(name, _))| CommandNames {
         number,
         name,

@@ -9,7 +9,7 @@ use crate::explore::{Answer, Concept, Finder, Glossary, GuideFiles, Guides, chap
 use crate::lesson::shipped_goals;
 use crate::model::interned;
 use crate::session::explore::found::command_names;
-use crate::session::message::{ExploreMessage, ExplorePage, Panel, SessionMessage};
+use crate::session::message::{ExploreMessage, ExplorePage, Input, Panel};
 use crate::session::response::{Response, SessionChange};
 use crate::session::shown::Shown;
 use crate::sim::{BuiltinScenario, ExpectedOutcome};
@@ -33,7 +33,7 @@ pub struct Explore {
     /// Goals of all challenges, in their order, once their file has arrived.
     challenge_goals: Option<Vec<&'static str>>,
     /// Moves of the laboratory from which the search was opened, by name.
-    pub(super) lab_moves: Vec<(&'static str, SessionMessage)>,
+    pub(super) lab_moves: Vec<(&'static str, Input)>,
     /// Search index, built on the first search.
     finder: OnceCell<Finder>,
     /// All scenarios, by algorithm in the order of the course. Building a list plays its scenarios, so each one
@@ -142,7 +142,7 @@ impl Explore {
     }
 
     /// Opens the search with the moves of a laboratory in it.
-    pub(in crate::session) fn open_lab_search(&mut self, moves: Vec<(String, SessionMessage)>) -> Response {
+    pub(in crate::session) fn open_lab_search(&mut self, moves: Vec<(String, Input)>) -> Response {
         self.open();
         // The search index holds `'static` texts, so the names are interned.
         self.lab_moves = moves.into_iter().map(|(name, message)| (interned(&name), message)).collect();

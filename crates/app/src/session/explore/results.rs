@@ -142,14 +142,7 @@ impl Explore {
             let title = if answer.is_uncovered { "Related guides" } else { group_title(page) };
             self.add_page(&mut groups, title, page, MAX_RESULTS);
         }
-        groups.extend(self.group_hits(&answer.hits, shown).into_iter().map(|group| {
-            let rows = group.answers.into_iter().map(|found| ResultRow {
-                destination: Destination::InApp(found.thing),
-                title: found.title.to_owned(),
-                about: found.about,
-            });
-            ResultGroup { title: group.title, rows: rows.collect(), more: group.more }
-        }));
+        groups.extend(self.group_hits(&answer.hits, shown));
         for page in &answer.trailing {
             self.add_page(&mut groups, group_title(page), page, MAX_TRAILING_PAGES);
         }

@@ -12,7 +12,7 @@ use crate::session::field::{
 };
 use crate::session::interfere::act::act;
 use crate::session::interfere::split::end_split;
-use crate::session::message::{ActMessage, FORM_ACTIONS, FieldId, FormAction, SessionMessage};
+use crate::session::message::{ActMessage, FORM_ACTIONS, FieldId, FormAction, Input};
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
 use crate::sim::{Action, World};
@@ -385,7 +385,7 @@ fn form_button(shown: &Shown, world: &World, action: FormAction, name: String) -
         Ok(fault) => world.refusal(&Action::Fault(fault)).map(|refusal| refusal.to_string()),
         Err(why) => Some(why),
     };
-    QuickActionView { name, key: "", message: SessionMessage::Act(ActMessage::Form(action)), refused }
+    QuickActionView { name, key: "", message: Input::Act(ActMessage::Form(action)), refused }
 }
 
 fn in_transit_field(shown: &Shown) -> FieldView {

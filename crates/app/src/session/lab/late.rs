@@ -8,7 +8,7 @@ use crate::lab::TOO_LATE_BADGE;
 use crate::links::{DelayDistribution, Network};
 use crate::scene::words::telling;
 use crate::session::lab::Labs;
-use crate::session::message::{Panel, PlaybackMessage, RunMessage, SessionMessage, SetupMessage, TooLateMessage};
+use crate::session::message::{Input, Panel, PlaybackMessage, RunMessage, SetupMessage, TooLateMessage};
 use crate::session::response::{Response, SessionChange};
 use crate::session::shown::Shown;
 use crate::sim::Plan;
@@ -58,7 +58,7 @@ pub struct TooLateView {
     /// The curve's value at the playhead as a sentence; only the step while the learner is asked.
     pub playhead_caption: String,
     /// What can be done next, by name.
-    pub choices: Vec<(String, SessionMessage)>,
+    pub choices: Vec<(String, Input)>,
     /// Whether the learner's change has prevented the violation and made the curve flat.
     pub is_solved: bool,
 }
@@ -265,11 +265,7 @@ impl Labs {
     }
 }
 
-fn choices_after_curve(
-    shown: &Shown,
-    question: &TooLateQuestion,
-    too_late: Option<u32>,
-) -> Vec<(String, SessionMessage)> {
+fn choices_after_curve(shown: &Shown, question: &TooLateQuestion, too_late: Option<u32>) -> Vec<(String, Input)> {
     if question.is_solved() {
         return vec![("Close".to_owned(), TooLateMessage::Close.into())];
     }

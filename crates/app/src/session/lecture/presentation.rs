@@ -5,7 +5,7 @@ use crate::scene::words::{consequence, sentence};
 use crate::session::Phase;
 use crate::session::lecture::desk::LectureLibrary;
 use crate::session::lesson::learning::Learning;
-use crate::session::message::{Panel, PresentMessage, SessionMessage, Tool};
+use crate::session::message::{Input, Panel, PresentMessage, Tool};
 use crate::session::questions::exercise::all_notes;
 use crate::session::response::{PlaybackChange, Response, SessionChange, ViewChange};
 use crate::session::shown::Shown;
@@ -47,7 +47,7 @@ pub struct PresentationCaption {
 
 impl LectureLibrary {
     /// Like [`presenter_key`], but it also leads out of a lab that is a step of the lecture.
-    pub fn remote_key(&self, shown: &Shown, key: &str) -> Option<SessionMessage> {
+    pub fn remote_key(&self, shown: &Shown, key: &str) -> Option<Input> {
         let is_lab_step = shown.view.panel == Panel::Lab && self.lecture_page_link().is_some();
         match key {
             "PageDown" if is_lab_step => Some(PresentMessage::On.into()),
@@ -105,19 +105,19 @@ impl LectureLibrary {
 }
 
 /// Message that a key sends while the run is presented, if it differs from the usual one.
-pub fn presenter_key(shown: &Shown, key: &str) -> Option<SessionMessage> {
+pub fn presenter_key(shown: &Shown, key: &str) -> Option<Input> {
     shown.view.presenting?;
     if shown.view.panel != Panel::None {
         // Somebody may be typing in the panel.
         return None;
     }
     match key {
-        "b" | "B" | "." => Some(SessionMessage::Present(PresentMessage::Curtain)),
-        "PageDown" => Some(SessionMessage::Present(PresentMessage::On)),
-        "PageUp" => Some(SessionMessage::Present(PresentMessage::Back)),
-        "y" | "Y" => Some(SessionMessage::Present(PresentMessage::Code)),
-        "n" | "N" => Some(SessionMessage::Present(PresentMessage::ToggleNotes)),
-        "v" | "V" => Some(SessionMessage::Present(PresentMessage::ToggleVotes)),
+        "b" | "B" | "." => Some(Input::Present(PresentMessage::Curtain)),
+        "PageDown" => Some(Input::Present(PresentMessage::On)),
+        "PageUp" => Some(Input::Present(PresentMessage::Back)),
+        "y" | "Y" => Some(Input::Present(PresentMessage::Code)),
+        "n" | "N" => Some(Input::Present(PresentMessage::ToggleNotes)),
+        "v" | "V" => Some(Input::Present(PresentMessage::ToggleVotes)),
         _ => None,
     }
 }
@@ -180,37 +180,37 @@ mod tests {
     #[test]
     fn the_spotlight_is_there_only_in_a_presentation() {
         let mut session = Session::landing();
-        session.update(PresentMessage::Spotlight);
+        session.handle(PresentMessage::Spotlight);
         assert!(session.feedback.notice.as_ref().is_some_and(|notice| notice.bad));
-        session.update(PresentMessage::Toggle);
-        session.update(PresentMessage::Spotlight);
+        session.handle(PresentMessage::Toggle);
+        session.handle(PresentMessage::Spotlight);
         assert!(session.view.presenting.is_some_and(|presenting| presenting.spot));
-        session.update(PresentMessage::Toggle);
-        session.update(PresentMessage::Toggle);
+        session.handle(PresentMessage::Toggle);
+        session.handle(PresentMessage::Toggle);
         assert!(session.view.presenting.is_some_and(|presenting| !presenting.spot), "it begins without");
     }
 
     #[test]
     fn leaving_a_presentation_restores_the_theme() {
         let mut session = Session::landing();
-        session.update(ViewMessage::SetTheme(Theme::Dark));
+        session.handle(ViewMessage::SetTheme(Theme::Dark));
         let event = session.playback.event;
         assert_eq!(presenter_key(&session, "b"), None, "outside, the key has its usual meaning");
-        session.update(PresentMessage::Toggle);
+        session.handle(PresentMessage::Toggle);
         assert_eq!(session.view.looks.theme, Theme::Projector);
         assert!(caption(&session).headline);
         for key in ["PageDown", "PageDown", "PageUp"] {
             let message = presenter_key(&session, key).expect("a remote's key");
-            session.update(message);
+            session.handle(message);
         }
         assert_eq!(Some(&session.playback.event), remote_control_stops(&session).iter().find(|step| **step > event));
         assert!(!caption(&session).headline && !caption(&session).text.is_empty());
         for (key, is_blank) in [("b", true), (".", false)] {
             let message = presenter_key(&session, key).expect("a remote's key");
-            session.update(message);
+            session.handle(message);
             assert_eq!(session.view.presenting.map(|presenting| presenting.curtain), Some(is_blank), "{key}");
         }
-        session.update(PanelMessage::Close);
+        session.handle(PanelMessage::Close);
         assert_eq!((session.view.presenting, session.view.looks.theme), (None, Theme::Dark));
     }
 }

@@ -58,7 +58,7 @@ mod tests {
     /// A run of two-phase commit in which everybody commits, with a question that is asked after event 1.
     fn teacher() -> Session {
         let mut session = Session::landing();
-        session.update(RunMessage::Open(
+        session.handle(RunMessage::Open(
             r#"{"orrery": 3, "algorithm": "two-phase-commit", "title": "Week 3",
                 "plan": {"processes": 3, "seed": 1, "network": "textbook", "script": ["0ms commit at A"]},
                 "exercise": {"questions": [{
@@ -76,18 +76,18 @@ mod tests {
     }
 
     fn crash(session: &mut Session, event: u32, process: u16) {
-        session.update(QuestionMessage::Leave);
-        session.update(PlaybackMessage::Seek(event));
-        session.update(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(process) })));
+        session.handle(QuestionMessage::Leave);
+        session.handle(PlaybackMessage::Seek(event));
+        session.handle(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(process) })));
     }
 
     /// Opens the homework in a new session, gives one answer, and returns the link to submit.
     fn submit(homework: &Homework, choice: u16) -> String {
         let mut student = Session::landing();
-        student.update(RunMessage::Open(format!("https://example.org/{}", homework.link)));
+        student.handle(RunMessage::Open(format!("https://example.org/{}", homework.link)));
         assert_eq!(student.beat_view().map(|beat| beat.ask).as_deref(), Some("What does B do?"));
-        student.update(QuestionMessage::Answer(GivenAnswer::Choice(choice)));
-        student.update(LessonMessage::Next);
+        student.handle(QuestionMessage::Answer(GivenAnswer::Choice(choice)));
+        student.handle(LessonMessage::Next);
         student
             .workspace
             .learning
@@ -103,7 +103,7 @@ mod tests {
         let forked = homework(&session);
         let links = [submit(&plain, 0), submit(&plain, 1), submit(&forked, 0), submit(&forked, 1)];
         let mut grader = Session::landing();
-        grader.update(LessonMessage::Receive(links.join("\n")));
+        grader.handle(LessonMessage::Receive(links.join("\n")));
         let graded = grader.workspace.learning.submissions.rows.iter().map(|row| row.graded().expect("it is graded"));
         let rows: Vec<_> = graded.map(|graded| (graded.report.lesson.clone(), graded.report.right)).collect();
         assert_eq!(rows, [(plain.label(), 1), (plain.label(), 0), (forked.label(), 0), (forked.label(), 1)]);
@@ -114,8 +114,8 @@ mod tests {
     fn the_code_does_not_depend_on_where_the_teacher_is_looking() {
         let mut session = teacher();
         let before = homework(&session).code;
-        session.update(QuestionMessage::Leave);
-        session.update(PlaybackMessage::Seek(4));
+        session.handle(QuestionMessage::Leave);
+        session.handle(PlaybackMessage::Seek(4));
         assert_eq!(homework(&session).code, before);
     }
 

@@ -84,13 +84,13 @@ mod tests {
         assert_eq!(listed.iter().map(|entry| entry["lesson"].as_str().unwrap()).collect::<Vec<_>>(), ALL_LESSON_IDS);
         let mut session = Session::landing();
         for &id in ALL_LESSON_IDS {
-            session.update(LessonMessage::Open(id.to_owned()));
+            session.handle(LessonMessage::Open(id.to_owned()));
             assert_eq!(idea(&session), Some((id, true)));
             let lesson = session.workspace.learning.lessons().get(id).unwrap();
             let runs = lesson.beats.iter().filter_map(|beat| Some(beat.run.as_ref()?.algorithm.clone()));
             let used: Vec<String> = lesson.question_algorithms().chain(runs).collect();
             assert!(guides_of_lesson(id).iter().all(|guide| used.iter().any(|used| used == guide)), "{id}");
-            session.update(PanelMessage::Close);
+            session.handle(PanelMessage::Close);
             assert_eq!((idea(&session), session.beat_view().map(|beat| beat.place)), (None, Some(0)), "{id}");
         }
     }
@@ -98,20 +98,20 @@ mod tests {
     #[test]
     fn a_link_to_a_part_and_a_resumed_lesson_skip_the_idea_but_can_reopen_it() {
         let mut session = Session::landing();
-        session.update(LessonMessage::OpenAt("transactions".to_owned(), 0));
+        session.handle(LessonMessage::OpenAt("transactions".to_owned(), 0));
         assert_eq!(session.view.panel, Panel::None);
-        session.update(QuestionMessage::Arrive);
-        session.update(QuestionMessage::Answer(GivenAnswer::Choice(0)));
-        session.update(LessonMessage::Leave);
-        session.update(LessonMessage::Open("transactions".to_owned()));
+        session.handle(QuestionMessage::Arrive);
+        session.handle(QuestionMessage::Answer(GivenAnswer::Choice(0)));
+        session.handle(LessonMessage::Leave);
+        session.handle(LessonMessage::Open("transactions".to_owned()));
         assert_eq!(session.view.panel, Panel::None);
 
         let part = session.beat_view().map(|beat| beat.place);
         session.handle(Input::ShowLessonIdea);
         assert_eq!(idea(&session), Some(("transactions", false)));
-        session.update(PanelMessage::Close);
+        session.handle(PanelMessage::Close);
         assert_eq!(session.beat_view().map(|beat| beat.place), part);
-        session.update(PanelMessage::Show(Panel::Learn));
+        session.handle(PanelMessage::Show(Panel::Learn));
         assert_eq!(idea(&session), None, "Practice opens with its lists");
     }
 }

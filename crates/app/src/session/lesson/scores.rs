@@ -69,12 +69,12 @@ mod tests {
         assert_eq!(session.workspace.learning.score(&lesson, &session), None);
         let mut results = Vec::new();
         for choice in 0.. {
-            session.update(LessonMessage::OpenAt(lesson.id.clone(), 0));
-            session.update(QuestionMessage::Arrive);
+            session.handle(LessonMessage::OpenAt(lesson.id.clone(), 0));
+            session.handle(QuestionMessage::Arrive);
             if usize::from(choice) == session.question_view().unwrap().answers.len() {
                 break;
             }
-            session.update(QuestionMessage::Answer(GivenAnswer::Choice(choice)));
+            session.handle(QuestionMessage::Answer(GivenAnswer::Choice(choice)));
             let score = session.workspace.learning.score(&lesson, &session).unwrap();
             assert_eq!(score.grades.iter().filter(|grade| **grade != Grade::Missing).count(), 1);
             results.push((score.correct(), score.missed.iter().map(|missed| missed.0).collect::<Vec<_>>()));

@@ -1,8 +1,8 @@
 //! Reads the parts of an address as messages: its fragment, and the part of the app that `?open=` names.
 
 use super::{
-    ChallengeMessage, DrawMessage, LabMessage, LessonMessage, OpenMessage, Panel, PanelMessage, QuestionMessage,
-    RunMessage, SessionMessage, WriteMessage,
+    ChallengeMessage, DrawMessage, Input, LabMessage, LessonMessage, OpenMessage, Panel, PanelMessage, QuestionMessage,
+    RunMessage, WriteMessage,
 };
 use crate::lab;
 use crate::lesson::Attempt;
@@ -40,7 +40,7 @@ pub fn parse_question(fragment: &str) -> Option<QuestionRef> {
 }
 
 /// Message that opens what an address names.
-pub fn open_message(run: String) -> SessionMessage {
+pub fn open_message(run: String) -> Input {
     match (parse_question(&run), parse_lesson(&run)) {
         _ if run == WRITE_FRAGMENT => WriteMessage::Show.into(),
         _ if run.starts_with(lab::LAB_LINK_PREFIX) => LabMessage::Open(run).into(),
@@ -62,7 +62,7 @@ pub fn part_address(name: &str, algorithm: &str) -> Option<String> {
 }
 
 /// The message that shows a part without leaving the app.
-pub fn part_message(name: &str) -> Result<SessionMessage, &'static str> {
+pub fn part_message(name: &str) -> Result<Input, &'static str> {
     Ok(match name {
         "explore" | "scenarios" => PanelMessage::Show(Panel::Explore).into(),
         "search" => PanelMessage::Show(Panel::Search).into(),

@@ -1,7 +1,7 @@
 //! Messages to the laboratories.
 
 use crate::lab::{LabKind, Move};
-use crate::session::message::SessionMessage;
+use crate::session::message::Input;
 
 /// Messages to the laboratories.
 #[derive(Clone, Debug, PartialEq)]
@@ -15,7 +15,7 @@ pub enum LabMessage {
     /// Begins or ends a presentation, and stays in the laboratory.
     TogglePresentation,
     /// Opens the search, which finds these moves by their names as long as it is open.
-    Search(Vec<(String, SessionMessage)>),
+    Search(Vec<(String, Input)>),
     /// Message to “When was it too late?”, which is shown below a run instead of covering it.
     TooLate(TooLateMessage),
 }
@@ -34,8 +34,8 @@ pub enum TooLateMessage {
     Close,
 }
 
-impl From<TooLateMessage> for SessionMessage {
-    fn from(message: TooLateMessage) -> SessionMessage {
+impl From<TooLateMessage> for Input {
+    fn from(message: TooLateMessage) -> Input {
         LabMessage::TooLate(message).into()
     }
 }

@@ -8,7 +8,7 @@ use crate::session::{
 };
 
 fn write(session: &mut Session, field: DraftField, text: &str) {
-    session.update(ExerciseMessage::Write(field, text.to_owned()));
+    session.handle(ExerciseMessage::Write(field, text.to_owned()));
 }
 
 fn form(session: &Session) -> DraftView {
@@ -18,9 +18,9 @@ fn form(session: &Session) -> DraftView {
 /// A question after the promises of Paxos. Its first answer is right under the condition of this kind.
 fn which_value(kind: &str) -> Session {
     let mut session = Session::landing();
-    session.update(RunMessage::Load { algorithm: "paxos".to_owned(), scenario: Some("one-proposer".to_owned()) });
-    session.update(PlaybackMessage::Seek(5));
-    session.update(ExerciseMessage::Begin);
+    session.handle(RunMessage::Load { algorithm: "paxos".to_owned(), scenario: Some("one-proposer".to_owned()) });
+    session.handle(PlaybackMessage::Seek(5));
+    session.handle(ExerciseMessage::Begin);
     write(&mut session, DraftField::Ask, "Which value is chosen?");
     write(&mut session, DraftField::Answer(0), "7");
     write(&mut session, DraftField::Answer(1), "Another one");
@@ -33,11 +33,11 @@ fn which_value(kind: &str) -> Session {
 
 /// Keeps the question and answers it through its link. Returns the step at which the run stops.
 fn answer(session: &mut Session) -> (u32, QuestionView) {
-    session.update(ExerciseMessage::Keep);
+    session.handle(ExerciseMessage::Keep);
     let mut other = Session::landing();
-    other.update(RunMessage::Open(session.fragment_to_share()));
-    other.update(QuestionMessage::Answer(GivenAnswer::Choice(0)));
-    other.update(QuestionMessage::Arrive);
+    other.handle(RunMessage::Open(session.fragment_to_share()));
+    other.handle(QuestionMessage::Answer(GivenAnswer::Choice(0)));
+    other.handle(QuestionMessage::Arrive);
     (other.playback.event, other.question_view().expect("it is asked"))
 }
 

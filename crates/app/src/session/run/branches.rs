@@ -291,26 +291,26 @@ mod tests {
     use crate::faults::Fault;
     use crate::model::ProcessId;
     use crate::session::Session;
-    use crate::session::message::SessionMessage;
+    use crate::session::message::Input;
     use crate::session::{ActMessage, PlaybackMessage, RunMessage};
     use crate::sim::Action;
 
-    fn crash(process: u16) -> SessionMessage {
-        SessionMessage::Act(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(process) })))
+    fn crash(process: u16) -> Input {
+        Input::Act(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(process) })))
     }
 
     fn forked_by_crashes(crashes: &[(usize, u32, u16)]) -> Session {
         let mut session = Session::landing();
         for (branch, event, process) in crashes {
-            session.update(BranchMessage::Switch(*branch));
-            session.update(PlaybackMessage::Seek(*event));
-            session.update(crash(*process));
+            session.handle(BranchMessage::Switch(*branch));
+            session.handle(PlaybackMessage::Seek(*event));
+            session.handle(crash(*process));
         }
         session
     }
 
     fn send(session: &mut Session, message: BranchMessage) {
-        session.update(SessionMessage::Branch(message));
+        session.handle(Input::Branch(message));
     }
 
     #[test]
@@ -335,7 +335,7 @@ mod tests {
     fn a_new_move_leaves_nothing_to_redo() {
         let mut session = forked_by_crashes(&[(0, 20, 1)]);
         send(&mut session, BranchMessage::Undo);
-        session.update(crash(2));
+        session.handle(crash(2));
         send(&mut session, BranchMessage::Redo);
         assert_eq!(session.run.branch, 2, "the new fork is still shown");
         assert_eq!(session.feedback.notice.as_ref().expect("a refusal").text, "There is nothing to redo.");
@@ -345,7 +345,7 @@ mod tests {
     fn a_fork_that_was_taken_out_comes_back_with_its_children() {
         let mut session = forked_by_crashes(&[(0, 20, 1), (1, 30, 2), (0, 40, 3)]);
         let before = session.forks();
-        session.update(BranchMessage::Switch(1));
+        session.handle(BranchMessage::Switch(1));
         send(&mut session, BranchMessage::Remove(1));
         let names: Vec<&str> = before.iter().map(|fork| fork.name.as_str()).collect();
         let remaining = session.forks();
@@ -354,8 +354,8 @@ mod tests {
         assert_eq!(session.run.branch, 0);
         let fragment = session.fragment();
         assert!(!fragment.is_empty());
-        session.update(PlaybackMessage::Seek(25));
-        session.update(crash(4));
+        session.handle(PlaybackMessage::Seek(25));
+        session.handle(crash(4));
         assert_eq!(session.run.branch, 3);
         send(&mut session, BranchMessage::Undo);
         send(&mut session, BranchMessage::Undo);
@@ -382,7 +382,7 @@ mod tests {
         assert_ne!(session.fragment(), plain);
         for text in [session.fragment(), session.file().expect("written").1] {
             let mut other = Session::landing();
-            other.update(RunMessage::Open(text));
+            other.handle(RunMessage::Open(text));
             let fork = &other.forks()[1];
             assert_eq!((fork.name.as_str(), fork.starred), ("what if", true));
         }
@@ -396,11 +396,11 @@ mod tests {
     #[test]
     fn switching_keeps_the_step_or_goes_to_the_first_that_differs() {
         let mut session = forked_by_crashes(&[(0, 20, 1)]);
-        session.update(PlaybackMessage::Seek(12));
-        session.update(BranchMessage::Switch(0));
+        session.handle(PlaybackMessage::Seek(12));
+        session.handle(BranchMessage::Switch(0));
         assert_eq!(session.playback.event, 12);
-        session.update(PlaybackMessage::Seek(35));
-        session.update(BranchMessage::Switch(1));
+        session.handle(PlaybackMessage::Seek(35));
+        session.handle(BranchMessage::Switch(1));
         assert_eq!(session.playback.event, 21);
     }
 }

@@ -6,7 +6,7 @@ use crate::catalog::CatalogEntry;
 use crate::document::{DocumentReplay, Exercise, Warning};
 use crate::links::Network;
 use crate::scene::input::scene_input::Selection;
-use crate::session::message::{RunMessage, SessionMessage, SetupMessage};
+use crate::session::message::{Input, RunMessage, SetupMessage};
 use crate::session::run::moves::{Replay, Translate};
 use crate::session::run::stage::Stage;
 use crate::session::shown::{RECORDED_AHEAD, Shown};
@@ -178,8 +178,8 @@ impl Shown {
     }
 
     /// The message that toggles a variant.
-    pub fn toggle_variant_message(&self, id: &str) -> SessionMessage {
-        SessionMessage::Run(RunMessage::Configure(SetupMessage::Variant(id.to_owned(), !self.has_variant(id))))
+    pub fn toggle_variant_message(&self, id: &str) -> Input {
+        Input::Run(RunMessage::Configure(SetupMessage::Variant(id.to_owned(), !self.has_variant(id))))
     }
 
     /// The names of the layers from the top down: the algorithm's own, then those of the algorithms that it uses.

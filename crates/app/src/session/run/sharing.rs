@@ -107,8 +107,8 @@ mod tests {
     use crate::sim::Action;
 
     fn crash(session: &mut Session, event: u32, process: u16) {
-        session.update(PlaybackMessage::Seek(event));
-        session.update(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(process) })));
+        session.handle(PlaybackMessage::Seek(event));
+        session.handle(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(process) })));
     }
 
     fn shared_branch_names(session: &Session) -> Vec<String> {
@@ -119,7 +119,7 @@ mod tests {
     fn undone_forks_are_shared_only_on_request() {
         let mut session = Session::landing();
         crash(&mut session, 20, 1);
-        session.update(BranchMessage::Undo);
+        session.handle(BranchMessage::Undo);
         crash(&mut session, 20, 2);
         let all: Vec<String> = session.forks().into_iter().map(|fork| fork.name).collect();
         assert_eq!(all.len(), 3);
@@ -128,14 +128,14 @@ mod tests {
             (vec![all[0].clone(), all[2].clone()], 1)
         );
         let mut other = Session::landing();
-        other.update(RunMessage::Open(session.fragment_to_share()));
+        other.handle(RunMessage::Open(session.fragment_to_share()));
         assert_eq!((other.run.branch, other.playback.event), (1, session.playback.event));
         assert_eq!(other.world().digest(), session.world().digest());
         session.workspace.shares_undone = true;
         assert_eq!(shared_branch_names(&session), all);
         session.workspace.shares_undone = false;
         // An undone fork is shared while it is shown.
-        session.update(BranchMessage::Switch(1));
+        session.handle(BranchMessage::Switch(1));
         assert_eq!(shared_branch_names(&session), all);
     }
 
@@ -144,11 +144,11 @@ mod tests {
         let mut session = Session::landing();
         crash(&mut session, 20, 1);
         crash(&mut session, 30, 2);
-        session.update(BranchMessage::Undo);
-        session.update(BranchMessage::Undo);
+        session.handle(BranchMessage::Undo);
+        session.handle(BranchMessage::Undo);
         assert_eq!((shared_branch_names(&session).len(), session.undone_fork_count()), (1, 2));
-        session.update(BranchMessage::Redo);
-        session.update(BranchMessage::Redo);
+        session.handle(BranchMessage::Redo);
+        session.handle(BranchMessage::Redo);
         assert_eq!((shared_branch_names(&session).len(), session.undone_fork_count()), (3, 0));
     }
 }

@@ -9,7 +9,7 @@ use crate::model::{Parameter, Variant};
 use crate::scene::words::sentence::capital;
 use crate::session::control::{Choice, Control, Quantity, Setting, Target};
 use crate::session::labels::{labels, rule_name};
-use crate::session::message::{RunMessage, SessionMessage, SetupMessage};
+use crate::session::message::{Input, RunMessage, SetupMessage};
 use crate::session::shown::Shown;
 
 /// Choices with more letters than this don't fit side by side.
@@ -94,7 +94,7 @@ fn is_met(shown: &Shown, need: &str) -> Option<bool> {
 fn parameter_setting(shown: &Shown, parameter: &Parameter, label: SettingLabel, charts: &ChartChoices) -> Setting {
     let Parameter { name: id, min, max, meaning, .. } = *parameter;
     let (value, style) = (shown.parameter(id), charts.setting(&SweptSetting::Parameter(id.to_owned())));
-    let set = |value| SessionMessage::from(RunMessage::Configure(SetupMessage::Parameter(id.to_owned(), value)));
+    let set = |value| Input::from(RunMessage::Configure(SetupMessage::Parameter(id.to_owned(), value)));
     let names: Vec<&str> = match label.values {
         "" => style.value_names().iter().map(String::as_str).collect(),
         values => values.split(" | ").collect(),
@@ -177,7 +177,7 @@ mod tests {
         let names = |session: &Session| parameters(session).into_iter().map(|it| it.name).collect::<Vec<_>>();
         assert_eq!(names(&session), ["Detector", "Detector class", "Timeout"]);
         let Control::Segments(detectors) = parameters(&session).remove(0).control else { panic!("named choices") };
-        session.update(detectors[1].message.clone());
+        session.handle(detectors[1].message.clone());
         assert_eq!(names(&session), ["Detector", "Detector class", "Timeout", "Heartbeat interval"]);
     }
 }

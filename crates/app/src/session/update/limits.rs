@@ -8,7 +8,7 @@ use crate::scene::input::time_scale::TimeAxis;
 use crate::session::events::causality::CausalityState;
 use crate::session::interfere::selection::SelectionState;
 use crate::session::lookup::first_interesting_event;
-use crate::session::message::{CausalityMessage, Input, PlaybackMessage, SelectionMessage, SessionMessage};
+use crate::session::message::{CausalityMessage, Input, PlaybackMessage, SelectionMessage};
 use crate::session::questions::asked::questions_so_far;
 use crate::session::run::ahead::Lookahead;
 use crate::session::run::other_fork::ComparisonState;
@@ -169,19 +169,19 @@ impl Session {
     }
 
     /// Translates a message about the shown session into one about the whole run.
-    pub fn to_whole_run(&self, message: SessionMessage) -> SessionMessage {
+    pub fn to_whole_run(&self, message: Input) -> Input {
         let Some(LensView { known_run: known, .. }) = &self.lens_view else { return message };
         let event = |known_event: u32| known.events.get(known_event as usize).copied().unwrap_or(self.playback.event);
         match message {
-            SessionMessage::Playback(PlaybackMessage::Seek(known_event)) => {
-                SessionMessage::Playback(PlaybackMessage::Seek(event(known_event)))
+            Input::Playback(PlaybackMessage::Seek(known_event)) => {
+                Input::Playback(PlaybackMessage::Seek(event(known_event)))
             }
-            SessionMessage::Select(SelectionMessage::Select(Selection::Event(known_event))) => {
-                SessionMessage::Select(SelectionMessage::Select(Selection::Event(event(known_event))))
+            Input::Select(SelectionMessage::Select(Selection::Event(known_event))) => {
+                Input::Select(SelectionMessage::Select(Selection::Event(event(known_event))))
             }
-            SessionMessage::Select(SelectionMessage::Select(Selection::Message(serial))) => {
+            Input::Select(SelectionMessage::Select(Selection::Message(serial))) => {
                 let serial = known.serial_in(self.recording(), serial);
-                SessionMessage::Select(SelectionMessage::Select(serial.map_or(Selection::Nothing, Selection::Message)))
+                Input::Select(SelectionMessage::Select(serial.map_or(Selection::Nothing, Selection::Message)))
             }
             other => other,
         }

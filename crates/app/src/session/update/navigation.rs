@@ -30,7 +30,7 @@ impl Session {
 
     /// Opens the run that a script finds at the site's own address.
     pub fn ask_opening_question(&mut self) {
-        self.update(opening_question());
+        self.handle(opening_question());
     }
 
     /// Records that the user didn't ask for the current run, so that no page mentions it.

@@ -76,12 +76,12 @@ impl Rehearsal {
     pub fn go_to_end(&mut self, events: u32) {
         self.session.record_to(events);
         let last = self.session.recording().last().min(events.saturating_sub(1));
-        self.session.handle(PlaybackMessage::Seek(last).into());
+        self.session.handle(PlaybackMessage::Seek(last));
     }
 
     /// Presses Page Down. Returns whether the slide is still shown.
     pub fn press_page_down(&mut self) -> bool {
-        self.session.handle(PresentMessage::On.into());
+        self.session.handle(PresentMessage::On);
         self.session.workspace.lectures.lecture_step().is_some()
     }
 }

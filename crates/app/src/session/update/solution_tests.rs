@@ -15,16 +15,16 @@ fn adapting_an_assignment_never_takes_over_the_link_to_a_solution() {
     };
     for text in [format!("# Week 3\n{}", BUILT_IN[0].source), BUILT_IN[0].source.to_owned()] {
         let (mut session, mut solved) = (Session::blank(), Vec::new());
-        session.handle(AssignmentMessage::Open(text).into());
+        session.handle(AssignmentMessage::Open(text));
         for attempt in 0..3 {
-            session.handle(AssignmentMessage::SetProgram(format!("# Attempt {attempt}")).into());
+            session.handle(AssignmentMessage::SetProgram(format!("# Attempt {attempt}")));
             solved.push(open(&session));
-            session.handle(AssignmentMessage::Open(solved[0].0.clone()).into());
-            session.handle(AssignmentMessage::Adapt.into());
+            session.handle(AssignmentMessage::Open(solved[0].0.clone()));
+            session.handle(AssignmentMessage::Adapt);
             assert!(open(&session).1.is_author);
         }
         for (link, solution) in solved {
-            session.handle(AssignmentMessage::Open(link).into());
+            session.handle(AssignmentMessage::Open(link));
             assert_eq!(open(&session).1.program, solution.program);
         }
     }
@@ -36,7 +36,7 @@ struct Student(Session);
 impl Student {
     fn new() -> Student {
         let mut session = Session::blank();
-        session.handle(AssignmentMessage::Open("#assignment=reliable-broadcast".to_owned()).into());
+        session.handle(AssignmentMessage::Open("#assignment=reliable-broadcast".to_owned()));
         Student(session)
     }
 
@@ -48,16 +48,16 @@ impl Student {
     fn write(&mut self, comment: usize) -> String {
         let starter = &self.0.workspace.assignments.open.as_ref().unwrap().assignment.as_ref().unwrap().starter;
         let program = format!("{starter}# Attempt {comment}\n");
-        self.0.handle(AssignmentMessage::SetProgram(program.clone()).into());
+        self.0.handle(AssignmentMessage::SetProgram(program.clone()));
         program
     }
 
     /// Starts a check, in which each stage ends with the given news.
     fn check(&mut self, news: impl Fn(usize) -> StageNews) {
-        self.0.handle(AssignmentMessage::Check.into());
+        self.0.handle(AssignmentMessage::Check);
         for task in self.0.workspace.assignments.tasks().collect::<Vec<_>>() {
             let news = news(task.stage);
-            self.0.handle(AssignmentMessage::News(Box::new((task, news))).into());
+            self.0.handle(AssignmentMessage::News(Box::new((task, news))));
         }
     }
 
@@ -92,7 +92,7 @@ fn no_order_of_results_loses_the_best_one_or_the_latest_program() {
         }
         assert_eq!(student.listed_status(), format!("{best} of 4 stages passed by an earlier version"));
 
-        student.0.handle(AssignmentMessage::RestoreBest.into());
+        student.0.handle(AssignmentMessage::RestoreBest);
         let restored = programs.iter().position(|program| program == student.program()).unwrap();
         assert_eq!(results[restored], best, "{results:?}");
         assert_eq!(student.listed_status(), format!("{best} of 4 stages passed"));
@@ -131,7 +131,7 @@ impl Student {
     /// A student who has written this program for a built-in assignment, and has checked it.
     fn checking(assignment: &str, program: &str) -> Student {
         let mut session = Session::blank();
-        session.handle(AssignmentMessage::Open(format!("#assignment={assignment}")).into());
+        session.handle(AssignmentMessage::Open(format!("#assignment={assignment}")));
         let mut student = Student(session);
         student.check_program(program);
         student
@@ -139,19 +139,19 @@ impl Student {
 
     /// Does the work of the page's workers, up to the first stage that fails.
     fn check_program(&mut self, program: &str) {
-        self.0.handle(AssignmentMessage::SetProgram(program.to_owned()).into());
-        self.0.handle(AssignmentMessage::Check.into());
+        self.0.handle(AssignmentMessage::SetProgram(program.to_owned()));
+        self.0.handle(AssignmentMessage::Check);
         loop {
             let Some(task) = self.0.workspace.assignments.tasks().next() else { return };
             let mut check = StageCheck::new(task.work.assignment.text().unwrap(), program, task.stage).unwrap();
             let outcome = std::iter::repeat_with(|| check.work()).flatten().next().unwrap();
-            self.0.handle(AssignmentMessage::News(Box::new((task, StageNews::Done(Box::new(outcome))))).into());
+            self.0.handle(AssignmentMessage::News(Box::new((task, StageNews::Done(Box::new(outcome))))));
         }
     }
 
     fn replay_with(&mut self, program: &str) {
-        self.0.handle(AssignmentMessage::SetProgram(program.to_owned()).into());
-        self.0.handle(AssignmentMessage::Replay.into());
+        self.0.handle(AssignmentMessage::SetProgram(program.to_owned()));
+        self.0.handle(AssignmentMessage::Replay);
     }
 
     fn desk(&self) -> &Desk {
@@ -162,7 +162,7 @@ impl Student {
     fn steps(&mut self) -> Vec<String> {
         let run = self.desk().run().unwrap().0.clone();
         let sentence = |event| {
-            self.0.update(PlaybackMessage::Seek(event));
+            self.0.handle(PlaybackMessage::Seek(event));
             step_sentence(&self.0, &run).replace('\u{a0}', " ")
         };
         (0..=run.events).map(sentence).collect()

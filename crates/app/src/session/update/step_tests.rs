@@ -50,7 +50,7 @@ fn a_notice_ends_with_the_next_action_but_not_with_news_from_the_browser() {
         (Input::RestoreCut(Vec::new()), true),
         (Input::Speaker(SpeakerMessage::NotesClosed { was_blocked: false }), true),
     ] {
-        session.update(PanelMessage::Say("Copied.".to_owned()));
+        session.handle(PanelMessage::Say("Copied.".to_owned()));
         session.handle(input.clone());
         assert_eq!(session.feedback.notice.is_some(), stays, "{input:?}");
     }
@@ -70,8 +70,8 @@ fn an_open_question_refuses_an_explanation_however_it_is_asked_for() {
 #[test]
 fn the_example_of_a_cut_keeps_its_cut_when_it_replaces_a_fork() {
     let mut session = on_page();
-    session.update(SelectionMessage::Next(1));
-    session.update(ActMessage::Quick(QuickAction::Kill));
+    session.handle(SelectionMessage::Next(1));
+    session.handle(ActMessage::Quick(QuickAction::Kill));
     assert_eq!(session.run.branch, 1);
     session.handle(Input::Show { sight: Sight::Cut, is_run_on_screen: false });
     assert_eq!((session.causality.cut.is_some(), session.open_tool()), (true, Some(Tool::Causality)));
@@ -80,12 +80,12 @@ fn the_example_of_a_cut_keeps_its_cut_when_it_replaces_a_fork() {
 #[test]
 fn a_solution_that_plays_by_itself_keeps_the_notice() {
     let mut session = on_page();
-    session.update(RunMessage::Open(crate::lesson::practice::MIX_LINK.to_owned()));
+    session.handle(RunMessage::Open(crate::lesson::practice::MIX_LINK.to_owned()));
     assert!(session.workspace.learning.problem_view().is_some());
-    session.handle(ProblemMessage::ShowSolution.into());
-    session.update(PanelMessage::Say("Copied.".to_owned()));
+    session.handle(ProblemMessage::ShowSolution);
+    session.handle(PanelMessage::Say("Copied.".to_owned()));
     for (message, notice) in [(PlaybackMessage::Tick(1), Some("Copied.")), (PlaybackMessage::Step(1), None)] {
-        session.handle(ProblemMessage::Playback(message).into());
+        session.handle(ProblemMessage::Playback(message));
         assert_eq!(session.feedback.notice.as_ref().map(|notice| notice.text.as_str()), notice);
     }
 }

@@ -4,7 +4,7 @@ use crate::model::ProcessId;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::session::message::route::Page;
-use crate::session::message::{Input, PlaybackMessage, SessionMessage};
+use crate::session::message::{Input, PlaybackMessage};
 use crate::session::questions::asked::{interpret_as_answer, refresh_question};
 use crate::session::response::Notice;
 use crate::session::run_page::drawer::refuse_if_withheld;
@@ -28,12 +28,12 @@ struct Before {
 
 impl Session {
     /// Does what the person asks. Every refusal becomes a notice, and nothing else changes.
-    pub fn update(&mut self, message: impl Into<SessionMessage>) {
-        self.handle(Input::from(message));
+    pub fn handle(&mut self, input: impl Into<Input>) {
+        self.take_through_steps(input.into());
     }
 
     /// Takes an input through all the steps. They never nest: what a feature sends meanwhile goes to [`Session::route`].
-    pub fn handle(&mut self, input: Input) {
+    fn take_through_steps(&mut self, input: Input) {
         debug_assert!(!self.is_handling, "{input:?} comes from inside the session, so send it with a `Response`");
         let Some(input) = self.admit_input(input) else { return };
         self.is_handling = true;

@@ -7,7 +7,7 @@ use crate::scene::input::arrangement::ArenaLayout;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::scene::words::sentence;
-use crate::session::message::{BranchMessage, FieldId, ScriptMessage, SessionMessage};
+use crate::session::message::{BranchMessage, FieldId, Input, ScriptMessage};
 use crate::session::run_page::menus::inspector::selection_sentence;
 use crate::session::run_page::panels::export::{film_length, film_name, film_range};
 use crate::session::session::Session;
@@ -24,7 +24,7 @@ fn notice_text(session: &Session) -> &str {
 }
 
 fn load(session: &mut Session, algorithm: &str, scenario: &str) {
-    session.update(RunMessage::Load { algorithm: algorithm.to_owned(), scenario: Some(scenario.to_owned()) });
+    session.handle(RunMessage::Load { algorithm: algorithm.to_owned(), scenario: Some(scenario.to_owned()) });
     assert!(session.feedback.notice.is_none(), "{}", notice_text(session));
 }
 
@@ -46,7 +46,7 @@ fn commands_that_run_ahead_end_where_nothing_more_happens_by_itself() {
     let mut stops = 0;
     loop {
         let before = session.playback.event;
-        session.update(PlaybackMessage::NextInteresting);
+        session.handle(PlaybackMessage::NextInteresting);
         if session.playback.event == before {
             break;
         }
@@ -60,22 +60,22 @@ fn commands_that_run_ahead_end_where_nothing_more_happens_by_itself() {
     );
     assert!(session.recording().len() < 1_000, "{} events are recorded", session.recording().len());
 
-    session.update(PlaybackMessage::TogglePlay);
+    session.handle(PlaybackMessage::TogglePlay);
     while session.playback.playing {
-        session.update(PlaybackMessage::Tick(17));
+        session.handle(PlaybackMessage::Tick(17));
         assert!(session.playback.event < 1_000, "it plays heartbeats at step {}", session.playback.event);
     }
     assert!(notice_text(&session).starts_with("Nothing new happens in the next"), "{}", notice_text(&session));
     let before = session.playback.event;
-    session.update(PlaybackMessage::TogglePlay);
-    session.update(PlaybackMessage::Tick(17));
+    session.handle(PlaybackMessage::TogglePlay);
+    session.handle(PlaybackMessage::Tick(17));
     assert_eq!((session.playback.playing, session.playback.event), (true, before + 17), "whoever plays on sees them");
 
     // The same holds through a lens.
-    session.update(LensMessage::SeeAs(Some(A)));
+    session.handle(LensMessage::SeeAs(Some(A)));
     let length = session.recording().len();
     for _ in 0..3 {
-        session.update(PlaybackMessage::NextInteresting);
+        session.handle(PlaybackMessage::NextInteresting);
     }
     assert!(session.recording().len() <= length + 1_000, "{} events are recorded", session.recording().len());
 }
@@ -83,24 +83,24 @@ fn commands_that_run_ahead_end_where_nothing_more_happens_by_itself() {
 #[test]
 fn seeking_beyond_the_end_gives_a_notice_with_the_reason() {
     let mut session = Session::landing();
-    session.update(PlaybackMessage::Seek(1_000_000));
+    session.handle(PlaybackMessage::Seek(1_000_000));
     assert_eq!(session.playback.event, session.recording().last());
     assert!(notice_text(&session).contains("latest step"), "{}", notice_text(&session));
-    session.update(PlaybackMessage::Start);
-    session.update(PlaybackMessage::Newest);
+    session.handle(PlaybackMessage::Start);
+    session.handle(PlaybackMessage::Newest);
     assert_eq!(notice_text(&session), "", "it is what was asked for");
-    session.update(PlaybackMessage::Newest);
+    session.handle(PlaybackMessage::Newest);
     assert!(notice_text(&session).contains("latest step"), "{}", notice_text(&session));
 
     load(&mut session, "two-phase-commit", "commit-then-abort");
     for message in [
-        SessionMessage::Playback(PlaybackMessage::NextInteresting),
-        SessionMessage::Playback(PlaybackMessage::Newest),
-        SessionMessage::Playback(PlaybackMessage::Seek(1_000_000)),
-        SessionMessage::Playback(PlaybackMessage::Step(5_000)),
+        Input::Playback(PlaybackMessage::NextInteresting),
+        Input::Playback(PlaybackMessage::Newest),
+        Input::Playback(PlaybackMessage::Seek(1_000_000)),
+        Input::Playback(PlaybackMessage::Step(5_000)),
     ] {
-        session.update(PlaybackMessage::Step(5_000));
-        session.update(message.clone());
+        session.handle(PlaybackMessage::Step(5_000));
+        session.handle(message.clone());
         assert!(
             notice_text(&session).starts_with("Nothing else will happen"),
             "{message:?}: {}",
@@ -114,38 +114,38 @@ fn every_act_can_be_undone_and_done_again() {
     let mut session = Session::landing();
     let entry = ScriptEntry { when: When::At(Time(900_000)), act: crash(A) };
     let acts = [
-        SessionMessage::Act(ActMessage::Action(crash(A))),
-        SessionMessage::Act(ActMessage::Action(Action::Fault(Fault::Pause { process: ProcessId(1) }))),
-        SessionMessage::Act(ActMessage::Primary),
-        SessionMessage::Script(ScriptMessage::Add(entry)),
-        SessionMessage::Run(RunMessage::Configure(SetupMessage::Seed(99))),
-        SessionMessage::Field(FieldId::Stack, "1".to_owned()),
-        SessionMessage::Branch(BranchMessage::Rename(0, "as it was".to_owned())),
-        SessionMessage::Branch(BranchMessage::Star(0)),
+        Input::Act(ActMessage::Action(crash(A))),
+        Input::Act(ActMessage::Action(Action::Fault(Fault::Pause { process: ProcessId(1) }))),
+        Input::Act(ActMessage::Primary),
+        Input::Script(ScriptMessage::Add(entry)),
+        Input::Run(RunMessage::Configure(SetupMessage::Seed(99))),
+        Input::Field(FieldId::Stack, "1".to_owned()),
+        Input::Branch(BranchMessage::Rename(0, "as it was".to_owned())),
+        Input::Branch(BranchMessage::Star(0)),
     ];
     for at_the_end in [true, false] {
         for act in &acts {
-            session.update(if at_the_end {
-                SessionMessage::Playback(PlaybackMessage::Newest)
+            session.handle(if at_the_end {
+                Input::Playback(PlaybackMessage::Newest)
             } else {
-                SessionMessage::Playback(PlaybackMessage::Seek(20))
+                Input::Playback(PlaybackMessage::Seek(20))
             });
             let before = run_state(&session);
-            session.update(act.clone());
+            session.handle(act.clone());
             let after = run_state(&session);
-            if !matches!(act, SessionMessage::Branch(BranchMessage::Star(_))) {
+            if !matches!(act, Input::Branch(BranchMessage::Star(_))) {
                 assert_ne!(before, after, "{act:?} does nothing: {}", notice_text(&session));
             }
-            session.update(BranchMessage::Undo);
+            session.handle(BranchMessage::Undo);
             let undone = run_state(&session);
             assert_eq!((undone.0, undone.1), (before.0, before.1), "{act:?}, {at_the_end}: {}", notice_text(&session));
             assert_eq!(undone.2[..before.2.len()], before.2, "{act:?}, {at_the_end}: the run is as it was");
             if at_the_end {
                 assert_eq!(undone.2.len(), before.2.len(), "{act:?}: no fork is left of it");
             }
-            session.update(BranchMessage::Redo);
+            session.handle(BranchMessage::Redo);
             assert_eq!(run_state(&session), after, "{act:?}, {at_the_end}: done again");
-            session.update(BranchMessage::Undo);
+            session.handle(BranchMessage::Undo);
         }
     }
 }
@@ -153,52 +153,52 @@ fn every_act_can_be_undone_and_done_again() {
 #[test]
 fn undoing_a_future_moves_its_forks_to_the_last_shared_event() {
     let mut session = Session::landing();
-    session.update(PlaybackMessage::Newest);
+    session.handle(PlaybackMessage::Newest);
     let end = session.playback.event;
-    session.update(ActMessage::Action(crash(A)));
-    session.update(PlaybackMessage::Step(10));
-    session.update(ActMessage::Action(crash(ProcessId(1))));
+    session.handle(ActMessage::Action(crash(A)));
+    session.handle(PlaybackMessage::Step(10));
+    session.handle(ActMessage::Action(crash(ProcessId(1))));
     let forks = session.forks();
     assert_eq!(forks[1].from, Some(end + 11));
-    session.update(BranchMessage::Undo);
-    session.update(BranchMessage::Undo);
+    session.handle(BranchMessage::Undo);
+    session.handle(BranchMessage::Undo);
     assert_eq!((session.run.branch, session.playback.event, session.forks()[1].from), (0, end, Some(end)));
     let fragment = session.fragment();
     let mut other = Session::landing();
-    other.update(RunMessage::Open(fragment));
+    other.handle(RunMessage::Open(fragment));
     assert!(other.feedback.notice.is_none(), "{}", notice_text(&other));
-    other.update(BranchMessage::Switch(1));
-    session.update(BranchMessage::Switch(1));
+    other.handle(BranchMessage::Switch(1));
+    session.handle(BranchMessage::Switch(1));
     other.record_to(200);
     session.record_to(200);
     assert_eq!(other.recording().head().digest(), session.recording().head().digest());
-    session.update(BranchMessage::Switch(0));
-    session.update(BranchMessage::Redo);
-    session.update(BranchMessage::Redo);
+    session.handle(BranchMessage::Switch(0));
+    session.handle(BranchMessage::Redo);
+    session.handle(BranchMessage::Redo);
     assert_eq!(session.forks()[1].from, forks[1].from);
 }
 
 #[test]
 fn a_reopened_run_keeps_its_abandoned_future() {
     let mut session = Session::landing();
-    session.update(PlaybackMessage::Seek(20));
-    session.update(ActMessage::Action(crash(A)));
+    session.handle(PlaybackMessage::Seek(20));
+    session.handle(ActMessage::Action(crash(A)));
     let abandoned =
         |session: &Session| session.abandoned_future().map(|abandoned| (abandoned.base, abandoned.events.to_vec()));
     assert!(abandoned(&session).is_some_and(|(base, events)| base == 20 && !events.is_empty()));
     for text in [session.fragment(), session.file().expect("written").1] {
         let mut other = Session::landing();
-        other.update(RunMessage::Open(text));
+        other.handle(RunMessage::Open(text));
         assert_eq!(other.forks(), session.forks());
         assert_eq!(abandoned(&other), abandoned(&session));
     }
     // The same holds for a free run, which has no scenario to give its length.
-    session.update(RunMessage::Load { algorithm: "raft".to_owned(), scenario: None });
-    session.update(PlaybackMessage::Step(200));
-    session.update(PlaybackMessage::Seek(150));
-    session.update(ActMessage::Action(crash(A)));
+    session.handle(RunMessage::Load { algorithm: "raft".to_owned(), scenario: None });
+    session.handle(PlaybackMessage::Step(200));
+    session.handle(PlaybackMessage::Seek(150));
+    session.handle(ActMessage::Action(crash(A)));
     let mut other = Session::landing();
-    other.update(RunMessage::Open(session.fragment()));
+    other.handle(RunMessage::Open(session.fragment()));
     assert!(abandoned(&other).is_some_and(|(base, events)| base == 150 && events.last() > Some(&180)));
 }
 
@@ -210,20 +210,20 @@ fn nothing_of_one_scenario_stays_in_the_next() {
     };
     let mut session = fresh("two-crowns");
     for message in [
-        SessionMessage::View(ViewMessage::SetAxis(TimeAxis::Real)),
-        SessionMessage::View(ViewMessage::SetAxis(TimeAxis::Step)),
-        SessionMessage::View(ViewMessage::ToggleQuiet),
-        SessionMessage::View(ViewMessage::Unfold(3)),
-        SessionMessage::Arena(ArenaMessage::SetLayout(ArenaLayout::Grid)),
-        SessionMessage::Arena(ArenaMessage::MoveTo(A, (100, 100))),
-        SessionMessage::Select(SelectionMessage::Select(Selection::Process(A))),
-        SessionMessage::Arena(ArenaMessage::ToggleMoving),
-        SessionMessage::Field(FieldId::Figure(ExportField::From), "3".to_owned()),
-        SessionMessage::Field(FieldId::Figure(ExportField::To), "9".to_owned()),
-        SessionMessage::Field(FieldId::Figure(ExportField::Width), "640".to_owned()),
-        SessionMessage::Act(ActMessage::Form(FormAction::HealLink)),
+        Input::View(ViewMessage::SetAxis(TimeAxis::Real)),
+        Input::View(ViewMessage::SetAxis(TimeAxis::Step)),
+        Input::View(ViewMessage::ToggleQuiet),
+        Input::View(ViewMessage::Unfold(3)),
+        Input::Arena(ArenaMessage::SetLayout(ArenaLayout::Grid)),
+        Input::Arena(ArenaMessage::MoveTo(A, (100, 100))),
+        Input::Select(SelectionMessage::Select(Selection::Process(A))),
+        Input::Arena(ArenaMessage::ToggleMoving),
+        Input::Field(FieldId::Figure(ExportField::From), "3".to_owned()),
+        Input::Field(FieldId::Figure(ExportField::To), "9".to_owned()),
+        Input::Field(FieldId::Figure(ExportField::Width), "640".to_owned()),
+        Input::Act(ActMessage::Form(FormAction::HealLink)),
     ] {
-        session.update(message);
+        session.handle(message);
     }
     load(&mut session, "raft", "gap");
     let other = fresh("gap");
@@ -238,7 +238,7 @@ fn the_selection_is_announced() {
     let mut session = Session::landing();
     let mut announcements = Vec::new();
     for by in [1, 1, 1, -1] {
-        session.update(SelectionMessage::Next(by));
+        session.handle(SelectionMessage::Next(by));
         let Selection::Process(process) = session.selection.selection else {
             panic!("{:?}", session.selection.selection)
         };
@@ -248,18 +248,18 @@ fn the_selection_is_announced() {
     assert_eq!(announcements[1], announcements[3]);
     assert!(announcements[0] != announcements[1] && announcements[1] != announcements[2]);
     let serial = session.choices().into_iter().find_map(|row| row.message).expect("a message in flight");
-    session.update(SelectionMessage::Select(Selection::Message(serial)));
+    session.handle(SelectionMessage::Select(Selection::Message(serial)));
     assert!(
         session.feedback.spoken.contains(" from ") && session.feedback.spoken.contains(" to "),
         "{}",
         session.feedback.spoken
     );
-    session.update(PanelMessage::Close);
+    session.handle(PanelMessage::Close);
     assert!(session.feedback.spoken.contains("othing is selected"), "{}", session.feedback.spoken);
     // Through a lens, the announcement must not reveal another process's state.
-    session.update(LensMessage::SeeAs(Some(A)));
-    session.update(SelectionMessage::Next(1));
-    session.update(SelectionMessage::Next(1));
+    session.handle(LensMessage::SeeAs(Some(A)));
+    session.handle(SelectionMessage::Next(1));
+    session.handle(SelectionMessage::Next(1));
     assert_eq!(session.feedback.spoken, selection_sentence(session.visible()));
 }
 
@@ -290,11 +290,11 @@ fn every_crash_point_has_a_distinct_label() {
 #[test]
 fn a_film_is_named_by_its_steps() {
     let mut session = Session::landing();
-    session.update(PlaybackMessage::Start);
-    session.update(SessionMessage::Field(FieldId::Figure(ExportField::From), "3".to_owned()));
-    session.update(SessionMessage::Field(FieldId::Figure(ExportField::To), "9".to_owned()));
+    session.handle(PlaybackMessage::Start);
+    session.handle(Input::Field(FieldId::Figure(ExportField::From), "3".to_owned()));
+    session.handle(Input::Field(FieldId::Figure(ExportField::To), "9".to_owned()));
     assert_eq!(film_name(&session, &session.view.picture, film_range(&session)), "raft-two-crowns-step-3-to-9");
-    session.update(SessionMessage::Field(FieldId::Figure(ExportField::Pace), "4".to_owned()));
+    session.handle(Input::Field(FieldId::Figure(ExportField::Pace), "4".to_owned()));
     assert_eq!(film_length(&session), 1_500);
 }
 
@@ -302,10 +302,10 @@ fn a_film_is_named_by_its_steps() {
 fn a_step_in_either_direction_pauses_a_run_that_is_playing() {
     for steps in [1, -1] {
         let mut session = Session::landing();
-        session.update(PlaybackMessage::TogglePlay);
-        session.update(PlaybackMessage::Tick(2));
+        session.handle(PlaybackMessage::TogglePlay);
+        session.handle(PlaybackMessage::Tick(2));
         assert!(session.playback.playing);
-        session.update(PlaybackMessage::Step(steps));
+        session.handle(PlaybackMessage::Step(steps));
         assert!(!session.playback.playing, "{steps}");
     }
 }

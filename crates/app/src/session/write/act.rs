@@ -10,8 +10,8 @@ use crate::program::{MAX_SOURCE_BYTES, ProgramError, is_program};
 use crate::session::analysis::check_panel::CheckPanel;
 use crate::session::lesson::learning::Learning;
 use crate::session::message::{
-    BranchMessage, CausalityMessage, FieldId, LessonMessage, LinkField, Panel, PlaybackMessage, RunMessage,
-    SessionMessage, WriteContinuation, WriteMessage,
+    BranchMessage, CausalityMessage, FieldId, Input, LessonMessage, LinkField, Panel, PlaybackMessage, RunMessage,
+    WriteContinuation, WriteMessage,
 };
 use crate::session::response::{PlaybackChange, Response, SessionChange, ViewChange};
 use crate::session::shown::Shown;
@@ -118,7 +118,7 @@ impl WritingPanel {
             WriteMessage::Undo => return self.undo_writing(shown),
             WriteMessage::FindBug(faults) => return self.find_bug(faults, shown),
             WriteMessage::AllowOvertaking => {
-                let allow = SessionMessage::Field(FieldId::Links(None, LinkField::Order), "0".to_owned());
+                let allow = Input::Field(FieldId::Links(None, LinkField::Order), "0".to_owned());
                 return Response::send(allow).then(WriteMessage::FindBug(String::new()));
             }
             WriteMessage::BackToRun => return self.close_found_bug(shown),

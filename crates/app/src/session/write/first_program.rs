@@ -60,7 +60,7 @@ mod tests {
         let mut session = Session::blank();
         session.handle(Input::FirstProgram(0));
         let edited = editor_text(&session) + "# mine\n";
-        session.update(WriteMessage::SetText(edited.clone()));
+        session.handle(WriteMessage::SetText(edited.clone()));
         assert_eq!(step_of(&editor_text(&session)).unwrap().0, 0);
 
         session.handle(Input::FirstProgram(1));

@@ -73,8 +73,8 @@ mod tests {
     fn a_scenario_is_picked_with_its_rules_and_asks_its_question() {
         let mut session = Session::landing();
         let text = orrery_atlas::internal::listed_program("reliable-link").unwrap().text;
-        session.update(WriteMessage::Show);
-        session.update(WriteMessage::SetText(text.to_owned()));
+        session.handle(WriteMessage::Show);
+        session.handle(WriteMessage::SetText(text.to_owned()));
         let mut send = |message: ScenarioMessage| {
             session.handle(Input::Scenario(message));
             let asked = session.questions.active.as_ref().map(|active| active.question.ask.clone());

@@ -22,8 +22,8 @@ fn from_step(lecture: LectureId, number: u16) -> Session {
 
 /// Presses Page Down and lets the run play to where it stops.
 fn page_down(session: &mut Session) {
-    session.update(PresentMessage::On);
-    session.update(QuestionMessage::Arrive);
+    session.handle(PresentMessage::On);
+    session.handle(QuestionMessage::Arrive);
 }
 
 /// What the audience sees.
@@ -39,7 +39,7 @@ fn screen(session: &Session) -> impl PartialEq + std::fmt::Debug + use<> {
 fn reloaded(session: &Session) -> Session {
     let bookmark = Bookmark::of(&session.workspace.lectures, session).expect("there is a lecture").to_json();
     let mut next = Session::landing();
-    next.update(RunMessage::Open(session.fragment()));
+    next.handle(RunMessage::Open(session.fragment()));
     next.handle(Input::Speaker(SpeakerMessage::Restore(bookmark)));
     next
 }
@@ -48,18 +48,18 @@ fn reloaded(session: &Session) -> Session {
 fn every_screen_of_every_lecture_comes_back_after_escape_and_after_a_reload() {
     for row in Session::landing().workspace.lectures.lecture_list().1 {
         let mut session = Session::landing();
-        session.update(LectureMessage::Present(row.id));
+        session.handle(LectureMessage::Present(row.id));
         page_down(&mut session);
         while session.workspace.lectures.lecture_slide(&session).is_none() {
             let expected = screen(&session);
             assert_eq!(screen(&reloaded(&session)), expected, "{}", row.title);
             let was_framed = session.view.presenting.is_some_and(|presenting| presenting.framed);
-            session.update(PanelMessage::Close);
+            session.handle(PanelMessage::Close);
             assert_eq!(session.workspace.lectures.lecture_progress(), None);
             let mut paused = reloaded(&session);
             assert_eq!(paused.view.presenting, None);
             for session in [&mut session, &mut paused] {
-                session.update(PresentMessage::Toggle);
+                session.handle(PresentMessage::Toggle);
                 assert_eq!(screen(session), expected, "{}", row.title);
             }
             frame_answers(&mut session.stage(), was_framed);
@@ -72,7 +72,7 @@ fn every_screen_of_every_lecture_comes_back_after_escape_and_after_a_reload() {
 fn a_change_that_the_speaker_made_survives_a_reload() {
     let mut session = from_step(CONSENSUS, 2);
     page_down(&mut session);
-    session.update(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(0) })));
+    session.handle(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(0) })));
     let next = reloaded(&session);
     assert_eq!((next.workspace.lectures.lecture_progress(), next.recording().decisions().len()), (Some((2, 8)), 1));
 }
@@ -87,17 +87,17 @@ fn the_remote_control_stays_in_a_step_that_the_speaker_has_changed() {
         if is_playground {
             session.handle(Input::Play(PlayMessage::Continue));
         }
-        session.update(crash.clone());
+        session.handle(crash.clone());
         for key in [PresentMessage::On, PresentMessage::Back] {
-            (0..30).for_each(|_| session.update(key.clone()));
+            (0..30).for_each(|_| session.handle(key.clone()));
             assert_eq!((step(&session), session.recording().decisions().len()), (Some(2), 1));
         }
         session.handle(Input::Speaker(SpeakerMessage::NextStep));
         assert_eq!(step(&session), Some(3));
     }
     let mut session = from_step(CONSENSUS, 2);
-    session.update(crash);
-    session.update(BranchMessage::Undo);
+    session.handle(crash);
+    session.handle(BranchMessage::Undo);
     (0..30).for_each(|_| page_down(&mut session));
     assert!(step(&session) > Some(2), "without the change, the lecture goes on");
 }
@@ -106,25 +106,25 @@ fn the_remote_control_stays_in_a_step_that_the_speaker_has_changed() {
 fn presenting_another_run_leaves_the_lecture_paused() {
     let mut session = from_step(CONSENSUS, 3);
     let expected = screen(&session);
-    session.update(PanelMessage::Close);
-    session.update(RunMessage::Load { algorithm: "bully".to_owned(), scenario: None });
-    session.update(PresentMessage::Toggle);
+    session.handle(PanelMessage::Close);
+    session.handle(RunMessage::Load { algorithm: "bully".to_owned(), scenario: None });
+    session.handle(PresentMessage::Toggle);
     assert_eq!((session.workspace.lectures.lecture_progress(), session.run.entry.card.id), (None, "bully"));
-    session.update(PanelMessage::Close);
+    session.handle(PanelMessage::Close);
     assert_eq!(session.workspace.lectures.interrupted_lecture(), Some(("Consensus", 3)));
-    session.update(LectureMessage::Resume);
+    session.handle(LectureMessage::Resume);
     assert_eq!(screen(&session), expected);
 }
 
 #[test]
 fn a_paused_lecture_takes_over_edits() {
     let mut session = Session::landing();
-    session.update(LectureMessage::Copy(CONSENSUS));
+    session.handle(LectureMessage::Copy(CONSENSUS));
     session.handle(Input::Speaker(SpeakerMessage::PresentFrom(LectureId::Own(0), 2)));
-    session.update(PanelMessage::Close);
-    session.update(LectureMessage::SetField(LectureField::Note(2), "Slow down.".to_owned()));
-    session.update(LectureMessage::MoveStep(2, -1));
-    session.update(LectureMessage::Resume);
+    session.handle(PanelMessage::Close);
+    session.handle(LectureMessage::SetField(LectureField::Note(2), "Slow down.".to_owned()));
+    session.handle(LectureMessage::MoveStep(2, -1));
+    session.handle(LectureMessage::Resume);
     assert_eq!(session.workspace.lectures.lecture_progress(), Some((2, 8)));
     assert_eq!(SpeakerNotes::of(&session).sections[0], ("Say", "Slow down.".to_owned()));
 }
@@ -167,14 +167,14 @@ fn a_step_whose_question_cannot_be_loaded_says_so_and_can_be_skipped() {
     let mut session = Session::landing();
     let generals = serde_json::to_string(session.view.questions.of_algorithm("byzantine-generals")).expect("JSON");
     session.view.questions = Default::default();
-    session.update(QuestionMessage::Loaded("byzantine-generals".to_owned(), Some(generals)));
+    session.handle(QuestionMessage::Loaded("byzantine-generals".to_owned(), Some(generals)));
     session.handle(Input::Speaker(SpeakerMessage::PresentFrom(CONSENSUS, 5)));
 
     // While the file may still arrive, the remote control waits for it.
     page_down(&mut session);
     assert_eq!(session.workspace.lectures.lecture_progress(), Some((6, 8)));
 
-    session.update(QuestionMessage::Loaded("paxos".to_owned(), None));
+    session.handle(QuestionMessage::Loaded("paxos".to_owned(), None));
     let notice = session.feedback.notice.clone().expect("a notice");
     assert!(notice.bad && notice.text.starts_with("This slide couldn't be loaded."), "{notice:?}");
     page_down(&mut session);
@@ -184,7 +184,7 @@ fn a_step_whose_question_cannot_be_loaded_says_so_and_can_be_skipped() {
 #[test]
 fn at_the_takeaway_the_notes_say_that_the_lecture_is_over() {
     let mut session = from_step(CONSENSUS, 8);
-    session.update(QuestionMessage::Arrive);
+    session.handle(QuestionMessage::Arrive);
     page_down(&mut session);
     assert_eq!(session.workspace.lectures.lecture_slide(&session).expect("a slide").title, "Takeaway");
     let sections = SpeakerNotes::of(&session).sections;

@@ -11,7 +11,7 @@ use crate::session::session::Session;
 
 fn open(path: &str) -> Session {
     let mut session = Session::landing();
-    session.update(open_message(format!("#practice={path}")));
+    session.handle(open_message(format!("#practice={path}")));
     session
 }
 
@@ -21,16 +21,16 @@ fn view(session: &Session) -> ProblemView<'_> {
 
 fn answer(session: &mut Session, texts: &[impl ToString]) {
     for (index, text) in (0..).zip(texts) {
-        session.update(LessonMessage::Fill(index, text.to_string()));
+        session.handle(LessonMessage::Fill(index, text.to_string()));
     }
-    session.update(LessonMessage::Check);
+    session.handle(LessonMessage::Check);
 }
 
 fn solve(session: &mut Session) {
     let problem = view(session).state.problem.clone();
     for decision in problem.task.iter().flat_map(|goal| &goal.solution) {
-        session.update(PlaybackMessage::Seek(decision.after));
-        session.update(ActMessage::Action(decision.action.clone()));
+        session.handle(PlaybackMessage::Seek(decision.after));
+        session.handle(ActMessage::Action(decision.action.clone()));
     }
     answer(session, &problem.answers());
 }
@@ -49,9 +49,9 @@ fn every_type_can_be_solved_and_its_runs_lead_back_to_it() {
         assert!(session.workspace.learning.progress.is_empty(), "{link}");
         let (texts, runs) = (view(&session).texts, view(&session).state.problem.runs.clone());
         for (index, run) in (0..).zip(runs) {
-            session.handle(ProblemMessage::OpenRun(index).into());
+            session.handle(ProblemMessage::OpenRun(index));
             assert_eq!((session.current_route().page, &session.run.title), (Page::Run, &run.document.title), "{link}");
-            session.update(open_message(link.clone()));
+            session.handle(open_message(link.clone()));
             assert_eq!((session.current_route().page, &view(&session).texts), (page, &texts), "{link}");
         }
     }
@@ -63,7 +63,7 @@ fn editing_an_unreadable_answer_removes_the_remark_about_it() {
     let mut session = open("lamport/1/5/start-1");
     answer(&mut session, &["two"]);
     assert!(has_remark(&session));
-    session.update(LessonMessage::Fill(0, "2".to_owned()));
+    session.handle(LessonMessage::Fill(0, "2".to_owned()));
     assert!(!has_remark(&session));
 }
 
@@ -75,17 +75,17 @@ fn only_a_readable_first_try_without_help_counts_as_correct() {
     answer(&mut session, &["77"; 10]);
     assert!(view(&session).headline.starts_with("The first mistake is at "));
     solve(&mut session);
-    session.handle(ProblemMessage::New.into());
+    session.handle(ProblemMessage::New);
     assert_eq!(view(&session).state.name.unwrap().conventions.initial, 1);
-    session.update(LessonMessage::Hint);
-    session.update(LessonMessage::Again);
+    session.handle(LessonMessage::Hint);
+    session.handle(LessonMessage::Again);
     solve(&mut session);
-    session.handle(ProblemMessage::New.into());
-    session.handle(ProblemMessage::ShowSolution.into());
+    session.handle(ProblemMessage::New);
+    session.handle(ProblemMessage::ShowSolution);
     assert_eq!(view(&session).texts.iter().filter(|text| !text.is_empty()).count(), 1);
     solve(&mut session);
     assert_eq!(outcomes(&session), [Outcome::Missed, Outcome::Hinted, Outcome::Missed]);
-    session.update(LessonMessage::Forget);
+    session.handle(LessonMessage::Forget);
     assert_eq!(outcomes(&session), []);
 }
 
@@ -100,16 +100,16 @@ fn solved_homework_still_shows_its_solution_later_and_that_is_no_try() {
     let file = r#"{"id": "week-2", "title": "Week 2", "chapter": "Time", "minutes": 5, "learns": [],
                    "beats": [{"problem": "detection/1/0"}, {"problem": "break/1/0"}, {"problem": "bully/1/0"}]}"#;
     let mut session = Session::landing();
-    session.update(RunMessage::Open(file.to_owned()));
+    session.handle(RunMessage::Open(file.to_owned()));
     for _ in 0..2 {
         solve(&mut session);
-        session.update(LessonMessage::Next);
+        session.handle(LessonMessage::Next);
     }
     answer(&mut session, &[1, 1, 1]);
     let progress = session.workspace.learning.progress.clone();
     for (part, is_shown) in [(0, true), (1, true), (2, false)] {
-        session.update(LessonMessage::Go(part));
-        session.handle(ProblemMessage::ShowSolution.into());
+        session.handle(LessonMessage::Go(part));
+        session.handle(ProblemMessage::ShowSolution);
         let state = view(&session).state;
         assert_eq!(state.walk.is_some() || state.opened_run.is_some(), is_shown, "part {part}");
     }
@@ -122,7 +122,7 @@ fn a_mix_changes_the_type_and_names_it_only_after_an_answer() {
     assert!(view(&session).hides_kind);
     solve(&mut session);
     assert!(!view(&session).hides_kind);
-    session.handle(ProblemMessage::New.into());
+    session.handle(ProblemMessage::New);
     assert!(view(&session).hides_kind && view(&session).state.name.unwrap().kind.id != "cut");
 }
 
@@ -131,17 +131,17 @@ fn a_problem_in_a_lesson_file_is_homework_that_keeps_its_solution_until_it_is_so
     let file = r#"{"id": "week-2", "title": "Week 2", "chapter": "Time", "minutes": 5, "learns": [],
                    "beats": [{"problem": "concurrent/1/0"}, {"problem": "cut/1/0"}, {"problem": "vector/1/9"}]}"#;
     let mut session = Session::landing();
-    session.update(RunMessage::Open(file.replace("cut/1", "cut/9")));
+    session.handle(RunMessage::Open(file.replace("cut/1", "cut/9")));
     let refusal = session.feedback.notice.clone().unwrap().text;
     assert!(refusal.contains("doesn't include version 9 of “cut”") && refusal.contains("line 2"), "{refusal}");
-    session.update(RunMessage::Open(file.to_owned()));
-    session.handle(ProblemMessage::ShowSolution.into());
+    session.handle(RunMessage::Open(file.to_owned()));
+    session.handle(ProblemMessage::ShowSolution);
     assert_eq!(view(&session).state.walk, None);
     answer(&mut session, &["b4, a3"]);
     assert!(view(&session).offers_solution);
-    session.update(LessonMessage::Again);
+    session.handle(LessonMessage::Again);
     answer(&mut session, &["a1"]);
-    session.update(LessonMessage::Next);
+    session.handle(LessonMessage::Next);
     answer(&mut session, &["b3, c3", ""]);
     assert_eq!(view(&session).headline, "Your cut includes the receive event of a2→b2 but not its send event.");
     let link = session.workspace.learning.submission_link(&session.beat_view().unwrap().lesson).unwrap();
@@ -174,7 +174,7 @@ fn a_submission_from_before_a_lesson_had_problems_keeps_its_score() {
     assert_eq!(score(LessonWork { lesson: "clocks".to_owned(), work }.to_link()), (2, 8));
 
     let mut session = Session::landing();
-    session.update(LessonMessage::OpenAt("clocks".to_owned(), 4));
+    session.handle(LessonMessage::OpenAt("clocks".to_owned(), 4));
     assert_eq!(session.current_route().page, Page::Problem);
     answer(&mut session, &["201", "120", "323"]);
     assert_eq!(score(session.workspace.learning.submission_link("clocks")), (1, 11));
@@ -195,13 +195,13 @@ fn a_wrong_answer_shows_the_path_that_was_missed_and_names_a_section() {
 #[test]
 fn mastering_a_type_leads_to_the_one_that_needs_practice_most() {
     let mut session = open("bully/1/1");
-    session.handle(ProblemMessage::ShowSolution.into());
+    session.handle(ProblemMessage::ShowSolution);
     for seed in 1..=3 {
         assert!(view(&session).next_kind.is_none());
-        session.update(open_message(format!("#practice=detection/1/{seed}")));
+        session.handle(open_message(format!("#practice=detection/1/{seed}")));
         solve(&mut session);
     }
     assert_eq!(view(&session).next_kind.unwrap().id, "bully");
-    session.handle(ProblemMessage::NextType.into());
+    session.handle(ProblemMessage::NextType);
     assert_eq!(view(&session).state.name.unwrap().kind.id, "bully");
 }

@@ -18,8 +18,8 @@ fn on_page() -> Session {
 }
 
 fn crash_a(session: &mut Session) {
-    session.update(SelectionMessage::Select(Selection::Process(ProcessId(0))));
-    session.update(ActMessage::Quick(QuickAction::Kill));
+    session.handle(SelectionMessage::Select(Selection::Process(ProcessId(0))));
+    session.handle(ActMessage::Quick(QuickAction::Kill));
 }
 
 #[test]
@@ -34,8 +34,8 @@ fn a_released_panel_opens_its_tool_on_the_page_and_stays_a_panel_elsewhere() {
     ];
     for (panel, tool, result) in panels {
         let (mut page, mut library) = (on_page(), Session::landing());
-        page.update(PanelMessage::Show(panel));
-        library.update(PanelMessage::Show(panel));
+        page.handle(PanelMessage::Show(panel));
+        library.handle(PanelMessage::Show(panel));
         assert_eq!((page.open_tool(), page.view.panel), (Some(tool), result));
         assert_eq!((library.open_tool(), library.view.panel), (None, panel));
     }
@@ -44,11 +44,11 @@ fn a_released_panel_opens_its_tool_on_the_page_and_stays_a_panel_elsewhere() {
 #[test]
 fn a_result_closes_with_its_tool() {
     let mut session = on_page();
-    session.update(PanelMessage::Show(Panel::Sweep));
+    session.handle(PanelMessage::Show(Panel::Sweep));
     session.handle(Input::Tool(Tool::Code));
     assert_eq!((session.open_tool(), session.view.panel), (Some(Tool::Code), Panel::None));
-    session.update(PanelMessage::Show(Panel::States));
-    session.update(QuestionMessage::ToggleTools);
+    session.handle(PanelMessage::Show(Panel::States));
+    session.handle(QuestionMessage::ToggleTools);
     assert_eq!((session.open_tool(), session.view.panel), (None, Panel::None));
 }
 
@@ -56,12 +56,12 @@ fn a_result_closes_with_its_tool() {
 fn escape_clears_the_selection_before_it_closes_the_drawer() {
     let mut session = on_page();
     session.handle(Input::Tool(Tool::Forks));
-    session.update(SelectionMessage::Select(Selection::Process(ProcessId(1))));
-    session.update(PanelMessage::Close);
+    session.handle(SelectionMessage::Select(Selection::Process(ProcessId(1))));
+    session.handle(PanelMessage::Close);
     assert_eq!((session.selection.selection, session.open_tool()), (Selection::Nothing, Some(Tool::Forks)));
-    session.update(PanelMessage::Close);
+    session.handle(PanelMessage::Close);
     assert_eq!(session.open_tool(), None);
-    session.update(QuestionMessage::ToggleTools);
+    session.handle(QuestionMessage::ToggleTools);
     assert_eq!(session.open_tool(), Some(Tool::Forks));
 }
 
@@ -89,10 +89,10 @@ fn causality_switches_from_the_network_to_the_timeline() {
 fn nothing_opens_the_drawer_while_a_question_is_open() {
     let opening = QuestionRef::parse("two-phase-commit/both-voted-yes/1").unwrap();
     let keyed = crate::session::commands().into_iter().filter(|command| command.group == "View");
-    let inputs = Tool::ALL.map(Input::Tool).into_iter().chain(keyed.map(|command| command.message.into()));
+    let inputs = Tool::ALL.map(Input::Tool).into_iter().chain(keyed.map(|command| command.input));
     for input in inputs {
         let mut session = on_page();
-        session.update(QuestionMessage::Open(opening.clone()));
+        session.handle(QuestionMessage::Open(opening.clone()));
         session.handle(input.clone());
         assert_eq!(session.open_tool(), None, "{input:?}");
         assert!(!session.view.panel.is_result(), "{input:?}");
@@ -104,8 +104,8 @@ fn nothing_opens_the_drawer_while_a_question_is_open() {
 #[test]
 fn a_script_gets_the_results_of_the_library_and_leaves_the_drawer_as_it_is() {
     let script = |session: &mut Session| {
-        session.update(RunMessage::Load { algorithm: "paxos".to_owned(), scenario: None });
-        session.update(PlaybackMessage::Step(3));
+        session.handle(RunMessage::Load { algorithm: "paxos".to_owned(), scenario: None });
+        session.handle(PlaybackMessage::Step(3));
         crash_a(session);
         (session.playback.event, session.recording().len(), session.fragment())
     };
@@ -122,9 +122,9 @@ fn a_script_gets_the_results_of_the_library_and_leaves_the_drawer_as_it_is() {
 fn a_script_that_turns_the_narration_on_closes_the_drawer() {
     let mut session = on_page();
     session.handle(Input::Tool(Tool::Check));
-    session.without_narration(|session| session.update(QuestionMessage::ShowTools(false)));
+    session.without_narration(|session| session.handle(QuestionMessage::ShowTools(false)));
     assert_eq!(session.open_tool(), None);
-    session.update(QuestionMessage::ShowTools(true));
+    session.handle(QuestionMessage::ShowTools(true));
     assert_eq!(session.open_tool(), Some(Tool::Check));
 }
 
@@ -134,7 +134,7 @@ fn a_question_closes_the_drawer_unless_its_author_allows_tools() {
         let mut session = on_page();
         session.handle(Input::Tool(Tool::Steps));
         session.questions.exercise.density = density;
-        session.update(QuestionMessage::Ask);
+        session.handle(QuestionMessage::Ask);
         assert!(session.reveal_limit().is_some());
         assert_eq!(session.open_tool(), tool);
         session.close_drawer();
@@ -147,28 +147,28 @@ fn a_question_closes_the_drawer_unless_its_author_allows_tools() {
 fn a_playground_keeps_running_when_a_key_opens_settings() {
     let mut session = on_page();
     session.playback.playing = true;
-    session.update(PanelMessage::Show(Panel::Setup));
+    session.handle(PanelMessage::Show(Panel::Setup));
     assert!(session.playback.playing);
-    session.update(PanelMessage::Show(Panel::Share));
+    session.handle(PanelMessage::Show(Panel::Share));
     assert!(!session.playback.playing);
 }
 
 #[test]
 fn processes_that_collude_are_not_drawn_as_a_partition() {
     let mut session = on_page();
-    session.update(PanelMessage::Show(Panel::Interfere));
-    session.update(SelectionMessage::ToggleGroup(ProcessId(1)));
+    session.handle(PanelMessage::Show(Panel::Interfere));
+    session.handle(SelectionMessage::ToggleGroup(ProcessId(1)));
     assert_eq!((session.selection.group.len(), session.dragged_partition()), (1, None));
-    session.update(PanelMessage::Close);
+    session.handle(PanelMessage::Close);
     assert_eq!(session.dragged_partition(), None);
 }
 
 #[test]
 fn the_selection_is_announced_until_the_next_step() {
     let mut session = on_page();
-    session.update(SelectionMessage::Select(Selection::Process(ProcessId(0))));
+    session.handle(SelectionMessage::Select(Selection::Process(ProcessId(0))));
     assert!(session.speaks_aside);
-    session.update(PlaybackMessage::Step(1));
+    session.handle(PlaybackMessage::Step(1));
     assert!(!session.speaks_aside);
 }
 
@@ -176,10 +176,10 @@ fn the_selection_is_announced_until_the_next_step() {
 fn a_fault_from_steps_hits_the_message_of_its_row_and_is_announced() {
     for (button, word) in [("Drop", "is dropped"), ("Delay", "is delayed"), ("Hold", "is held back")] {
         let mut session = on_page();
-        session.update(PlaybackMessage::Seek(1));
+        session.handle(PlaybackMessage::Seek(1));
         let row = session.choices().into_iter().rfind(|row| row.message.is_some()).expect("a message is in flight");
         let (_, fault) = row.faults().into_iter().find(|(name, _)| *name == button).unwrap();
-        session.update(ActMessage::Action(fault));
+        session.handle(ActMessage::Action(fault));
         let hit = session.recording().row(session.playback.event).filter(|row| row.kind.is_fault());
         assert_eq!(hit.map(|hit| hit.message), row.message, "{button}");
         assert!(session.feedback.spoken.contains(word), "{}", session.feedback.spoken);
@@ -190,15 +190,15 @@ fn a_fault_from_steps_hits_the_message_of_its_row_and_is_announced() {
 #[test]
 fn the_keys_of_the_tools_are_refused_until_the_question_is_answered() {
     let mut session = on_page();
-    session.update(QuestionMessage::Open(QuestionRef::parse("raft/deposed-leader/1").unwrap()));
+    session.handle(QuestionMessage::Open(QuestionRef::parse("raft/deposed-leader/1").unwrap()));
     for (key, has_shift) in [(":", false), ("e", false), ("s", false), ("N", true)] {
-        session.update(session.view.keymap.message(key, has_shift).expect("a command"));
+        session.handle(session.view.keymap.message(key, has_shift).expect("a command"));
         let refusal = session.feedback.notice.take().expect(key).text;
         assert!(session.open_tool().is_none() && refusal.contains("answer the question first"), "{key}: {refusal}");
     }
 
-    session.update(QuestionMessage::Answer(GivenAnswer::Choice(0)));
-    session.update(QuestionMessage::Arrive);
-    session.update(QuestionMessage::ToggleTools);
+    session.handle(QuestionMessage::Answer(GivenAnswer::Choice(0)));
+    session.handle(QuestionMessage::Arrive);
+    session.handle(QuestionMessage::ToggleTools);
     assert_eq!(session.open_tool(), Some(Tool::Steps));
 }

@@ -10,9 +10,7 @@ use crate::model::{ProcessId, RoleStyle};
 use crate::question::QuestionRef;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::lookup::lab_run;
-use crate::session::message::{
-    PlaybackMessage, QuestionMessage, RunMessage, SessionMessage, SetupMessage, TooLateMessage,
-};
+use crate::session::message::{Input, PlaybackMessage, QuestionMessage, RunMessage, SetupMessage, TooLateMessage};
 use crate::session::run_page::footer::stops::{opening_step, shown_story, timeline};
 use crate::session::run_page::heading::changed::{
     OriginalRunView, change_summary, change_up_to, original_view, outcome_of_change,
@@ -264,7 +262,7 @@ pub fn suggestions(shown: &Shown) -> Vec<SuggestionView> {
 /// The same run with the rule that was left out.
 fn suggest_restoring_rule(shown: &Shown) -> Option<SuggestionView> {
     let rule = shown.run.entry.card.variants.iter().find(|variant| shown.has_variant(variant.id))?;
-    let message: SessionMessage = RunMessage::Configure(SetupMessage::Variant(rule.id.to_owned(), false)).into();
+    let message: Input = RunMessage::Configure(SetupMessage::Variant(rule.id.to_owned(), false)).into();
     let choice = MenuChoice::new("Enable the rule".to_owned(), GlyphKind::IconTurn, message).then_play();
     Some(SuggestionView { choice, description: "replay the same run".to_owned(), process: None })
 }
@@ -283,7 +281,7 @@ pub fn suggest_next_run(shown: &Shown) -> Option<SuggestionView> {
     let next = shown.caches.next_scenario.get_or_compute(shipped.id, find_next);
     let next = (*next).as_ref()?;
     let (algorithm, scenario) = (Some(entry.card.id.to_owned()), next.id.to_owned());
-    let message: SessionMessage = QuestionMessage::Open(QuestionRef { algorithm, scenario, index: 0 }).into();
+    let message: Input = QuestionMessage::Open(QuestionRef { algorithm, scenario, index: 0 }).into();
     let choice = MenuChoice::new(next.title.to_owned(), GlyphKind::IconPlay, message);
     Some(SuggestionView { choice, description: format!("next scenario for {}", entry.card.name), process: None })
 }

@@ -1,7 +1,7 @@
 //! The parameters that a run is about, such as N, R, and W, which the run page shows beside the headline.
 
 use crate::session::labels::labels;
-use crate::session::message::{RunMessage, SessionMessage, SetupMessage};
+use crate::session::message::{Input, RunMessage, SetupMessage};
 use crate::session::shown::Shown;
 
 /// An algorithm can list this name among its parameters to show the number of processes.
@@ -15,8 +15,8 @@ pub struct Stepper {
     pub meaning: String,
     /// The symbol with the value, such as "R = 2".
     pub text: String,
-    pub decrease: Option<SessionMessage>,
-    pub increase: Option<SessionMessage>,
+    pub decrease: Option<Input>,
+    pub increase: Option<Input>,
 }
 
 pub fn steppers(shown: &Shown) -> Vec<Stepper> {

@@ -7,7 +7,7 @@ use crate::model::ProcessId;
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::lookup::messages_in_flight;
-use crate::session::message::{ActMessage, RunMessage, SelectionMessage, SessionMessage, SetupMessage};
+use crate::session::message::{ActMessage, Input, RunMessage, SelectionMessage, SetupMessage};
 use crate::session::shown::Shown;
 use crate::sim::{Action, ProcessStatus};
 
@@ -30,7 +30,7 @@ pub struct SelectionMenu {
 pub struct MenuChoice {
     pub name: String,
     pub icon: GlyphKind,
-    pub message: SessionMessage,
+    pub message: Input,
     /// Whether the run plays on after this choice.
     pub plays_on: bool,
     /// Reason why it is impossible now.
@@ -56,13 +56,13 @@ impl MenuChoice {
     /// Message that shows in the picture what this choice would hit.
     pub fn preview_message(&self) -> SelectionMessage {
         SelectionMessage::Preview(match &self.message {
-            SessionMessage::Act(ActMessage::Action(Action::Fault(fault))) => Some(fault.clone()),
+            Input::Act(ActMessage::Action(Action::Fault(fault))) => Some(fault.clone()),
             _ => None,
         })
     }
 
     /// A choice that sends this message, and does not start playback.
-    pub(in crate::session) fn new(name: String, icon: GlyphKind, message: SessionMessage) -> MenuChoice {
+    pub(in crate::session) fn new(name: String, icon: GlyphKind, message: Input) -> MenuChoice {
         MenuChoice {
             name,
             icon,

@@ -7,7 +7,7 @@ use crate::model::{ProcessId, Set, Value, Variable, interned};
 use crate::scene::input::scene_input::Selection;
 use crate::scene::words::{diff, forged, sentence};
 use crate::session::field::QuickActionView;
-use crate::session::message::{ActMessage, Panel, PanelMessage, QuickAction, SessionMessage};
+use crate::session::message::{ActMessage, Input, Panel, PanelMessage, QuickAction};
 use crate::session::shown::Shown;
 use crate::sim::{Action, EventRow, Host, ProcessStatus, PropertyKind, PropertyStatus, World, flags};
 use crate::trace::NEVER;
@@ -269,7 +269,7 @@ fn inspect_message(shown: &Shown, serial: u32, view: &mut InspectorView) {
     let verb = |name: &str, key, verb| QuickActionView {
         name: name.to_owned(),
         key,
-        message: SessionMessage::Act(ActMessage::Quick(verb)),
+        message: Input::Act(ActMessage::Quick(verb)),
         refused: refused(verb),
     };
     view.verbs = vec![
@@ -403,7 +403,7 @@ fn fault_button(world: &World, name: String, key: &'static str, fault: Fault) ->
 
 fn action_button(world: &World, name: String, key: &'static str, action: Action) -> QuickActionView {
     let refused = world.refusal(&action).map(|refusal| refusal.to_string());
-    QuickActionView { name, key, message: SessionMessage::Act(ActMessage::Action(action)), refused }
+    QuickActionView { name, key, message: Input::Act(ActMessage::Action(action)), refused }
 }
 
 /// Button that opens the fault form.
@@ -411,7 +411,7 @@ fn more_faults_button() -> QuickActionView {
     QuickActionView {
         name: "More faults".to_owned(),
         key: ".",
-        message: SessionMessage::Panel(PanelMessage::Show(Panel::Interfere)),
+        message: Input::Panel(PanelMessage::Show(Panel::Interfere)),
         refused: None,
     }
 }

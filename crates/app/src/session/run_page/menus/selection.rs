@@ -12,7 +12,7 @@ use crate::scene::words::sentence;
 use crate::session::interfere::quick_action::{DELAY_STEP_US, crash_action};
 use crate::session::interfere::sides::{has_partition, other_side};
 use crate::session::lookup::messages_in_flight;
-use crate::session::message::{ActMessage, LensMessage, Panel, PanelMessage, QuickAction, SessionMessage};
+use crate::session::message::{ActMessage, Input, LensMessage, Panel, PanelMessage, QuickAction};
 use crate::session::run_page::overlay::chips::{behave, is_lying};
 use crate::session::shown::Shown;
 use crate::sim::{Action, ProcessStatus};
@@ -80,7 +80,7 @@ fn process_menu(shown: &Shown, process: ProcessId) -> SelectionMenu {
     faults.extend(clock_choices(shown, process));
     faults.extend(heal_all(shown));
     faults.retain(|choice| choice.refusal.is_none());
-    let see_as = SessionMessage::Lens(LensMessage::SeeAs(Some(process)));
+    let see_as = Input::Lens(LensMessage::SeeAs(Some(process)));
     let see_as = MenuChoice::new(format!("Show only what {process} knows"), GlyphKind::IconEye, see_as);
     let mut requests = if status == ProcessStatus::Up { request_choices(shown, process) } else { Vec::new() };
     requests.retain(|request| faults.iter().all(|fault| fault.message != request.message));

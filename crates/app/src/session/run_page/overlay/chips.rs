@@ -13,7 +13,7 @@ use crate::session::interfere::sides::has_partition;
 use crate::session::labels::rule_name;
 use crate::session::lookup::messages_in_flight;
 use crate::session::message::{
-    ActMessage, CausalityMessage, CompareMessage, LaneMessage, LensMessage, Picture, SessionMessage, ViewMessage,
+    ActMessage, CausalityMessage, CompareMessage, Input, LaneMessage, LensMessage, Picture, ViewMessage,
 };
 use crate::session::shown::Shown;
 use crate::sim::{Action, ProcessStatus, World};
@@ -29,13 +29,13 @@ pub struct Chip {
     pub remedy: String,
     pub icon: GlyphKind,
     pub kind: ChipKind,
-    pub message: SessionMessage,
+    pub message: Input,
 }
 
 impl Chip {
     /// What follows the number of such chips when they are merged, as in "3 crashed".
     fn plural(&self) -> Option<&'static str> {
-        let SessionMessage::Act(ActMessage::Action(action)) = &self.message else {
+        let Input::Act(ActMessage::Action(action)) = &self.message else {
             return (self.kind == ChipKind::Rule).then_some("rules off");
         };
         Some(match action {
@@ -135,7 +135,7 @@ pub fn setting_chips(shown: &Shown) -> Vec<Chip> {
 pub fn view_chips(shown: &Shown, picture: Picture) -> Vec<Chip> {
     let looks = &shown.view.looks;
     let mut chips = Vec::new();
-    let mut add = |label: String, remedy: &str, icon, message: SessionMessage| {
+    let mut add = |label: String, remedy: &str, icon, message: Input| {
         chips.push(Chip { label, remedy: remedy.to_owned(), icon, kind: ChipKind::Setting, message });
     };
     if let Some(process) = shown.lens.process {

@@ -4,7 +4,7 @@ use crate::catalog;
 use crate::lab::LabKind;
 use crate::question::QuestionRef;
 use crate::session::Phase;
-use crate::session::message::{QuestionMessage, SessionMessage};
+use crate::session::message::{Input, QuestionMessage};
 use crate::session::run::stage::Stage;
 use crate::session::run_page::footer::stops::shown_story;
 use crate::session::shown::Shown;
@@ -66,7 +66,7 @@ pub struct SummaryView {
     /// A sentence for each run or question, and whether the answer was wrong.
     pub outcomes: Vec<(String, bool)>,
     /// The algorithm to look at next, and the message that opens its first run.
-    pub next_algorithm: Option<(String, SessionMessage)>,
+    pub next_algorithm: Option<(String, Input)>,
     /// The laboratory about the problem that the algorithm addresses.
     pub laboratory: Option<LabKind>,
 }

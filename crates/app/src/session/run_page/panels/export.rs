@@ -232,8 +232,8 @@ pub(in crate::session) fn set_export_field(stage: &mut Stage<'_>, field_id: Expo
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::session::Input;
     use crate::session::Session;
-    use crate::session::SessionMessage;
 
     #[test]
     fn numbers_out_of_range_are_refused_and_nothing_changes() {
@@ -247,14 +247,14 @@ mod tests {
             (ExportField::From, "9999"),
             (ExportField::Width, "wide"),
         ] {
-            session.update(SessionMessage::Field(FieldId::Figure(field_id), text.to_owned()));
+            session.handle(Input::Field(FieldId::Figure(field_id), text.to_owned()));
             assert!(session.feedback.notice.as_ref().is_some_and(|notice| notice.bad), "{field_id:?} {text}");
             assert_eq!(session.view.picture, before);
         }
-        session.update(SessionMessage::Field(FieldId::Figure(ExportField::Pace), "2.5".to_owned()));
+        session.handle(Input::Field(FieldId::Figure(ExportField::Pace), "2.5".to_owned()));
         assert_eq!(session.view.picture.pace, 250);
-        session.update(SessionMessage::Field(FieldId::Figure(ExportField::From), "3".to_owned()));
-        session.update(SessionMessage::Field(FieldId::Figure(ExportField::To), "9".to_owned()));
+        session.handle(Input::Field(FieldId::Figure(ExportField::From), "3".to_owned()));
+        session.handle(Input::Field(FieldId::Figure(ExportField::To), "9".to_owned()));
         assert_eq!(film_range(&session), (3, 9));
     }
 }

@@ -3,7 +3,7 @@
 use crate::model::ProcessId;
 use crate::scene::input::arrangement::{ArenaLayout, ArenaOffset};
 use crate::scene::input::scene_input::Selection;
-use crate::session::message::{ArenaMessage, Picture, PinMessage, SessionMessage};
+use crate::session::message::{ArenaMessage, Input, Picture, PinMessage};
 use crate::session::run::stage::Stage;
 use crate::session::run_page::picture::pins::update_pins;
 use crate::session::shown::Shown;
@@ -14,12 +14,11 @@ const NUDGE_PER_MILLE: i16 = 20;
 const MAX_OFFSET: i16 = 1_000;
 
 /// Message that a key sends here: while a process is moved, arrows move it.
-pub fn key(shown: &Shown, key: &str, shift: bool) -> Option<SessionMessage> {
+pub fn key(shown: &Shown, key: &str, shift: bool) -> Option<Input> {
     let move_by = |right, down| match shown.selection.selection {
-        Selection::Process(process) => Some(SessionMessage::Arena(ArenaMessage::MoveBy(
-            process,
-            (right * NUDGE_PER_MILLE, down * NUDGE_PER_MILLE),
-        ))),
+        Selection::Process(process) => {
+            Some(Input::Arena(ArenaMessage::MoveBy(process, (right * NUDGE_PER_MILLE, down * NUDGE_PER_MILLE))))
+        }
         _ => None,
     };
     let nudge = match key {
@@ -28,7 +27,7 @@ pub fn key(shown: &Shown, key: &str, shift: bool) -> Option<SessionMessage> {
         "ArrowRight" => move_by(1, 0),
         "ArrowUp" => move_by(0, -1),
         "ArrowDown" => move_by(0, 1),
-        "Enter" => Some(SessionMessage::Arena(ArenaMessage::ToggleMoving)),
+        "Enter" => Some(Input::Arena(ArenaMessage::ToggleMoving)),
         _ => None,
     };
     nudge.or_else(|| shown.view.keymap.message(key, shift))

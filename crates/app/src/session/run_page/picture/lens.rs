@@ -6,7 +6,7 @@
 
 use crate::model::ProcessId;
 use crate::scene::input::scene_input::Selection;
-use crate::session::message::{LensMessage, Panel, SessionMessage};
+use crate::session::message::{Input, LensMessage, Panel};
 use crate::session::run::stage::Stage;
 use crate::session::run_page::picture::options::{OptionGroupView, OptionView};
 use crate::session::shown::Shown;
@@ -17,7 +17,7 @@ pub fn lenses(shown: &Shown) -> OptionGroupView {
     let option = |process: Option<ProcessId>| OptionView {
         name: process.map_or("All".to_owned(), |process| process.to_string()),
         chosen: shown.lens.process == process,
-        message: SessionMessage::Lens(LensMessage::SeeAs(process)),
+        message: Input::Lens(LensMessage::SeeAs(process)),
     };
     let all = ProcessId::all(shown.recording().plan().processes);
     OptionGroupView { name: "See as", options: [None].into_iter().chain(all.map(Some)).map(option).collect() }

@@ -2,7 +2,7 @@
 
 use crate::scene::input::time_scale::TimeAxis;
 use crate::session::events::timestamps::{set_stamp_kind, toggle_quiet_folding, unfold};
-use crate::session::message::{SessionMessage, Tool, ViewMessage};
+use crate::session::message::{Input, Tool, ViewMessage};
 use crate::session::run::stage::Stage;
 use crate::session::run_page::drawer::charts::toggle_charts;
 use crate::session::run_page::drawer::code::toggle_code;
@@ -21,7 +21,7 @@ pub struct OptionView {
     pub name: String,
     pub chosen: bool,
     /// Message that chooses this option; meaningful only while it is not chosen.
-    pub message: SessionMessage,
+    pub message: Input,
 }
 
 /// Sets the time axis. Neither the playhead nor the selection moves.

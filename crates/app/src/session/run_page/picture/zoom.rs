@@ -349,20 +349,20 @@ mod tests {
     #[test]
     fn zooming_in_and_out_passes_the_levels_in_order() {
         let mut session = long_session();
-        session.update(DiagramMessage::Fit);
+        session.handle(DiagramMessage::Fit);
         let mut last = lay_out_viewport(&session).per_step;
         let end = session.recording().last() as f32;
         assert!(to_pixels(lay_out_viewport(&session), end) <= SIZE.0, "the last event is in the picture");
         let mut level_count = 0;
         while last < MAX_STEP_PX {
-            session.update(DiagramMessage::Zoom(1));
+            session.handle(DiagramMessage::Zoom(1));
             let now = lay_out_viewport(&session).per_step;
             assert!(now > last && now <= last.max(ZOOM_LEVELS[ZOOM_LEVELS.len() - 1] / 2.0) * 2.0, "{last} {now}");
             (last, level_count) = (now, level_count + 1);
         }
         assert!((12..30).contains(&level_count), "{level_count}");
         for _ in 0..60 {
-            session.update(DiagramMessage::Zoom(-1));
+            session.handle(DiagramMessage::Zoom(-1));
             lay_out_viewport(&session);
         }
         assert!(to_pixels(lay_out_viewport(&session), end) <= SIZE.0);
@@ -372,15 +372,15 @@ mod tests {
     fn what_is_under_the_pointer_stays_there() {
         for axis in crate::scene::input::time_scale::TimeAxis::ALL {
             let mut session = long_session();
-            session.update(ViewMessage::SetAxis(axis));
-            session.update(PlaybackMessage::Seek(5_000));
+            session.handle(ViewMessage::SetAxis(axis));
+            session.handle(PlaybackMessage::Seek(5_000));
             lay_out_viewport(&session);
-            session.update(DiagramMessage::Pan(-40.0));
+            session.handle(DiagramMessage::Pan(-40.0));
             let view = lay_out_viewport(&session);
             let anchor = view.first + 21.0;
             let before = to_pixels(view, anchor);
             for times in [1.3, 2.0, 0.5, 0.9, 1.7] {
-                session.update(DiagramMessage::ZoomAt { times, at: anchor });
+                session.handle(DiagramMessage::ZoomAt { times, at: anchor });
                 let after = to_pixels(lay_out_viewport(&session), anchor);
                 assert!((after - before).abs() < 0.6, "{axis:?}: {before} {after}");
             }
@@ -390,22 +390,22 @@ mod tests {
     #[test]
     fn a_pan_ends_where_the_run_does_and_a_step_brings_the_playhead_back() {
         let mut session = long_session();
-        session.update(DiagramMessage::Pan(1e9));
+        session.handle(DiagramMessage::Pan(1e9));
         let end = session.recording().last() as f32;
         assert_eq!(session.diagram.scroll, Some(end));
-        session.update(DiagramMessage::Pan(f32::NAN));
-        session.update(DiagramMessage::ZoomAt { times: 0.0, at: 3.0 });
+        session.handle(DiagramMessage::Pan(f32::NAN));
+        session.handle(DiagramMessage::ZoomAt { times: 0.0, at: 3.0 });
         assert_eq!(session.diagram.scroll, Some(end), "what is no number changes nothing");
-        session.update(DiagramMessage::Pan(-1e9));
+        session.handle(DiagramMessage::Pan(-1e9));
         assert_eq!(lay_out_viewport(&session).first, 0.0);
-        session.update(DiagramMessage::Centre(700));
+        session.handle(DiagramMessage::Centre(700));
         let extent = session.last_extent().expect("laid out");
         assert_eq!(extent.view.first + extent.places / 2.0, 700.0);
-        session.update(DiagramMessage::Page(1));
+        session.handle(DiagramMessage::Page(1));
         assert_eq!(session.last_extent().expect("laid out").view.first, extent.view.first + extent.places / 4.0);
-        session.update(PlaybackMessage::Step(1));
+        session.handle(PlaybackMessage::Step(1));
         assert_eq!(session.diagram.scroll, None);
-        session.update(DiagramMessage::Follow);
+        session.handle(DiagramMessage::Follow);
         assert_eq!(session.diagram.zoom, Zoom::Usual);
         assert!((MIN_STEP_PX..1.02 * MIN_STEP_PX).contains(&lay_out_viewport(&session).per_step));
     }
@@ -437,7 +437,7 @@ mod tests {
         };
         assert!(is_vertical_on_phone(&session), "as the screen's shape suggests");
         assert!(session.is_vertical());
-        session.update(ViewMessage::Turn);
+        session.handle(ViewMessage::Turn);
         assert!(!is_vertical_on_phone(&session));
         assert!(!session.is_vertical());
     }
@@ -448,7 +448,7 @@ mod tests {
         for zoom in [Zoom::Usual, Zoom::Whole, Zoom::At(0.25), Zoom::At(48.0)] {
             session.diagram.zoom = zoom;
             let mut other = Session::landing();
-            other.update(RunMessage::Open(session.fragment()));
+            other.handle(RunMessage::Open(session.fragment()));
             assert_eq!(other.diagram.zoom, zoom);
         }
         let mut document = session.document();
@@ -459,11 +459,11 @@ mod tests {
     #[test]
     fn fit_shows_all_and_then_the_usual_size_again() {
         let mut session = long_session();
-        session.update(DiagramMessage::Fit);
+        session.handle(DiagramMessage::Fit);
         assert_eq!(session.diagram.zoom, Zoom::Whole);
         let view = lay_out_viewport(&session);
         assert!(to_pixels(view, 0.0) > 0.0 && to_pixels(view, session.recording().last() as f32) < SIZE.0);
-        session.update(DiagramMessage::Fit);
+        session.handle(DiagramMessage::Fit);
         assert!((MIN_STEP_PX..1.02 * MIN_STEP_PX).contains(&lay_out_viewport(&session).per_step));
     }
 
@@ -472,15 +472,15 @@ mod tests {
     fn a_folded_run_is_fitted_as_it_is_folded() {
         let mut session = Session::landing();
         session.record_to(3_000);
-        session.update(ViewMessage::ToggleQuiet);
-        session.update(DiagramMessage::Fit);
+        session.handle(ViewMessage::ToggleQuiet);
+        session.handle(DiagramMessage::Fit);
         lay_out_viewport(&session);
         let end = session.recording().last();
         assert_eq!(session.visible_event_range(), (0, end));
-        session.update(PlaybackMessage::Seek(2_000));
+        session.handle(PlaybackMessage::Seek(2_000));
         lay_out_viewport(&session);
         assert_eq!(session.visible_event_range(), (0, end));
-        session.update(ViewMessage::ToggleQuiet);
+        session.handle(ViewMessage::ToggleQuiet);
         lay_out_viewport(&session);
         assert_eq!(session.visible_event_range(), (0, end));
     }
@@ -494,7 +494,7 @@ mod tests {
         {
             let mut session = Session::landing();
             for event in 0..session.recording().last() {
-                session.update(PlaybackMessage::Seek(event));
+                session.handle(PlaybackMessage::Seek(event));
                 let input = session.scene_input(event as f32, None, scale);
                 let clipped_count = |view: Viewport| {
                     let geometry = DiagramGeometry::of(&input, view, width, height);

@@ -70,12 +70,12 @@ fn chip_labels(session: &Session) -> Vec<String> {
 }
 
 fn choose(session: &mut Session, selection: Selection, name: &str) {
-    session.update(SelectionMessage::Select(selection));
+    session.handle(SelectionMessage::Select(selection));
     let menu = selection_menu(session).expect("a menu");
     let choice = menu.groups.iter().flatten().find(|choice| choice.name == name);
     let choice = choice.unwrap_or_else(|| panic!("no “{name}” in {menu:?}"));
     assert!(!choice.plays_on);
-    session.update(choice.message.clone());
+    session.handle(choice.message.clone());
     assert!(!is_refused(session), "{name}: {:?}", session.feedback.notice);
 }
 
@@ -89,8 +89,8 @@ fn is_refused(session: &Session) -> bool {
 
 fn reopened(session: &Session) -> Session {
     let mut other = Session::landing();
-    other.update(QuestionMessage::ShowTools(false));
-    other.update(RunMessage::Open(session.fragment()));
+    other.handle(QuestionMessage::ShowTools(false));
+    other.handle(RunMessage::Open(session.fragment()));
     other
 }
 
@@ -175,7 +175,7 @@ fn the_buttons_aim_at_the_leader_and_each_chip_ends_its_fault() {
     assert_eq!(button(&session, PlayButton::CrashOrRestart).expect("a button").name, format!("Restart {leader}"));
     run_for(&mut session, 2);
     while let Some(chip) = chips(&session).pop() {
-        session.update(chip.message);
+        session.handle(chip.message);
         assert!(!chip_labels(&session).contains(&chip.label) && session.playback.playing);
     }
     run_for(&mut session, 2);
@@ -202,7 +202,7 @@ fn a_move_of_several_actions_is_undone_at_once() {
     choose(&mut session, Selection::Process(process), "Restart with an empty disk");
     assert_eq!(session.recording().act(session.playback.event), Some(&Action::Fault(Fault::NewDisk { process })));
     run_for(&mut session, 2);
-    session.update(BranchMessage::Undo);
+    session.handle(BranchMessage::Undo);
     assert_eq!((session.playback.event, session.world().digest()), before);
     assert!(session.recording().decisions().is_empty() && session.playback.playing);
 }
@@ -211,7 +211,7 @@ fn a_move_of_several_actions_is_undone_at_once() {
 fn cut_links_count_as_a_partition_only_while_they_separate_the_processes() {
     let (mut session, from) = (raft(), ProcessId(0));
     let inject = |session: &mut Session, fault: Fault| {
-        session.update(ActMessage::Action(Action::Fault(fault)));
+        session.handle(ActMessage::Action(Action::Fault(fault)));
         chip_labels(session)
     };
     let cut = |to: u16| Fault::Cut { from, to: ProcessId(to), both: true };
@@ -228,11 +228,11 @@ fn cut_links_count_as_a_partition_only_while_they_separate_the_processes() {
 #[test]
 fn a_crowd_keeps_its_partition_when_another_link_is_cut() {
     let mut session = playground("rumor-mongering");
-    session.update(RunMessage::Configure(SetupMessage::Processes(50)));
+    session.handle(RunMessage::Configure(SetupMessage::Processes(50)));
     play(&mut session, PlayMessage::Press(PlayButton::PartitionOrHeal));
     let world = session.world();
     let to = (1..50).map(ProcessId).find(|other| !world.is_cut(ProcessId(0), *other)).expect("one on the same side");
-    session.update(ActMessage::Action(Action::Fault(Fault::Cut { from: ProcessId(0), to, both: true })));
+    session.handle(ActMessage::Action(Action::Fault(Fault::Cut { from: ProcessId(0), to, both: true })));
     assert_eq!(chip_labels(&session), ["Partition"]);
 }
 
@@ -251,13 +251,13 @@ fn acting_in_the_past_forks_and_replaying_the_past_does_not() {
     let (edge, half) = (session.playback.event, Time(now(&session).0 / 2));
     play(&mut session, PlayMessage::SeekTime(half.0));
     assert_eq!((now(&session), session.playback.playing, scrubber(&session).is_at_edge), (half, false, false));
-    session.update(PlaybackMessage::TogglePlay);
+    session.handle(PlaybackMessage::TogglePlay);
     run_for(&mut session, 1);
     assert_eq!((session.recording().last(), session.forks().len()), (edge, 1));
     let time = now(&session);
     play(&mut session, PlayMessage::Press(PlayButton::CrashOrRestart));
     assert_eq!((session.run.branch, session.world().now(), session.playback.playing), (1, time, true));
-    session.update(BranchMessage::Undo);
+    session.handle(BranchMessage::Undo);
     play(&mut session, PlayMessage::GoLive);
     assert_eq!((session.run.branch, session.playback.event), (0, edge));
 }
@@ -265,10 +265,10 @@ fn acting_in_the_past_forks_and_replaying_the_past_does_not() {
 #[test]
 fn a_visit_to_all_tools_leaves_the_live_edge_where_it_was() {
     let mut session = raft();
-    session.update(QuestionMessage::ShowTools(true));
-    session.update(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(0) })));
+    session.handle(QuestionMessage::ShowTools(true));
+    session.handle(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(0) })));
     assert!(session.recording().last() > session.playback.event);
-    session.update(QuestionMessage::ShowTools(false));
+    session.handle(QuestionMessage::ShowTools(false));
     play(&mut session, PlayMessage::Press(PlayButton::CrashOrRestart));
     assert_eq!((session.forks().len(), chip_labels(&session).len()), (1, 0));
 }
@@ -276,7 +276,7 @@ fn a_visit_to_all_tools_leaves_the_live_edge_where_it_was() {
 /// PBFT, while its only client waits for a reply.
 fn busy_pbft() -> Session {
     let mut session = playground("pbft");
-    session.update(RunMessage::Configure(SetupMessage::Parameter("clients".to_owned(), 1)));
+    session.handle(RunMessage::Configure(SetupMessage::Parameter("clients".to_owned(), 1)));
     run_for(&mut session, 1);
     assert!(button(&session, PlayButton::MainRequest).is_none());
     session
@@ -363,7 +363,7 @@ fn a_change_of_settings_keeps_the_playground_running_with_its_faults() {
     choose(&mut session, Selection::Process(ProcessId(2)), "Crash C");
     run_for(&mut session, 1);
     let time = now(&session);
-    session.update(RunMessage::Configure(SetupMessage::Processes(6)));
+    session.handle(RunMessage::Configure(SetupMessage::Processes(6)));
     assert!(now(&session) == time && !headline(&session).is_empty());
     assert_eq!((session.world().plan().processes, chip_labels(&session)), (6, vec!["C crashed".to_owned()]));
     assert!(session.is_live() && session.playback.playing);
@@ -379,7 +379,7 @@ fn after_a_change_of_settings_a_write_goes_to_the_new_leader() {
     let old = leaders(&session)[0];
     play(&mut session, PlayMessage::Press(PlayButton::MainRequest));
     let has_other_leader = (2..20).any(|seed| {
-        session.update(RunMessage::Configure(SetupMessage::Seed(seed)));
+        session.handle(RunMessage::Configure(SetupMessage::Seed(seed)));
         leaders(&session)[0] != old
     });
     let last_move = &session.recording().decisions().last().expect("the write").action;
@@ -403,7 +403,7 @@ fn a_run_that_ends_short_of_its_goal_counts_as_a_violation() {
     let mut session = scenarios.find(violates_only_liveness).expect("a scenario that gets stuck");
     let last = session.recording().last();
     let verdicts = [last - 1, last].map(|event| {
-        session.update(PlaybackMessage::Seek(event));
+        session.handle(PlaybackMessage::Seek(event));
         violated_property(&session).is_some()
     });
     assert_eq!(verdicts, [false, true]);
@@ -422,7 +422,7 @@ fn a_run_that_decides_once_comes_to_rest_and_wakes_up_for_a_move() {
 fn automatic_requests_have_a_chip_that_stops_them() {
     let mut session = playground("vector-clock");
     run_for(&mut session, 5);
-    session.update(setting_chips(&session).pop().expect("they are on").message);
+    session.handle(setting_chips(&session).pop().expect("they are on").message);
     run_for(&mut session, 10);
     assert!(is_quiet(&session) && setting_chips(&session).is_empty());
 }
@@ -433,7 +433,7 @@ fn a_scenario_continues_in_the_playground_without_the_rest_of_its_script() {
     let has_late_entry = |plan: &crate::sim::Plan| plan.script.len() > 2;
     let shipped = (entry.scenarios)().into_iter().find(|shipped| has_late_entry(&shipped.plan)).expect("a scenario");
     let (mut session, script_length) = (Session::shipped(entry, shipped.clone()), shipped.plan.script.len());
-    session.update(PlaybackMessage::Seek(3));
+    session.handle(PlaybackMessage::Seek(3));
     let digest = session.world().digest();
     play(&mut session, PlayMessage::Continue);
     assert!(session.is_live() && session.playback.playing);
@@ -447,7 +447,7 @@ fn continuing_also_drops_an_entry_that_waits_for_an_event() {
     let waits = |plan: &crate::sim::Plan| plan.script.iter().any(|entry| matches!(entry.when, When::Once(_)));
     let shipped = (entry.scenarios)().into_iter().find(|shipped| waits(&shipped.plan)).expect("a scenario");
     let mut session = Session::shipped(entry, shipped);
-    session.update(PlaybackMessage::Seek(1));
+    session.handle(PlaybackMessage::Seek(1));
     play(&mut session, PlayMessage::Continue);
     assert!(session.is_live() && !waits(session.recording().plan()));
 }
@@ -458,7 +458,7 @@ fn a_violation_pauses_the_run_and_can_be_explained() {
     let broken =
         (entry.scenarios)().into_iter().map(|shipped| Session::shipped(entry, shipped)).find_map(|mut session| {
             let violation = session.recording().head().violations().first()?.clone();
-            session.update(PlaybackMessage::Seek(violation.event - 1));
+            session.handle(PlaybackMessage::Seek(violation.event - 1));
             session.recording().act(violation.event).is_none().then_some((session, violation))
         });
     let (mut session, violation) = broken.expect("a scenario with a violation");
@@ -467,7 +467,7 @@ fn a_violation_pauses_the_run_and_can_be_explained() {
     assert_eq!((session.playback.event, session.playback.playing), (violation.event, false));
     session.handle(Input::ShowWhy(violation.property));
     assert!(session.is_live() && !session.explained_events().is_empty());
-    session.update(PlaybackMessage::TogglePlay);
+    session.handle(PlaybackMessage::TogglePlay);
     run_for(&mut session, 10);
     assert!(session.playback.event > violation.event);
 }
@@ -475,15 +475,15 @@ fn a_violation_pauses_the_run_and_can_be_explained() {
 #[test]
 fn the_remote_control_runs_to_the_next_key_event() {
     let mut session = playground("raft");
-    session.update(PresentMessage::Toggle);
+    session.handle(PresentMessage::Toggle);
     let mut stops = Vec::new();
     for _ in 0..2 {
-        session.update(PresentMessage::On);
+        session.handle(PresentMessage::On);
         run_for(&mut session, 30);
         assert!(session.is_live() && !session.playback.playing);
         stops.push(session.playback.event);
     }
-    session.update(PresentMessage::Back);
+    session.handle(PresentMessage::Back);
     assert!(0 < stops[0] && stops[0] < stops[1] && session.playback.event == stops[0], "{stops:?}");
     assert!(session.is_live() && headline(&session).contains("times out"), "{}", headline(&session));
 }
@@ -491,28 +491,28 @@ fn the_remote_control_runs_to_the_next_key_event() {
 #[test]
 fn the_remote_control_stays_in_a_changed_scenario() {
     let mut session = Session::landing();
-    session.update(PresentMessage::Toggle);
-    session.update(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(0) })));
+    session.handle(PresentMessage::Toggle);
+    session.handle(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(0) })));
     let opened = session.run.opened;
-    (0..20).for_each(|_| session.update(PresentMessage::On));
+    (0..20).for_each(|_| session.handle(PresentMessage::On));
     assert_eq!((session.run.opened, session.recording().decisions().len()), (opened, 1));
 }
 
 #[test]
 fn the_back_key_returns_from_the_next_scenario() {
     let mut session = Session::landing();
-    session.update(PresentMessage::Toggle);
+    session.handle(PresentMessage::Toggle);
     let (first, end) = (session.run.title.clone(), session.story_end());
     for _ in 0..20 {
         if session.run.title == first {
-            session.update(PresentMessage::On);
+            session.handle(PresentMessage::On);
         }
     }
     let second = session.run.title.clone();
     assert_ne!(first, second);
     for _ in 0..20 {
         if session.run.title == second {
-            session.update(PresentMessage::Back);
+            session.handle(PresentMessage::Back);
         }
     }
     assert_eq!((session.run.title.as_str(), session.playback.event), (first.as_str(), end));
@@ -542,7 +542,7 @@ fn search_finds_the_playground_of_an_algorithm() {
 fn the_key_for_restarting_never_crashes_a_process() {
     let mut session = raft();
     let press = |session: &mut Session, quick| {
-        session.update(ActMessage::Quick(quick));
+        session.handle(ActMessage::Quick(quick));
         chip_labels(session).len()
     };
     let keys = [QuickAction::Revive, QuickAction::Kill, QuickAction::Revive];

@@ -13,7 +13,7 @@ use crate::scene::input::scene_input::Selection;
 use crate::session::interfere::act::update_act;
 use crate::session::lookup::time_of;
 use crate::session::message::{
-    ActMessage, Input, PlayButton, PlayMessage, PlaybackMessage, QuickAction, SelectionMessage, SessionMessage,
+    ActMessage, Input, PlayButton, PlayMessage, PlaybackMessage, QuickAction, SelectionMessage,
 };
 use crate::session::run::stage::Stage;
 use crate::session::run_page::heading::narration::is_violated_at;
@@ -202,7 +202,7 @@ fn press(stage: &mut Stage<'_>, pressed: PlayButton) {
         }
     }
     match message {
-        Some(SessionMessage::Act(message)) => update_act(stage, message),
+        Some(Input::Act(message)) => update_act(stage, message),
         _ => stage.refuse("That action isn't possible in this run right now.".to_owned()),
     }
 

@@ -109,7 +109,7 @@ fn stepping_through_a_drawing_keeps_its_counting_rule_in_links_and_files() {
         tab.send(DrawMessage::Step);
         for text in [tab.session.fragment_to_share(), tab.session.file().unwrap().1] {
             let mut reader = Session::landing();
-            reader.update(RunMessage::Open(text));
+            reader.handle(RunMessage::Open(text));
             let stamps = reader.causality().stamps;
             let digits = |text: &str| text.replace(|letter: char| !letter.is_ascii_digit(), "");
             assert_eq!((&*stamps[0].1, digits(&stamps[1].1)), (lamport, digits(vector)), "{counting:?}");

@@ -81,7 +81,7 @@ impl Tab {
     }
 
     fn send(&mut self, input: impl Into<Input>) {
-        self.session.handle(input.into());
+        self.session.handle(input);
         save_changes(&mut self.session);
     }
 

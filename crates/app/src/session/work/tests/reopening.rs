@@ -188,8 +188,8 @@ fn versions_from_two_tabs_can_be_told_apart() {
     let mut tabs = [Tab::open(&storage), Tab::open(&storage)];
     for (tab, word) in tabs.iter_mut().zip(["left", "right"]) {
         tab.send(AssignmentMessage::Open("#assignment=reliable-broadcast".to_owned()));
-        tab.session.handle(AssignmentMessage::SetProgram(format!("# Mine\n# {word}\n")).into());
-        tab.session.handle(crate::session::DrawMessage::Type(format!("title: Figure\n# {word}\nA: a")).into());
+        tab.session.handle(AssignmentMessage::SetProgram(format!("# Mine\n# {word}\n")));
+        tab.session.handle(crate::session::DrawMessage::Type(format!("title: Figure\n# {word}\nA: a")));
     }
     tabs.iter_mut().for_each(|tab| save_changes(&mut tab.session));
     for kind in [ItemKind::Solution, ItemKind::Drawing] {

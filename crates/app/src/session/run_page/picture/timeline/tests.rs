@@ -4,7 +4,7 @@ use super::*;
 use crate::faults::Fault;
 use crate::model::ProcessId;
 use crate::scene::draw::display_list::DisplayList;
-use crate::session::message::{ActMessage, CompareMessage, DiagramMessage, PlaybackMessage, SessionMessage};
+use crate::session::message::{ActMessage, CompareMessage, DiagramMessage, Input, PlaybackMessage};
 use crate::session::run_page::picture::outline::outline_at;
 use crate::session::session::Session;
 use crate::sim::Action;
@@ -13,8 +13,8 @@ use crate::trace::Alignment;
 /// The landing page, and a fork of it in which D crashes.
 fn forked() -> Session {
     let mut session = Session::landing();
-    session.update(PlaybackMessage::Seek(20));
-    session.update(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(3) })));
+    session.handle(PlaybackMessage::Seek(20));
+    session.handle(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(3) })));
     session
 }
 
@@ -29,23 +29,23 @@ fn picture(session: &Session, size: (f32, f32)) -> DisplayList {
 #[test]
 fn every_act_leaves_a_pair_that_can_be_drawn() {
     let mut session = forked();
-    session.update(CompareMessage::Toggle);
+    session.handle(CompareMessage::Toggle);
     let messages = [
-        SessionMessage::Compare(CompareMessage::Align(Alignment::Match)),
-        SessionMessage::Playback(PlaybackMessage::Step(60)),
-        SessionMessage::Compare(CompareMessage::Overlay),
-        SessionMessage::Compare(CompareMessage::Twin(Some(ProcessId(2)))),
-        SessionMessage::Compare(CompareMessage::Align(Alignment::Time)),
-        SessionMessage::Act(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(1) }))),
-        SessionMessage::Branch(crate::session::BranchMessage::Undo),
-        SessionMessage::Playback(PlaybackMessage::Newest),
-        SessionMessage::Compare(CompareMessage::Swap),
-        SessionMessage::Playback(PlaybackMessage::Start),
-        SessionMessage::Compare(CompareMessage::Overlay),
-        SessionMessage::Diagram(DiagramMessage::Zoom(1)),
+        Input::Compare(CompareMessage::Align(Alignment::Match)),
+        Input::Playback(PlaybackMessage::Step(60)),
+        Input::Compare(CompareMessage::Overlay),
+        Input::Compare(CompareMessage::Twin(Some(ProcessId(2)))),
+        Input::Compare(CompareMessage::Align(Alignment::Time)),
+        Input::Act(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(1) }))),
+        Input::Branch(crate::session::BranchMessage::Undo),
+        Input::Playback(PlaybackMessage::Newest),
+        Input::Compare(CompareMessage::Swap),
+        Input::Playback(PlaybackMessage::Start),
+        Input::Compare(CompareMessage::Overlay),
+        Input::Diagram(DiagramMessage::Zoom(1)),
     ];
     for message in messages {
-        session.update(message.clone());
+        session.handle(message.clone());
         for size in [(1046.0, 544.0), (10.0, 10.0), (3000.0, 200.0)] {
             let list = picture(&session, size);
             assert!(!list.items.is_empty(), "{message:?}");
@@ -57,17 +57,17 @@ fn every_act_leaves_a_pair_that_can_be_drawn() {
 fn two_forks_can_be_paired_and_overlaid() {
     let mut session = forked();
     for (one, other) in [(0, 0), (9, 0), (0, 9)] {
-        session.update(CompareMessage::Pair(one, other));
+        session.handle(CompareMessage::Pair(one, other));
         assert!(
             session.comparison.compare.is_none() && session.feedback.notice.as_ref().is_some_and(|notice| notice.bad),
             "{one} {other}"
         );
     }
-    session.update(CompareMessage::Pair(0, 1));
+    session.handle(CompareMessage::Pair(0, 1));
     assert_eq!((session.run.branch, session.comparison.compare.map(|compare| compare.other)), (0, Some(1)));
-    session.update(CompareMessage::Pair(1, 0));
+    session.handle(CompareMessage::Pair(1, 0));
     assert_eq!((session.run.branch, session.comparison.compare.map(|compare| compare.other)), (1, Some(0)));
-    session.update(PlaybackMessage::Newest);
+    session.handle(PlaybackMessage::Newest);
     let events_of_both = |session: &Session| {
         // The other fork's events are older, so they need a wide picture.
         let list = picture(session, (1146.0, 544.0));
@@ -80,12 +80,12 @@ fn two_forks_can_be_paired_and_overlaid() {
         |(own, other): &(Vec<f32>, Vec<f32>)| other.iter().all(|lower| own.iter().all(|upper| upper < lower));
     let stacked = events_of_both(&session);
     assert!(stacked.1.len() > 3 && is_below(&stacked), "{stacked:?}");
-    session.update(CompareMessage::Overlay);
+    session.handle(CompareMessage::Overlay);
     let overlaid = events_of_both(&session);
     assert!(overlaid.1.len() > 3, "what only the other has can be pointed at");
     assert!(!is_below(&overlaid), "both runs are on one set of lanes");
     // Without a comparison the same key begins one.
-    session.update(CompareMessage::Toggle);
-    session.update(CompareMessage::Overlay);
+    session.handle(CompareMessage::Toggle);
+    session.handle(CompareMessage::Overlay);
     assert!(session.comparison.compare.is_some_and(|compare| compare.overlaid));
 }

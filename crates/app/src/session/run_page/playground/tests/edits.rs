@@ -7,13 +7,13 @@ const CRASH: Action = Action::Fault(Fault::Crash { process: ProcessId(1) });
 
 fn set_period(session: &mut Session, period: &str) {
     let text = format!("on start:\n    timer t in {period}\n\non timer t:\n    timer t in {period}\n");
-    session.update(WriteMessage::SetText(text));
+    session.handle(WriteMessage::SetText(text));
 }
 
 /// The playground of a program that only has a periodic timer.
 fn ticking(period: &str) -> Session {
     let mut session = Session::landing();
-    session.update(WriteMessage::Show);
+    session.handle(WriteMessage::Show);
     set_period(&mut session, period);
     session.handle(Input::Play(PlayMessage::Open(None)));
     session
@@ -29,7 +29,7 @@ fn crash_time(session: &Session) -> Option<Time> {
 fn a_move_in_a_playground_keeps_its_time_when_the_program_is_edited() {
     let mut session = ticking("30 ms");
     session.run_clock(5 * SECOND);
-    session.update(ActMessage::Action(CRASH));
+    session.handle(ActMessage::Action(CRASH));
     assert_eq!(crash_time(&session), Some(Time(50_000)));
     set_period(&mut session, "7 ms");
     assert_eq!((crash_time(&session), session.is_live(), notice(&session)), (Some(Time(50_000)), true, ""));
@@ -40,10 +40,10 @@ fn an_edit_keeps_the_clock_and_says_that_other_forks_are_gone() {
     let mut session = ticking("30 ms");
     session.run_clock(10 * SECOND);
     play(&mut session, PlayMessage::SeekTime(40_000));
-    session.update(ActMessage::Action(CRASH));
+    session.handle(ActMessage::Action(CRASH));
     play(&mut session, PlayMessage::SeekTime(10_000));
-    session.update(ActMessage::Action(CRASH));
-    session.update(PlaybackMessage::TogglePlay);
+    session.handle(ActMessage::Action(CRASH));
+    session.handle(PlaybackMessage::TogglePlay);
     session.run_clock(SECOND);
     assert_eq!((session.forks().len(), now(&session)), (3, Time(20_000)));
     set_period(&mut session, "31 ms");
@@ -56,7 +56,7 @@ fn an_edit_keeps_the_clock_and_says_that_other_forks_are_gone() {
 #[test]
 fn a_replay_that_gets_too_long_says_so_and_makes_no_event_late() {
     let mut session = ticking("100 s");
-    session.update(PlaybackMessage::Step(1));
+    session.handle(PlaybackMessage::Step(1));
     set_period(&mut session, "1 ms");
     assert_eq!(notice(&session), format!("The replay stopped at {} because the run got too long.", now(&session)));
     assert!(Some(now(&session)) <= session.world().next_event_time());
@@ -67,22 +67,22 @@ fn redo_returns_to_the_time_of_the_move_even_if_the_run_has_reached_the_same_ste
     let mut session = ticking("30 ms");
     // With one process left, only one event happens at a time.
     for process in (2..session.world().plan().processes).chain([0]).map(ProcessId) {
-        session.update(ActMessage::Action(Action::Fault(Fault::Crash { process })));
+        session.handle(ActMessage::Action(Action::Fault(Fault::Crash { process })));
     }
-    session.update(ActMessage::Action(CRASH));
+    session.handle(ActMessage::Action(CRASH));
     let event = session.playback.event;
-    session.update(BranchMessage::Undo);
+    session.handle(BranchMessage::Undo);
     run_for(&mut session, 4);
     assert_eq!((session.playback.event, now(&session)), (event, Time(40_000)));
-    session.update(BranchMessage::Redo);
+    session.handle(BranchMessage::Redo);
     assert_eq!((session.playback.event, now(&session)), (event, Time::ZERO));
 }
 
 #[test]
 fn undoing_a_new_start_does_not_claim_that_settings_changed() {
     let mut session = ticking("30 ms");
-    session.update(ActMessage::Action(CRASH));
+    session.handle(ActMessage::Action(CRASH));
     session.handle(Input::Play(PlayMessage::StartAgain));
-    session.update(BranchMessage::Undo);
+    session.handle(BranchMessage::Undo);
     assert_eq!((crash_time(&session), notice(&session)), (Some(Time::ZERO), "The previous run was restored."));
 }

@@ -144,7 +144,7 @@ fn a_move_drops_the_rest_of_the_script_and_undo_brings_it_back() {
     assert!(notice(&session).starts_with("You took over"), "{}", notice(&session));
     assert_eq!(reopened(&session).world().digest(), session.world().digest());
 
-    session.update(BranchMessage::Undo);
+    session.handle(BranchMessage::Undo);
     watch_to_ending(&mut session);
     assert_eq!(headline(&session), experiment::scripted(&session).unwrap().scenario.ending);
 }
@@ -153,9 +153,9 @@ fn a_move_drops_the_rest_of_the_script_and_undo_brings_it_back() {
 fn a_move_in_the_past_of_an_experiment_makes_a_fork_that_its_link_keeps() {
     let mut session = trying("retry-storm", 0);
     watch_to_ending(&mut session);
-    session.update(PlaybackMessage::Seek(3));
+    session.handle(PlaybackMessage::Seek(3));
     play(&mut session, PlayMessage::Press(PlayButton::PartitionOrHeal));
-    session.update(PlaybackMessage::Step(400));
+    session.handle(PlaybackMessage::Step(400));
     let other = reopened(&session);
     assert_eq!((other.run.branch, other.world().digest()), (1, session.world().digest()));
     assert!(other.recording().plan().script.len() < other.run.branches.get(0).recording.plan().script.len());
@@ -171,9 +171,9 @@ fn undo_and_leaving_both_return_to_the_free_run_and_starting_again_repeats_the_e
     play(&mut session, PlayMessage::StartAgain);
     assert_eq!((session.world().digest(), experiment::next_index(&session)), (start, Some(2)));
 
-    session.update(BranchMessage::Undo);
+    session.handle(BranchMessage::Undo);
     assert!(experiment::scripted(&session).is_some());
-    session.update(BranchMessage::Undo);
+    session.handle(BranchMessage::Undo);
     assert_eq!(((session.playback.event, session.world().digest()), experiment::next_index(&session)), (free, Some(0)));
 
     play(&mut session, PlayMessage::Try(None));
@@ -195,14 +195,14 @@ fn an_experiment_goes_on_as_written_once_its_settings_are_back() {
     let mut session = trying("raft", 0);
     let seed = session.recording().plan().seed;
     let is_scripted = [seed + 1, seed].map(|seed| {
-        session.update(RunMessage::Configure(SetupMessage::Seed(seed)));
+        session.handle(RunMessage::Configure(SetupMessage::Seed(seed)));
         experiment::scripted(&session).is_some()
     });
     assert_eq!(is_scripted, [false, true]);
 
     // Starting again with other settings repeats the experiment's faults.
     let script = session.recording().plan().script.clone();
-    session.update(RunMessage::Configure(SetupMessage::Seed(seed + 1)));
+    session.handle(RunMessage::Configure(SetupMessage::Seed(seed + 1)));
     play(&mut session, PlayMessage::StartAgain);
     assert_eq!((&session.recording().plan().script, session.recording().plan().seed), (&script, seed + 1));
 }
@@ -214,13 +214,13 @@ fn the_remote_control_stops_at_each_hold_of_an_experiment() {
     let landmarks = started.scenario.landmarks.iter().map(|landmark| landmark.event);
     let on_the_way = landmarks.filter(|event| (started.starts_at + 1..started.ends_at).contains(event));
     let stops: Vec<u32> = on_the_way.chain([started.ends_at]).collect();
-    session.update(PresentMessage::Toggle);
+    session.handle(PresentMessage::Toggle);
     for stop in &stops {
-        session.update(PresentMessage::On);
+        session.handle(PresentMessage::On);
         run_for(&mut session, 20);
         assert_eq!((session.playback.event, session.playback.playing), (*stop, false));
     }
-    session.update(PresentMessage::Back);
+    session.handle(PresentMessage::Back);
     assert_eq!(session.playback.event, stops[stops.len() - 2]);
 }
 
@@ -230,7 +230,7 @@ fn the_link_of_an_experiment_plays_on_to_its_ending() {
     run_for(&mut session, 4);
     let mut other = reopened(&session);
     assert_eq!(experiment::scripted(&other).map(|experiment| experiment.index), Some(1));
-    other.update(PlaybackMessage::TogglePlay);
+    other.handle(PlaybackMessage::TogglePlay);
     watch_to_ending(&mut other);
     assert_eq!(headline(&other), experiment::current(&session).unwrap().scenario.ending);
 }
@@ -247,14 +247,14 @@ fn the_countdown_takes_four_seconds_and_ends_with_a_move_a_pause_or_a_presentati
     assert!(is_due_after(4, |_| {}) && !is_due_after(3, |_| {}));
     assert!(!is_due_after(9, |session| play(session, PlayMessage::HoldTarget(true))));
     assert!(!is_due_after(9, |session| play(session, PlayMessage::Press(PlayButton::CrashOrRestart))));
-    assert!(!is_due_after(9, |session| (0..2).for_each(|_| session.update(PlaybackMessage::TogglePlay))));
-    assert!(!is_due_after(9, |session| session.update(PresentMessage::Toggle)));
+    assert!(!is_due_after(9, |session| (0..2).for_each(|_| session.handle(PlaybackMessage::TogglePlay))));
+    assert!(!is_due_after(9, |session| session.handle(PresentMessage::Toggle)));
 }
 
 fn own_playground(section: &str) -> Session {
     let mut session = Session::landing();
-    session.update(WriteMessage::Show);
-    session.update(WriteMessage::SetText(format!("{PROGRAM}{section}")));
+    session.handle(WriteMessage::Show);
+    session.handle(WriteMessage::SetText(format!("{PROGRAM}{section}")));
     play(&mut session, PlayMessage::Open(None));
     session
 }

@@ -70,8 +70,8 @@ fn the_menu_and_the_key_crash_a_replica_as_the_button_does() {
     let mut session = playground("cascading-failure");
     choose(&mut session, Selection::Process(ProcessId(2)), "Crash Replica 2");
     assert_says(&told(&mut session, 4), "learns that Replica 2 is down");
-    session.update(SelectionMessage::Select(Selection::Process(ProcessId(3))));
-    session.update(ActMessage::Quick(QuickAction::Kill));
+    session.handle(SelectionMessage::Select(Selection::Process(ProcessId(3))));
+    session.handle(ActMessage::Quick(QuickAction::Kill));
     assert_says(&told(&mut session, 4), "learns that Replica 3 is down");
 }
 
@@ -90,9 +90,9 @@ fn an_overlay_tells_how_far_a_broadcast_got() {
 #[test]
 fn a_message_from_a_process_that_has_since_crashed_is_told_as_such() {
     let mut session = playground("hyparview");
-    session.update(PlaybackMessage::Step(2));
-    session.update(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(0) })));
-    session.update(PlaybackMessage::Step(1));
+    session.handle(PlaybackMessage::Step(2));
+    session.handle(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(0) })));
+    session.handle(PlaybackMessage::Step(1));
     assert_says(&told(&mut session, 1), "Node 1 sent this message before it crashed.");
 }
 
@@ -178,7 +178,7 @@ fn watch_until(session: &mut Session, is_done: impl Fn(&Session) -> bool) {
 
 /// Makes the first choice in a process's menu whose name starts this way.
 fn choose_at(session: &mut Session, process: ProcessId, start: &str) {
-    session.update(SelectionMessage::Select(Selection::Process(process)));
+    session.handle(SelectionMessage::Select(Selection::Process(process)));
     let choices = selection_menu(session).expect("a menu").groups.concat();
     let choice = choices.iter().find(|choice| choice.name.starts_with(start)).expect(start);
     choose(session, Selection::Process(process), &choice.name);
@@ -229,7 +229,7 @@ fn a_write_reaches_three_replicas_after_the_read_quorum_was_changed() {
         playground_steppers(session).1.into_iter().find(|stepper| stepper.name == "Read quorum").expect("a stepper")
     };
     run_for(&mut session, 3);
-    session.update(read_quorum(&session).decrease.expect("it can be 1"));
+    session.handle(read_quorum(&session).decrease.expect("it can be 1"));
     assert_eq!(read_quorum(&session).text, "R = 1");
 
     // The headline names the value, which then spreads through the table.
@@ -264,7 +264,7 @@ fn three_proposers_in_a_row_end_with_one_accepted_value() {
 fn a_message_with_a_vector_clock_changes_two_rows_and_nothing_else() {
     let mut session = playground("vector-clock");
     watch_until(&mut session, |session| !setting_chips(session).is_empty());
-    session.update(setting_chips(&session).pop().expect("automatic requests are on").message);
+    session.handle(setting_chips(&session).pop().expect("automatic requests are on").message);
     choose_at(&mut session, ProcessId(0), "Send");
     let said = headline(&session);
     assert!(said.starts_with("A sends ") && said.contains("(1, 0, 0)"), "{said}");

@@ -81,7 +81,7 @@ fn a_click_ends_the_hold() {
     let mut session = playground("raft");
     run_until(&mut session, is_holding);
     let held_at = now(&session);
-    session.update(SelectionMessage::Select(Selection::Nothing));
+    session.handle(SelectionMessage::Select(Selection::Nothing));
     session.run_clock(FRAME_MICROS);
     assert!(now(&session) > held_at && headline(&session).contains("times out"));
 }
@@ -97,14 +97,14 @@ fn a_sentence_gives_way_to_the_question_when_its_process_changes_and_pausing_tel
     assert_eq!(session.recording().row(session.playback.event).unwrap().at_process(), candidate);
     assert_eq!(headline(&session), question);
 
-    session.update(PlaybackMessage::TogglePlay);
+    session.handle(PlaybackMessage::TogglePlay);
     assert_eq!(headline(&session), session.narration(session.playback.event).headline);
 }
 
 #[test]
 fn events_of_one_kind_hold_the_clock_once_in_eight_seconds() {
     let mut session = playground("ricart-agrawala");
-    session.update(ActMessage::Action(super::super::buttons::request_every(&session, 20).unwrap()));
+    session.handle(ActMessage::Action(super::super::buttons::request_every(&session, 20).unwrap()));
     let mut held_at = Vec::new();
     for _ in 0..900 {
         if session.run_clock(SECOND / 10) && is_holding(&session) && headline(&session).contains("enters the critical")

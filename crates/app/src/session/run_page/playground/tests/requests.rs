@@ -26,8 +26,8 @@ fn editor() -> Session {
 
 fn playground_of(program: &str) -> Session {
     let mut session = Session::landing();
-    session.update(WriteMessage::Show);
-    session.update(WriteMessage::SetText(program.to_owned()));
+    session.handle(WriteMessage::Show);
+    session.handle(WriteMessage::SetText(program.to_owned()));
     play(&mut session, PlayMessage::Open(None));
     play(&mut session, PlayMessage::Press(PlayButton::AutomaticRequests));
     session
@@ -41,7 +41,7 @@ fn names_at(shown: &Shown, process: ProcessId) -> Vec<String> {
 fn offered(shown: &Shown, process: ProcessId) -> Vec<u8> {
     let enabled = request_choices(shown, process).into_iter().filter(|choice| choice.refusal.is_none());
     let kinds = enabled.map(|choice| match choice.message {
-        crate::session::SessionMessage::Act(ActMessage::Action(Action::Request { offer, .. })) => offer,
+        crate::session::Input::Act(ActMessage::Action(Action::Request { offer, .. })) => offer,
         other => panic!("{other:?}"),
     });
     kinds.collect()
@@ -110,7 +110,7 @@ fn a_menu_leaves_out_a_request_that_another_one_replaces() {
 fn the_set_offers_to_remove_an_element_that_it_has() {
     let mut session = playground("crdt-or-set");
     play(&mut session, PlayMessage::Press(PlayButton::AutomaticRequests));
-    session.update(ActMessage::Action(Action::Request { process: A, offer: 0, argument: 7 }));
+    session.handle(ActMessage::Action(Action::Request { process: A, offer: 0, argument: 7 }));
     let remove = request_choices(&session, A).pop().unwrap();
     assert!(remove.name.starts_with("Remove ") && remove.refusal.is_none(), "{remove:?}");
     assert_eq!(remove.request_value.unwrap().current, 7);
@@ -121,8 +121,8 @@ fn the_set_offers_to_remove_an_element_that_it_has() {
 fn a_label_names_the_value_and_a_refused_value_keeps_its_field() {
     let mut session = editor();
     assert_eq!(names_at(&session, A), ["Type “ ” at position 0", "Paint it green"]);
-    session.update(SelectionMessage::Select(Selection::Process(A)));
-    session.update(SelectionMessage::RequestValue(1, 1));
+    session.handle(SelectionMessage::Select(Selection::Process(A)));
+    session.handle(SelectionMessage::RequestValue(1, 1));
     assert_eq!(names_at(&session, A)[1], "Paint it red");
     assert_eq!(offered(&session, A), [0]);
 
@@ -136,11 +136,11 @@ fn a_label_names_the_value_and_a_refused_value_keeps_its_field() {
 fn each_request_keeps_its_typed_value_until_the_menu_closes() {
     let mut session = editor();
     let usual = names_at(&session, A);
-    session.update(SelectionMessage::Select(Selection::Process(A)));
-    session.update(SelectionMessage::RequestValue(1, 3));
-    session.update(SelectionMessage::RequestValue(0, 0));
+    session.handle(SelectionMessage::Select(Selection::Process(A)));
+    session.handle(SelectionMessage::RequestValue(1, 3));
+    session.handle(SelectionMessage::RequestValue(0, 0));
     assert_eq!(names_at(&session, A)[1], "Paint it blue");
-    session.update(SelectionMessage::Select(Selection::Process(A)));
+    session.handle(SelectionMessage::Select(Selection::Process(A)));
     assert_eq!(names_at(&session, A), usual);
 }
 
@@ -152,8 +152,8 @@ fn a_request_with_too_many_values_to_try_keeps_its_field() {
          playground: request remove \"Remove {key}\" replaces ping\n",
     );
     assert_eq!((names_at(&session, A).len(), offered(&session, A)), (2, vec![0]));
-    session.update(SelectionMessage::Select(Selection::Process(A)));
-    session.update(SelectionMessage::RequestValue(1, 500));
+    session.handle(SelectionMessage::Select(Selection::Process(A)));
+    session.handle(SelectionMessage::RequestValue(1, 500));
     assert_eq!(offered(&session, A), [1]);
 }
 
@@ -183,7 +183,7 @@ fn a_text_is_typed_as_one_move_or_not_at_all() {
     let made = (start + 1..=recording.last()).map(|event| recording.act(event).unwrap());
     let made: Vec<_> = made.map(|it| crate::scene::words::sentence::action(&**recording.algorithm(), it)).collect();
     assert_eq!(made, ["put position=0 letter=3 at A", "put position=1 letter=1 at A", "put position=2 letter=2 at A"]);
-    session.update(BranchMessage::Undo);
+    session.handle(BranchMessage::Undo);
     assert_eq!(session.recording().last(), start);
 }
 
