@@ -7,8 +7,8 @@ use orrery::history::{
     ConsistencyModel, History, HistoryFormat, HistoryLimits, HistoryVerdict, LinearizationPoints, OrderError,
     SequentialSpec, check, check_order, read,
 };
-use orrery::model::decode_text;
 use orrery::paint::svg::{SvgOptions, svg};
+use orrery::recorded::file_text;
 use orrery::scene::charts::operations::{HistoryPicture, bars};
 use orrery::scene::draw::display_list::HitTarget;
 use orrery::scene::draw::text::FontTable;
@@ -75,7 +75,7 @@ fn verdict(history: &History, model: SequentialSpec, consistency: ConsistencyMod
 fn a_history_is_understood_however_it_was_saved() {
     for (entries, fresh) in [(forms::FRESH, true), (forms::STALE, false)] {
         for (form, bytes) in forms::all(&entries) {
-            let text = decode_text(bytes).unwrap_or_else(|error| panic!("{form}: {error}"));
+            let text = file_text(bytes).unwrap_or_else(|error| panic!("{form}: {error}"));
             let history = read(&text, None).unwrap_or_else(|error| panic!("{form}: {error}\n{text}"));
             assert_eq!((history.operations.len(), history.clients.len()), (4, 3), "{form}");
             let allowed = matches!(

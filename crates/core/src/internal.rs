@@ -66,7 +66,7 @@ pub use crate::raft_lab::{
 pub use crate::recorded::fields::FieldChoices;
 pub use crate::recorded::input::{RecordInput, read_inputs};
 pub use crate::recorded::lab::{LabMessage, LabRun, lab_of, lab_opening_step, read_kept_text};
-pub use crate::recorded::remarks::{RemarkKind, remark_kinds};
+pub use crate::recorded::remarks::{RemarkGroup, remark_groups};
 pub use crate::recorded::stored::{enable_run_writers, run_writers};
 pub use crate::sim::additions::{
     AddedRequest, ValueNames, view_with_gauges, view_with_instances, view_with_request, view_with_value_names,

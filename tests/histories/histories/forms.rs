@@ -141,7 +141,6 @@ pub fn all(entries: &[Entry]) -> Vec<(&'static str, Vec<u8>)> {
         ("the line ends of an old Macintosh", log("").replace('\n', "\r").into_bytes()),
         ("UTF-16 as Windows saves it", wide(&marked, u16::to_le_bytes)),
         ("UTF-16 the other way round", wide(&marked, u16::to_be_bytes)),
-        ("UTF-16 without a mark", wide(&jsonl, u16::to_le_bytes)),
     ]);
     files
 }

@@ -48,7 +48,7 @@ pub use shorthand::{enable_shorthand, read_script};
 
 use std::sync::Arc;
 
-use orrery_core::internal::{FieldChoices, RecordInput, read_inputs, remark_kinds};
+use orrery_core::internal::{FieldChoices, RecordInput, read_inputs, remark_groups};
 
 use crate::model::strip_bom;
 use crate::program::is_program;
@@ -140,7 +140,7 @@ fn syntax_error(input: &RecordInput<'_>, choices: &FieldChoices) -> Option<Docum
 fn remark_warnings(runs: &[RecordedRun]) -> Vec<Warning> {
     /// Greatest number of kinds that are shown. It's far more than an ordinary file has.
     const MAX_KINDS: usize = 30;
-    let kinds = remark_kinds(runs);
+    let kinds = remark_groups(runs);
     let (shown, hidden) = kinds.split_at(kinds.len().min(MAX_KINDS));
     let warning = |first: String, others: usize| Warning::Remarks { count: others + 1, first };
     let mut warnings: Vec<Warning> =

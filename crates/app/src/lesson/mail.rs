@@ -13,8 +13,8 @@ const KEYWORD: &str = "learn";
 const HASH_SIGNS: [&str; 6] = ["#", "%23", "%2523", "&#35;", "-23", "*"];
 /// How `=` is written. The first two are quoted-printable, with and without a soft line break before them.
 const EQUALS_SIGNS: [&str; 8] = ["==3D", "=3D", "=", "%3D", "%3d", "%253D", "&#61;", "-3D"];
-/// The header of a message whose body is base64.
-const BASE64_HEADER: &str = "content-transfer-encoding: base64";
+/// The header that says whether the body of a message is base64.
+const ENCODING_HEADER: &str = "content-transfer-encoding";
 
 /// A link in a text.
 #[derive(Clone, Debug, PartialEq)]
@@ -73,7 +73,9 @@ impl Unwrapped {
         while let Some(line) = lines.next() {
             unwrapped.line_starts.push(unwrapped.text.len());
             unwrapped.push_line(line);
-            is_base64_next |= line.eq_ignore_ascii_case(BASE64_HEADER);
+            is_base64_next |= line.split_once(':').is_some_and(|(name, value)| {
+                name.eq_ignore_ascii_case(ENCODING_HEADER) && value.trim().eq_ignore_ascii_case("base64")
+            });
             // An empty line ends the headers.
             if line.is_empty() && std::mem::take(&mut is_base64_next) {
                 let is_base64 = |line: &&str| {
@@ -107,5 +109,18 @@ impl Unwrapped {
         String::from_utf8_lossy(&decoded).lines().for_each(|line| self.push_line(line));
         self.text.push(' ');
         self.line_starts.extend(std::iter::repeat_n(self.text.len(), later_lines.len()));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_space_in_a_header_is_optional() {
+        for space in ["", " ", "\t "] {
+            let mail = format!("Content-Transfer-Encoding:{space}BASE64\n\n{}\n", STANDARD.encode("#learn=abc"));
+            assert!(Unwrapped::of(&mail).text.contains("#learn=abc"), "{mail}");
+        }
     }
 }

@@ -2,8 +2,7 @@
 
 use thiserror::Error;
 
-use crate::model::strip_bom;
-use crate::recorded::file_text;
+use crate::model::{decode_text, strip_ansi};
 
 const ZIP_START: &[u8] = b"PK\x03\x04";
 /// How the files of Excel and Word began before 2007.
@@ -36,21 +35,8 @@ pub fn refuse_archive(bytes: &[u8]) -> Result<(), NotPlainText> {
 /// with one in a comment still runs.
 pub fn saved_text(bytes: &[u8]) -> Result<String, NotPlainText> {
     refuse_archive(bytes)?;
-    let utf_16 = |unit: fn([u8; 2]) -> u16| {
-        let units: Vec<u16> = bytes.as_chunks::<2>().0.iter().copied().map(unit).collect();
-        String::from_utf16_lossy(&units)
-    };
-    let decoded = match bytes {
-        [0xff, 0xfe, ..] => utf_16(u16::from_le_bytes),
-        [0xfe, 0xff, ..] => utf_16(u16::from_be_bytes),
-        _ => String::from_utf8_lossy(bytes).into_owned(),
-    };
-    if decoded.contains('\0') {
-        return Err(NotPlainText::Binary);
-    }
-
-    // Line endings and a terminal's color codes are treated as in any other file.
-    file_text(strip_bom(&decoded).into()).map_err(|_| NotPlainText::Binary)
+    let text = decode_text(bytes).text;
+    if text.contains('\0') { Err(NotPlainText::Binary) } else { Ok(strip_ansi(text).into_owned()) }
 }
 
 #[cfg(test)]
@@ -63,6 +49,6 @@ mod tests {
         assert_eq!(saved_text(b"\xff\xfeZ\0o\0\xeb\0").as_deref(), Ok("Zoë"));
         assert_eq!(saved_text(b"\xfe\xff\0Z\0o\0\xeb").as_deref(), Ok("Zoë"));
         assert_eq!(saved_text(b"\x1b[1mon\x1b[0m").as_deref(), Ok("on"));
-        assert_eq!(saved_text(b"\x89PNG\r\n\0\0"), Err(NotPlainText::Binary));
+        assert_eq!(saved_text(b"\x89PNG\r\n\x1b[m\0\0"), Err(NotPlainText::Binary));
     }
 }

@@ -39,7 +39,6 @@ pub use judge::{OrderError, check_order};
 pub use operation::{History, HistoryBuilder, MAX_CLIENTS, MAX_OPERATIONS, Operation, OperationOutcome};
 pub(crate) use parser::{Form, FormKind, FormReader};
 pub use points::LinearizationPoints;
-pub(crate) use read::strip_ansi;
 pub use read::{HistoryFormat, MAX_TEXT, parse_value, read};
 pub use session_guarantees::SessionGuarantees;
 pub use spec::{OperationKind, SequentialSpec};

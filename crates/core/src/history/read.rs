@@ -1,8 +1,6 @@
 //! Histories from files: Jepsen's logs, Porcupine's key-value format, Jepsen's EDN, and our JSON. All of it is
 //! untrusted.
 
-use std::borrow::Cow;
-
 use super::calls::read_maps;
 use super::datum::Datum;
 use super::error::HistoryError;
@@ -12,7 +10,7 @@ use super::operation::History;
 use super::parser::{Form, FormKind, FormReader, is_blank};
 use super::spec::SequentialSpec;
 use super::time::parse_time;
-use crate::model::strip_bom;
+use crate::model::{strip_ansi, strip_bom};
 
 /// The longest text that is read, in bytes.
 pub const MAX_TEXT: usize = 8 << 20;
@@ -87,17 +85,6 @@ pub fn read_with_skipped_lines(text: &str, format: Option<HistoryFormat>) -> Res
     }
     skipped.sort_unstable();
     Ok((history, skipped))
-}
-
-/// Removes the ANSI escape sequences that remain in text from a terminal.
-pub(crate) fn strip_ansi(text: &str) -> Cow<'_, str> {
-    let Some((start, coloured)) = text.split_once("\u{1b}[") else { return text.into() };
-    let mut plain = start.to_owned();
-    for part in coloured.split("\u{1b}[") {
-        let rest = part.trim_start_matches(|letter: char| letter.is_ascii_digit() || letter == ';');
-        plain += rest.strip_prefix(|letter: char| letter.is_ascii_alphabetic()).unwrap_or(rest);
-    }
-    plain.into()
 }
 
 /// Parses a value in EDN; a bare word is a text.

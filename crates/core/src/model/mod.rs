@@ -34,7 +34,9 @@ pub use per_process::PerProcess;
 pub use range_set::RangeSet;
 pub use sorted::{Map, Set};
 pub use summary::{Badge, KeyRing, LogCell, ProcessSummary, QuorumProgress, Role, RoleStyle, VectorEntry};
-pub use text::{NotText, decode_text, escape_controls, interned, is_control_or_bidi, strip_bom};
+pub use text::{
+    DecodedText, NotText, decode_text, escape_controls, interned, is_control_or_bidi, strip_ansi, strip_bom,
+};
 pub use timestamp::parse_timestamp;
 pub use value::{Value, Variable};
 

@@ -1,5 +1,6 @@
 //! Text from outside: decoding of files, and safe display.
 
+use std::borrow::Cow;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::fmt::Write;
@@ -26,32 +27,44 @@ impl NotText {
 /// Byte-order mark: it may begin a text to tell the encoding, and is no part of the text.
 const BOM: char = '\u{feff}';
 
-/// Decodes the text of a file: UTF-8 or UTF-16, with a byte-order mark or without, as editors, shells and spreadsheets
-/// save it.
-pub fn decode_text(bytes: Vec<u8>) -> Result<String, NotText> {
-    // UTF-16 without a BOM is recognised by a zero byte: all supported formats begin with an ASCII character.
-    let to_code_unit: fn([u8; 2]) -> u16 = match bytes.as_slice() {
-        [0xff, 0xfe, 0, 0, ..] => return Err(NotText { line: 1 }),
-        [0xff, 0xfe, ..] | [1..=0xff, 0, ..] => u16::from_le_bytes,
-        [0xfe, 0xff, ..] | [0, 1..=0xff, ..] => u16::from_be_bytes,
+/// The text of a file, in which replacement characters stand for any invalid bytes.
+#[derive(Debug, PartialEq, Eq)]
+pub struct DecodedText {
+    pub text: String,
+    /// Where the first invalid bytes are. The caller decides whether they matter.
+    pub error: Option<NotText>,
+}
+
+/// Decodes UTF-16 if a byte order mark says so, and UTF-8 otherwise. No other encoding is guessed.
+pub fn decode_text(bytes: &[u8]) -> DecodedText {
+    let (text, valid_length) = match bytes {
+        [0xff, 0xfe, ..] => decode_utf_16(bytes, u16::from_le_bytes),
+        [0xfe, 0xff, ..] => decode_utf_16(bytes, u16::from_be_bytes),
         _ => {
-            let text = String::from_utf8(bytes).map_err(|error| {
-                let valid = &error.as_bytes()[..error.utf8_error().valid_up_to()];
-                NotText { line: 1 + valid.iter().filter(|byte| **byte == b'\n').count() }
-            })?;
-            return Ok(normalise(text));
+            (String::from_utf8_lossy(bytes).into_owned(), str::from_utf8(bytes).err().map(|error| error.valid_up_to()))
         }
     };
+
+    // UTF-32, and UTF-16 without a mark, can pass for valid text that has zeros among its first letters.
+    let has_zeros = strip_bom(&text).chars().take(2).filter(|letter| *letter == '\0').count() == 1;
+    let valid_length = if has_zeros { Some(0) } else { valid_length };
+    let error = valid_length.map(|length| NotText { line: 1 + text[..length].matches('\n').count() });
+    DecodedText { text: normalise(text), error }
+}
+
+/// The text, and its length before the first invalid unit if there is one.
+fn decode_utf_16(bytes: &[u8], to_unit: fn([u8; 2]) -> u16) -> (String, Option<usize>) {
+    // An odd last byte becomes a lone surrogate, which is invalid.
+    let units = bytes.chunks(2).map(|pair| pair.try_into().map_or(0xdc00, to_unit));
     let mut text = String::with_capacity(bytes.len() / 2);
-    let units = bytes.chunks(2).map(|pair| match pair {
-        [first, second] => to_code_unit([*first, *second]),
-        // An odd last byte becomes a lone surrogate, which fails to decode.
-        _ => 0xdc00,
-    });
+    let mut valid_length = None;
     for character in char::decode_utf16(units) {
-        text.push(character.map_err(|_| NotText { line: 1 + text.matches('\n').count() })?);
+        if character.is_err() {
+            valid_length.get_or_insert(text.len());
+        }
+        text.push(character.unwrap_or(char::REPLACEMENT_CHARACTER));
     }
-    Ok(normalise(text))
+    (text, valid_length)
 }
 
 /// Removes the byte-order mark, and replaces carriage returns by line feeds where they alone end the lines.
@@ -63,6 +76,23 @@ fn normalise(mut text: String) -> String {
         text = text.replace('\r', "\n");
     }
     text
+}
+
+/// Removes the escape sequences from the colored output of a terminal.
+pub fn strip_ansi<'a>(text: impl Into<Cow<'a, str>>) -> Cow<'a, str> {
+    let text = text.into();
+    if !text.contains("\u{1b}[") {
+        return text;
+    }
+
+    // Each line is stripped alone, so that an unfinished sequence can't swallow the rest of the file.
+    let mut plain = String::with_capacity(text.len());
+    for line in text.split('\n') {
+        plain.extend(anstream::adapter::strip_str(line));
+        plain.push('\n');
+    }
+    plain.pop();
+    plain.into()
 }
 
 /// Text without its byte-order mark, which may be left in decoded or pasted text.
@@ -115,6 +145,11 @@ pub fn escape_controls(text: &str) -> String {
 mod tests {
     use super::*;
 
+    fn decoded(bytes: Vec<u8>) -> Result<String, NotText> {
+        let DecodedText { text, error } = decode_text(&bytes);
+        error.map_or(Ok(text), Err)
+    }
+
     #[test]
     fn files_are_read_however_they_were_saved() {
         let text = "{\"title\": \"Gleich – 😀\"}\r\n";
@@ -126,22 +161,20 @@ mod tests {
             with_bom.as_bytes().to_vec(),
             to_utf16(u16::to_le_bytes, &with_bom),
             to_utf16(u16::to_be_bytes, &with_bom),
-            to_utf16(u16::to_le_bytes, text),
-            to_utf16(u16::to_be_bytes, text),
         ] {
-            assert_eq!(decode_text(bytes).as_deref(), Ok(text));
+            assert_eq!(decoded(bytes).as_deref(), Ok(text));
         }
-        assert_eq!(decode_text(b"a\rb\r".to_vec()).as_deref(), Ok("a\nb\n"));
-        assert_eq!(decode_text(Vec::new()).as_deref(), Ok(""));
-        assert_eq!(decode_text(vec![b'7']).as_deref(), Ok("7"));
+        assert_eq!(decoded(b"a\rb\r".to_vec()).as_deref(), Ok("a\nb\n"));
+        assert_eq!(decoded(Vec::new()).as_deref(), Ok(""));
+        assert_eq!(decoded(vec![b'7']).as_deref(), Ok("7"));
     }
 
     #[test]
     fn invalid_encoding_is_refused_with_its_line() {
         // Windows-1252, a truncated UTF-16 code unit, UTF-32.
-        assert_eq!(decode_text(b"a\nb\n\xe9t\xe9".to_vec()), Err(NotText { line: 3 }));
-        assert_eq!(decode_text(vec![0xff, 0xfe, b'a', 0, b'\n', 0, b'b']), Err(NotText { line: 2 }));
-        assert_eq!(decode_text(vec![0xff, 0xfe, 0, 0, b'a', 0, 0, 0]), Err(NotText { line: 1 }));
+        assert_eq!(decoded(b"a\nb\n\xe9t\xe9".to_vec()), Err(NotText { line: 3 }));
+        assert_eq!(decoded(vec![0xff, 0xfe, b'a', 0, b'\n', 0, b'b']), Err(NotText { line: 2 }));
+        assert_eq!(decoded(vec![0xff, 0xfe, 0, 0, b'a', 0, 0, 0]), Err(NotText { line: 1 }));
     }
 
     #[test]

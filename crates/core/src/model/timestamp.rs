@@ -1,7 +1,7 @@
 //! Parser for the timestamps of log files.
 
 /// Nanoseconds since 1970 of a time as in RFC 3339: `2026-12-23T22:44:03.5Z`, with a blank instead of the T, with a
-/// comma before the fraction, without seconds, or without an offset.
+/// comma before the fraction or a colon before the milliseconds, without seconds, or without an offset.
 pub fn parse_timestamp(text: &str) -> Option<i128> {
     let text = text.trim();
     let (date, time) = text.split_once(['T', 't', ' '])?;
@@ -12,26 +12,39 @@ pub fn parse_timestamp(text: &str) -> Option<i128> {
         time.find(|character: char| !character.is_ascii_digit() && !":.,".contains(character)).unwrap_or(time.len());
     let (clock, offset) = time.split_at(offset_start);
     let (clock, fraction) = clock.split_once(['.', ',']).unwrap_or((clock, ""));
-    let mut clock = clock.split(':').map(str::parse::<i64>);
-    let (hours, minutes) = (clock.next()?.ok()?, clock.next()?.ok()?);
-    let seconds = clock.next().transpose().ok()?.unwrap_or(0);
+    let mut clock = clock.trim_end_matches(':').splitn(4, ':');
+    let hours: i64 = clock.next()?.parse().ok()?;
+    let minutes: i64 = clock.next()?.parse().ok()?;
+    let seconds: i64 = clock.next().unwrap_or("0").parse().ok()?;
+    let fraction = match clock.next() {
+        None => fraction,
+        Some(millis) if millis.len() == 3 && fraction.is_empty() => millis,
+        Some(_) => return None,
+    };
     let digits: String = fraction.chars().chain("000000000".chars()).take(9).collect();
     let nanos: i128 = digits.parse().ok()?;
     let is_date = (0..10_000).contains(&year) && (1..=12).contains(&month) && (1..=31).contains(&day);
     if !is_date || !(0..=24).contains(&hours) || !(0..60).contains(&minutes) || !(0..=60).contains(&seconds) {
         return None;
     }
-    let offset = match offset.trim() {
-        "" | "Z" | "z" => 0,
-        offset => {
-            let sign = if offset.starts_with('-') { -1 } else { 1 };
-            let digits: String = offset.chars().filter(char::is_ascii_digit).collect();
-            let hours: i64 = digits.get(..2)?.parse().ok()?;
-            sign * (hours * 60 + digits.get(2..4).map_or(Some(0), |minutes| minutes.parse().ok())?)
-        }
-    };
+    let offset = offset_minutes(offset.trim())?;
     let seconds = ((days_since_epoch(year, month, day) * 24 + hours) * 60 + minutes - offset) * 60 + seconds;
     Some(i128::from(seconds) * 1_000_000_000 + nanos)
+}
+
+/// Reads `Z`, `UTC`, or an offset such as `+01:00`. A zone's name may follow, as in Go's `+0100 CET` and in RFC 9557's
+/// `+01:00[Europe/Paris]`. A name alone isn't enough, because its offset depends on the date.
+fn offset_minutes(text: &str) -> Option<i64> {
+    let text = text.trim_start_matches("UTC").trim_start_matches("GMT").trim_start();
+    let offset = text.split([' ', '[']).next()?;
+    if text.is_empty() || offset.eq_ignore_ascii_case("Z") {
+        return Some(0);
+    }
+    let digits: String = offset.strip_prefix(['+', '-'])?.chars().filter(char::is_ascii_digit).collect();
+    let hours: i64 = digits.get(..2)?.parse().ok()?;
+    let minutes: i64 = digits.get(2..4).unwrap_or("0").parse().ok()?;
+    let sign = if offset.starts_with('-') { -1 } else { 1 };
+    Some(sign * (hours * 60 + minutes))
 }
 
 /// Days from 1970-01-01 to a date of the Gregorian calendar. Years begin in March, so that the leap day is their last.
@@ -66,6 +79,28 @@ mod tests {
             "12:00:00",
             "14.03.2026 09:26:10",
             "é026-03-14T09:26:10",
+        ] {
+            assert_eq!(parse_timestamp(text), None, "{text}");
+        }
+    }
+
+    #[test]
+    fn a_zone_or_an_extra_field_is_read_or_refused() {
+        for text in [
+            "1970-01-01 00:00:00:250",
+            "1970-01-01 00:00:00.250 UTC",
+            "1970-01-01T00:00:00.250Z[UTC]",
+            "1970-01-01T01:00:00.250+01[Etc/GMT-1]",
+            "1970-01-01 01:00:00.25 +0100 CET m=+0.000044",
+        ] {
+            assert_eq!(parse_timestamp(text), Some(250_000_000), "{text}");
+        }
+        for text in [
+            "1970-01-01 00:00:00:25",
+            "1970-01-01 00:00:00:250:1",
+            "1970-01-01 00:00:00:250.5",
+            "1970-01-01 00:00 CET",
+            "1970-01-01T00:00[Europe/Paris]",
         ] {
             assert_eq!(parse_timestamp(text), None, "{text}");
         }

@@ -9,6 +9,7 @@ use super::fields::{Field, FieldChoices};
 use super::names::{EventLine, Logger};
 use super::naming::{Naming, can_name_process};
 use super::paths::{list_paths, value_at};
+use super::remarks::RemarkKind;
 use super::source::sanitise_line;
 
 /// Number of lines, and of their fields, in which a vector clock is looked for.
@@ -72,7 +73,7 @@ pub(super) fn skip_non_events(
             format!("{count} lines name neither a process nor an event, so they were skipped. This is the first one.")
         }
     };
-    builder.add_remark(skipped[0], None, text);
+    builder.add_remark(RemarkKind::NotAnEvent, skipped[0], None, text);
 }
 
 /// A field that holds a vector clock in most lines: an object of counters, with one for the line's own process.

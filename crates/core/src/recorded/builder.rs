@@ -11,6 +11,7 @@ use std::collections::{BTreeMap, BinaryHeap};
 
 use thiserror::Error;
 
+use super::remarks::RemarkKind;
 use super::routing::route_messages;
 use super::run::{MAX_EVENTS, MAX_PROCESSES, RecordedEvent, RecordedMessage, RecordedProcess, RecordedRun, Remark};
 use crate::model::{MILLISECOND, ProcessId, SECOND, Time};
@@ -89,8 +90,8 @@ impl RunBuilder {
         number
     }
 
-    pub fn add_remark(&mut self, line: u32, event: Option<u32>, text: String) {
-        self.run.remarks.push(Remark { line, text, event, is_mistake: false });
+    pub fn add_remark(&mut self, kind: RemarkKind, line: u32, event: Option<u32>, text: String) {
+        self.run.remarks.push(Remark { kind, line, text, event, is_mistake: false });
     }
 
     /// Makes the run happen in the order in which its events were added, by giving each event a column of its own.
@@ -163,7 +164,7 @@ impl RunBuilder {
             describe(first),
             describe(last)
         );
-        self.add_remark(0, None, text);
+        self.add_remark(RemarkKind::TimesDropped, 0, None, text);
         false
     }
 
@@ -292,7 +293,13 @@ impl RunBuilder {
         record.contradiction = Some(event);
         let receives = &mut self.run.events[event as usize].receives;
         receives.retain(|received| *received != message);
-        self.run.remarks.push(Remark { line: source_line, text, event: Some(event), is_mistake: strict });
+        self.run.remarks.push(Remark {
+            kind: RemarkKind::CausalCycle,
+            line: source_line,
+            text,
+            event: Some(event),
+            is_mistake: strict,
+        });
         lane
     }
 
@@ -330,7 +337,7 @@ impl RunBuilder {
                 format_duration(skew)
             );
             let line = to.line;
-            self.run.remarks.push(Remark { line, text, event: None, is_mistake: false });
+            self.run.remarks.push(Remark { kind: RemarkKind::ClockSkew, line, text, event: None, is_mistake: false });
         }
     }
 

@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 
 use super::builder::RunBuilder;
+use super::remarks::RemarkKind;
 use super::run::{MAX_PROCESSES, RecordedMessage, StatedClock};
 use crate::model::ProcessId;
 
@@ -94,7 +95,7 @@ pub fn infer_messages(builder: &mut RunBuilder) {
         remarks.push((line, event, text));
     }
     for (line, event, text) in remarks {
-        builder.add_remark(line, Some(event), text);
+        builder.add_remark(RemarkKind::MissingEvents, line, Some(event), text);
     }
     for (sent, received) in messages {
         let (from, to) = (builder.run.events[sent as usize].process, builder.run.events[received as usize].process);

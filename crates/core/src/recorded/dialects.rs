@@ -10,6 +10,7 @@ use super::members::JsonObject;
 use super::names::EventLine;
 use super::naming::synonyms;
 use super::paths::value_at;
+use super::remarks::RemarkKind;
 use super::source::value_text;
 use crate::history::counted;
 
@@ -49,6 +50,7 @@ fn skip_lines(
     lines.retain(is_event);
     let skipped = counted(count_before - lines.len(), "line was", "lines were");
     builder.add_remark(
+        RemarkKind::OtherSource,
         first,
         None,
         format!("{skipped} skipped, starting with this one, which isn't an event {owner}."),

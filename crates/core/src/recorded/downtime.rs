@@ -3,6 +3,7 @@
 //! A simulated process does nothing while it is down, but a record may show events in that time: the line that reports
 //! the crash, and whatever a dying process still logs. So a crash takes effect after the last event in its span.
 
+use super::remarks::RemarkKind;
 use super::run::{RecordedRun, Remark, Span};
 use crate::history::counted;
 use crate::model::compact_sort::compact_sort;
@@ -83,7 +84,13 @@ impl RecordedRun {
             let count = counted(late.len(), "event", "events");
             let text =
                 format!("{name} has {count} while it is down, so its crash is shown later than it was recorded.");
-            Some(Remark { line: self.event(first)?.line, text, event: Some(first), is_mistake: false })
+            Some(Remark {
+                kind: RemarkKind::EventWhileDown,
+                line: self.event(first)?.line,
+                text,
+                event: Some(first),
+                is_mistake: false,
+            })
         };
         self.downtimes().iter().filter_map(remark).collect()
     }

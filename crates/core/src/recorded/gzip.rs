@@ -23,7 +23,9 @@ pub(super) fn unpack(mut rest: &[u8]) -> Option<Vec<u8>> {
     let mut contents = Vec::new();
     let mut buffer = vec![0; 1 << 16];
     let mut state = InflateState::new_boxed(DataFormat::Raw);
-    while !rest.is_empty() {
+
+    // Tools that write whole blocks, such as tar, pad a file with zeros.
+    while rest.iter().any(|byte| *byte != 0) {
         rest = after_header(rest)?;
         let start = contents.len();
         state.reset(DataFormat::Raw);

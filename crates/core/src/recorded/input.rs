@@ -4,6 +4,7 @@ use std::cell::OnceCell;
 
 use super::fields::FieldChoices;
 use super::lab_lines::has_lab_header;
+use super::remarks::RemarkKind;
 use super::sequence::Dialect;
 use super::syntax::{SyntaxError, is_one_broken_object};
 use super::{
@@ -82,7 +83,7 @@ pub fn read_inputs(inputs: &[RecordInput<'_>], choices: &FieldChoices) -> Result
             "The following files were skipped because all the files in a run must have the same format: {}.",
             skipped_names.join(", ")
         );
-        run.remarks.insert(0, Remark { line: 0, text, event: None, is_mistake: false });
+        run.remarks.insert(0, Remark { kind: RemarkKind::OtherFormat, line: 0, text, event: None, is_mistake: false });
     }
     Ok(runs)
 }

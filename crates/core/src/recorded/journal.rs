@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::builder::{RecordedError, RunBuilder};
 use super::fields::sampled_prefix;
 use super::fressian::TRUNCATED_ENTRY;
+use super::remarks::RemarkKind;
 use super::run::{EventDetails, RecordedEvent, RecordedMessage, RecordedRun};
 use super::source::{Source, sanitise_line};
 use crate::history::{Form, FormKind, FormReader};
@@ -54,7 +55,7 @@ pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
         if let Some(entry) = entries.last().filter(|entry| is_truncated(entry)) {
             let of_file = if sources.len() > 1 { format!(" of {}", sanitise_line(source.name)) } else { String::new() };
             let text = format!("this entry{of_file} is truncated, so it and everything after it were skipped.");
-            builder.add_remark(entry.line, None, text);
+            builder.add_remark(RemarkKind::Truncated, entry.line, None, text);
         }
         all_entries.extend(entries.into_iter().flat_map(|entry| match entry.kind {
             FormKind::List(entries) => entries,
@@ -121,6 +122,7 @@ pub fn read_journal(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError
             None => {
                 let name = builder.run.processes[process.index()].name.clone();
                 builder.add_remark(
+                    RemarkKind::Unsent,
                     line,
                     Some(event),
                     format!(
@@ -155,7 +157,7 @@ fn remark_on_other_entries(entries: &[Form], builder: &mut RunBuilder) {
             format!("{count} entries neither send nor receive a message, so they were skipped. This is the first.")
         }
     };
-    builder.add_remark(lines.into_iter().min().unwrap_or(0), None, text);
+    builder.add_remark(RemarkKind::NotAnEvent, lines.into_iter().min().unwrap_or(0), None, text);
 }
 
 /// Fields of a message body, except `type`.

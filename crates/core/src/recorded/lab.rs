@@ -11,6 +11,7 @@ use super::builder::{RecordedError, RunBuilder};
 use super::fields::FieldChoices;
 use super::lab_lines::one_object_per_line;
 use super::lines::read_json_lines;
+use super::remarks::RemarkKind;
 use super::run::{RecordedEvent, RecordedMessage, RecordedProcess, RecordedRun, Remark, Span};
 use super::source::{Source, sanitise_line};
 use super::text::read_text;
@@ -136,7 +137,13 @@ pub(super) fn read_lab(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedEr
         Ok(recording) => run_of(&text, recording),
         Err(error) if error.is_unreadable_solution() => {
             let reason = format!("no rule of Raft was checked, because {}.", error.problem);
-            let remark = Remark { line: error.line, text: reason.clone(), event: None, is_mistake: false };
+            let remark = Remark {
+                kind: RemarkKind::NotChecked,
+                line: error.line,
+                text: reason.clone(),
+                event: None,
+                is_mistake: false,
+            };
             let mut run = plain_diagram(sources, remark)?;
             run.unreadable_lab = Some(Arc::new(UnreadableLab { text: text.into_owned(), reason }));
             Ok(run)
@@ -179,10 +186,15 @@ fn run_of(text: &str, recording: LabRecording) -> Result<RecordedRun, RecordedEr
         let lines = counted(hidden.len(), "line", "lines");
         let text =
             format!("the diagram leaves out {lines} from servers that the tester had killed, starting with this one.");
-        builder.add_remark(*first, None, text);
+        builder.add_remark(RemarkKind::KilledServers, *first, None, text);
     }
     if let Some(line) = recording.cut_at {
-        builder.add_remark(line, None, "the file ends in the middle of this line, so the run ends early.".to_owned());
+        builder.add_remark(
+            RemarkKind::Truncated,
+            line,
+            None,
+            "the file ends in the middle of this line, so the run ends early.".to_owned(),
+        );
     }
 
     let mut run = builder.build()?;

@@ -17,6 +17,7 @@ use super::objects::JsonObjects;
 use super::pairing::{add_paired_messages, message_ends};
 use super::paths::value_at;
 use super::printed::{is_orrery_run_output, read_run_output};
+use super::remarks::RemarkKind;
 use super::run::{EventDetails, MAX_PROCESSES, Note, RecordedEvent, RecordedMessage, RecordedRun, Span, StatedClock};
 use super::source::{Source, sanitise_line, value_text};
 use super::values::{parse_time, string_items};
@@ -136,7 +137,7 @@ pub fn read_json_lines(sources: &[Source<'_>], choices: &FieldChoices) -> Result
             _ => None,
         };
         if let Some(missing) = missing {
-            builder.add_remark(0, None, format!("{missing} Available fields: {all_fields}."));
+            builder.add_remark(RemarkKind::MissingField, 0, None, format!("{missing} Available fields: {all_fields}."));
         }
     }
     annotations.add_to(&mut builder);
@@ -185,8 +186,9 @@ fn parse_files<'a>(sources: &[Source<'a>], builder: &mut RunBuilder) -> Result<P
         }
         let of_file = if sources.len() > 1 { format!(" of {}", sanitise_line(source.name)) } else { String::new() };
         for (line, syntax_error) in objects.malformed_lines {
+            let kind = if syntax_error.is_some() { RemarkKind::BadJson } else { RemarkKind::Truncated };
             let problem = syntax_error.map_or("is truncated".to_owned(), |error| format!("isn't valid JSON ({error})"));
-            builder.add_remark(line, None, format!("this line{of_file} {problem}, so it was skipped."));
+            builder.add_remark(kind, line, None, format!("this line{of_file} {problem}, so it was skipped."));
         }
         if let (count @ 1.., first_line) = objects.unread_lines {
             let text = match count {
@@ -195,7 +197,7 @@ fn parse_files<'a>(sources: &[Source<'a>], builder: &mut RunBuilder) -> Result<P
                     format!("{count} lines{of_file} aren't JSON objects, so they were skipped. This is the first one.")
                 }
             };
-            builder.add_remark(first_line, None, text);
+            builder.add_remark(RemarkKind::NotJson, first_line, None, text);
         }
     }
     Ok(parsed)
@@ -219,7 +221,7 @@ fn read_times(lines: &mut [EventLine<'_>], namings: &[Naming<'_>], builder: &mut
             "the time “{value}” can't be parsed, so {events} no timestamp. Use a number, or a date like \
              2026-03-14T09:26:10Z."
         );
-        builder.add_remark(line, None, text);
+        builder.add_remark(RemarkKind::BadTime, line, None, text);
     }
 }
 
@@ -372,24 +374,30 @@ impl IdMatcher {
                 continue;
             }
             let (receiver, short_id) = (name(builder, to), id.chars().take(40).collect::<String>());
-            let remark = match self.sendings_by_id.get(&id) {
+            let (kind, remark) = match self.sendings_by_id.get(&id) {
                 Some(Sending { event: sent, process, other_sender: Some((other_event, other_process)), .. }) => {
                     let (a, b) = (name(builder, *process), name(builder, *other_process));
-                    format!(
-                        "{a} and {b} both send “{short_id}” (lines {} and {}), so it's unclear whose message \
+                    (
+                        RemarkKind::AmbiguousSender,
+                        format!(
+                            "{a} and {b} both send “{short_id}” (lines {} and {}), so it's unclear whose message \
                          {receiver} receives. Include the sender's name in the ID.",
-                        line(builder, *sent),
-                        line(builder, *other_event)
+                            line(builder, *sent),
+                            line(builder, *other_event)
+                        ),
                     )
                 }
-                Some(_) => format!("{receiver} receives “{short_id}”, which it sent itself."),
-                None => {
+                Some(_) => {
+                    (RemarkKind::SentToItself, format!("{receiver} receives “{short_id}”, which it sent itself."))
+                }
+                None => (
+                    RemarkKind::Unsent,
                     format!(
                         "{receiver} receives “{short_id}”, but no process sends it. Is a process's log file missing?"
-                    )
-                }
+                    ),
+                ),
             };
-            builder.add_remark(line(builder, event), Some(event), remark);
+            builder.add_remark(kind, line(builder, event), Some(event), remark);
             let (to, received) = (Some(to), vec![event]);
             builder.add_message(RecordedMessage {
                 to,
@@ -406,7 +414,7 @@ impl IdMatcher {
                     "{name} sends “{short_id}” {send_count} times, so every receive event is connected to the first \
                      send event."
                 );
-                builder.add_remark(line(builder, event), Some(event), text);
+                builder.add_remark(RemarkKind::SentTwice, line(builder, event), Some(event), text);
             }
             let (sent, from, line) = (Some(event), Some(process), line(builder, event));
             let message =

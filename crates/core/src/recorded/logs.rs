@@ -12,6 +12,7 @@ use regex_lite::Regex;
 use super::builder::{RecordedError, RunBuilder};
 use super::clocks::infer_messages;
 use super::members::JsonObject;
+use super::remarks::RemarkKind;
 use super::run::{EventDetails, RecordedEvent, RecordedRun, StatedClock};
 use super::source::{Source, sanitise_line};
 use super::tlc::{self, TlcState};
@@ -140,7 +141,7 @@ fn add_execution(builder: &mut RunBuilder, mut execution: Execution, processes: 
             1 => "this line isn't part of any event, so it was skipped.".to_owned(),
             _ => format!("{count} lines aren't part of any event, so they were skipped. This is the first one."),
         };
-        builder.add_remark(first_line, None, text);
+        builder.add_remark(RemarkKind::NotAnEvent, first_line, None, text);
     }
 }
 
@@ -158,7 +159,7 @@ fn sort_by_clocks(builder: &mut RunBuilder, events: &mut Vec<LoggedEvent>, proce
         let Some(inversion) = inversion else { continue };
         let host = &builder.run.processes[processes[host as usize].index()].name;
         let text = format!("the lines from {host} were out of order, so they were sorted by their clocks.");
-        builder.add_remark(events[inversion[1]].line, None, text);
+        builder.add_remark(RemarkKind::Reordered, events[inversion[1]].line, None, text);
         let mut sorted = indices.clone();
         sorted.sort_by_key(|index| own_entry(&events[*index]));
         indices.into_iter().zip(sorted).for_each(|(index, event)| order[index] = event);

@@ -63,8 +63,7 @@ mod write_text;
 mod write_tikz;
 mod zipkin;
 
-use crate::history::strip_ansi;
-use crate::model::{NotText, decode_text};
+use crate::model::{DecodedText, NotText, decode_text, strip_ansi};
 pub use builder::{RecordedError, RunBuilder};
 pub use drawing::UNKNOWN_FORMAT_ERROR;
 pub use edit::{Edit, apply_edit};
@@ -72,6 +71,7 @@ use fields::FieldChoices;
 pub use fields::{FieldNames, field_names};
 use input::{RecordInput, read_inputs};
 pub use lines::read_lines;
+pub use remarks::RemarkKind;
 pub use run::{
     EventDetails, MAX_EVENTS, MAX_PROCESSES, Note, RecordedCut, RecordedEvent, RecordedMessage, RecordedProcess,
     RecordedRun, Remark, Span, StatedClock,
@@ -87,19 +87,17 @@ pub use write_sequence::write_sequence;
 pub use write_text::{write_short_text, write_text};
 pub use write_tikz::write_tikz;
 
-/// Decodes a file to text: unpacks gzip, detects its encoding, strips ANSI codes, and converts a Fressian journal to JSON
-/// lines.
+/// The text of a file, which may be packed with gzip. A Fressian journal becomes JSON lines.
 pub fn file_text(bytes: Vec<u8>) -> Result<String, NotText> {
     let bytes = if gzip::is_gzip(&bytes) { gzip::unpack(&bytes).ok_or(NotText { line: 0 })? } else { bytes };
     if let Some(journal) = fressian::journal_text(&bytes) {
         return Ok(journal);
     }
-    let text = match std::str::from_utf8(&bytes) {
-        Ok(_) => decode_text(bytes),
-        Err(_) => decode_text(bytes.clone()).or_else(|error| sequence::decode_around_diagram(&bytes, error)),
-    };
-    // Console output may contain ANSI colour codes.
-    text.map(|text| if text.contains("\u{1b}[") { strip_ansi(&text).into_owned() } else { text })
+    let DecodedText { text, error } = decode_text(&bytes);
+    if let Some(error) = error {
+        sequence::refuse_damage(&text, error)?;
+    }
+    Ok(strip_ansi(text).into_owned())
 }
 
 /// File format of a recorded run.
@@ -191,4 +189,38 @@ pub fn read(sources: &[Source<'_>]) -> Result<Vec<RecordedRun>, RecordedError> {
 /// Reads a record whose JSON lines have these names for their fields.
 pub fn read_named(sources: &[Source<'_>], names: &FieldNames) -> Result<Vec<RecordedRun>, RecordedError> {
     read_inputs(&sources.iter().copied().map(RecordInput::new).collect::<Vec<_>>(), &FieldChoices::exactly(names))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_terminals_escape_sequences_are_removed() {
+        let logged = b"\x1b[32mS0\tvotes\x1b(B\x1b[m\r\n\x1b]8;;unfinished\ncaf\xc3\xa9\n";
+        assert_eq!(file_text(logged.to_vec()).as_deref(), Ok("S0\tvotes\r\n\ncafé\n"));
+    }
+
+    #[test]
+    fn utf_16_without_a_byte_order_mark_is_refused() {
+        for bytes in [b"A\0:\0", b"\0A\0:"] {
+            assert_eq!(file_text(bytes.to_vec()), Err(NotText { line: 1 }));
+        }
+    }
+
+    #[test]
+    fn zeros_after_a_gzip_file_are_padding() {
+        let packed = b"\x1f\x8b\x08\0\0\0\0\0\0\x03\x01\x02\0\xfd\xffa\n\x07\xa1\xea\xdd\x02\0\0\0";
+        assert_eq!(file_text([&packed[..], &[0; 9]].concat()).as_deref(), Ok("a\n"));
+        assert!(file_text([&packed[..], &[0, 0, 1]].concat()).is_err());
+    }
+
+    #[test]
+    fn a_diagrams_entities_are_decoded_or_pointed_out() {
+        let text = "sequenceDiagram\nA->>B: caf#eacute; #yuml;#Omega;#omega; #forall; #9829;\nB->>A: #boxvh;";
+        let run = read(&[Source { name: "", text }]).unwrap().remove(0);
+        assert_eq!(&*run.messages[0].text, "café ÿΩω ∀ ♥");
+        let remarks: Vec<_> = run.remarks.iter().map(|remark| (remark.kind, remark.line)).collect();
+        assert_eq!(remarks, [(RemarkKind::UnknownEntity, 3)]);
+    }
 }

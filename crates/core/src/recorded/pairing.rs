@@ -6,6 +6,7 @@ use serde_json::Value;
 
 use super::builder::RunBuilder;
 use super::names::EventLine;
+use super::remarks::RemarkKind;
 use super::run::{RecordedEvent, RecordedMessage};
 use super::source::value_text;
 use crate::history::counted;
@@ -164,11 +165,11 @@ pub(super) fn add_paired_messages(ends: &[MessageEnd], builder: &mut RunBuilder)
     if unreceived > 0 {
         text += &format!(" No line receives {unreceived} of the messages.");
     }
-    builder.add_remark(0, None, text);
+    builder.add_remark(RemarkKind::GuessedArrows, 0, None, text);
     if let Some(first) = unpaired.iter().min() {
         let lines = counted(unpaired.len(), "line receives", "lines receive");
         let text = format!("{lines} a message that no line sends, so no arrow ends there. This is the first one.");
-        builder.add_remark(builder.run.events[*first as usize].line, None, text);
+        builder.add_remark(RemarkKind::Unsent, builder.run.events[*first as usize].line, None, text);
     }
     true
 }

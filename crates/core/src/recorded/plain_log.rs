@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::builder::{RecordedError, RunBuilder};
+use super::remarks::RemarkKind;
 use super::run::{EventDetails, MAX_PROCESSES, RecordedEvent, RecordedRun};
 use super::source::sanitise_line;
 use super::values::parse_time;
@@ -103,7 +104,7 @@ fn lane_words<'a>(lines: &[LogLine<'a>]) -> BTreeMap<&'a str, &'a str> {
 
 /// Says how the lanes were chosen, wherever the lines allow another reading.
 fn remark_on_lanes(builder: &mut RunBuilder, log: &Log<'_>, words: &BTreeMap<&str, &str>) {
-    let mut remark = |text: String| builder.add_remark(0, None, text);
+    let mut remark = |text: String| builder.add_remark(RemarkKind::GuessedLanes, 0, None, text);
     if log.naming == Naming::WithWord {
         remark("The lanes follow the servers' names, and not the numbers in brackets before them.".to_owned());
     }
@@ -168,12 +169,12 @@ fn build<'a>(log: &Log<'a>) -> Result<RecordedRun, RecordedError> {
 
     let text = "Plain text doesn't say which lines send and receive, so no arrows are drawn. To get arrows, log JSON \
                 lines, or record a Raft lab with “orrery record go test”.";
-    builder.add_remark(0, None, text.to_owned());
+    builder.add_remark(RemarkKind::NoArrows, 0, None, text.to_owned());
     remark_on_lanes(&mut builder, log, &words);
     if let Some(first) = skipped.first() {
         let lines = counted(skipped.len(), "line was", "lines were");
         let text = format!("{lines} skipped, starting with this one, which doesn't begin with a time and a server.");
-        builder.add_remark(*first, None, text);
+        builder.add_remark(RemarkKind::NotAnEvent, *first, None, text);
     }
     builder.build()
 }

@@ -11,6 +11,7 @@ use super::builder::{RecordedError, RunBuilder};
 use super::fields::sampled_prefix;
 use super::members::JsonObject;
 use super::objects::JsonObjects;
+use super::remarks::RemarkKind;
 use super::run::{MAX_PROCESSES, Note, RecordedEvent, RecordedMessage, RecordedRun, Span};
 use super::source::{Source, value_text};
 use crate::history::counted;
@@ -112,7 +113,7 @@ pub fn read_run_output(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedEr
             "Orrery can't identify the send event for {messages} because the receiver already knew about later \
              events at the sender. To see every send event, open a run file saved from the app."
         );
-        builder.add_remark(0, None, text);
+        builder.add_remark(RemarkKind::AmbiguousSender, 0, None, text);
     }
     builder.build()
 }

@@ -1,51 +1,83 @@
 //! Groups the remarks about a record by kind, so that many remarks of one kind can't hide a remark of another.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use super::run::{RecordedRun, Remark};
 
-/// Number of remarks about whole files that are shown separately, even if they are of one kind.
-const MAX_SEPARATE_FILE_REMARKS: usize = 5;
+/// Number of mistakes, or of remarks about whole files, that are shown separately even if they are of one kind.
+const MAX_SEPARATE_REMARKS: usize = 5;
+
+/// What a remark is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum RemarkKind {
+    // Something was skipped.
+    BadArrow,
+    BadJson,
+    BadLine,
+    Copies,
+    IgnoredStatements,
+    KilledServers,
+    NotAnEvent,
+    NotJson,
+    OtherDiagrams,
+    OtherFormat,
+    OtherSource,
+    OutsideLinks,
+    SkippedBranch,
+    Truncated,
+    UnknownEvent,
+
+    // A message has no clear sender.
+    AmbiguousSender,
+    CausalCycle,
+    SentToItself,
+    SentTwice,
+    Unsent,
+
+    // The times or the order can't be right.
+    BadTime,
+    ClockSkew,
+    DistantTime,
+    EventWhileDown,
+    MissingTime,
+    Reordered,
+    TimesDropped,
+
+    // The record doesn't say enough.
+    GuessedArrows,
+    GuessedLanes,
+    MissingEvents,
+    MissingField,
+    NoArrows,
+    NotChecked,
+    SameId,
+    UnknownEntity,
+}
 
 /// Remarks that say the same thing about different places.
-pub struct RemarkKind<'a> {
+pub struct RemarkGroup<'a> {
     pub first: &'a Remark,
     pub others: Vec<&'a Remark>,
 }
 
-/// The remarks of these runs by kind, in the order in which the kinds first occur.
-///
-/// [`Remark`] is a released type that can't gain a field, so the kind is taken from its wording.
-pub fn remark_kinds<'a>(runs: impl IntoIterator<Item = &'a RecordedRun>) -> Vec<RemarkKind<'a>> {
-    let mut kinds: Vec<RemarkKind<'a>> = Vec::new();
-    let mut kinds_by_wording: BTreeMap<(bool, Vec<&str>), Vec<usize>> = BTreeMap::new();
-    for run in runs {
-        let names: BTreeSet<&str> = run.processes.iter().flat_map(|process| words(&process.name)).collect();
-        for remark in &run.remarks {
-            let is_about_file = remark.line == 0 && remark.event.is_none();
-            let similar = kinds_by_wording.entry((is_about_file, wording(&remark.text, &names))).or_default();
-            let is_full = !is_about_file || similar.len() == MAX_SEPARATE_FILE_REMARKS;
-            let same = similar.iter().find(|kind| kinds[**kind].first.text == remark.text);
-            match same.or(similar.last().filter(|_| is_full)) {
-                Some(&kind) => kinds[kind].others.push(remark),
-                None => {
-                    similar.push(kinds.len());
-                    kinds.push(RemarkKind { first: remark, others: Vec::new() });
-                }
+/// The remarks of these runs in groups, in the order in which the groups first occur.
+pub fn remark_groups<'a>(runs: impl IntoIterator<Item = &'a RecordedRun>) -> Vec<RemarkGroup<'a>> {
+    let mut groups: Vec<RemarkGroup<'a>> = Vec::new();
+    let mut groups_by_kind: BTreeMap<RemarkKind, Vec<usize>> = BTreeMap::new();
+    for remark in runs.into_iter().flat_map(|run| &run.remarks) {
+        // Each mistake needs its own fix, and a remark about a whole file has no line at which to look it up.
+        let is_about_file = remark.line == 0 && remark.event.is_none();
+        let most_groups = if remark.is_mistake || is_about_file { MAX_SEPARATE_REMARKS } else { 1 };
+
+        let similar = groups_by_kind.entry(remark.kind).or_default();
+        let same = similar.iter().find(|group| groups[**group].first.text == remark.text);
+        match same.or(similar.get(most_groups - 1)) {
+            Some(&group) => groups[group].others.push(remark),
+            None => {
+                similar.push(groups.len());
+                groups.push(RemarkGroup { first: remark, others: Vec::new() });
             }
         }
     }
-    kinds
-}
-
-/// The words of a remark, without those that vary from place to place: quotations, numbers, units, and names.
-fn wording<'a>(text: &'a str, names: &BTreeSet<&str>) -> Vec<&'a str> {
-    let unquoted = text.split('“').map(|part| part.rsplit('”').next().unwrap_or(part));
-    let varies =
-        |word: &str| word.contains(char::is_numeric) || ["µs", "ms", "s"].contains(&word) || names.contains(word);
-    unquoted.flat_map(words).filter(|word| !varies(word)).collect()
-}
-
-fn words(text: &str) -> impl Iterator<Item = &str> {
-    text.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty())
+    groups
 }

@@ -7,6 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::builder::{RecordedError, RunBuilder};
+use super::remarks::RemarkKind;
 use super::run::{MAX_PROCESSES, RecordedEvent, RecordedMessage};
 use super::span_forms::{Fields, RequestSpan, SpanId, SpanKind};
 use super::spans::{SpanEnds, add_span_message};
@@ -138,7 +139,7 @@ pub fn add_remote_calls(
     }
     if builder.run.processes.len() > traced_count {
         let text = inferred_lanes_remark(builder, traced_count);
-        builder.add_remark(0, None, text);
+        builder.add_remark(RemarkKind::GuessedLanes, 0, None, text);
     }
     if !remote_events.is_empty() {
         // Sorting by time would make causal cycles wherever the clocks of two callers differ.

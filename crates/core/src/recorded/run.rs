@@ -4,6 +4,7 @@ use std::fmt;
 use std::sync::Arc;
 
 use super::lab::{LabRun, UnreadableLab};
+use super::remarks::RemarkKind;
 use crate::model::{ProcessId, Time};
 
 /// Greatest number of events.
@@ -153,6 +154,7 @@ pub struct RecordedCut {
 /// Diagnostic for a line of the source: a mistake, a contradiction, something that was left out.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remark {
+    pub kind: RemarkKind,
     /// From 1; 0 where it concerns no line.
     pub line: u32,
     pub text: String,

@@ -10,6 +10,7 @@ use super::builder::{RecordedError, RunBuilder};
 use super::consoles::parse_console_span;
 use super::jaeger::{add_jaeger_spans, is_protobuf_json};
 use super::javascript::printed_objects;
+use super::remarks::RemarkKind;
 use super::remote_calls::{has_response_code, remote_name};
 use super::source::{Source, sanitise_line, value_text};
 use super::syntax::SyntaxError;
@@ -132,7 +133,7 @@ pub fn parse_spans(sources: &[Source<'_>], builder: &mut RunBuilder) -> Result<V
                 1 => format!("this entry{of_file} isn't a span, so it was skipped."),
                 count => format!("{count} entries{of_file} aren't spans, so they were skipped. This is the first one."),
             };
-            builder.add_remark(*first, None, text);
+            builder.add_remark(RemarkKind::NotAnEvent, *first, None, text);
         }
     }
     split_shared_ids(&mut spans);
@@ -154,7 +155,7 @@ fn remove_copies(spans: &mut Vec<RequestSpan>, builder: &mut RunBuilder) {
     spans.retain(|_| is_first.next().unwrap_or(true));
     if spans.len() < original_count {
         let copies = counted(original_count - spans.len(), "exact copy of a span was", "exact copies of spans were");
-        builder.add_remark(0, None, format!("{copies} skipped."));
+        builder.add_remark(RemarkKind::Copies, 0, None, format!("{copies} skipped."));
     }
 }
 

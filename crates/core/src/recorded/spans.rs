@@ -7,6 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::builder::{RecordedError, RunBuilder};
+use super::remarks::RemarkKind;
 use super::remote_calls::{add_remote_calls, unanswered_spans};
 use super::run::{EventDetails, MAX_PROCESSES, RecordedEvent, RecordedMessage, RecordedRun};
 use super::source::Source;
@@ -62,7 +63,7 @@ pub fn read_spans(sources: &[Source<'_>]) -> Result<RecordedRun, RecordedError> 
     if untimed_count > 0 {
         let text =
             format!("{} missing a timestamp and can't be drawn.", counted(untimed_count, "span is", "spans are"));
-        builder.add_remark(0, None, text);
+        builder.add_remark(RemarkKind::MissingTime, 0, None, text);
     }
     move_stray_events(&mut builder, &mut spans);
     remark_on_ids(&mut builder, &spans, &index_by_id);
@@ -159,7 +160,7 @@ fn move_stray_events(builder: &mut RunBuilder, spans: &mut [RequestSpan]) {
                      at the start of the span.",
                     span.name
                 );
-                builder.add_remark(0, None, text);
+                builder.add_remark(RemarkKind::DistantTime, 0, None, text);
             }
         }
     }
@@ -173,13 +174,18 @@ fn remark_on_ids(builder: &mut RunBuilder, spans: &[RequestSpan], index_by_id: &
                 "The spans “{}” and “{}” have the same ID. Both are drawn, and any children are attached to the second.",
                 span.name, spans[*last].name
             );
-            builder.add_remark(0, None, text);
+            builder.add_remark(RemarkKind::SameId, 0, None, text);
         }
     }
     let missing_count = spans.iter().flat_map(|span| &span.links).filter(|id| !index_by_id.contains_key(id)).count();
     if missing_count > 0 {
         let links = counted(missing_count, "link", "links");
-        builder.add_remark(0, None, format!("{links} pointing outside the trace can't be drawn."));
+        builder.add_remark(
+            RemarkKind::OutsideLinks,
+            0,
+            None,
+            format!("{links} pointing outside the trace can't be drawn."),
+        );
     }
 }
 

@@ -7,6 +7,7 @@
 use std::collections::BTreeMap;
 
 use super::builder::{RecordedError, RunBuilder};
+use super::remarks::RemarkKind;
 use super::run::{MAX_LABEL_CHARS, Note, RecordedCut, RecordedEvent, RecordedMessage, RecordedRun, Remark, Span};
 use super::scan::{Arrow, Scanner, unescape_hashes, without_comment};
 use crate::model::{Map, ProcessId, is_control_or_bidi};
@@ -33,7 +34,13 @@ pub fn read_text(text: &str) -> Result<RecordedRun, RecordedError> {
     for (number, line) in lines().filter(|(_, line)| !line.is_empty()) {
         reader.line = number;
         if let Err(text) = reader.read_line(line) {
-            reader.builder.run.remarks.push(Remark { line: number, text, event: None, is_mistake: true });
+            reader.builder.run.remarks.push(Remark {
+                kind: RemarkKind::BadLine,
+                line: number,
+                text,
+                event: None,
+                is_mistake: true,
+            });
         }
     }
     reader.add_messages();
@@ -323,7 +330,13 @@ impl DrawingReader {
         for PendingArrow { line, from, to, text, arrow } in std::mem::take(&mut self.arrows) {
             self.line = line;
             if let Err(text) = self.add_arrow(from, to, &text, arrow) {
-                self.builder.run.remarks.push(Remark { line, text, event: None, is_mistake: true });
+                self.builder.run.remarks.push(Remark {
+                    kind: RemarkKind::BadArrow,
+                    line,
+                    text,
+                    event: None,
+                    is_mistake: true,
+                });
             }
         }
     }
@@ -384,6 +397,7 @@ impl DrawingReader {
     fn add_notes_and_cuts(&mut self) {
         let mut mistakes = Vec::new();
         let unknown_event_remark = |line: u32, name: &str| Remark {
+            kind: RemarkKind::UnknownEvent,
             line,
             text: format!("There is no event named {name}."),
             event: None,

@@ -167,7 +167,7 @@ fn add_font(file: &mut PdfFile, font: Font, letters: &[String]) -> Reference {
     }
     let unicode = file.add_stream(&unicode_map(letters));
     file.add(format!(
-        "<< /Type /Font /Subtype /Type3 /FontBBox [0 -500 2000 1500] /FontMatrix [0.001 0 0 0.001 0 0] \
+        "<< /Type /Font /Subtype /Type3 /FontBBox [0 0 0 0] /FontMatrix [0.001 0 0 0.001 0 0] \
          /CharProcs << {drawings}>> /Encoding << /Type /Encoding /Differences [1 {names}] >> \
          /FirstChar 1 /LastChar {} /Widths [{widths}] /ToUnicode {unicode} /Resources << >> >>",
         letters.len()
@@ -263,6 +263,7 @@ mod tests {
         assert!(text.starts_with("%PDF-") && text.contains("/MediaBox [0 0 75 37.5]") && text.contains("(Two writes)"));
         assert_eq!((text.matches("/Type3").count(), text.matches(" d1").count()), (1, 9));
         assert!(text.contains(&format!("<{:04X}>", u32::from('w'))), "{text}");
+        assert!(text.contains("/FontBBox [0 0 0 0]"), "any other box would have to enclose every letter");
     }
 
     #[test]

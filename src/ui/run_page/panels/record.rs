@@ -1,6 +1,6 @@
 //! What a recorded run holds, in place of the card and the settings of an algorithm.
 
-use orrery_core::internal::{RemarkKind, remark_kinds};
+use orrery_core::internal::{RemarkGroup, remark_groups};
 use yew::prelude::*;
 
 use crate::history::counted;
@@ -39,9 +39,9 @@ struct RemarkListProps {
 /// The remarks, grouped by kind. As a component of its own, it groups them once instead of at every step.
 #[function_component]
 fn RemarkList(RemarkListProps { recorded }: &RemarkListProps) -> Html {
-    let kinds = remark_kinds([&*recorded.0]);
+    let kinds = remark_groups([&*recorded.0]);
     let mut lines = Vec::new();
-    for RemarkKind { first, others } in kinds.iter().take(MAX_REMARKS) {
+    for RemarkGroup { first, others } in kinds.iter().take(MAX_REMARKS) {
         lines.push(first.to_string());
         lines.extend(others.iter().take(MAX_REMARKS - 1).map(ToString::to_string));
         if others.len() >= MAX_REMARKS {

@@ -176,3 +176,16 @@ fn an_id_from_canvas_may_look_like_a_year() {
     let paths = ["bo_1987_678902_rb.orr", "leeann_2031_678901_rb.orr"];
     assert_eq!(students(&rows(&paths.map(|path| file(path, PROGRAM)).into())), ["bo", "leeann"]);
 }
+
+#[test]
+fn gradescopes_names_are_unquoted() {
+    for (written, name) in [
+        ("'Conor O''Brien: Jr'", "Conor O'Brien: Jr"),
+        (r#""\u00C9lodie \"Lo\" Ro\xFCx \U00020BB7""#, "Élodie \"Lo\" Roüx 𠮷"),
+        (r#""Ann \uD8""#, "Ann \u{fffd}"),
+        ("Nunu'", "Nunu'"),
+    ] {
+        let list = format!("submission_1:\n  :submitters:\n  - :name: {written}\n");
+        assert_eq!(platforms::listed_names("submission_metadata.yml", &list)["submission_1"], name);
+    }
+}

@@ -1,6 +1,7 @@
 //! Tells whose file a path names, from the way that Moodle, Canvas, Blackboard, and Gradescope lay out a download.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::str::Chars;
 
 use super::super::submission::clean_learner_name;
 use super::Entry;
@@ -164,8 +165,40 @@ pub fn listed_names(path: &str, text: &str) -> BTreeMap<String, String> {
             if !group.is_empty() {
                 *group += ", ";
             }
-            *group += &clean_learner_name(name.trim().trim_matches(['"', '\'']));
+            *group += &clean_learner_name(&unquoted(name.trim()));
         }
     }
     names
+}
+
+/// The text of a YAML scalar on one line.
+fn unquoted(scalar: &str) -> String {
+    if let Some(inside) = scalar.strip_prefix('\'') {
+        return inside.strip_suffix('\'').unwrap_or(inside).replace("''", "'");
+    }
+    let Some(inside) = scalar.strip_prefix('"') else { return scalar.to_owned() };
+
+    // Only double quotes have escapes. The other letters after a backslash stand for spaces or control characters.
+    let mut text = String::new();
+    let mut letters = inside.strip_suffix('"').unwrap_or(inside).chars();
+    while let Some(letter) = letters.next() {
+        if letter != '\\' {
+            text.push(letter);
+            continue;
+        }
+        text.push(match letters.next() {
+            Some('x') => letter_with_code(&mut letters, 2),
+            Some('u') => letter_with_code(&mut letters, 4),
+            Some('U') => letter_with_code(&mut letters, 8),
+            Some(sign @ ('"' | '\\' | '/')) => sign,
+            _ => ' ',
+        });
+    }
+    text
+}
+
+/// Reads a character's code, which has this many hexadecimal digits.
+fn letter_with_code(letters: &mut Chars<'_>, digits: usize) -> char {
+    let code = (0..digits).try_fold(0, |code, _| Some(code << 4 | letters.next()?.to_digit(16)?));
+    code.and_then(char::from_u32).unwrap_or(char::REPLACEMENT_CHARACTER)
 }

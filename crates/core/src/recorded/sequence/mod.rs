@@ -6,6 +6,7 @@
 
 mod arrow;
 mod boxes;
+mod entities;
 mod found;
 mod lane;
 mod messages;
@@ -17,7 +18,8 @@ use super::builder::RecordedError;
 use super::embedded_source;
 use super::run::{RecordedRun, Remark};
 use super::text::read_text;
-use crate::model::{NotText, decode_text};
+use crate::model::NotText;
+use crate::recorded::remarks::RemarkKind;
 pub use found::{find_diagrams, other_diagram_kind};
 use reader::DiagramReader;
 use statements::parse_script;
@@ -57,22 +59,22 @@ pub fn read_first_diagram(text: &str) -> Result<RecordedRun, RecordedError> {
             first.first_line,
             others.join(", ")
         );
-        run.remarks.insert(0, Remark { line: 0, text, event: None, is_mistake: false });
+        run.remarks
+            .insert(0, Remark { kind: RemarkKind::OtherDiagrams, line: 0, text, event: None, is_mistake: false });
     }
     Ok(run)
 }
 
-/// Decodes a file that isn't valid UTF-8, as long as the invalid bytes are outside its first sequence diagram or in the
-/// diagram's comments. That text is never shown, so its encoding doesn't have to be guessed.
-pub fn decode_around_diagram(bytes: &[u8], error: NotText) -> Result<String, NotText> {
-    let text = decode_text(String::from_utf8_lossy(bytes).into_owned().into_bytes()).map_err(|_| error)?;
-    let diagram = find_diagrams(&text).into_iter().find(|diagram| diagram.other_kind.is_none()).ok_or(error)?;
+/// Refuses a text that had invalid bytes, unless they are all outside its first sequence diagram or in the diagram's
+/// comments, which are never shown.
+pub fn refuse_damage(text: &str, error: NotText) -> Result<(), NotText> {
+    let diagram = find_diagrams(text).into_iter().find(|diagram| diagram.other_kind.is_none()).ok_or(error)?;
     let script = parse_script(diagram.text, diagram.first_line, diagram.dialect);
     let is_damaged = |text: &str| text.contains(char::REPLACEMENT_CHARACTER);
     match script.statements.iter().find(|statement| is_damaged(&statement.text)) {
         Some(statement) => Err(NotText { line: statement.line as usize }),
         None if is_damaged(&script.title) => Err(error),
-        None => Ok(text),
+        None => Ok(()),
     }
 }
 

@@ -7,10 +7,11 @@ use super::arrow::{self, Arrow, split_at_colon};
 use super::boxes::{DeclaredLane, box_title};
 use super::lane::{self, LANE_KEYWORDS, parse_lane, split_alias};
 use super::statements::{Script, Statement, strip_keyword};
-use super::words::plain_text;
+use super::words::{has_unknown_entity, plain_text};
 use crate::model::ProcessId;
 use crate::model::words::listed;
 use crate::recorded::builder::{RecordedError, RunBuilder};
+use crate::recorded::remarks::RemarkKind;
 use crate::recorded::run::{Note, RecordedRun};
 
 /// Text of several lines that is being read.
@@ -60,6 +61,7 @@ pub struct DiagramReader {
     pub unread_lines: Vec<u32>,
     /// Lines on which a branch begins that the run doesn't take.
     pub skipped_branches: Vec<u32>,
+    lines_with_unknown_entities: Vec<u32>,
     /// Number of statements.
     pub statement_count: usize,
     pub line: u32,
@@ -153,6 +155,7 @@ impl DiagramReader {
             skipped_counts: BTreeMap::new(),
             unread_lines: Vec::new(),
             skipped_branches: Vec::new(),
+            lines_with_unknown_entities: Vec::new(),
             statement_count: script.statements.len(),
             line: 0,
             multiline_text: None,
@@ -166,6 +169,9 @@ impl DiagramReader {
         for Statement { line, text } in &script.statements {
             reader.line = *line;
             reader.read_statement(text);
+            if has_unknown_entity(text, dialect) {
+                reader.lines_with_unknown_entities.push(*line);
+            }
         }
         reader.flush_arrows();
         reader
@@ -188,6 +194,7 @@ impl DiagramReader {
             let parts: Vec<String> =
                 self.skipped_counts.iter().map(|(construct, count)| format!("{count} × {construct}")).collect();
             self.builder.add_remark(
+                RemarkKind::IgnoredStatements,
                 0,
                 None,
                 format!(
@@ -197,14 +204,26 @@ impl DiagramReader {
             );
         }
         let (skipped_branches, unread_lines) = (self.skipped_branches.clone(), self.unread_lines.clone());
-        self.remark_on_lines(&skipped_branches, "this branch was skipped because a run follows only the first branch");
-        self.remark_on_lines(&unread_lines, "this line was skipped because Orrery doesn't understand it");
+        self.remark_on_lines(
+            RemarkKind::SkippedBranch,
+            &skipped_branches,
+            "this branch was skipped because a run follows only the first branch",
+        );
+        self.remark_on_lines(
+            RemarkKind::BadLine,
+            &unread_lines,
+            "this line was skipped because Orrery doesn't understand it",
+        );
+        let lines = std::mem::take(&mut self.lines_with_unknown_entities);
+        let text =
+            "Orrery doesn't know an HTML entity on this line, so it's shown as written. Type the character instead";
+        self.remark_on_lines(RemarkKind::UnknownEntity, &lines, text);
         self.builder.keep_written_order();
         self.builder.build()
     }
 
     /// Adds one remark on the first of these lines, which also lists the others.
-    fn remark_on_lines(&mut self, lines: &[u32], text: &str) {
+    fn remark_on_lines(&mut self, kind: RemarkKind, lines: &[u32], text: &str) {
         let mut lines = lines.to_vec();
         lines.dedup();
         let Some((first, others)) = lines.split_first() else { return };
@@ -217,7 +236,7 @@ impl DiagramReader {
             [only] => format!(" The same goes for line {only}."),
             several => format!(" The same goes for lines {}.", listed(several)),
         };
-        self.builder.add_remark(*first, None, format!("{text}.{also}"));
+        self.builder.add_remark(kind, *first, None, format!("{text}.{also}"));
     }
 
     pub fn count_skipped(&mut self, construct: &'static str) {

@@ -1,30 +1,9 @@
 //! Turns the labels of a sequence diagram into plain text: decodes entities and strips markup.
 
 use super::Dialect;
+use super::entities::named_letter;
 use crate::recorded::run::MAX_LABEL_CHARS;
 use crate::recorded::source::sanitise_line;
-
-/// Named HTML entities that diagrams use.
-const HTML_ENTITIES: [(&str, char); 18] = [
-    ("quot", '"'),
-    ("amp", '&'),
-    ("apos", '\''),
-    ("lt", '<'),
-    ("gt", '>'),
-    ("nbsp", ' '),
-    ("infin", '∞'),
-    ("hearts", '♥'),
-    ("larr", '←'),
-    ("rarr", '→'),
-    ("harr", '↔'),
-    ("copy", '©'),
-    ("times", '×'),
-    ("deg", '°'),
-    ("euro", '€'),
-    ("ne", '≠'),
-    ("le", '≤'),
-    ("ge", '≥'),
-];
 
 /// HTML tags that only style their text, and PlantUML's tag for an image.
 const STYLE_ELEMENTS: [&str; 18] = [
@@ -154,14 +133,26 @@ fn parse_entity(text: &str, dialect: Dialect) -> Option<(Option<char>, usize)> {
         let end = code.find('>')?;
         return Some((char::from_u32(u32::from_str_radix(&code[..end], 16).ok()?), end + 4));
     }
-    if !text.starts_with('&') && (dialect == Dialect::PlantUml || !text.starts_with('#')) {
-        return None;
-    }
-    let name = text.trim_start_matches(['&', '#']);
-    let prefix_length = text.len() - name.len();
-    let end = name.find(';').filter(|end| (1..=2).contains(&prefix_length) && (1..10).contains(end))?;
-    let name = &name[..end];
-    let by_name = || HTML_ENTITIES.iter().find(|(known, _)| *known == name).map(|(_, letter)| *letter);
-    let letter = name.parse().ok().and_then(char::from_u32).or_else(by_name)?;
-    Some((Some(letter), prefix_length + end + 1))
+    let (name, length) = entity_name(text, dialect)?;
+    let letter = name.parse().ok().and_then(char::from_u32).or_else(|| named_letter(name))?;
+    Some((Some(letter), length))
+}
+
+/// The name or the number in the entity with which this text begins, and the entity's length in bytes.
+fn entity_name(text: &str, dialect: Dialect) -> Option<(&str, usize)> {
+    let name = match text.strip_prefix('&') {
+        Some(rest) => rest.strip_prefix('#').unwrap_or(rest),
+        None if dialect == Dialect::PlantUml => return None,
+        None => text.strip_prefix('#')?,
+    };
+    let end = name.find(|letter: char| !letter.is_ascii_alphanumeric())?;
+    (end > 0 && name[end..].starts_with(';')).then(|| (&name[..end], text.len() - name.len() + end + 1))
+}
+
+/// Whether a statement has what looks like a named entity, which stays as it is written because the name is unknown.
+pub fn has_unknown_entity(statement: &str, dialect: Dialect) -> bool {
+    // A single letter or a run of hexadecimal digits is more likely an abbreviation, a number, or a color.
+    let is_name = |name: &str| name.len() > 1 && !name.bytes().all(|byte| byte.is_ascii_hexdigit());
+    let mut entities = statement.match_indices(['&', '#']).filter_map(|(at, _)| entity_name(&statement[at..], dialect));
+    entities.any(|(name, _)| is_name(name) && named_letter(name).is_none())
 }
