@@ -10,8 +10,8 @@ use crate::support::scenarios::RecordedScenario;
 use crate::support::walk::Walk;
 use orrery::catalog::{self, CatalogEntry};
 use orrery::check::{
-    Budget, BudgetItem, CheckRequest, Counterexample, PropertyResult, ReplayStep, Schedule, SchedulingMode, Search,
-    SearchGoal, SearchLimits, SearchOrder, SearchQuery, StagedCheck, WorldSystem, apply_initial_faults,
+    Budget, BudgetItem, CheckRequest, Counterexample, PropertyResult, Proven, ReplayStep, Schedule, SchedulingMode,
+    Search, SearchGoal, SearchLimits, SearchOrder, SearchQuery, StagedCheck, WorldSystem, apply_initial_faults,
 };
 use orrery::faults::{EffectFilter, Fault};
 use orrery::model::{MessageId, ProcessId};
@@ -505,7 +505,7 @@ fn a_limit_ends_the_search_with_what_it_has() {
         asked.limits.bytes = bytes;
         let mut staged = settled(StagedCheck::new(world.clone(), asked));
         let PropertyResult::Unknown(Some(searched)) = staged.answer(0) else { panic!("{:?}", staged.answer(0)) };
-        assert!(!searched.whole && searched.budget == budget);
+        assert!(!searched.is_whole() && searched.budget == budget);
         assert!(staged.stop().is_some() && searched.states >= 1_000);
     }
 }
@@ -527,14 +527,14 @@ fn an_answer_tells_what_was_searched_for_its_own_property() {
             for (place, usual) in usual.iter().enumerate() {
                 let name = infos[place].name;
                 match staged.answer(place) {
-                    PropertyResult::Nothing(searched) => {
-                        assert!(searched.whole && searched.stop.is_none(), "{}: {name}", entry.card.id);
+                    PropertyResult::Nothing(Proven { coverage: searched, .. }) => {
+                        assert!(searched.is_whole() && searched.stop.is_none(), "{}: {name}", entry.card.id);
                         assert_eq!((searched.pace, searched.budget), (usual.pace, usual.budget), "{name}");
                     }
                     PropertyResult::Unknown(Some(searched)) => {
                         assert!(u64::from(searched.states) <= staged.totals().0);
-                        assert!(!searched.whole || searched.budget != usual.budget, "{}: {name}", entry.card.id);
-                        *(if searched.whole { &mut whole } else { &mut parts }) += 1;
+                        assert!(!searched.is_whole() || searched.budget != usual.budget, "{}: {name}", entry.card.id);
+                        *(if searched.is_whole() { &mut whole } else { &mut parts }) += 1;
                     }
                     PropertyResult::Unknown(None) | PropertyResult::Found(_) => {}
                 }

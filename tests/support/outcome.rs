@@ -46,7 +46,7 @@ pub fn outcome_of(plan: Plan, states: u64) -> Outcome {
         None if properties.iter().any(|property| check.extent(*property).undecided.is_some()) => Verdict::Undecided,
         None => Verdict::Passes,
     };
-    let holds = properties.iter().all(|property| check.extent(*property).holds);
+    let holds = properties.iter().all(|property| check.extent(*property).holds());
     Outcome { check, verdict, holds }
 }
 

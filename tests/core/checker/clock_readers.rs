@@ -2,9 +2,7 @@
 
 use std::rc::Rc;
 
-use orrery::check::{
-    CheckRequest, PlainCheck, PlainLimits, PropertyResult, SchedulingMode, SearchGoal, StagedCheck, Subject,
-};
+use orrery::check::{CheckRequest, PlainCheck, PlainLimits, SchedulingMode, SearchGoal, StagedCheck, Subject};
 use orrery::sim::prelude::*;
 use orrery::sim::{Step, World};
 
@@ -75,8 +73,6 @@ fn a_narrower_search_goes_by_the_clock() {
     let world = World::new(AlgorithmAdapter::<Deadline<1>>::from_plan(&plan), Rc::new(plan), &mut Step::default());
     let mut check = StagedCheck::new(world, CheckRequest::new([(0, SearchGoal::Violation)]));
     while !check.run_for(1_000) {}
-    let (PropertyResult::Nothing(searched) | PropertyResult::Unknown(Some(searched))) = check.answer(0) else {
-        panic!("the network's own delay is short");
-    };
+    let searched = check.answer(0).coverage().expect("the network's own delay is short");
     assert_eq!(searched.pace, SchedulingMode::Clock);
 }

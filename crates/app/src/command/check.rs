@@ -257,10 +257,9 @@ fn property_report(
     is_out_of_time: bool,
 ) -> PropertyReport {
     let mut reply = narrow_reply(result, check.wait_reason(index), world, property);
-    let is_undecided = Verdict::of(&reply).undecided.is_some();
     if let PropertyReply::Unknown(Some(coverage)) = &mut reply
         && is_out_of_time
-        && !is_undecided
+        && coverage.undecided.is_none()
         && !coverage.whole
     {
         coverage.limit = Some("time".to_owned());
@@ -269,14 +268,12 @@ fn property_report(
     if *result == PropertyResult::Unknown(None) {
         verdict.undecided = Some("the search stopped before it got to this property; check it alone with --property");
     }
-    let coverage = match result {
-        PropertyResult::Found(found) => return PropertyReport::found(world, property, verdict, found),
-        PropertyResult::Nothing(coverage) => Some(coverage),
-        PropertyResult::Unknown(coverage) => coverage.as_ref(),
-    };
+    if let PropertyResult::Found(found) = result {
+        return PropertyReport::found(world, property, verdict, found);
+    }
     let name = world.algorithm().properties()[usize::from(property)].name;
     let mut report = PropertyReport::new(name, verdict, check.query().pace == SchedulingMode::Free);
-    if let Some((searched, coverage)) = report.searched.as_mut().zip(coverage) {
+    if let Some((searched, coverage)) = report.searched.as_mut().zip(result.coverage()) {
         searched.silences = coverage.coverage_gaps();
     }
     report

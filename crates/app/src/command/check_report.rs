@@ -9,11 +9,11 @@ use super::counterexample::abridged;
 use super::error::CommandError;
 use super::outcome::print_stderr;
 use super::run;
-use crate::check::{Counterexample, ReplayStep};
+use crate::check::Counterexample;
 use crate::session::MAY_WAIT;
 use crate::session::analysis::check_verdict::Verdict;
 use crate::session::api::check_records::{MoveRecord, PropertyRecord, move_records, overall_verdict};
-use crate::sim::{DynAlgorithm, Plan, PropertyStatus, Step, World};
+use crate::sim::{DynAlgorithm, Plan, PropertyStatus, World};
 
 /// The verdict as JSON, on all properties together. These names are public: add, never rename.
 #[derive(Default, Serialize)]
@@ -156,7 +156,7 @@ impl PropertyReport {
             record: PropertyRecord::new(name, &verdict, is_free),
             words: verdict.describe(),
             moves: move_records(verdict.reply),
-            script_faults: Some(verdict.all_script_faults()).filter(|count| *count > 0),
+            script_faults: Some(verdict.script_faults()).filter(|count| *count > 0),
             searched,
             ..PropertyReport::default()
         }
@@ -164,11 +164,6 @@ impl PropertyReport {
 
     /// The report on a counterexample or a witness that starts in this world.
     pub fn found(world: &World, property: u8, verdict: Verdict<'_>, found: &Counterexample) -> PropertyReport {
-        let (mut replayed, mut step) = (world.clone(), Step::default());
-        let is_scripted_fault = |next: &&ReplayStep| {
-            next.apply(&mut replayed, &mut step) && **next == ReplayStep::Clock && step.row.kind.is_injected_fault()
-        };
-        let verdict = Verdict { script_faults: found.schedule.moves().filter(is_scripted_fault).count(), ..verdict };
         let mut report = PropertyReport::new(world.algorithm().properties()[usize::from(property)].name, verdict, true);
         report.record.round = found.schedule.round.map(|round| round as u32);
         if found.is_at_start() {

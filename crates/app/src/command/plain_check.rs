@@ -18,9 +18,10 @@ use super::watchdog::Watchdog;
 use super::{counterexample, serve, source};
 use crate::document::Document;
 use crate::model::{ProcessId, name_processes};
+use crate::session::FoundRun;
 use crate::session::analysis::check_options::MAX_BYTES;
 use crate::session::analysis::check_verdict::{Verdict, describe_no_violation, explored_lists};
-use crate::session::analysis::plain_check::{FoundRun, plain_reply};
+use crate::session::analysis::plain_check::plain_reply;
 use crate::session::analysis::plain_subject::plain_subject;
 use crate::sim::{DynAlgorithm, Plan};
 
@@ -134,7 +135,7 @@ fn property_report(
 ) -> PropertyReport {
     let limit = limit.map(|limit| if limit == Limit::States { "states" } else { "time" });
     let (reply, extent) = (plain_reply(check, property, limit, true), check.extent(property));
-    let verdict = Verdict { is_plain: true, undecided: extent.undecided.as_deref(), ..Verdict::of(&reply) };
+    let verdict = Verdict { is_plain: true, ..Verdict::of(&reply) };
     if let Some(finding) = check.finding().filter(|finding| finding.property == property) {
         return PropertyReport::found(&finding.start, property, verdict, &finding.counterexample);
     }

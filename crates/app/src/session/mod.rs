@@ -135,6 +135,7 @@ pub use message::{ChartsCommand, EditorCommand, SideBySideCommand};
 pub use message::{
     Drawer, ItemKind, PinMessage, ProblemMessage, ScenarioMessage, SheetMessage, Sight, SpeakerMessage, WorkMessage,
 };
+pub use message::{FoundRun, PlainNews};
 pub use message::{Input, Picture, PlayMessage, Tool, address, route};
 pub use questions::exercise::MAX_SENTENCE_CHARS;
 pub use tools::{enable_drawer, enable_links, enable_tools};

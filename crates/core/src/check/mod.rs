@@ -7,8 +7,8 @@
 //!
 //! [`PlainCheck`] is the default search of `orrery check`, and [`StagedCheck`] is the narrower one.
 //!
-//! The remaining [`Budget`] is part of a state. A result of "no violation" states what was searched and proves nothing
-//! beyond that.
+//! The remaining [`Budget`] is part of a state. Only an exhaustive search can give a [`Proof`], which says nothing about
+//! runs beyond its bounds.
 
 mod budget;
 mod initial_faults;
@@ -34,6 +34,7 @@ mod memo;
 mod sketch;
 mod schedule;
 mod shorten;
+mod proof;
 mod results;
 pub(crate) mod staged_check;
 pub(crate) mod unjudged;
@@ -46,8 +47,9 @@ pub use budget::{BUDGET_FAULTS, BUDGET_ITEMS, BUDGET_NAMES, Budget, BudgetError,
 pub use choice::{HandlerTrigger, ReplayStep, SearchChoice};
 pub use initial_faults::apply_initial_faults;
 pub use plain::{Coverage, Extent, Finding, Freedom, FreedomKind, PlainCheck, PlainLimits, PlayedScenario, Subject};
+pub use proof::Proof;
 pub use query::{SchedulingMode, SearchGoal, SearchQuery};
-pub use results::{Counterexample, PropertyResult, SearchCoverage};
+pub use results::{Counterexample, PropertyResult, Proven, SearchCoverage};
 pub use schedule::Schedule;
 pub use search::{FoundPath, Search, SearchLimits, SearchOrder, SearchProgress, StopReason};
 pub use staged_check::{CheckRequest, NothingPromised, StagedCheck};

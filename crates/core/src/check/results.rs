@@ -1,6 +1,7 @@
 //! What a [`StagedCheck`](super::StagedCheck) reports about one property.
 
 use super::budget::{Budget, BudgetItem};
+use super::proof::{Exhausted, Proof};
 use super::query::SchedulingMode;
 use super::schedule::Schedule;
 use super::search::StopReason;
@@ -27,10 +28,8 @@ pub struct SearchCoverage {
     /// Number of distinct states.
     pub states: u32,
     pub depth: u32,
-    /// Whether all states within the budget were searched, and none that matters was impossible to judge.
-    pub whole: bool,
-    /// Whether it would be whole if the random draws and the times were the only possible ones.
-    pub(crate) is_finished: bool,
+    /// Set if the round has judged all states within the budget that its sample of the draws and times leads to.
+    pub(super) exhausted: Option<Exhausted>,
     /// Whether runs depend on random draws or on times, of which the round only tried one sample.
     pub(super) is_sampled: bool,
     /// Limit that ended the round.
@@ -50,6 +49,40 @@ pub struct SearchCoverage {
 }
 
 impl SearchCoverage {
+    /// Whether all states within the budget were searched, and none that matters was impossible to judge.
+    pub fn is_whole(&self) -> bool {
+        self.is_finished() && !self.is_sampled
+    }
+
+    /// Whether it would be whole if the random draws and the times were the only possible ones.
+    pub(crate) fn is_finished(&self) -> bool {
+        self.exhausted.is_some()
+    }
+
+    /// The pattern names every field, so a new kind of gap doesn't compile until you decide here whether it prevents a proof.
+    pub(super) fn proof(&self) -> Option<Proof> {
+        let SearchCoverage {
+            exhausted,
+            is_sampled,
+            is_last_round,
+            unjudged,
+            // These only describe the bounds, which the result reports.
+            pace: _,
+            budget: _,
+            states: _,
+            depth: _,
+            stop: _,
+            has_unfired_timer: _,
+            has_unmade_request: _,
+            has_no_forger: _,
+            is_plan_cut_off: _,
+        } = *self;
+        if is_sampled || !is_last_round || unjudged.is_some_and(Unjudged::is_undecided) {
+            return None;
+        }
+        Proof::of([exhausted])
+    }
+
     /// Descriptions of the behaviour that the budget excluded.
     pub fn coverage_gaps(&self) -> Vec<&'static str> {
         let has_idle_timer_budget = self.pace == SchedulingMode::Clock && self.budget.allows(BudgetItem::Timers);
@@ -73,13 +106,31 @@ impl Counterexample {
     }
 }
 
+/// A proof, and the bounds within which it is valid.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Proven {
+    pub proof: Proof,
+    pub coverage: SearchCoverage,
+}
+
 /// Result for one property.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PropertyResult {
     Found(Counterexample),
     /// No counterexample: everything within the budget was searched.
-    Nothing(SearchCoverage),
+    Nothing(Proven),
     /// Unknown: the search ended before that or before it came to this property, it couldn't judge some state, or
     /// it only tried one sample of the random draws.
     Unknown(Option<SearchCoverage>),
+}
+
+impl PropertyResult {
+    /// How far the search got, if it has found nothing.
+    pub fn coverage(&self) -> Option<SearchCoverage> {
+        match self {
+            PropertyResult::Found(_) => None,
+            PropertyResult::Nothing(proven) => Some(proven.coverage),
+            PropertyResult::Unknown(coverage) => *coverage,
+        }
+    }
 }

@@ -21,8 +21,9 @@ use super::budget::{BUDGET_FAULTS, Budget, BudgetItem as Budgeted};
 use super::choice::{ReplayStep, SearchChoice};
 use super::narrow_gaps::tries_one_sample;
 use super::plain::settings::is_byzantine;
+use super::proof::Exhausted;
 use super::query::{SchedulingMode, SearchGoal, SearchQuery, makes_scripted_requests};
-use super::results::{Counterexample, PropertyResult, SearchCoverage};
+use super::results::{Counterexample, PropertyResult, Proven, SearchCoverage};
 use super::schedule::Schedule;
 use super::search::{Search, SearchLimits, SearchOrder, SearchProgress, StopReason};
 use super::symmetry::{Symmetry, SymmetryError};
@@ -378,11 +379,13 @@ impl StagedCheck {
     pub fn answer(&mut self, goal: usize) -> PropertyResult {
         self.record_round();
         self.update_reported();
-        let coverage = self.coverage.get(goal).copied().flatten();
-        match (self.reported.get(goal).cloned().flatten(), coverage) {
-            (Some(counterexample), _) => PropertyResult::Found(counterexample),
-            (None, Some(coverage)) if coverage.whole && coverage.is_last_round => PropertyResult::Nothing(coverage),
-            (None, coverage) => PropertyResult::Unknown(coverage),
+        if let Some(Some(counterexample)) = self.reported.get(goal) {
+            return PropertyResult::Found(counterexample.clone());
+        }
+        let Some(&Some(coverage)) = self.coverage.get(goal) else { return PropertyResult::Unknown(None) };
+        match coverage.proof() {
+            Some(proof) => PropertyResult::Nothing(Proven { proof, coverage }),
+            None => PropertyResult::Unknown(Some(coverage)),
         }
     }
 
@@ -396,7 +399,6 @@ impl StagedCheck {
     fn record_round(&mut self) {
         let Round { query, goals, purpose } = self.rounds[self.round_index].clone();
         let SearchProgress { states, depth, .. } = self.search.progress();
-        let is_exhausted = self.search.is_exhausted() && !self.is_flooded();
         self.has_skipped_timeout |= self.search.system.has_skipped_timeout;
         let has_unfired_timer = self.search.system.has_unfired_timer.get();
         let covers_requests = query.budget.allows(Budgeted::Requests)
@@ -415,14 +417,14 @@ impl StagedCheck {
             let unjudged = self.search.system.unjudged.get(index).and_then(Cell::get).max(unjudged_earlier);
             let is_plan_cut_off = (purpose == RoundPurpose::FollowPlan && stop == Some(StopReason::Depth))
                 || self.coverage[goal].is_some_and(|coverage| coverage.is_plan_cut_off);
-            let is_finished = is_exhausted && !unjudged.is_some_and(Unjudged::is_undecided);
+            let is_undecided = unjudged.is_some_and(Unjudged::is_undecided);
+            let exhausted = if is_undecided { None } else { Exhausted::of(&self.search, index..index + 1) };
             self.coverage[goal] = Some(SearchCoverage {
                 pace,
                 budget,
                 states,
                 depth,
-                whole: is_finished && !is_sampled,
-                is_finished,
+                exhausted,
                 is_sampled,
                 stop,
                 has_unfired_timer,
@@ -447,8 +449,7 @@ impl StagedCheck {
                 self.is_settled[goal] = at_start || (finds_shortest && purpose == RoundPurpose::Search);
             } else if self.search.has_found(index) || may_be_cyclic && self.search.has_lost_cycle {
                 if let Some(coverage) = &mut self.coverage[goal] {
-                    coverage.whole = false;
-                    coverage.is_finished = false;
+                    coverage.exhausted = None;
                     coverage.unjudged = coverage.unjudged.max(Some(Unjudged::LostViolation));
                 }
             } else if self.search.is_complete_to_depth()

@@ -1,9 +1,12 @@
 //! Why a narrower search couldn't judge a property in some of its states.
 
+use std::cell::Cell;
+
 use super::budget::BudgetItem;
+use super::proof::SearchSpace;
 use super::query::{SchedulingMode, SearchQuery};
 use super::results::SearchCoverage;
-use super::world_system::is_safety_property;
+use super::world_system::{WorldSystem, is_safety_property};
 use crate::faults::Fault;
 use crate::model::{FailureModel, ProcessId};
 use crate::sim::verdict::Skip;
@@ -44,13 +47,6 @@ impl Unjudged {
         coverage.unjudged
     }
 
-    /// The reason that has this name as a search's `limit`.
-    pub fn named(limit: &str) -> Option<Unjudged> {
-        [Unjudged::CrashedForGood, Unjudged::History, Unjudged::OutOfRoom, Unjudged::LostViolation, Unjudged::TooCostly]
-            .into_iter()
-            .find(|it| it.limit_name() == Some(limit))
-    }
-
     /// The name in JSON of a reason that leaves the property undecided.
     pub fn limit_name(self) -> Option<&'static str> {
         match self {
@@ -86,6 +82,12 @@ impl Unjudged {
             Unjudged::LostViolation => Some(LOST_VIOLATION),
             Unjudged::TooCostly => Some("in some states, it takes too much work to evaluate; try to simplify it"),
         }
+    }
+}
+
+impl SearchSpace for WorldSystem {
+    fn is_capped(&self, property: usize) -> bool {
+        self.is_flooded || self.unjudged.get(property).and_then(Cell::get).is_some_and(Unjudged::is_undecided)
     }
 }
 

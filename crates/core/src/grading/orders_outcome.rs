@@ -23,14 +23,14 @@ pub(super) fn outcome_of_orders(check: &mut StagedCheck, samples: &SampledOrders
     let mut unjudged = Vec::new();
     for (goal, info) in world.algorithm().properties().iter().enumerate() {
         let searched = match check.answer(goal) {
-            PropertyResult::Nothing(searched) => Some(searched),
+            PropertyResult::Nothing(proven) => Some(proven.coverage),
             PropertyResult::Unknown(searched) => searched,
             // The caller reports a counterexample as soon as there is one. If one gets here anyway, it mustn't pass.
             PropertyResult::Found(_) => {
                 return StageOutcome::undecided(&format!("the search found a run that violates “{}”", info.name), None);
             }
         };
-        is_finished &= searched.is_some_and(|searched| searched.is_finished);
+        is_finished &= searched.is_some_and(|searched| searched.is_finished());
         match searched.as_ref().and_then(Unjudged::in_search) {
             Some(Unjudged::TooCostly) => {
                 return StageOutcome::undecided(&format!("“{}” takes too much work to evaluate", info.name), None);

@@ -8,12 +8,12 @@ use crate::check::SchedulingMode;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Hue;
 use crate::scene::words::sentence::capital;
+use crate::session::PlainNews;
 use crate::session::analysis::check_panel::checkable_properties;
 use crate::session::analysis::check_verdict::{
     DEFAULT_SEARCH_TRIES_MORE, NOT_EXPLORED, Verdict, describe_budget, describe_no_violation, describe_order,
     explored_lists,
 };
-use crate::session::analysis::plain_check::PlainNews;
 use crate::session::{
     CheckJob, CheckMessage, CheckProgress, Input, MAY_WAIT, PropertyReply, Session, Shown, budget_words,
 };
@@ -272,7 +272,7 @@ fn property_result(
             (GlyphKind::Pause, Hue::Amber)
         }
         PropertyReply::Found { .. } => (GlyphKind::Violation, Hue::Red),
-        PropertyReply::Nothing(_) => (GlyphKind::LampOk, Hue::Green),
+        PropertyReply::Nothing(..) => (GlyphKind::LampOk, Hue::Green),
         PropertyReply::Unknown(_) => (GlyphKind::LampUnknown, Hue::Slate),
     };
     let has_counterexample = matches!(reply, PropertyReply::Found { steps: 1.., .. });

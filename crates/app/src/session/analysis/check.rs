@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use super::check_options::{SearchOptions, start_world};
 use super::check_verdict::Verdict;
-use super::plain_check::{FoundRun, PlainNews, RunningPlainCheck, StuckRun, subject_of, with_fork_script};
+use super::plain_check::{RunningPlainCheck, subject_of, with_fork_script};
 use crate::catalog;
 use crate::check::{
     BUDGET_NAMES, Budget, CheckRequest, Counterexample, PropertyResult, ReplayStep, SchedulingMode, SearchCoverage,
@@ -15,7 +15,9 @@ use crate::document::{self, Document};
 use crate::faults::When;
 use crate::model::{LinkGuarantee, Time};
 use crate::scene::words::sentence;
-use crate::session::message::{CheckMessage, CheckProgress, CoverageReply, PropertyReply};
+use crate::session::message::{
+    CheckMessage, CheckProgress, CoverageReply, FoundRun, PlainNews, PropertyReply, StuckRun,
+};
 use crate::sim::{Action, PropertyStatus, ScriptEntry, ScriptEntryStatus, Step, World};
 
 /// Beginning of a sentence for a property that is not violated but may never be reached; the reason follows.
@@ -61,6 +63,8 @@ pub struct CheckJob {
     pub names: Vec<String>,
     /// By goal: the counterexample, one sentence for each event.
     pub told: Vec<Vec<String>>,
+    /// What a narrower search leaves out, once it has reported for the first time.
+    pub(super) unexplored: Vec<String>,
 }
 
 /// Input of a search worker, sent as JSON.
@@ -75,15 +79,6 @@ pub struct CheckTask {
     pub(super) budget: Option<String>,
     pub(super) states: Option<u32>,
     pub(super) symmetry: bool,
-    /// The latest news of a plain check, which the session keeps here because [`CheckJob`] can't grow.
-    #[serde(skip)]
-    pub(super) plain_news: Option<PlainNews>,
-    /// By goal: the number of faults in the counterexample that come from the script.
-    #[serde(skip)]
-    pub(super) script_faults: Vec<usize>,
-    /// What a narrower search leaves out, once it has reported for the first time.
-    #[serde(skip)]
-    pub(super) unexplored: Vec<String>,
 }
 
 fn limit_name(stop: Option<StopReason>) -> Option<String> {
@@ -221,6 +216,7 @@ impl NarrowSearch {
             alike: query.symmetry.as_ref().map_or(Vec::new(), Symmetry::names),
             limit: limit_name(stop),
             answers,
+            plain: None,
         }
     }
 }
@@ -229,7 +225,7 @@ impl NarrowSearch {
 pub(crate) fn narrow_reply(result: &PropertyResult, waits: Option<&str>, world: &World, property: u8) -> PropertyReply {
     let reply = |searched: SearchCoverage| CoverageReply { waits: waits.unwrap_or("").to_owned(), ..searched.into() };
     match result {
-        PropertyResult::Nothing(searched) => PropertyReply::Nothing(reply(*searched)),
+        PropertyResult::Nothing(proven) => PropertyReply::Nothing(reply(proven.coverage), proven.proof),
         PropertyResult::Unknown(searched) => PropertyReply::Unknown(searched.map(reply)),
         PropertyResult::Found(found) => found_reply(world, found, property),
     }
@@ -251,11 +247,9 @@ pub(super) fn found_reply(world: &World, found: &Counterexample, property: u8) -
     let Counterexample { schedule, pace, shortest, minimal, .. } = found;
     let events_before =
         |cycle_start: usize| schedule.choices[..cycle_start].iter().map(|moves| moves.len() as u32).sum();
-    let entries = world.plan().script.iter().zip(world.script_status());
-    let done = entries.filter(|(_, status)| matches!(status, ScriptEntryStatus::Done));
     PropertyReply::Found {
         shortest_if: if shortest.is_some() { taken_as_given(world) } else { Vec::new() },
-        earlier_faults: done.filter(|(entry, _)| matches!(entry.act, Action::Fault(_))).count(),
+        script_faults: count_script_faults(world, found),
         from: world.events() - 1,
         acts: schedule.acts(),
         events: schedule.moves().count() as u32,
@@ -267,6 +261,23 @@ pub(super) fn found_reply(world: &World, found: &Counterexample, property: u8) -
         round: schedule.round.map(events_before),
         not_promised: reasons_not_promised(world, found, property),
     }
+}
+
+/// The faults that a counterexample gets from the script, both before its first step and among its steps.
+fn count_script_faults(world: &World, found: &Counterexample) -> usize {
+    let entries = world.plan().script.iter().zip(world.script_status());
+    let done = entries.filter(|(_, status)| matches!(status, ScriptEntryStatus::Done));
+    let mut count = done.filter(|(entry, _)| matches!(entry.act, Action::Fault(_))).count();
+
+    // Only the clock carries out the script's entries.
+    let mut replayed = world.clone();
+    let mut step = Step::default();
+    for next in found.schedule.moves() {
+        if next.apply(&mut replayed, &mut step) && *next == ReplayStep::Clock && step.row.kind.is_injected_fault() {
+            count += 1;
+        }
+    }
+    count
 }
 
 /// What a search from this world may have kept fixed, although the assumptions allow more.
@@ -287,14 +298,9 @@ pub(super) struct RunWithAllRules {
 impl CheckJob {
     /// The searched document with the counterexample as a fork, and the event after which the fork begins. Uses
     /// `current` instead if it still contains all that was searched.
-    pub(super) fn counterexample_fork(
-        &self,
-        progress: &CheckProgress,
-        goal: usize,
-        current: Option<Document>,
-    ) -> Option<(Document, u32)> {
+    pub(super) fn counterexample_fork(&self, goal: usize, current: Option<Document>) -> Option<(Document, u32)> {
         let stuck = self.stuck_run().filter(|stuck| stuck.goal == goal);
-        let reply = stuck.map(|stuck| &stuck.steps).or(progress.answers.get(goal))?;
+        let reply = stuck.map(|stuck| &stuck.steps).or(self.news.answers.get(goal))?;
         let PropertyReply::Found { from, acts, events: events @ 1.., free, .. } = reply else {
             return None;
         };
@@ -313,7 +319,7 @@ impl CheckJob {
 
     /// What a plain check has reported so far. It is `None` for a search with options.
     pub fn plain_news(&self) -> Option<&PlainNews> {
-        self.task.plain_news.as_ref()
+        self.news.plain.as_deref()
     }
 
     pub fn found_run(&self) -> Option<&FoundRun> {
@@ -326,22 +332,17 @@ impl CheckJob {
 
     /// Why this goal neither holds nor is violated, if that is so.
     pub fn undecided(&self, goal: usize) -> Option<&str> {
-        self.plain_news()?.undecided.get(goal)?.as_deref()
+        Verdict::of(self.news.answers.get(goal)?).undecided
     }
 
     pub fn verdicts(&self) -> impl Iterator<Item = Verdict<'_>> {
-        self.news.answers.iter().map(Verdict::of).enumerate().map(|(goal, verdict)| Verdict {
-            is_plain: self.plain_news().is_some(),
-            undecided: self.undecided(goal).or(verdict.undecided),
-            script_faults: self.task.script_faults.get(goal).copied().unwrap_or(0),
-            ..verdict
-        })
+        self.news.answers.iter().map(|reply| Verdict { is_plain: self.plain_news().is_some(), ..Verdict::of(reply) })
     }
 
     /// What a narrower search has left out. It's empty while the search is running, and if it has found a run.
     pub fn unexplored(&self) -> &[String] {
         let has_found = self.news.answers.iter().any(|reply| matches!(reply, PropertyReply::Found { .. }));
-        if self.running || has_found { &[] } else { &self.task.unexplored }
+        if self.running || has_found { &[] } else { &self.unexplored }
     }
 
     /// Counterexample with all rules kept: those of its steps that are still possible, and nothing else.
@@ -394,23 +395,17 @@ impl CheckJob {
 
     /// The searched run with the counterexample as a fork, as JSON.
     pub fn document(&self, goal: usize) -> Option<String> {
-        self.counterexample_fork(&self.news, goal, None).and_then(|(document, _)| document.to_json().ok())
+        self.counterexample_fork(goal, None).and_then(|(document, _)| document.to_json().ok())
     }
 
-    /// A sentence for each event of the counterexample, and the number of its faults that come from the script.
-    fn counterexample_steps(&self, progress: &CheckProgress, goal: usize) -> Option<(Vec<String>, usize)> {
-        let (document, from) = self.counterexample_fork(progress, goal, None)?;
+    /// A sentence for each event of the counterexample.
+    fn counterexample_steps(&self, goal: usize) -> Option<Vec<String>> {
+        let (document, from) = self.counterexample_fork(goal, None)?;
         let replayed = document.replay().ok()?;
         let mut recording = replayed.branches.get(document.view.branch as usize).recording.clone();
         recording.record_to(document.view.event + 1);
         let last = document.view.event.min(recording.last());
-        let acts = if let PropertyReply::Found { acts, .. } = &progress.answers[goal] { &acts[..] } else { &[] };
-        let is_scripted_fault = |event: &u32| {
-            recording.row(*event).is_some_and(|row| row.kind.is_injected_fault())
-                && acts.iter().all(|(after, _)| from + after + 1 != *event)
-        };
-        let sentences = (from + 1..=last).map(|event| sentence::event(&recording, event)).collect();
-        Some((sentences, (from + 1..=last).filter(is_scripted_fault).count()))
+        Some((from + 1..=last).map(|event| sentence::event(&recording, event)).collect())
     }
 }
 
@@ -418,9 +413,12 @@ impl CheckJob {
     /// Makes every property of a running plain check undecided, unless it has found a violation. Its worker won't
     /// report again, so it can't say that itself.
     fn leave_undecided(&mut self, why: &str) {
-        if let Some(news) = self.task.plain_news.as_mut().filter(|news| self.running && news.found.is_none()) {
-            for reason in &mut news.undecided {
-                reason.get_or_insert_with(|| why.to_owned());
+        if !self.running || self.plain_news().is_none() || self.found_run().is_some() {
+            return;
+        }
+        for reply in &mut self.news.answers {
+            if let PropertyReply::Unknown(Some(coverage)) = reply {
+                coverage.undecided.get_or_insert_with(|| why.to_owned());
             }
         }
     }
@@ -433,24 +431,23 @@ impl CheckJob {
                 }
                 self.running = false;
             }
-            CheckMessage::News(number, mut progress) if number == self.number && self.running => {
-                if self.task.is_plain() {
-                    self.task.plain_news = PlainNews::take_from(&mut progress);
-                } else if progress.round != self.news.round
+            CheckMessage::News(number, progress) if number == self.number && self.running => {
+                if progress.plain.is_none()
+                    && progress.round != self.news.round
                     && let Ok((world, request)) = self.task.request()
                 {
-                    self.task.unexplored =
-                        unexplored_in(&world, &self.task.properties, &progress.answers, request.repeats);
+                    self.unexplored = unexplored_in(&world, &self.task.properties, &progress.answers, request.repeats);
                 }
                 self.running = !progress.over;
-                let sentences = (0..progress.answers.len()).map(|goal| match self.news.answers.get(goal) {
-                    previous if previous == progress.answers.get(goal) => {
-                        self.told.get(goal).cloned().zip(self.task.script_faults.get(goal).copied())
+
+                // Telling a counterexample takes a replay, so only those that have changed are told again.
+                let earlier = std::mem::replace(&mut self.news, progress);
+                self.told.resize(self.news.answers.len(), Vec::new());
+                for goal in 0..self.told.len() {
+                    if earlier.answers.get(goal) != self.news.answers.get(goal) {
+                        self.told[goal] = self.counterexample_steps(goal).unwrap_or_default();
                     }
-                    _ => self.counterexample_steps(&progress, goal),
-                });
-                (self.told, self.task.script_faults) = sentences.map(Option::unwrap_or_default).unzip();
-                self.news = progress;
+                }
             }
             CheckMessage::Failed(number) if number == self.number => {
                 self.leave_undecided("the search couldn't continue");
@@ -470,10 +467,18 @@ pub fn budget_words() -> String {
 impl From<SearchCoverage> for CoverageReply {
     fn from(coverage: SearchCoverage) -> CoverageReply {
         let silent = coverage.coverage_gaps().join(" and ");
-        let SearchCoverage { pace, budget, states, depth, whole, stop, .. } = coverage;
-        let unjudged = Unjudged::in_search(&coverage).and_then(Unjudged::limit_name);
-        let limit = unjudged.map(str::to_owned).or(limit_name(stop));
-        let free = pace == SchedulingMode::Free;
-        CoverageReply { free, budget: budget.write(), states, depth, whole, limit, silent, waits: String::new() }
+        let SearchCoverage { pace, budget, states, depth, stop, .. } = coverage;
+        let unjudged = Unjudged::in_search(&coverage);
+        CoverageReply {
+            free: pace == SchedulingMode::Free,
+            budget: budget.write(),
+            states,
+            depth,
+            whole: coverage.is_whole(),
+            limit: unjudged.and_then(Unjudged::limit_name).map(str::to_owned).or(limit_name(stop)),
+            silent,
+            waits: String::new(),
+            undecided: unjudged.and_then(Unjudged::why_undecided).map(str::to_owned),
+        }
     }
 }

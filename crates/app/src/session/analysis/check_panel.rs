@@ -151,9 +151,6 @@ impl CheckPanel {
             budget: Some(self.budget.clone()).filter(|budget| !budget.is_empty()),
             states,
             symmetry: self.symmetry,
-            plain_news: None,
-            script_faults: Vec::new(),
-            unexplored: Vec::new(),
         };
         // Symmetry reduction that no round could use is refused, not silently ignored.
         if let Some(why) = task.symmetry.then(|| task.symmetry_error()).flatten() {
@@ -171,6 +168,7 @@ impl CheckPanel {
             news: CheckProgress::default(),
             names,
             told: Vec::new(),
+            unexplored: Vec::new(),
         });
         Ok(())
     }
@@ -178,8 +176,7 @@ impl CheckPanel {
     /// Opens the counterexample as a fork of the searched run, at its last event, with its causes highlighted. Forks
     /// made since the search are kept.
     fn open_counterexample(&self, goal: usize, shown: &Shown) -> Response {
-        let found =
-            self.last.as_ref().and_then(|check| check.counterexample_fork(&check.news, goal, Some(shown.document())));
+        let found = self.last.as_ref().and_then(|check| check.counterexample_fork(goal, Some(shown.document())));
         found.map_or_else(Response::default, |(document, _)| open_document(&document, Some(SessionChange::ShowCauses)))
     }
 

@@ -1,10 +1,10 @@
 //! The sentences in which the page and the command report the result of a check.
 
-use orrery_core::internal::{Coverage, Unjudged, listed, with_commas};
+use orrery_core::internal::{Coverage, listed, with_commas};
 
 use crate::session::message::{CoverageReply, PropertyReply};
 
-/// The result for one property, with the facts that the released [`PropertyReply`] has no room for.
+/// The result for one property, and the kind of check that it comes from.
 #[derive(Clone, Copy)]
 pub struct Verdict<'a> {
     pub reply: &'a PropertyReply,
@@ -13,19 +13,15 @@ pub struct Verdict<'a> {
     pub is_out_of_time: bool,
     /// Why the property neither holds nor is violated.
     pub undecided: Option<&'a str>,
-    /// The number of faults in the counterexample that come from the script.
-    pub script_faults: usize,
 }
 
 impl<'a> Verdict<'a> {
     pub fn of(reply: &'a PropertyReply) -> Self {
         let undecided = match reply {
-            PropertyReply::Unknown(Some(CoverageReply { limit: Some(limit), .. })) => {
-                Unjudged::named(limit).and_then(Unjudged::why_undecided)
-            }
+            PropertyReply::Unknown(Some(coverage)) => coverage.undecided.as_deref(),
             _ => None,
         };
-        Verdict { reply, is_plain: false, is_witness: false, is_out_of_time: false, undecided, script_faults: 0 }
+        Verdict { reply, is_plain: false, is_witness: false, is_out_of_time: false, undecided }
     }
 
     /// The verdict's name in JSON.
@@ -34,8 +30,8 @@ impl<'a> Verdict<'a> {
             _ if self.undecided.is_some() => "undecided",
             PropertyReply::Found { .. } if self.is_witness => "witnessed",
             PropertyReply::Found { .. } => "violated",
-            PropertyReply::Nothing(_) if self.is_witness => "unreachable",
-            PropertyReply::Nothing(_) => "holds",
+            PropertyReply::Nothing(..) if self.is_witness => "unreachable",
+            PropertyReply::Nothing(..) => "holds",
             PropertyReply::Unknown(_) => "bounded",
         }
     }
@@ -43,7 +39,7 @@ impl<'a> Verdict<'a> {
     /// How far the search got, if it found nothing.
     pub fn coverage(&self) -> Option<&'a CoverageReply> {
         match self.reply {
-            PropertyReply::Nothing(coverage) | PropertyReply::Unknown(Some(coverage)) => Some(coverage),
+            PropertyReply::Nothing(coverage, _) | PropertyReply::Unknown(Some(coverage)) => Some(coverage),
             _ => None,
         }
     }
@@ -54,9 +50,9 @@ impl<'a> Verdict<'a> {
     }
 
     /// The faults that a counterexample gets from the script, both before its first step and among its steps.
-    pub fn all_script_faults(&self) -> usize {
+    pub fn script_faults(&self) -> usize {
         match self.reply {
-            PropertyReply::Found { earlier_faults, .. } => earlier_faults + self.script_faults,
+            PropertyReply::Found { script_faults, .. } => *script_faults,
             _ => 0,
         }
     }
@@ -80,13 +76,13 @@ impl<'a> Verdict<'a> {
                     None => "there may be shorter runs".to_owned(),
                 };
                 let unit = if *events == 1 { "step" } else { "steps" };
-                let faults = describe_faults(*faults, self.all_script_faults());
+                let faults = describe_faults(*faults, self.script_faults());
                 format!("{name} in {events} {unit} {faults}, {} ({length})", describe_order(*free))
             }
-            PropertyReply::Nothing(_) if self.is_plain => "no violation found".to_owned(),
+            PropertyReply::Nothing(..) if self.is_plain => "no violation found".to_owned(),
             PropertyReply::Unknown(_) if self.is_plain => "no violation found in the explored states".to_owned(),
             PropertyReply::Unknown(None) => format!("not searched{timeout}"),
-            PropertyReply::Nothing(coverage) | PropertyReply::Unknown(Some(coverage)) => {
+            PropertyReply::Nothing(coverage, _) | PropertyReply::Unknown(Some(coverage)) => {
                 self.describe_search(coverage, timeout)
             }
         }
@@ -98,12 +94,12 @@ impl<'a> Verdict<'a> {
         let bounds = [describe_order(*free), &budget, &clause(", where ", silent)].concat();
         let (states, disclaimer) = (with_commas(u64::from(*states)), "This is a bounded search, not a proof.");
         let result = match self.reply {
-            PropertyReply::Nothing(_) if self.is_witness => "never satisfied",
-            PropertyReply::Nothing(_) => "no violation",
+            PropertyReply::Nothing(..) if self.is_witness => "never satisfied",
+            PropertyReply::Nothing(..) => "no violation",
             _ => "nothing found",
         };
         match self.reply {
-            PropertyReply::Nothing(_) if *whole => format!(
+            PropertyReply::Nothing(..) if *whole => format!(
                 "{result} {bounds}: this bounded search explored all {states} states, to depth {depth}. The result \
                  holds only within these bounds."
             ),

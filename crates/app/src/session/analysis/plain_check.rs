@@ -1,26 +1,16 @@
 //! The plain check as the app and the command use it: its progress, and its counterexample as a run.
 
-use orrery_core::internal::{Coverage, Finding, Freedom, PlainCheck, PlainLimits, Subject};
-use serde::{Deserialize, Serialize};
+use orrery_core::internal::{Finding, PlainCheck, PlainLimits, Subject};
 
 use super::check::found_reply;
 use super::check_options::MAX_BYTES;
 use super::plain_subject::plain_subject;
 use crate::document::{self, Document};
-use crate::session::message::{CheckProgress, CoverageReply, PropertyReply};
-use crate::sim::{Action, Plan, ScriptEntry};
+use crate::session::message::{CheckProgress, CoverageReply, FoundRun, PlainNews, PropertyReply, StuckRun};
+use crate::sim::{Action, ScriptEntry};
 
 /// The work between two looks at the time, in states.
 const STATES_PER_SLICE: u32 = 100;
-
-/// The settings that a counterexample of a plain check needs, and what it depends on.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct FoundRun {
-    pub plan: Plan,
-    pub script: Vec<ScriptEntry>,
-    pub scenario: Option<String>,
-    pub freedoms: Vec<Freedom>,
-}
 
 impl FoundRun {
     pub fn of(finding: &Finding) -> FoundRun {
@@ -66,38 +56,6 @@ pub(crate) fn with_fork_script(mut document: Document, script: Vec<ScriptEntry>)
     document
 }
 
-/// The first steps of a run that was given up before a liveness property came true for good.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct StuckRun {
-    pub goal: usize,
-    pub run: FoundRun,
-    /// The steps, in the form of a counterexample.
-    pub steps: PropertyReply,
-}
-
-/// What a plain check reports beyond the fields of [`CheckProgress`].
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct PlainNews {
-    pub found: Option<FoundRun>,
-    pub coverage: Coverage,
-    /// For each goal, why it is undecided, if it is.
-    pub undecided: Vec<Option<String>>,
-    /// A run that got stuck without a proof, if there is no counterexample.
-    pub stuck: Option<StuckRun>,
-    pub can_go_on: bool,
-}
-
-/// [`CheckProgress`] is released and can't grow, so the news travels as JSON in `alike`, which a plain check doesn't use.
-impl PlainNews {
-    fn pack(&self) -> Vec<String> {
-        serde_json::to_string(self).into_iter().collect()
-    }
-
-    pub fn take_from(progress: &mut CheckProgress) -> Option<PlainNews> {
-        serde_json::from_str(&progress.alike.pop()?).ok()
-    }
-}
-
 /// The result for one property so far. `limit` names the limit that ended the check.
 pub(crate) fn plain_reply(check: &PlainCheck, property: u8, limit: Option<&str>, over: bool) -> PropertyReply {
     if let Some(finding) = check.finding().filter(|finding| finding.property == property) {
@@ -110,11 +68,15 @@ pub(crate) fn plain_reply(check: &PlainCheck, property: u8, limit: Option<&str>,
         states: extent.states,
         depth: extent.depth,
         whole: extent.is_complete,
-        limit: limit.filter(|_| !extent.holds).map(str::to_owned),
+        limit: if extent.holds() { None } else { limit.map(str::to_owned) },
         silent: String::new(),
         waits: extent.waits.unwrap_or_default(),
+        undecided: extent.undecided,
     };
-    if extent.holds && over { PropertyReply::Nothing(coverage) } else { PropertyReply::Unknown(Some(coverage)) }
+    match extent.proof {
+        Some(proof) if over => PropertyReply::Nothing(coverage, proof),
+        _ => PropertyReply::Unknown(Some(coverage)),
+    }
 }
 
 /// A plain check that is running in the page or in a worker.
@@ -158,7 +120,6 @@ impl RunningPlainCheck {
         let news = PlainNews {
             found: check.finding().map(FoundRun::of),
             coverage: check.coverage(),
-            undecided: extents.iter().map(|extent| extent.undecided.clone()).collect(),
             stuck: check.endless_run().filter(|_| check.finding().is_none()).and_then(|stuck| {
                 let goal = self.properties.iter().position(|property| *property == stuck.property)?;
                 let steps = found_reply(&stuck.start, &stuck.counterexample, stuck.property);
@@ -179,7 +140,8 @@ impl RunningPlainCheck {
             over,
             free: extents.iter().any(|extent| !extent.is_by_clock),
             budget: extents.first().map_or_else(String::new, |extent| extent.budget.write()),
-            alike: news.pack(),
+            alike: Vec::new(),
+            plain: Some(Box::new(news)),
             answers: answers.collect(),
             limit: limit.map(str::to_owned),
         }

@@ -68,7 +68,7 @@ impl PropertyRecord {
                 not_promised: if verdict.is_witness { Vec::new() } else { not_promised.clone() },
                 ..record
             },
-            PropertyReply::Nothing(coverage) => PropertyRecord { within: Some(coverage.budget.clone()), ..record },
+            PropertyReply::Nothing(coverage, _) => PropertyRecord { within: Some(coverage.budget.clone()), ..record },
             PropertyReply::Unknown(_) => record,
         }
     }

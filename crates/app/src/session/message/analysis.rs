@@ -2,9 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::check::SchedulingMode;
+use crate::check::{Coverage, Freedom, Proof, SchedulingMode};
 use crate::model::ProcessId;
-use crate::sim::Action;
+use crate::sim::{Action, Plan, ScriptEntry};
 use crate::sweep::RunOutcome;
 use crate::trace::Alignment;
 
@@ -79,6 +79,35 @@ pub struct CheckProgress {
     pub limit: Option<String>,
     /// Result for each goal.
     pub answers: Vec<PropertyReply>,
+    pub plain: Option<Box<PlainNews>>,
+}
+
+/// The settings that a counterexample of a plain check needs, and what it depends on.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FoundRun {
+    pub plan: Plan,
+    pub script: Vec<ScriptEntry>,
+    pub scenario: Option<String>,
+    pub freedoms: Vec<Freedom>,
+}
+
+/// The first steps of a run that was given up before a liveness property came true for good.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StuckRun {
+    pub goal: usize,
+    pub run: FoundRun,
+    /// The steps, in the form of a counterexample.
+    pub steps: PropertyReply,
+}
+
+/// What only a plain check reports.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PlainNews {
+    pub found: Option<FoundRun>,
+    pub coverage: Coverage,
+    /// A run that got stuck without a proof, if there is no counterexample.
+    pub stuck: Option<StuckRun>,
+    pub can_go_on: bool,
 }
 
 /// Result for one property.
@@ -97,9 +126,8 @@ pub enum PropertyReply {
         /// What the search took as given, and so a shorter run may do without. Each clause follows the word “if”.
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         shortest_if: Vec<String>,
-        /// The number of the script's faults that come before the first step.
-        #[serde(default)]
-        earlier_faults: usize,
+        /// The number of the script's faults, both before the first step and among the steps.
+        script_faults: usize,
         /// None of its steps can be left out.
         minimal: bool,
         free: bool,
@@ -110,7 +138,7 @@ pub enum PropertyReply {
         not_promised: Vec<String>,
     },
     /// Whole budget searched, no violation found.
-    Nothing(CoverageReply),
+    Nothing(CoverageReply, Proof),
     /// The search ended before the whole budget was searched; with `None`, before it reached this property.
     Unknown(Option<CoverageReply>),
 }
@@ -132,6 +160,8 @@ pub struct CoverageReply {
     /// Reason why a liveness property may never be reached, as the assumptions allow; empty if none was seen.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub waits: String,
+    /// Why the property neither holds nor is violated, as a clause.
+    pub undecided: Option<String>,
 }
 
 /// Messages to the panel of sweeps.

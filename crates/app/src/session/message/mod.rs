@@ -34,8 +34,8 @@ mod work;
 mod write;
 
 pub use analysis::{
-    CheckMessage, CheckProgress, CompareMessage, CoverageReply, HistoryMessage, PropertyReply, SweepMessage,
-    SweepSorting,
+    CheckMessage, CheckProgress, CompareMessage, CoverageReply, FoundRun, HistoryMessage, PlainNews, PropertyReply,
+    StuckRun, SweepMessage, SweepSorting,
 };
 pub use assignment::{AssignmentMessage, LinkFor, Pane, StageNews, StageTask};
 pub use challenge::ChallengeMessage;

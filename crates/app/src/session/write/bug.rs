@@ -65,7 +65,7 @@ impl WritingPanel {
         let coverage =
             self.bug_search_job(shown, checks).into_iter().flat_map(|check| &check.news.answers).find_map(|reply| {
                 match reply {
-                    PropertyReply::Nothing(coverage) => Some(coverage),
+                    PropertyReply::Nothing(coverage, _) => Some(coverage),
                     _ => None,
                 }
             });

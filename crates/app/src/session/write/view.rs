@@ -477,7 +477,8 @@ impl WritingPanel {
 
     fn bug_search(&self, shown: &Shown, checks: &CheckPanel) -> BugSearch {
         let Some(check) = self.bug_search_job(shown, checks) else { return BugSearch::Idle };
-        let is_fully_searched = |reply: &PropertyReply| matches!(reply, PropertyReply::Nothing(extent) if extent.whole);
+        let is_fully_searched =
+            |reply: &PropertyReply| matches!(reply, PropertyReply::Nothing(extent, _) if extent.whole);
         match check.running {
             true => BugSearch::Running(check.news.states),
             false if check.failed => BugSearch::Failed,

@@ -50,7 +50,7 @@ impl Track {
             let is_hopeless = |explored: &Explored| {
                 let is_same = Bounds { width: bounds.width, ..explored.asked } == bounds && !explored.wants_values;
                 explored.round == round
-                    && !explored.is_complete
+                    && !explored.is_complete()
                     && explored.pace == rules.pace
                     && (explored.asked == bounds || is_same)
             };

@@ -4,12 +4,13 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use super::caps::Cap;
 use super::exemptions::not_explored;
 use super::notes::Remarks;
 use super::rules::{Goal, Rules};
-use super::shortcuts::Cap;
 use super::stages::{Bounds, Stage};
 use super::values::{self, Width};
+use crate::check::proof::{Exhausted, Proof};
 use crate::check::{Budget, SchedulingMode, UNLIMITED};
 use crate::model::argument::Argument;
 use crate::model::words::counted;
@@ -26,7 +27,7 @@ pub(super) struct Explored {
     /// The bounds that the search stands for. A bound that never held a run back is lifted.
     pub covered: Bounds,
     pub goal_count: usize,
-    pub is_complete: bool,
+    pub exhausted: Option<Exhausted>,
     pub wants_values: bool,
     pub wants_timers: bool,
     /// Whether it has left out a submission's timeout that overflows.
@@ -38,6 +39,10 @@ pub(super) struct Explored {
 }
 
 impl Explored {
+    pub fn is_complete(&self) -> bool {
+        self.exhausted.is_some()
+    }
+
     /// Whether the search only tried a sample of the values in some range, or of the timeouts. The seed's draws are such
     /// a sample too, because two states count as one even if the seed would give them different numbers next.
     fn is_sampled(&self, rules: &Rules) -> bool {
@@ -47,7 +52,7 @@ impl Explored {
 
     /// Whether this search makes one within these bounds unnecessary.
     pub fn settles(&self, rules: &Rules, bounds: &Bounds) -> bool {
-        self.is_complete
+        self.is_complete()
             && self.pace == rules.pace
             && self.covered.covers(bounds)
             && self.goal_count >= rules.goals_within(bounds).len()
@@ -57,9 +62,9 @@ impl Explored {
 /// How far the searches for one property got.
 #[derive(Clone, Debug, Default)]
 pub struct Extent {
-    /// Whether every freedom that the assumptions allow was fully explored on its own, within small bounds and without
+    /// Set if every freedom that the assumptions allow was fully explored on its own, within small bounds and without
     /// a shortcut.
-    pub holds: bool,
+    pub proof: Option<Proof>,
     pub is_by_clock: bool,
     /// The budget of a search without faults, preferably one that was completed with every value.
     pub budget: Budget,
@@ -75,13 +80,16 @@ pub struct Extent {
 }
 
 impl Extent {
-    pub(super) fn new(rules: &Rules, goal: Goal, explored: &[Explored]) -> Extent {
-        let is_settled = |stage: &Stage| stage.is_settled(rules, explored.iter());
+    pub fn holds(&self) -> bool {
+        self.proof.is_some()
+    }
 
+    /// Describes the searches, and claims no proof.
+    pub(super) fn new(rules: &Rules, goal: Goal, explored: &[Explored]) -> Extent {
         // A budget says nothing about values, links, or loops, so a search only covers one if it has tried all of those.
         let needs_loops = !goal.is_safety && !rules.hints.always_ends;
         let is_whole = |search: &Explored| {
-            search.is_complete
+            search.is_complete()
                 && search.asked.loops == needs_loops
                 && !search.wants_values
                 && !search.is_sampled(rules)
@@ -89,9 +97,8 @@ impl Extent {
         };
         let is_plain = |bounds: &Bounds| bounds.reorders == rules.reorders && !bounds.has_faults();
         let own = explored.iter().filter(|search| search.pace == rules.pace && is_plain(&search.asked));
-        let best = own.max_by_key(|it| (is_whole(it), it.stage == Stage::AnyOrder, it.is_complete, it.states));
+        let best = own.max_by_key(|it| (is_whole(it), it.stage == Stage::AnyOrder, it.is_complete(), it.states));
         Extent {
-            holds: Stage::ALL.iter().filter(|stage| stage.is_required(goal.is_safety)).all(is_settled),
             is_by_clock: rules.pace == SchedulingMode::Clock,
             budget: best.map_or_else(Budget::default, |search| search.covered.budget(rules)),
             is_complete: best.is_some_and(is_whole),
@@ -285,7 +292,7 @@ impl Coverage {
     fn add_searches(&mut self, describer: &Describer<'_>, searches: &[&Explored]) {
         let last_of = |stage: Stage, is_complete: bool| {
             let own =
-                searches.iter().copied().filter(|search| search.stage == stage && search.is_complete == is_complete);
+                searches.iter().copied().filter(|search| search.stage == stage && search.is_complete() == is_complete);
             own.filter(|search| !search.owes_loops)
                 .max_by_key(|search| (search.asked.requests, search.asked.timers, search.states))
         };

@@ -9,6 +9,7 @@ mod verdict;
 use std::sync::Arc;
 
 use super::agenda::{Agenda, Track};
+use super::caps::{Cap, MESSAGES};
 use super::coverage::Explored;
 use super::exemptions::note_initial_skips;
 use super::fewer_crashes::with_fewer_crashes;
@@ -20,10 +21,9 @@ use super::random_share::RandomShare;
 use super::rules::Rules;
 use super::script_causes::needed_setup;
 use super::settle::MAX_STEPS;
-use super::shortcuts::Cap;
 use super::stages::{MAX_LEVEL, Stage};
 use super::subject::{Subject, is_automatic};
-use super::system::{MAX_MESSAGES, SearchSpec};
+use super::system::SearchSpec;
 use super::trace::{Finding, Trace, messages};
 use super::transport::{ReportInbox, start_thread};
 use super::unending::growing_variables;
@@ -122,15 +122,12 @@ impl PlainCheck {
         }
         let Setup { subject, rules, .. } = setup;
         let starts = [false, true].map(|reorders| subject.search_world(reorders));
-        let is_searchable = messages(&starts[0]).count() <= MAX_MESSAGES;
+        let notes = Notes::default();
+        let is_searchable = MESSAGES.allows(messages(&starts[0]).count(), &notes);
         let tracks_of = |stage| (0..rules.len()).map(move |rules| Track { rules, stage, level: 0 });
         let tracks = Stage::ALL.into_iter().filter(|_| is_searchable).flat_map(tracks_of).collect();
-        let notes = Notes::default();
         if has_automatic_requests {
-            notes.remarks().caps.insert(Cap::AutomaticRequests);
-        }
-        if !is_searchable {
-            notes.note_gap(Cap::CrowdedState);
+            notes.note_cap(Cap::AutomaticRequests);
         }
         rules.iter().for_each(|rules| note_initial_skips(&starts[0], rules, &mut notes.remarks()));
         for run in rules.iter().filter_map(|rules| rules.unsafe_run.as_ref()) {
@@ -230,7 +227,7 @@ impl PlainCheck {
             }
             Activity::Shortening(mut shortening) => self.finish_ordinary(shortening.0, Some(&mut shortening.1)),
             Activity::Ordinary(number) if self.round == 0 && number.max(1) <= self.subject.scenarios.len() => {
-                self.notes.remarks().caps.insert(Cap::LateScenario);
+                self.notes.note_cap(Cap::LateScenario);
             }
             _ => {}
         }

@@ -37,7 +37,7 @@ pub(super) fn not_explored(
     }
     let longest = with_commas(MAX_DEPTH.into());
     let may_go_on = remarks.has_unfinished_run || all_rules.iter().any(|rules| !rules.hints.always_ends);
-    let is_incomplete = explored.is_empty() || explored.iter().any(|search| !search.is_complete);
+    let is_incomplete = explored.is_empty() || explored.iter().any(|search| !search.is_complete());
     let has_longer_runs = (may_go_on && is_incomplete) || explored.iter().any(|search| search.depth >= MAX_DEPTH);
     list.add(has_longer_runs, format!("runs of more than {longest} steps"));
     for shortcut in all_rules.iter().flat_map(|rules| shortcuts(world, rules, explored, remarks)) {

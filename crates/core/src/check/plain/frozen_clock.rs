@@ -1,9 +1,9 @@
 //! Notices a synchronous run in which time stops, for example because a process keeps sending to itself. A search sees
 //! only a harmless cycle there, and never gets to the events that are due later.
 
+use super::caps::Cap;
 use super::notes::Notes;
 use super::rules::Rules;
-use super::shortcuts::Cap;
 use crate::check::{ReplayStep, SchedulingMode};
 use crate::sim::{Pending, PendingEvent, Step, World};
 
@@ -34,7 +34,7 @@ pub(super) fn note_frozen_clock(world: &World, rules: &Rules, notes: &Notes) {
 
     notes.add_steps(count.saturating_sub(FREE_STEPS) as u32);
     if count == limit {
-        notes.remarks().caps.insert(Cap::FrozenClock);
+        notes.note_cap(Cap::FrozenClock);
     }
 }
 

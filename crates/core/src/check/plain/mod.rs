@@ -9,12 +9,15 @@
 //! `rules.rs` turns the assumptions into what a run may do, `system.rs` is the transition system of one search, and
 //! `settle.rs` and `unending.rs` decide whether a liveness property can still come true. A violation is shortened and replayed
 //! (`trace.rs`) and explained (`freedoms.rs`). If there is none, `coverage.rs` says what was explored, and
-//! `exemptions.rs` and `shortcuts.rs` say what wasn't.
+//! `exemptions.rs`, `shortcuts.rs`, and `caps.rs` say what wasn't. Only `prove.rs` can conclude that a property holds. The
+//! hunts (`ordinary.rs` and `walk.rs`) return a counterexample or nothing.
+//!
 //! With several threads or web workers (`transport.rs`), `workers.rs` shares out the jobs (`job.rs`) that `agenda.rs`
 //! expects before their turn.
 
 mod awaited;
 mod agenda;
+mod caps;
 mod coverage;
 mod driver;
 mod exemptions;
@@ -25,6 +28,7 @@ mod job;
 mod notes;
 mod one_search;
 mod ordinary;
+mod prove;
 mod random_share;
 mod rules;
 mod script_causes;

@@ -1,12 +1,12 @@
-//! What a search notices about its own limits. The threads of a search share one [`Notes`].
+//! What a search or a hunt notices about its own limits. The threads of a search share one [`Notes`].
 
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use serde::{Deserialize, Serialize};
 
+use super::caps::Cap;
 use super::rules::{Goal, Rules};
-use super::shortcuts::Cap;
 use super::values::MAX_LARGE_RANGE;
 use crate::check::unjudged::LOST_VIOLATION;
 use crate::check::world_system::is_safety_property;
@@ -65,8 +65,6 @@ pub(super) struct Notes {
     pub wants_values: Flag,
     /// The monitor of the clients stopped judging while a run was followed to see whether it makes progress.
     pub has_lost_monitor: Flag,
-    /// Some states weren't expanded or judged, so the search can't count as complete. Each gap needs a [`Cap`].
-    has_gaps: Flag,
     /// The kinds of requests that a search or a random run has made.
     pub made_requests: RequestKinds,
     /// The number of steps that were played to see whether a liveness property comes true.
@@ -115,7 +113,6 @@ impl Clone for Notes {
             wants_timers: copy(&self.wants_timers),
             wants_values: copy(&self.wants_values),
             has_lost_monitor: copy(&self.has_lost_monitor),
-            has_gaps: copy(&self.has_gaps),
             made_requests: RequestKinds(self.made_requests.bits().map(AtomicU64::new)),
             steps: self.steps().into(),
             remarks: Mutex::new(self.remarks().clone()),
@@ -141,21 +138,20 @@ impl Notes {
         self.remarks().extend(&other.remarks());
     }
 
-    /// Notes that a cap has left out some runs within the bounds, so that the search can't count as complete.
-    pub fn note_gap(&self, cap: Cap) {
-        self.has_gaps.set();
+    pub fn note_cap(&self, cap: Cap) {
         self.remarks().caps.insert(cap);
     }
 
     /// Notes whether the step of a restart has several effects. The simulator can't crash a process between them.
     pub fn note_restart(&self, step: &Step, rules: &Rules) {
         if rules.max_crashes > 1 && step.effects.lasting_count() > 1 {
-            self.remarks().caps.insert(Cap::CrashInRecovery);
+            self.note_cap(Cap::CrashInRecovery);
         }
     }
 
-    pub fn has_gaps(&self) -> bool {
-        self.has_gaps.get()
+    /// Whether a cap has left out some runs within the bounds of the search.
+    pub fn is_cut_short(&self) -> bool {
+        self.remarks().caps.iter().any(|cap| cap.cuts_search_short())
     }
 
     pub fn add_steps(&self, steps: u32) {
@@ -266,27 +262,44 @@ impl Remarks {
         }
     }
 
+    /// The pattern names every field, so that a new kind of remark can't get lost on its way to the verdict.
     pub fn extend(&mut self, other: &Remarks) {
-        self.slow.extend(other.slow.iter().copied());
-        self.late_violations.extend(other.late_violations.iter().copied());
-        self.excused.extend(other.excused.iter().copied());
-        self.skipped.extend(other.skipped.iter().cloned());
-        self.caps.extend(other.caps.iter().copied());
-        self.begun.extend(other.begun.iter().copied());
-        self.answered.extend(other.answered.iter().copied());
-        self.has_judged_read |= other.has_judged_read;
-        self.has_unfinished_run |= other.has_unfinished_run;
-        self.note_requests(other.most_requests);
-        for (property, reason) in &other.undecided {
+        let Remarks {
+            draws,
+            unreached,
+            waits,
+            slow,
+            excused,
+            late_violations,
+            undecided,
+            skipped,
+            caps,
+            begun,
+            answered,
+            has_judged_read,
+            has_unfinished_run,
+            most_requests,
+        } = other;
+        self.slow.extend(slow.iter().copied());
+        self.late_violations.extend(late_violations.iter().copied());
+        self.excused.extend(excused.iter().copied());
+        self.skipped.extend(skipped.iter().cloned());
+        self.caps.extend(caps.iter().copied());
+        self.begun.extend(begun.iter().copied());
+        self.answered.extend(answered.iter().copied());
+        self.has_judged_read |= *has_judged_read;
+        self.has_unfinished_run |= *has_unfinished_run;
+        self.note_requests(*most_requests);
+        for (property, reason) in undecided {
             self.keep_reason(*property, reason.clone());
         }
-        for (&line, ranges) in &other.draws {
+        for (&line, ranges) in draws {
             for &(tried, count) in ranges.values() {
                 self.note_draw(line, tried, count);
             }
         }
-        self.unreached.extend(other.unreached.iter().map(|(property, steps)| (*property, *steps)));
-        for (property, reason) in &other.waits {
+        self.unreached.extend(unreached.iter().map(|(property, steps)| (*property, *steps)));
+        for (property, reason) in waits {
             self.waits.get_or_insert_with(*property, || reason.clone());
         }
     }

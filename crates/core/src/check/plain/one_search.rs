@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use super::caps::Cap;
 use super::coverage::Explored;
 use super::notes::{Notes, STEPS_PER_STATE};
 use super::rules::Rules;
-use super::shortcuts::Cap;
 use super::stages::{Bounds, Stage};
 use super::subject::Subject;
 use super::system::{Move, PlainSystem, SearchSpec};
@@ -15,6 +15,7 @@ use super::trace::Trace;
 use super::values::Width;
 use crate::check::memo::Memo;
 use crate::check::parallel::share_search;
+use crate::check::proof::Exhausted;
 use crate::check::{FoundPath, Search, SearchLimits, SearchOrder, SearchProgress, StopReason, UNLIMITED};
 
 /// The greatest number of moves in a run. A saved run can have 10,000 steps, and a move may take more than one.
@@ -40,7 +41,7 @@ pub(super) struct SearchOutcome {
     pub is_out_of_memory: bool,
     /// Whether this is a search for loops that hasn't looked for them yet, which it only does at its end.
     owes_loops: bool,
-    is_exhausted: bool,
+    exhausted: Option<Exhausted>,
     goal_count: usize,
     /// The index of each violated goal and the path to its violation, with the shortest path first.
     found: Vec<(usize, FoundPath<Move>)>,
@@ -115,7 +116,7 @@ impl StageSearch {
         }
         found.sort_by_key(|(_, path)| path.way.len());
         if search.has_lost_cycle {
-            self.spec.notes.note_gap(Cap::LostLoop);
+            self.spec.notes.note_cap(Cap::LostLoop);
         }
 
         // No loop was left out because of a timer if every timer got to fire, and no state ever came back.
@@ -133,7 +134,7 @@ impl StageSearch {
             is_final: violated.is_empty() && !has_costly_state && search.is_complete_to_depth(),
             is_out_of_memory: violated.is_empty() && search.stop_reason() == Some(StopReason::Bytes),
             owes_loops: search.graph.is_some(),
-            is_exhausted: violated.is_empty() && search.is_exhausted(),
+            exhausted: Exhausted::of(search, 0..search.system.goals().len()),
             goal_count,
             found,
         }
@@ -170,7 +171,7 @@ impl SearchOutcome {
     /// What the search has covered, if it ran for this stage in this round.
     pub fn explored(&self, rules: &Rules, stage: Stage, round: u32) -> Explored {
         let SearchOutcome { bounds, notes, .. } = self;
-        let is_complete = self.is_exhausted && !notes.has_gaps();
+        let is_complete = self.exhausted.is_some();
         let unless_wanted = |is_wanted: bool, bound: u8| if is_wanted || !is_complete { bound } else { UNLIMITED };
         let covered = Bounds {
             requests: unless_wanted(notes.wants_requests.get(), bounds.requests),
@@ -185,7 +186,7 @@ impl SearchOutcome {
             asked: *bounds,
             covered,
             goal_count: self.goal_count,
-            is_complete,
+            exhausted: self.exhausted,
             wants_values: notes.wants_values.get(),
             wants_timers: notes.wants_timers.get(),
             has_skipped_timeout: notes.remarks().caps.contains(&Cap::LastTimeout),

@@ -1,10 +1,10 @@
 //! The first stage of a plain check: the run as it is set up, and its scenarios.
 
+use super::caps::Cap;
 use super::freedoms::freedoms;
 use super::notes::Notes;
 use super::rules::Rules;
 use super::settle::{Ending, MAX_STEPS, Patience, is_open, max_steps_from, settle};
-use super::shortcuts::Cap;
 use super::subject::{PlayedScenario, Subject, script_so_far};
 use super::trace::{Finding, replays, with_ending};
 use crate::check::program_gaps::has_rejected_entry;
@@ -94,7 +94,7 @@ pub(super) fn play(
             }
         }
         if world.is_out_of_time() {
-            notes.remarks().caps.insert(Cap::LastTimeout);
+            notes.note_cap(Cap::LastTimeout);
             break;
         }
         notes.add_steps(1);
@@ -110,7 +110,7 @@ pub(super) fn play(
         notes.remarks().note_skips(&world, rules, subject.properties.iter().copied());
     }
     if has_rejected_entry(&world) {
-        notes.remarks().caps.insert(Cap::RejectedEntry);
+        notes.note_cap(Cap::RejectedEntry);
     }
     if world.events() <= start.events() + max_steps {
         return None;
@@ -119,11 +119,11 @@ pub(super) fn play(
     notes.remarks().has_unfinished_run = true;
     // The latest event only shows that the run goes on, and it hasn't been judged.
     if scenario.is_some_and(|scenario| scenario.includes(&world)) {
-        notes.remarks().caps.insert(Cap::LongScenario);
+        notes.note_cap(Cap::LongScenario);
     }
     let has_entry_to_come = (0..).zip(&plan.script).any(|(index, entry)| world.is_scheduled(index, entry));
     if long_steps.is_none() && (after_script.is_none() || has_entry_to_come) {
-        notes.remarks().caps.insert(Cap::LateEntry);
+        notes.note_cap(Cap::LateEntry);
     }
     let (steps, after_script) = after_script?;
     let mut unreached = None;
@@ -138,7 +138,7 @@ pub(super) fn play(
             if ending.is_violation() && replays(&schedule, &start, property) {
                 return Some(found(property, schedule));
             } else if ending.is_violation() {
-                notes.remarks().caps.insert(Cap::LostLoop);
+                notes.note_cap(Cap::LostLoop);
             } else if ending == Ending::Unreached && (!rules.hints.is_open_ended || scenario.is_none()) {
                 unreached.get_or_insert(OrdinaryViolation { is_violation: false, ..found(property, schedule) });
             }

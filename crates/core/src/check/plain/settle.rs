@@ -7,9 +7,9 @@
 //!
 //! "Eventually" means "true by the end of the run," so a moment isn't enough, unless the algorithm is open-ended.
 
+use super::caps::Cap;
 use super::notes::Notes;
 use super::rules::Rules;
-use super::shortcuts::Cap;
 use super::unending::{Prover, pending_digest};
 use crate::check::{ReplayStep, SchedulingMode};
 use crate::model::{Map, Time};
@@ -176,7 +176,7 @@ impl Undisturbed<'_> {
                 return Ending::Fine;
             }
             if world.is_out_of_time() {
-                notes.remarks().caps.insert(Cap::LastTimeout);
+                notes.note_cap(Cap::LastTimeout);
 
                 // After faults that went on for years, even a correct program may have no retry left.
                 let is_overdue = !starts_late && is_open(world, property) && is_owed(world);
@@ -271,7 +271,7 @@ impl Undisturbed<'_> {
         }
         match ending {
             Ending::Fine => {
-                self.notes.remarks().caps.insert(Cap::SkippedAhead);
+                self.notes.note_cap(Cap::SkippedAhead);
                 Some(Ending::Fine)
             }
             Ending::Unreached if self.find_loop(&world, patience.steps).is_some() => None,

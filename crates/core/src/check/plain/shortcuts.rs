@@ -1,10 +1,10 @@
 //! The places where a plain check drops, samples, or caps something that the assumptions allow.
 //!
-//! Each one that applies is listed under "NOT explored" and prevents the verdict `holds`. A shortcut that isn't here or
-//! in `program_gaps.rs` has to be sound, and `docs/checking.md` names the test that compares it with the plain way.
+//! Each one that applies is listed under "NOT explored" and prevents the verdict `holds`. A shortcut that isn't here, in
+//! `caps.rs`, or in `program_gaps.rs` has to be sound, and `docs/checking.md` names the test that compares it with the
+//! plain way.
 
-use serde::{Deserialize, Serialize};
-
+use super::caps::Cap;
 use super::coverage::{Explored, quoted_name, with_commas};
 use super::notes::Remarks;
 use super::rules::Rules;
@@ -12,70 +12,17 @@ use super::settings::ruled_out_by_settings;
 use super::settle::FEW_STEPS;
 use super::stages::{Bounds, MAX_LEVEL, Stage};
 use super::subject::with_initial_draws;
-use super::system::{MAX_CRASH_POINTS, MAX_MESSAGES};
 use super::trace::messages;
-use super::values::{MAX_LARGE_RANGE, MAX_TIMES_MEAN, Width};
+use super::values::{MAX_LARGE_RANGE, Width};
 use crate::check::SchedulingMode;
 use crate::check::cycles::MAX_PROPERTIES_IN_LOOPS;
-use crate::check::open_choices::{GAPS_BY_THE_CLOCK, LAST_TIMEOUT};
-use crate::check::program_gaps::{REJECTED_ENTRIES, shortcuts_in_program};
+use crate::check::open_choices::GAPS_BY_THE_CLOCK;
+use crate::check::program_gaps::shortcuts_in_program;
 use crate::model::ProcessId;
 use crate::model::words::listed;
 use crate::sim::World;
-use crate::sim::budget::Limit;
 use crate::sim::directive::wait_text;
 use crate::sim::draw::watch_all_draws;
-
-/// A cap that a search has run into.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(super) enum Cap {
-    CrowdedState,
-    /// `MAX_PENDING` events were pending, so the simulator had to lose any new messages.
-    OutOfRoom,
-    /// The moves from one state took so much work that the rest of them were left out.
-    CostlyState,
-    ManyRequests,
-    ManyDraws,
-    LateCrash,
-    CrashInRecovery,
-    LastTimeout,
-    /// An algorithm in Rust has drawn from a large range, which keeps the outcome that the seed gives.
-    LargeDraw,
-    /// Some outcomes of a draw can't be prescribed.
-    RoundedDraw,
-    /// An exponential draw is only tried up to a multiple of its mean.
-    LongTail,
-    /// A synchronous run took many steps in one instant, so later events may never have come due.
-    FrozenClock,
-    /// The search for loops has left a state out of its cycles, because a timer is set there.
-    TimerInLoop,
-    /// A run looked stuck in a search, but real steps didn't repeat it.
-    LostLoop,
-    /// A run repeated itself, but it made progress once its clock had been moved far ahead.
-    SkippedAhead,
-    /// A timer is due after the longest wait, so the search has fired it early.
-    DistantTimer,
-    /// An ordinary run was stopped before its script was over.
-    LateEntry,
-    /// The check was stopped before it had played every scenario.
-    LateScenario,
-    /// A scenario was stopped although it had more events to come.
-    LongScenario,
-    /// An entry of a script wasn't possible when it was due.
-    RejectedEntry,
-    /// The script has automatic requests, with which no run would ever settle.
-    AutomaticRequests,
-    /// A submission has exceeded a limit, or the observer has failed, in a run in which retries pile up.
-    LimitOnSlowNetwork,
-    /// Such a run has used up its budget, so it was stopped.
-    FloodOnSlowNetwork,
-    /// A run on a very slow network, or after an outage or free ticks, was given up before it had made progress.
-    UnfinishedExtremeRun,
-    /// An outage or a downtime ran out of steps before it had lost all the messages that it may lose.
-    ShortOutage,
-    /// The time was up before every random run in which a worker had found something was replayed.
-    UnreplayedRun,
-}
 
 /// Something that was left out.
 pub(super) struct Shortcut {
@@ -98,7 +45,7 @@ impl Shortcut {
     }
 }
 
-/// The shortcuts that the searches under these rules have taken, given the first world.
+/// The shortcuts that the searches under these rules have taken, given the first world. One may be listed twice.
 pub(super) fn shortcuts(world: &World, rules: &Rules, explored: &[Explored], remarks: &Remarks) -> Vec<Shortcut> {
     let searches: Vec<&Explored> = explored.iter().filter(|search| search.pace == rules.pace).collect();
     let general = [
@@ -108,14 +55,14 @@ pub(super) fn shortcuts(world: &World, rules: &Rules, explored: &[Explored], rem
         in_settings(world, rules),
         shortcuts_in_program(&**world.algorithm(), &rules.hints, &rules.risks, rules.max_crashes > 0),
         in_crashes(world, rules),
-        in_caps(remarks),
+        in_caps(rules, remarks, Scope::All),
     ];
     let general = general.into_iter().flatten().map(|phrase| Shortcut { scope: Scope::All, phrase });
     let in_liveness = [
         in_progress(world, rules),
         in_merging(rules, &searches),
         in_loops(rules, &searches, remarks),
-        in_stuck_runs(remarks),
+        in_caps(rules, remarks, Scope::Liveness),
     ]
     .into_iter()
     .flatten()
@@ -153,7 +100,7 @@ fn in_values(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<St
         phrases.push("some request values and random draws in runs with extra delays".to_owned());
     }
     if remarks.caps.contains(&Cap::LargeDraw) {
-        phrases.push("other outcomes of random draws from large ranges than the seed's".to_owned());
+        phrases.push(Cap::LargeDraw.phrase());
     }
     phrases
 }
@@ -273,62 +220,15 @@ pub(super) fn in_reports(world: &World, rules: &Rules, remarks: &Remarks) -> Opt
     (!remarks.has_judged_read).then_some(Shortcut { scope: Scope::One(goal.property), phrase })
 }
 
-fn in_caps(remarks: &Remarks) -> Vec<String> {
-    let phrase = |cap: &Cap| match cap {
-        Cap::CrowdedState => Some(format!("states with more than {MAX_MESSAGES} messages in flight")),
-        Cap::OutOfRoom => Some(format!("runs in which {}", Limit::Pending)),
-        Cap::CostlyState => Some("the remaining steps from a state that took too much work to explore".to_owned()),
-        Cap::ManyRequests => Some("some requests (there are too many combinations of processes and values)".to_owned()),
-        Cap::ManyDraws => Some("some combinations of the random draws in one step (there are too many)".to_owned()),
-        Cap::LateCrash => Some(format!("a crash after the first {MAX_CRASH_POINTS} effects of a handler")),
-        Cap::CrashInRecovery => Some("a crash in the middle of a recovery handler".to_owned()),
-        Cap::LastTimeout => Some(LAST_TIMEOUT.to_owned()),
-        Cap::RoundedDraw => Some("some outcomes of a random draw with huge numbers (they are rounded)".to_owned()),
-        Cap::LongTail => Some(format!("exponential draws of more than {MAX_TIMES_MEAN} times their mean")),
-        Cap::FrozenClock => Some("events that are due after a loop in which no time passes".to_owned()),
-        Cap::DistantTimer => Some("waiting more than 100 years for a timer (it fires early instead)".to_owned()),
-        Cap::LateEntry => Some("the last entries of a script (its run was stopped before they were due)".to_owned()),
-        Cap::LateScenario => Some("any remaining scenarios (the check was stopped before it got to them)".to_owned()),
-        Cap::LongScenario => Some("the rest of a long scenario (“orrery test” plays all of it)".to_owned()),
-        Cap::AutomaticRequests => Some("this run's automatic requests (the search makes its own)".to_owned()),
-        Cap::ShortOutage => {
-            Some("some long outages (other events, such as heartbeats, used up the steps of those runs)".to_owned())
-        }
-        Cap::FloodOnSlowNetwork => {
-            Some("the rest of some runs on a very slow network (they grew too large to continue)".to_owned())
-        }
-        Cap::UnreplayedRun => {
-            Some("some random runs that looked suspicious (the check was stopped before it replayed them)".to_owned())
-        }
-        Cap::RejectedEntry => Some(REJECTED_ENTRIES.to_owned()),
-        Cap::LimitOnSlowNetwork => Some(
-            "some runtime errors on a very slow network (one happened, but it doesn't count, \
-             because even a correct program can exceed a limit there)"
-                .to_owned(),
-        ),
-        Cap::LargeDraw | Cap::TimerInLoop | Cap::LostLoop | Cap::SkippedAhead | Cap::UnfinishedExtremeRun => None,
-    };
-    remarks.caps.iter().filter_map(phrase).collect()
+/// The caps that concern these properties.
+fn in_caps(rules: &Rules, remarks: &Remarks, scope: Scope) -> Vec<String> {
+    let caps = remarks.caps.iter().filter(|cap| cap.only_concerns_liveness() == (scope == Scope::Liveness));
+    caps.filter(|cap| **cap != Cap::TimerInLoop || may_loop(rules)).map(|cap| cap.phrase()).collect()
 }
 
-/// The runs that looked stuck, but that got the benefit of the doubt.
-fn in_stuck_runs(remarks: &Remarks) -> Vec<String> {
-    let mut phrases = Vec::new();
-    if remarks.caps.contains(&Cap::LostLoop) {
-        phrases.push("a run that looked stuck in the search, but not when it was replayed".to_owned());
-    }
-    if remarks.caps.contains(&Cap::UnfinishedExtremeRun) {
-        let phrase = "whether some runs ever make progress on a very slow network, or after an outage, missed heartbeats, \
-                      or a timeout that counts ticks (the checker stopped waiting, because even a correct program can \
-                      take a long time in those conditions)";
-        phrases.push(phrase.to_owned());
-    }
-    if remarks.caps.contains(&Cap::SkippedAhead) {
-        let phrase = "whether a run that kept repeating itself is stuck for good (it made progress, but only after the \
-                      checker had moved the clock far ahead)";
-        phrases.push(phrase.to_owned());
-    }
-    phrases
+/// Whether an endless loop could violate one of the properties.
+fn may_loop(rules: &Rules) -> bool {
+    rules.goals.iter().any(|goal| !goal.is_safety) && !rules.hints.always_ends && rules.pace == SchedulingMode::Free
 }
 
 /// The runs in which the checker expects no progress, although the author hasn't said so.
@@ -373,7 +273,7 @@ fn in_merging(rules: &Rules, searches: &[&Explored]) -> Vec<String> {
 
 fn in_loops(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<String> {
     let liveness_count = rules.goals.iter().filter(|goal| !goal.is_safety).count();
-    if liveness_count == 0 || rules.hints.always_ends || rules.pace == SchedulingMode::Clock {
+    if !may_loop(rules) {
         return Vec::new();
     }
     if rules.reads_clock {
@@ -391,7 +291,7 @@ fn in_loops(rules: &Rules, searches: &[&Explored], remarks: &Remarks) -> Vec<Str
         );
     }
     if remarks.caps.contains(&Cap::TimerInLoop) {
-        phrases.push("some endless loops in which a timer is set".to_owned());
+        phrases.push(Cap::TimerInLoop.phrase());
     }
     if rules.goals.len() + liveness_count > MAX_PROPERTIES_IN_LOOPS {
         phrases.push("endless loops for the last of this many properties (check them one at a time)".to_owned());

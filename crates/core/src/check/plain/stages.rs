@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::coverage::Explored;
 use super::rules::Rules;
 use super::values::Width;
 use crate::check::{Budget, BudgetItem, SchedulingMode, UNLIMITED};
@@ -101,31 +100,6 @@ impl Stage {
         Stage::ManyCrashes,
         Stage::Everything,
     ];
-
-    /// Whether these searches cover what the verdict "holds" needs from this stage.
-    pub fn is_settled<'a>(self, rules: &Rules, mut searches: impl Iterator<Item = &'a Explored>) -> bool {
-        let level = if self == Stage::AnyOrder { 2 } else { 1 };
-        let required = self.bounds(level, rules).filter(|bounds| !rules.goals_within(bounds).is_empty());
-        required.is_none_or(|bounds| searches.any(|search| search.settles(rules, &bounds)))
-    }
-
-    /// Whether the verdict on a property is "holds" only if this stage has completed a search.
-    pub fn is_required(self, is_safety: bool) -> bool {
-        if self == Stage::Loops {
-            return !is_safety;
-        }
-        matches!(
-            self,
-            Stage::AnyOrder
-                | Stage::AllValues
-                | Stage::LargeRanges
-                | Stage::Time
-                | Stage::Loss
-                | Stage::Duplication
-                | Stage::Crash
-                | Stage::Forgery
-        )
-    }
 
     /// What the stage adds to the others, for a verdict that has to admit that the check didn't get this far.
     pub fn freedom(self) -> Option<&'static str> {

@@ -13,16 +13,17 @@ use serde::{Deserialize, Serialize};
 
 use self::draws::max_combinations;
 use self::fuel::MIN_FUEL_PER_STATE;
+use super::caps::{CRASH_POINTS, Cap, MESSAGES};
 use super::frozen_clock::note_frozen_clock;
 use super::notes::Notes;
 use super::rules::{Goal, Rules};
-use super::shortcuts::Cap;
 use super::stages::Bounds;
 use super::subject::{Subject, with_initial_draws};
 use super::trace::with_picks;
 use super::values::{self, Pick, Width};
 use crate::check::memo::Memo;
 use crate::check::parallel::SharedSystem;
+use crate::check::proof::SearchSpace;
 use crate::check::transition_system::Foresight;
 use crate::check::world_system::crowding;
 use crate::check::{
@@ -36,10 +37,6 @@ use crate::sim::draw::watch_all_draws;
 use crate::sim::verdict::Undecided;
 use crate::sim::{Action, Pending, PendingEvent, Step, World};
 
-/// A state with more messages in flight than this has too many successors to be worth expanding.
-pub(super) const MAX_MESSAGES: usize = 200;
-/// A crash is only tried after this many of a handler's first effects.
-pub(super) const MAX_CRASH_POINTS: usize = 63;
 const MAX_CACHED_HANDLERS: usize = 50_000;
 /// Testing this many requests for whether they're possible takes about as long as one step.
 const REQUESTS_PER_STEP: usize = 16;
@@ -196,7 +193,7 @@ impl PlainSystem {
         let mut steps = self.inner.moves(state, choice)?;
         let event = steps.last()?;
         if self.spec.rules.micros_before(&state.world, event) > MAX_WAIT {
-            self.spec.notes.note_gap(Cap::DistantTimer);
+            self.spec.notes.note_cap(Cap::DistantTimer);
         }
         let wait = self.spec.rules.wait_before(&state.world, event);
         steps.splice(..0, wait);
@@ -259,10 +256,8 @@ impl PlainSystem {
                 continue;
             };
             let crash = |after| Move::Choice { choice: SearchChoice::CrashAmid { process, after, handler }, draws };
-            moves.extend((1..count.min(MAX_CRASH_POINTS + 1) as u16).map(crash));
-            if count > MAX_CRASH_POINTS + 1 {
-                self.spec.notes.note_gap(Cap::LateCrash);
-            }
+            let points = CRASH_POINTS.clamp(count.saturating_sub(1), &self.spec.notes);
+            moves.extend((1..=points as u16).map(crash));
         }
     }
 
@@ -322,18 +317,17 @@ impl PlainSystem {
     /// Notes whether a step has had to lose messages. Each thread has its own world system, so only the notes can tell.
     fn note_room(&mut self) {
         if std::mem::take(&mut self.inner.is_out_of_room) {
-            self.spec.notes.note_gap(Cap::OutOfRoom);
+            self.spec.notes.note_cap(Cap::OutOfRoom);
         }
     }
 
-    /// Notes that a state has too many messages to be expanded. That leaves a submission undecided, unless they have
+    /// A state that has too many messages to be expanded leaves a submission undecided, unless they have
     /// piled up slowly, as the retries of a correct program do in a deep search.
     fn note_skipped(&self, state: &SearchState) {
         let (world, notes) = (&state.world, &self.spec.notes);
-        notes.note_gap(Cap::CrowdedState);
         let is_sudden = state.messages.len() > 2 * world.hosts().len() * world.events() as usize;
         if let Some(goal) = self.goals.first().filter(|_| is_sudden && world.referee().is_some()) {
-            notes.remarks().keep_reason(goal.property, format!("more than {MAX_MESSAGES} messages are in flight"));
+            notes.remarks().keep_reason(goal.property, format!("more than {MESSAGES} messages are in flight"));
         }
     }
 }
@@ -367,6 +361,12 @@ impl SharedSystem for PlainSystem {
     fn add_notes(&mut self, (): ()) {}
 }
 
+impl SearchSpace for PlainSystem {
+    fn is_capped(&self, _: usize) -> bool {
+        self.spec.notes.is_cut_short()
+    }
+}
+
 impl TransitionSystem for PlainSystem {
     type State = Rc<SearchState>;
     type Choice = Move;
@@ -382,7 +382,7 @@ impl TransitionSystem for PlainSystem {
 
     fn choices(&mut self, state: &Rc<SearchState>, moves: &mut Vec<Move>) {
         self.note_room();
-        if state.messages.len() > MAX_MESSAGES {
+        if !MESSAGES.allows(state.messages.len(), &self.spec.notes) {
             self.note_skipped(state);
             return;
         }
@@ -390,7 +390,7 @@ impl TransitionSystem for PlainSystem {
         let mut choices = std::mem::take(&mut self.choice_buffer);
         self.inner.add_handler_choices(state, &mut choices);
         if std::mem::take(&mut self.inner.has_skipped_timeout) {
-            self.spec.notes.remarks().caps.insert(Cap::LastTimeout);
+            self.spec.notes.note_cap(Cap::LastTimeout);
         }
         if self.spec.rules.pace == SchedulingMode::Clock {
             self.add_early_next_message(state, &mut choices);

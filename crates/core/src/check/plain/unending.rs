@@ -183,7 +183,7 @@ impl Prover<'_> {
             let limits = Notes::default();
             let mut probe = |picks: &[Pick]| draws_of(&world, &with_picks(&[ReplayStep::Clock], picks));
             let outcomes = values::combinations(&mut probe, Width::All, MAX_OUTCOMES_PER_STEP, self.rules, &limits);
-            if limits.wants_values.get() || limits.has_gaps() || seen.len() > max_states {
+            if limits.wants_values.get() || limits.is_cut_short() || seen.len() > max_states {
                 return false;
             }
             for picks in outcomes {

@@ -2,9 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::caps::{Cap, DRAWS, REQUESTS};
 use super::notes::Notes;
 use super::rules::Rules;
-use super::shortcuts::Cap;
 use crate::model::ProcessId;
 use crate::model::argument::Argument;
 use crate::sim::World;
@@ -17,10 +17,6 @@ pub(super) const MAX_FULL_RANGE: u64 = 128;
 pub(super) const MAX_LARGE_RANGE: u64 = 10_000;
 /// The most combinations of a request's arguments that are tried, except by the searches with few requests.
 const MAX_ARGUMENT_COMBINATIONS: u64 = 256;
-/// A search numbers its requests with 16 bits.
-const MAX_REQUESTS: usize = u16::MAX as usize;
-/// The greatest number of draws in one step whose outcomes are chosen. Any further draws come from the seed.
-const MAX_DRAWS: usize = 24;
 /// The highest outcome that is tried for an exponential draw is this many times its mean.
 pub(super) const MAX_TIMES_MEAN: u64 = 10;
 
@@ -110,7 +106,7 @@ pub(super) fn argument_values(world: &World, offer: u8, width: Width, rules: &Ru
 pub(super) fn arguments(world: &World, offer: u8, width: Width, rules: &Rules) -> Vec<u32> {
     argument_values(world, offer, width, rules).iter().fold(vec![0], |numbers, (argument, values)| {
         let combined = numbers.iter().flat_map(|number| values.iter().map(|value| argument.set_in(*number, *value)));
-        combined.take(MAX_REQUESTS + 1).collect()
+        REQUESTS.just_beyond(combined).collect()
     })
 }
 
@@ -126,9 +122,9 @@ pub(super) fn requests(world: &World, width: Width, rules: &Rules, notes: &Notes
                 notes.wants_values.set();
             }
             requests.extend(arguments.into_iter().map(|argument| (process, offer, argument)));
-            if requests.len() > MAX_REQUESTS {
-                requests.truncate(MAX_REQUESTS);
-                notes.note_gap(Cap::ManyRequests);
+            let allowed = REQUESTS.clamp(requests.len(), notes);
+            if allowed < requests.len() {
+                requests.truncate(allowed);
                 return requests;
             }
         }
@@ -158,7 +154,7 @@ pub(super) fn outcomes(draw: Draw, width: Width, rules: &Rules) -> Vec<DrawOutco
 pub(super) fn next_draw(probe: Probe<'_>, picks: &[Pick], rules: &Rules, notes: &Notes) -> Option<(ProcessId, Draw)> {
     let draws = probe(picks);
     if draws.iter().any(|(_, draw)| !draw.can_be_prescribed()) {
-        notes.remarks().caps.insert(Cap::LargeDraw);
+        notes.note_cap(Cap::LargeDraw);
     }
     draws.into_iter().filter(|(_, draw)| rules.searches(draw)).nth(picks.len())
 }
@@ -189,11 +185,11 @@ pub(super) fn combinations(
                 open.push(picks);
                 break;
             }
-            let outcomes = if picks.len() < MAX_DRAWS { outcomes(draw, width, rules) } else { Vec::new() };
+            let outcomes = if DRAWS.allows(picks.len() + 1, notes) { outcomes(draw, width, rules) } else { Vec::new() };
             tried.push((draw, outcomes.len() as u64));
             open.extend(outcomes.iter().rev().map(|outcome| [&picks[..], &[(process, *outcome)]].concat()));
             if outcomes.is_empty() {
-                notes.note_gap(Cap::ManyDraws);
+                notes.note_cap(Cap::ManyDraws);
                 found.push(picks);
             }
         }
@@ -206,20 +202,20 @@ pub(super) fn combinations(
                     notes.wants_values.set();
                 }
                 if matches!(draw.kind, DrawKind::Exponential { .. }) {
-                    notes.remarks().caps.insert(Cap::LongTail);
+                    notes.note_cap(Cap::LongTail);
                 }
                 if draw.is_rounded() {
-                    notes.remarks().caps.insert(Cap::RoundedDraw);
+                    notes.note_cap(Cap::RoundedDraw);
                 }
             }
             if !open.is_empty() {
-                notes.note_gap(Cap::ManyDraws);
+                notes.note_cap(Cap::ManyDraws);
                 found.append(&mut open);
             }
             break;
         }
         // The combinations of the wider values are left out, so the search can't claim to have tried them.
-        notes.note_gap(Cap::ManyDraws);
+        notes.note_cap(Cap::ManyDraws);
     }
     if found.is_empty() {
         found.push(Vec::new());

@@ -1,8 +1,8 @@
 //! Turns violations that were seen out of turn into counterexamples.
 
 use super::PlainCheck;
+use crate::check::plain::caps::Cap;
 use crate::check::plain::ordinary;
-use crate::check::plain::shortcuts::Cap;
 use crate::check::plain::subject::Subject;
 use crate::check::plain::walk::walk;
 use crate::model::Set;
@@ -40,7 +40,7 @@ impl PlainCheck {
             }
         }
         if reported.len() > MAX_LATE_REPLAYS {
-            self.notes.remarks().caps.insert(Cap::UnreplayedRun);
+            self.notes.note_cap(Cap::UnreplayedRun);
         }
     }
 }

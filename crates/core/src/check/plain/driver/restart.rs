@@ -1,7 +1,7 @@
 //! Starts a plain check over once the algorithm turns out to read its clock.
 
 use super::PlainCheck;
-use crate::check::plain::shortcuts::Cap;
+use crate::check::plain::caps::Cap;
 use crate::check::plain::subject::Subject;
 
 impl PlainCheck {
@@ -16,7 +16,7 @@ impl PlainCheck {
         *self =
             PlainCheck::new(Subject::clone(&self.subject), self.limits).racing_the_clock(self.random_share.is_spread);
         if had_automatic_requests {
-            self.notes.remarks().caps.insert(Cap::AutomaticRequests);
+            self.notes.note_cap(Cap::AutomaticRequests);
         }
     }
 }

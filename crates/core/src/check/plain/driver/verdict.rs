@@ -1,11 +1,12 @@
 //! What a plain check can say about each property, apart from a counterexample.
 
 use super::{Activity, PlainCheck};
+use crate::check::plain::caps::{Cap, MESSAGES};
 use crate::check::plain::coverage::{Coverage, Explored, Extent, with_commas};
 use crate::check::plain::notes::Remarks;
-use crate::check::plain::shortcuts::{Cap, in_answers, in_reports, shortcuts};
+use crate::check::plain::prove::prove;
+use crate::check::plain::shortcuts::{in_answers, in_reports};
 use crate::check::plain::stages::Stage;
-use crate::check::plain::system::MAX_MESSAGES;
 use crate::model::words::listed;
 use crate::sim::loose_ends::ignored_results;
 
@@ -45,9 +46,10 @@ impl PlainCheck {
         let mut extent = Extent::default();
         for rules in &self.rules {
             let Some(&goal) = rules.goals.iter().find(|goal| goal.property == property) else { continue };
-            let shortcuts = shortcuts(&self.starts[0], rules, &self.explored, &remarks);
             extent = Extent::new(rules, goal, &self.explored);
-            extent.holds &= !shortcuts.iter().any(|shortcut| shortcut.concerns(property, goal.is_safety));
+            if self.finding.is_none() && !self.is_starved {
+                extent.proof = prove(&self.starts[0], rules, goal, &self.explored, &remarks);
+            }
         }
         extent.unreached = remarks.unreached.get(&property).copied();
         extent.waits = remarks.waits.get(&property).cloned();
@@ -58,7 +60,6 @@ impl PlainCheck {
         let late = remarks.late_violations.contains(&property).then(|| LATE_VIOLATION.to_owned());
         let undecided = stuck.or_else(|| remarks.undecided.get(&property).cloned()).or(late).or(starved);
         extent.undecided = undecided.filter(|_| self.finding.is_none());
-        extent.holds &= extent.undecided.is_none() && self.finding.is_none();
         extent
     }
 
@@ -78,7 +79,7 @@ impl PlainCheck {
     pub(crate) fn first_undecided(&self) -> Option<String> {
         let is_crowded =
             self.tracks.is_empty() && !matches!(self.activity, Activity::Ordinary(_) | Activity::Shortening(_));
-        let crowded = is_crowded.then(|| format!("more than {MAX_MESSAGES} messages are sent at the start"));
+        let crowded = is_crowded.then(|| format!("more than {MESSAGES} messages are sent at the start"));
         let remarks = self.notes.remarks();
         let is_frozen = remarks.caps.contains(&Cap::FrozenClock);
         let frozen = is_frozen.then(|| "the program seems to get into a loop in which no time passes".to_owned());

@@ -2,7 +2,7 @@
 
 use super::{PlainSystem, Stored};
 use crate::check::SearchState;
-use crate::check::plain::shortcuts::Cap;
+use crate::check::plain::caps::Cap;
 use crate::check::transition_system::Foresight;
 
 /// The execution steps that it may take to list the moves from one state, and then again to try them.
@@ -27,7 +27,7 @@ impl PlainSystem {
         let fuel = state.world.algorithm().fuel_used().wrapping_sub(fuel_before);
         let is_used_up = fuel > allowance && !self.spec.bounds.loops;
         if is_used_up {
-            self.spec.notes.note_gap(Cap::CostlyState);
+            self.spec.notes.note_cap(Cap::CostlyState);
         }
         is_used_up
     }

@@ -1,8 +1,8 @@
 //! Judges a liveness property in one state of a search.
 
 use super::{MISSING_REQUESTS, PlainSystem, SearchSpec};
+use crate::check::plain::caps::Cap;
 use crate::check::plain::settle::{Patience, is_open, looks_stuck};
-use crate::check::plain::shortcuts::Cap;
 use crate::check::{PropertyInState, SearchState, UNLIMITED};
 use crate::model::Synchrony;
 use crate::sim::LivenessProgress;
@@ -36,7 +36,7 @@ impl PlainSystem {
             return PropertyInState::Holds;
         }
         if !is_fair() {
-            notes.remarks().caps.insert(Cap::TimerInLoop);
+            notes.note_cap(Cap::TimerInLoop);
             return PropertyInState::Holds;
         }
         if is_copy {

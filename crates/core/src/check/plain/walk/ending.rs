@@ -2,11 +2,11 @@
 
 use super::{Candidate, Walk};
 use crate::check::ReplayStep;
+use crate::check::plain::caps::Cap;
 use crate::check::plain::frozen_clock::note_frozen_clock;
 use crate::check::plain::notes::Notes;
 use crate::check::plain::rules::{Goal, Rules};
 use crate::check::plain::settle::{Ending, FEW_STEPS, MAX_STEPS, Patience, looks_stuck, max_steps_from, settle};
-use crate::check::plain::shortcuts::Cap;
 use crate::check::plain::stages::Bounds;
 use crate::check::plain::trace::Trace;
 use crate::sim::verdict::{RunVerdict, Skip};
@@ -146,7 +146,7 @@ impl Walk<'_> {
 pub(super) fn extreme_ending(world: &World, property: u8, patience: Patience, rules: &Rules, notes: &Notes) -> Ending {
     let ending = settle(world, property, patience, rules, notes);
     if ending == Ending::Unreached {
-        notes.remarks().caps.insert(Cap::UnfinishedExtremeRun);
+        notes.note_cap(Cap::UnfinishedExtremeRun);
     }
     ending
 }

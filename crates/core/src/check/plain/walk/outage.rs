@@ -4,8 +4,8 @@
 //! Searches and other random runs lose only a few messages, so they would pass a program that gives up after some tries.
 
 use super::{Candidate, Walk};
+use crate::check::plain::caps::Cap;
 use crate::check::plain::notes::Notes;
-use crate::check::plain::shortcuts::Cap;
 use crate::check::plain::trace::messages;
 use crate::check::{ReplayStep, SchedulingMode};
 use crate::faults::Fault;
@@ -79,7 +79,7 @@ impl Walk<'_> {
                 return;
             }
         }
-        notes.remarks().caps.insert(Cap::ShortOutage);
+        notes.note_cap(Cap::ShortOutage);
     }
 
     /// In half of the runs, lets the system catch up after an interruption, and then sees whether it still serves requests.
@@ -176,7 +176,7 @@ impl Walk<'_> {
             }
         }
         if !is_brief {
-            notes.remarks().caps.insert(Cap::ShortOutage);
+            notes.note_cap(Cap::ShortOutage);
         }
     }
 }

@@ -7,10 +7,10 @@ use super::Walk;
 use super::ending::{extreme_ending, is_stuck_for_good};
 use super::outage::MAX_MICROS;
 use super::ticks::MAX_TICKS_IN_LONG_RUN;
+use crate::check::plain::caps::Cap;
 use crate::check::plain::notes::Notes;
 use crate::check::plain::rules::{Goal, Rules};
 use crate::check::plain::settle::{Ending, FEW_STEPS, MAX_STEPS, Patience, is_open};
-use crate::check::plain::shortcuts::Cap;
 use crate::model::{ProcessId, Synchrony};
 use crate::sim::{Step, World};
 
@@ -45,7 +45,7 @@ impl Walk<'_> {
             return self.violated_within_limits(goals, notes);
         }
         if !self.world.is_over() && goals.iter().any(|goal| !goal.is_safety && is_open(&self.world, goal.property)) {
-            notes.remarks().caps.insert(Cap::UnfinishedExtremeRun);
+            notes.note_cap(Cap::UnfinishedExtremeRun);
         }
         self.violated(goals).or_else(|| self.unmet_at_end(notes))
     }
@@ -78,7 +78,7 @@ impl Walk<'_> {
 
     fn note_flood(&self, notes: &Notes) {
         if self.world.is_exhausted() {
-            notes.remarks().caps.insert(Cap::FloodOnSlowNetwork);
+            notes.note_cap(Cap::FloodOnSlowNetwork);
         }
     }
 
@@ -137,7 +137,7 @@ impl Walk<'_> {
             return self.continue_to_violation(&late, notes, step);
         }
         if has_error && self.continue_to_violation(goals, notes, step).is_none() {
-            notes.remarks().caps.insert(Cap::LimitOnSlowNetwork);
+            notes.note_cap(Cap::LimitOnSlowNetwork);
         }
         self.violated_within_limits(goals, notes)
     }
@@ -154,7 +154,7 @@ impl Walk<'_> {
         if self.world.hosts().iter().any(|host| referee.has_logic_error(host)) {
             return Some(error);
         }
-        notes.remarks().caps.insert(Cap::LimitOnSlowNetwork);
+        notes.note_cap(Cap::LimitOnSlowNetwork);
         None
     }
 }
