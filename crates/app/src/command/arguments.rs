@@ -22,7 +22,7 @@ use super::measures::charts::ChartArguments;
 use super::practice::PracticeArguments;
 use super::record::RecordArguments;
 use super::run::RunOutput;
-use super::run_arguments::{PlanArguments, RunArguments, RunEnd};
+use super::run_arguments::{NetworkOption, PlanArguments, RunArguments, RunEnd, SeedOption};
 use super::serve::{ExportArguments, OpenArguments, ServerArguments};
 use super::subject::{is_address, is_link};
 use super::usage;
@@ -213,13 +213,10 @@ pub struct LinkArguments {
     /// Use this base URL for the link. It should be the address where you host Orrery.
     #[arg(long, value_name = "URL", value_hint = ValueHint::Url)]
     pub page: Option<String>,
-    /// Set the random seed (default: taken from the scenario or file).
-    #[arg(long, value_name = "S", value_parser = number_parser::<u64>("an unsigned 64-bit integer"))]
-    pub seed: Option<u64>,
-    /// Select a network preset, which determines message delays and losses (default: taken from the scenario or
-    /// file).
-    #[arg(long, value_name = "PRESET", value_parser = WithCompletions(values::network_ids))]
-    pub network: Option<String>,
+    #[command(flatten)]
+    pub seed: SeedOption,
+    #[command(flatten)]
+    pub network: NetworkOption,
     #[command(flatten)]
     pub plan: PlanArguments,
 }
@@ -300,10 +297,8 @@ pub struct SweepArguments {
     pub from_each: bool,
     #[command(flatten)]
     pub plan: PlanArguments,
-    /// Select a network preset, which determines message delays and losses (default: taken from the scenario or
-    /// file).
-    #[arg(long, value_name = "PRESET", value_parser = WithCompletions(values::network_ids))]
-    pub network: Option<String>,
+    #[command(flatten)]
+    pub network: NetworkOption,
     #[command(flatten)]
     pub end: RunEnd,
 }
@@ -378,9 +373,8 @@ pub struct CheckArguments {
     pub json: bool,
     #[command(flatten)]
     pub plan: PlanArguments,
-    /// Set the random seed (default: taken from the scenario or file).
-    #[arg(long, value_name = "S", value_parser = number_parser::<u64>("an unsigned 64-bit integer"))]
-    pub seed: Option<u64>,
+    #[command(flatten)]
+    pub seed: SeedOption,
 }
 
 /// What a search leaves out because it has seen as much already.

@@ -43,7 +43,7 @@ const QUICK_SECONDS: u64 = 5;
 pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutcome, CommandError> {
     let links = options.network.as_deref().and_then(SearchedLinks::named);
     let preset = options.network.as_deref().filter(|_| links.is_none());
-    let (mut document, _) = source::load_document(&options.plan, options.seed, preset)?;
+    let (mut document, _) = source::load_document(&options.plan, options.seed.number, preset)?;
     if let Some(links) = links {
         set_fifo(&mut document.plan, links == SearchedLinks::Ordered);
     }

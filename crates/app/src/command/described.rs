@@ -35,7 +35,7 @@ impl DescribedRun {
             return Err("--set takes only one value here".to_owned());
         }
 
-        let loaded = source::load_document(&plan, seed, network.as_deref());
+        let loaded = source::load_document(&plan, seed.number, network.preset.as_deref());
         let (mut document, default_events) = loaded.map_err(|error| error.to_string())?;
         document.view.event = 0;
         Ok(DescribedRun { document, default_events, end })

@@ -17,7 +17,7 @@ use super::source;
 pub fn draw(options: &DrawArguments, out: &mut impl Write) -> Result<(), CommandError> {
     let run = &options.run;
     let subject = &run.plan.subject;
-    let (document, default_events) = source::load_document(&run.plan, run.seed, run.network.as_deref())?;
+    let (document, default_events) = source::load_document(&run.plan, run.seed.number, run.network.preset.as_deref())?;
     let mut replayed = source::replay_and_warn(&document, subject)?;
     let recording = &mut replayed.branches.get_mut(document.view.branch as usize).recording;
     let last_event = source::record_to_end(recording, source::run_end(run.end, &document), default_events);

@@ -28,7 +28,7 @@ pub fn sweep_from_each(
     out: &mut impl Write,
 ) -> Result<ExitOutcome, CommandError> {
     let subject = &options.plan.subject;
-    let (document, default_events) = source::load_document(&options.plan, None, options.network.as_deref())?;
+    let (document, default_events) = source::load_document(&options.plan, None, options.network.preset.as_deref())?;
     let mut replayed = source::replay(&document, subject)?;
     let recording = &mut replayed.branches.get_mut(document.view.branch as usize).recording;
     source::record_to_end(recording, source::run_end(options.end, &document), default_events);

@@ -16,7 +16,7 @@ use super::source::{self, SourceKind};
 pub fn link(options: &LinkArguments, out: &mut impl Write) -> Result<(), CommandError> {
     let subject = &options.plan.subject;
     let (document, exercise, from_link) =
-        linked_document(&options.plan, options.seed, options.network.as_deref(), options.at)?;
+        linked_document(&options.plan, options.seed.number, options.network.preset.as_deref(), options.at)?;
     let text = if from_link { document.to_json_with(&exercise) } else { document.to_link_with(&exercise) };
     let text = text.map_err(|error| source::document_error(subject, error))?;
     // Drop the fragment of the page's address: it would name another run.

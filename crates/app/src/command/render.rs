@@ -86,7 +86,7 @@ pub fn render(options: &RenderArguments, out: &mut impl Write) -> Result<(), Com
 fn open_session(options: &RenderArguments) -> Result<(Session, String, bool), CommandError> {
     let run = &options.run;
     let subject = &run.plan.subject;
-    let (document, default_events) = source::load_document(&run.plan, run.seed, run.network.as_deref())?;
+    let (document, default_events) = source::load_document(&run.plan, run.seed.number, run.network.preset.as_deref())?;
     let entry = document.entry().map_err(|error| source::document_error(subject, error))?;
     let mut replayed = source::replay_and_warn(&document, subject)?;
     let branch = document.view.branch as usize;

@@ -150,7 +150,8 @@ pub fn run(
     RunOutput { json, states: prints_states, narrate, summary: omits_events, from }: RunOutput,
     out: &mut PipeWriter<impl Write>,
 ) -> Result<(ExitOutcome, Document), CommandError> {
-    let (mut document, default_events) = source::load_document(&run.plan, run.seed, run.network.as_deref())?;
+    let (mut document, default_events) =
+        source::load_document(&run.plan, run.seed.number, run.network.preset.as_deref())?;
     let replayed = source::replay_and_warn(&document, &run.plan.subject)?;
     let recording = replayed.branches.get(document.view.branch as usize).recording.clone();
     let RunEnd { until, events } = source::run_end(run.end, &document);

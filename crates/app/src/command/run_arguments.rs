@@ -67,6 +67,23 @@ impl PlanArguments {
     }
 }
 
+/// `--seed`, for the commands that work on one run.
+#[derive(Clone, Copy, Debug, clap::Args)]
+pub struct SeedOption {
+    /// Set the random seed (default: taken from the scenario or file).
+    #[arg(id = "seed", long = "seed", value_name = "S", value_parser = number_parser::<u64>("an unsigned 64-bit integer"))]
+    pub number: Option<u64>,
+}
+
+/// `--network`, for the commands that only accept a preset there.
+#[derive(Debug, clap::Args)]
+pub struct NetworkOption {
+    /// Select a network preset, which determines message delays and losses (default: taken from the scenario or
+    /// file).
+    #[arg(id = "network", long = "network", value_name = "PRESET", value_parser = WithCompletions(values::network_ids))]
+    pub preset: Option<String>,
+}
+
 /// Where a run stops. `None` means: where its scenario does.
 #[derive(Clone, Copy, Debug, clap::Args)]
 pub struct RunEnd {
@@ -83,13 +100,10 @@ pub struct RunEnd {
 pub struct RunArguments {
     #[command(flatten)]
     pub plan: PlanArguments,
-    /// Set the random seed (default: taken from the scenario or file).
-    #[arg(long, value_name = "S", value_parser = number_parser::<u64>("an unsigned 64-bit integer"))]
-    pub seed: Option<u64>,
-    /// Select a network preset, which determines message delays and losses (default: taken from the scenario or
-    /// file).
-    #[arg(long, value_name = "PRESET", value_parser = WithCompletions(values::network_ids))]
-    pub network: Option<String>,
+    #[command(flatten)]
+    pub seed: SeedOption,
+    #[command(flatten)]
+    pub network: NetworkOption,
     #[command(flatten)]
     pub end: RunEnd,
 }

@@ -10,7 +10,8 @@ use crate::history::counted;
 use crate::model::{Map, Set, Time};
 use crate::sim::{PropertyInfo, seed};
 use crate::sweep::{
-    Distribution, EventTime, FOREVER, MeasuredSeed, RunOutcome, SeedVerdict, SweepPlan, SweepSummary, VerdictCounts,
+    Distribution, EventTime, FOREVER, FinalStatus, MeasuredSeed, RunOutcome, StatusCounts, SweepPlan, SweepSummary,
+    occurring,
 };
 use orrery_core::internal::{OpenQuestions, SweepPoint};
 use serde::Serialize;
@@ -137,7 +138,7 @@ pub fn sweep(options: &SweepArguments, out: &mut impl Write) -> Result<ExitOutco
         }
         return late::sweep_from_each(options, seeds, out);
     }
-    let (document, default_events) = source::load_document(&options.plan, None, options.network.as_deref())?;
+    let (document, default_events) = source::load_document(&options.plan, None, options.network.preset.as_deref())?;
     let decision_count: usize = document.branches.iter().map(|branch| branch.decisions.len()).sum();
     if decision_count > 0 {
         let actions = counted(decision_count, "manual action", "manual actions");
@@ -158,10 +159,9 @@ pub fn sweep(options: &SweepArguments, out: &mut impl Write) -> Result<ExitOutco
     }
     let (mut totals, mut measured) = (SweepSummary::default(), SweepPoint::default());
     let run = |seed: u64| sweep_plan.run_measured(seed, from);
-    let (mut counts, mut remarks) = (VerdictCounts::default(), Remarks::default());
+    let mut remarks = Remarks::default();
     run_in_parallel(seeds, run, |MeasuredSeed { outcome, open, summary: run, mistake }| {
         totals.add(&outcome);
-        counts.add(&outcome);
         remarks.print(&format!("seed {}", outcome.seed), &open, mistake);
         if options.json {
             serde_json::to_writer(
@@ -174,7 +174,7 @@ pub fn sweep(options: &SweepArguments, out: &mut impl Write) -> Result<ExitOutco
         Ok(())
     })?;
     report::warn_if_window_is_empty(from, measured.runs.iter().map(|run| run.end).min().unwrap_or(from));
-    let summary = summary(&totals, &counts, properties, |info| sweep_plan.plan.reasons_not_promised(&*algorithm, info));
+    let summary = summary(&totals, properties, |info| sweep_plan.plan.reasons_not_promised(&*algorithm, info));
     if options.json {
         let summary = Summary { unmet_assumptions: unmet, measures: Object::of_point(measures, &measured), ..summary };
         serde_json::to_writer(&mut *out, &SummaryLine { summary })?;
@@ -184,7 +184,7 @@ pub fn sweep(options: &SweepArguments, out: &mut impl Write) -> Result<ExitOutco
         report::write_spreads(measures, &measured, out)?;
         writeln!(out, "\ndigest       {:016x}", totals.digest)?;
     }
-    Ok(remarks.outcome(&counts))
+    Ok(remarks.outcome(&totals))
 }
 
 /// Says on standard error what the runs leave open, and which line of a program fails. Each kind of remark is only made for the first run that needs it.
@@ -223,8 +223,8 @@ impl Remarks {
     }
 
     /// The outcome of a sweep whose runs have all been shown to [`Remarks::print`].
-    pub fn outcome(&self, counts: &VerdictCounts) -> ExitOutcome {
-        ExitOutcome::of(counts.has(SeedVerdict::Violated), self.is_cut_short || counts.has(SeedVerdict::Undecided))
+    pub fn outcome(&self, totals: &SweepSummary) -> ExitOutcome {
+        ExitOutcome::of(totals.violated() > 0, self.is_cut_short || totals.undecided() > 0)
     }
 }
 
@@ -281,12 +281,16 @@ pub fn run_report(
     let property_verdicts = properties.iter().zip(&outcome.verdicts);
     RunReport {
         seed: outcome.seed,
-        outcome: outcome.verdict().word(),
+        outcome: outcome.standing().word(),
         properties: property_verdicts
             .map(|(info, verdict)| PropertyVerdict {
                 name: info.name.to_owned(),
-                verdict: verdict.verdict().word(),
-                since: verdict.since.filter(|_| verdict.verdict() != SeedVerdict::Undecided).map(event_and_time),
+                verdict: verdict.standing.word(),
+                since: if verdict.standing == FinalStatus::Undecided {
+                    None
+                } else {
+                    verdict.since.map(event_and_time)
+                },
             })
             .collect(),
         messages: outcome.messages,
@@ -301,8 +305,8 @@ pub fn run_report(
 }
 
 /// Counts by the name of their verdict.
-pub fn counts_by_status(counts: &Map<SeedVerdict, u32>) -> Map<&'static str, u32> {
-    counts.iter().map(|(verdict, count)| (verdict.word(), *count)).collect()
+pub fn counts_by_status(counts: &StatusCounts) -> Map<&'static str, u32> {
+    occurring(counts).map(|(status, count)| (status.word(), count)).collect()
 }
 
 /// Counts as in "holds 7, violated 3".
@@ -312,23 +316,21 @@ pub fn counts_text(counts: &Map<&'static str, u32>) -> String {
 
 fn summary(
     totals: &SweepSummary,
-    counts: &VerdictCounts,
     properties: &[PropertyInfo<&str>],
     not_promised: impl Fn(&PropertyInfo<&str>) -> Vec<String>,
 ) -> Summary {
-    let property =
-        |(info, (counts, reached)): (&PropertyInfo<&str>, (&Map<SeedVerdict, u32>, &crate::sweep::ValueCounts))| {
-            PropertySummary {
-                name: info.name.to_owned(),
-                verdicts: counts_by_status(counts),
-                not_promised: if counts.contains_key(&SeedVerdict::Violated) { not_promised(info) } else { Vec::new() },
-                reached: reached.distribution().map(distribution_report),
-            }
-        };
+    let property = |(info, (counts, reached)): (&PropertyInfo<&str>, (&StatusCounts, &crate::sweep::ValueCounts))| {
+        PropertySummary {
+            name: info.name.to_owned(),
+            verdicts: counts_by_status(counts),
+            not_promised: if counts[FinalStatus::Violated as usize] > 0 { not_promised(info) } else { Vec::new() },
+            reached: reached.distribution().map(distribution_report),
+        }
+    };
     Summary {
         runs: totals.runs,
-        outcomes: counts_by_status(&counts.runs),
-        properties: properties.iter().zip(counts.properties.iter().zip(&totals.reached)).map(property).collect(),
+        outcomes: counts_by_status(&totals.standings),
+        properties: properties.iter().zip(totals.properties.iter().zip(&totals.reached)).map(property).collect(),
         messages: totals.messages.distribution().map(distribution_report),
         events: totals.events.distribution().map(distribution_report),
         decided: totals.decided.distribution().map(distribution_report),

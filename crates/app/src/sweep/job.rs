@@ -158,7 +158,7 @@ impl SeedRun {
         let now = self.last_event_time();
         for (index, outcome) in (0..=u8::MAX).zip(&mut self.property_outcomes) {
             if self.world.undecided(index, self.cutoff).is_some() {
-                *outcome = PropertyOutcome::undecided(now);
+                *outcome = PropertyOutcome { standing: FinalStatus::Undecided, since: Some(now) };
             }
         }
         RunOutcome {

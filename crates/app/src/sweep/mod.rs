@@ -9,7 +9,6 @@ mod job;
 mod late;
 mod outcome;
 mod tally;
-mod verdict;
 
 pub use distribution::{BINS, Distribution, ValueCounts};
 #[cfg(not(target_arch = "wasm32"))]
@@ -17,6 +16,4 @@ pub(crate) use job::MeasuredSeed;
 pub use job::{FOREVER, MAX_EXACT_PROCESSES, MAX_SEEDS, SeedRun, SweepPlan};
 pub use late::{Lateness, TooLateCurve, TooLatePoint, sample_point, violates_with_seed};
 pub use outcome::{EventTime, FinalStatus, PropertyOutcome, RunOutcome};
-pub use tally::SweepSummary;
-#[doc(hidden)]
-pub use verdict::{SeedVerdict, VerdictCounts};
+pub use tally::{StatusCounts, SweepSummary, occurring};

@@ -11,16 +11,24 @@ pub enum FinalStatus {
     Reached,
     /// Liveness: waits, as the assumptions allow.
     Blocked,
-    /// Liveness: the run was stopped before it came about. An undecided property of either kind has this status too.
+    /// Liveness: the run was stopped before it came about.
     NotYet,
+    /// A limit cut the run short, or the property wasn't checked.
+    Undecided,
     /// Safety failed, or nothing can happen any more and what was promised has not come about.
     Violated,
 }
 
 impl FinalStatus {
     /// From best to worst.
-    pub const ALL: [FinalStatus; 5] =
-        [FinalStatus::Holds, FinalStatus::Reached, FinalStatus::Blocked, FinalStatus::NotYet, FinalStatus::Violated];
+    pub const ALL: [FinalStatus; 6] = [
+        FinalStatus::Holds,
+        FinalStatus::Reached,
+        FinalStatus::Blocked,
+        FinalStatus::NotYet,
+        FinalStatus::Undecided,
+        FinalStatus::Violated,
+    ];
 
     /// Label of the status, in output and on the screen.
     pub fn word(self) -> &'static str {
@@ -29,6 +37,7 @@ impl FinalStatus {
             FinalStatus::Reached => "reached",
             FinalStatus::Blocked => "blocked",
             FinalStatus::NotYet => "not yet",
+            FinalStatus::Undecided => "undecided",
             FinalStatus::Violated => "violated",
         }
     }
@@ -46,8 +55,7 @@ pub struct EventTime {
 pub struct PropertyOutcome {
     /// Status at the end of the run.
     pub standing: FinalStatus,
-    /// Event since which the property has been reached, or violated. With [`FinalStatus::NotYet`], it is set only if the
-    /// property is undecided, to the last event of the run.
+    /// Event since which the property has been reached, or violated. If it's undecided, this is the run's last event.
     pub since: Option<EventTime>,
 }
 

@@ -4,14 +4,22 @@ use super::distribution::ValueCounts;
 use super::outcome::{FinalStatus, RunOutcome};
 use crate::model::{Digest, Time};
 
+/// A number of runs for each status, in the order of [`FinalStatus::ALL`].
+pub type StatusCounts = [u32; FinalStatus::ALL.len()];
+
+/// The statuses that some run has, from best to worst, each with its number of runs.
+pub fn occurring(counts: &StatusCounts) -> impl Iterator<Item = (FinalStatus, u32)> {
+    FinalStatus::ALL.into_iter().zip(*counts).filter(|(_, count)| *count > 0)
+}
+
 /// Running totals over the outcomes of a sweep.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SweepSummary {
     pub runs: u32,
-    /// Runs by how they ended, in the order of [`FinalStatus::ALL`].
-    pub standings: [u32; 5],
+    /// Runs by how they ended.
+    pub standings: StatusCounts,
     /// For each property, runs by how it ended.
-    pub properties: Vec<[u32; 5]>,
+    pub properties: Vec<StatusCounts>,
     pub messages: ValueCounts,
     pub events: ValueCounts,
     /// Microseconds to the decision, of the runs that came to one.
@@ -26,7 +34,7 @@ impl SweepSummary {
     pub fn add(&mut self, outcome: &RunOutcome) {
         self.runs += 1;
         self.standings[outcome.standing() as usize] += 1;
-        self.properties.resize(outcome.verdicts.len(), [0; 5]);
+        self.properties.resize(outcome.verdicts.len(), StatusCounts::default());
         self.reached.resize(outcome.verdicts.len(), ValueCounts::default());
         for (index, verdict) in outcome.verdicts.iter().enumerate() {
             self.properties[index][verdict.standing as usize] += 1;
@@ -48,5 +56,18 @@ impl SweepSummary {
     /// Number of runs that violated a property.
     pub fn violated(&self) -> u32 {
         self.standings[FinalStatus::Violated as usize]
+    }
+
+    /// Number of runs that left a property undecided and violated none.
+    pub fn undecided(&self) -> u32 {
+        self.standings[FinalStatus::Undecided as usize]
+    }
+}
+
+impl<'a> FromIterator<&'a RunOutcome> for SweepSummary {
+    fn from_iter<T: IntoIterator<Item = &'a RunOutcome>>(outcomes: T) -> SweepSummary {
+        let mut summary = SweepSummary::default();
+        outcomes.into_iter().for_each(|outcome| summary.add(outcome));
+        summary
     }
 }

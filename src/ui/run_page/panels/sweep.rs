@@ -3,11 +3,11 @@
 use yew::prelude::*;
 
 use crate::document::full_title;
-use crate::model::{Map, Time};
+use crate::model::Time;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::Hue;
 use crate::session::{Input, MOST_SEEDS, Session, SweepJob, SweepMessage, SweepSorting};
-use crate::sweep::{Distribution, FinalStatus, RunOutcome, SeedVerdict};
+use crate::sweep::{Distribution, FinalStatus, RunOutcome, StatusCounts, occurring};
 use crate::ui::widgets::buttons::{on_click_send, text_button};
 use crate::ui::widgets::field_label::FieldLabel;
 use crate::ui::widgets::fields::on_change;
@@ -81,32 +81,32 @@ fn property_names(sweep: &SweepJob) -> Vec<String> {
 }
 
 /// Final status as icon and word.
-fn status_label(status: SeedVerdict) -> Html {
+fn status_label(status: FinalStatus) -> Html {
     let (glyph, hue) = match status {
-        SeedVerdict::Unbroken(FinalStatus::Holds | FinalStatus::Reached) => (GlyphKind::LampOk, Hue::Green),
-        SeedVerdict::Unbroken(FinalStatus::Blocked) => (GlyphKind::Pause, Hue::Amber),
-        SeedVerdict::Unbroken(_) | SeedVerdict::Undecided => (GlyphKind::LampUnknown, Hue::Slate),
-        SeedVerdict::Violated => (GlyphKind::Violation, Hue::Red),
+        FinalStatus::Holds | FinalStatus::Reached => (GlyphKind::LampOk, Hue::Green),
+        FinalStatus::Blocked => (GlyphKind::Pause, Hue::Amber),
+        FinalStatus::NotYet | FinalStatus::Undecided => (GlyphKind::LampUnknown, Hue::Slate),
+        FinalStatus::Violated => (GlyphKind::Violation, Hue::Red),
     };
     html! { <span class="standing">{ coloured_icon(glyph, hue) }{ status.word() }</span> }
 }
 
 /// Runs by their worst property, and then property by property where not all runs agree.
 fn outcome_counts(sweep: &SweepJob) -> Html {
-    let counts = |name: &str, counts: &Map<SeedVerdict, u32>| {
+    let counts = |name: &str, counts: &StatusCounts| {
         html! {
             <tr><th scope="row">{ name.to_owned() }</th>
-                <td>for (verdict, count) in counts.iter() { <span class="count">{ status_label(*verdict) }{ " " }{ *count }</span> }</td>
+                <td>for (status, count) in occurring(counts) { <span class="count">{ status_label(status) }{ " " }{ count }</span> }</td>
             </tr>
         }
     };
     html! {
         <>
         <table class="state"><tbody>
-            { counts("overall", &sweep.counts.runs) }
-            for (name, status_counts) in property_names(sweep).into_iter().zip(&sweep.counts.properties) { { counts(&name, status_counts) } }
+            { counts("overall", &sweep.tally.standings) }
+            for (name, status_counts) in property_names(sweep).into_iter().zip(&sweep.tally.properties) { { counts(&name, status_counts) } }
         </tbody></table>
-        if sweep.counts.has(SeedVerdict::Undecided) {
+        if sweep.tally.undecided() > 0 {
             <p>{ "A run is undecided if a limit cut it short or a property wasn't checked. Click its seed to see why." }</p>
         }
         for (name, why) in sweep.reasons_not_promised() { <p>{ format!("“{name}” isn't guaranteed in these runs: {why}.") }</p> }
@@ -188,7 +188,7 @@ fn row(outcome: &RunOutcome, dispatch: &Callback<Input>) -> Html {
         <tr key={outcome.seed}>
             <td><button type="button" class="boxed" aria-label={format!("Open the run with seed {}", outcome.seed)}
                 onclick={on_click_send_sweep(dispatch, SweepMessage::Open(outcome.seed))}>{ outcome.seed }</button></td>
-            <td>{ status_label(outcome.verdict()) }</td>
+            <td>{ status_label(outcome.standing()) }</td>
             <td>{ outcome.messages }</td>
             <td>{ outcome.decided.map_or("–".to_owned(), |moment| format_time(moment.at.0)) }</td>
             <td>{ outcome.events }{ if outcome.over { "" } else { " +" } }</td>

@@ -59,7 +59,7 @@ pub fn is_wanted(options: &RenderArguments) -> bool {
 pub fn render(options: &RenderArguments, out: &mut impl Write) -> Result<(), CommandError> {
     refuse_unused_options(options)?;
     let run = &options.run;
-    let (document, default_events) = source::load_document(&run.plan, run.seed, run.network.as_deref())?;
+    let (document, default_events) = source::load_document(&run.plan, run.seed.number, run.network.preset.as_deref())?;
     let base = sweep::sweep_plan(&document, &run.plan, run.end, default_events)?;
     let algorithm = base.entry.algorithm(&base.plan);
     if algorithm.declared_measures().is_empty() {
@@ -107,7 +107,7 @@ fn refuse_unused_options(options: &RenderArguments) -> Result<(), CommandError> 
         ("--seeds", charts.seeds.is_some() && !is_swept, sweeps),
         ("--warm-up", charts.warm_up.is_some() && !is_swept, sweeps),
         ("--at", options.at.is_some() && is_swept, single),
-        ("--seed", options.run.seed.is_some() && is_swept, single),
+        ("--seed", options.run.seed.number.is_some() && is_swept, single),
         ("--split", charts.split.is_some() && is_swept, single),
         ("a second --measure", charts.measures.len() > 1 && is_swept, single),
     ];

@@ -16,7 +16,7 @@ use crate::command::sweep::{Remarks, RunReport, counts_by_status, counts_text, r
 use crate::command::values::Setting;
 use crate::model::{Map, Time};
 use crate::sim::Measure;
-use crate::sweep::{MAX_SEEDS, MeasuredSeed, RunOutcome, SweepPlan, VerdictCounts};
+use crate::sweep::{MAX_SEEDS, MeasuredSeed, RunOutcome, SweepPlan, SweepSummary};
 
 /// The seeds for each value, unless `--seeds` is given.
 pub const DEFAULT_SEEDS: (u64, u64) = (1, 5);
@@ -141,16 +141,16 @@ impl<'a> SettingSweep<'a> {
         })?;
         let runs = || results.iter().flat_map(|result| &result.point.runs);
         report::warn_if_window_is_empty(self.from, runs().map(|run| run.end).min().unwrap_or(self.from));
-        let counts: VerdictCounts = results.iter().flat_map(|result| &result.outcomes).collect();
+        let totals: SweepSummary = results.iter().flat_map(|result| &result.outcomes).collect();
         if is_json {
             write_line(
-                &ClosingLine::Summary { runs: counts.runs.values().sum(), outcomes: counts_by_status(&counts.runs) },
+                &ClosingLine::Summary { runs: totals.runs, outcomes: counts_by_status(&totals.standings) },
                 out,
             )?;
         } else {
             self.write_tables(title, &results, out)?;
         }
-        Ok(remarks.outcome(&counts))
+        Ok(remarks.outcome(&totals))
     }
 
     fn write_json(&self, result: &PointResult, out: &mut impl Write) -> Result<(), CommandError> {
@@ -218,7 +218,7 @@ impl<'a> SettingSweep<'a> {
 
 impl PointResult {
     fn counts(&self) -> Map<&'static str, u32> {
-        counts_by_status(&self.outcomes.iter().collect::<VerdictCounts>().runs)
+        counts_by_status(&self.outcomes.iter().collect::<SweepSummary>().standings)
     }
 
     /// The spreads of the runs' messages, events, and durations, and whether each is a duration.

@@ -3,8 +3,8 @@
 use clap::ValueHint;
 
 use super::listen::AUTOMATIC_HOST;
-use crate::command::run_arguments::PlanArguments;
-use crate::command::values::{self, EXPECTED_EVENT, WithCompletions, number_parser};
+use crate::command::run_arguments::{NetworkOption, PlanArguments, SeedOption};
+use crate::command::values::{EXPECTED_EVENT, number_parser};
 
 /// Where the page is served.
 #[derive(Debug, Default, clap::Args)]
@@ -29,13 +29,10 @@ pub struct SubjectArguments {
     /// violation or the last script entry).
     #[arg(long, value_name = "N", value_parser = number_parser::<u32>(EXPECTED_EVENT))]
     pub at: Option<u32>,
-    /// Set the random seed (default: taken from the scenario or file).
-    #[arg(long, value_name = "S", value_parser = number_parser::<u64>("an unsigned 64-bit integer"))]
-    pub seed: Option<u64>,
-    /// Select a network preset, which determines message delays and losses (default: taken from the scenario or
-    /// file).
-    #[arg(long, value_name = "PRESET", value_parser = WithCompletions(values::network_ids))]
-    pub network: Option<String>,
+    #[command(flatten)]
+    pub seed: SeedOption,
+    #[command(flatten)]
+    pub network: NetworkOption,
     #[command(flatten)]
     pub plan: PlanArguments,
 }
@@ -44,7 +41,7 @@ impl SubjectArguments {
     /// Whether any option is given that only applies to a run.
     pub fn changes_run(&self) -> bool {
         let plan = &self.plan;
-        let given = [self.at.is_some(), self.seed.is_some(), self.network.is_some(), plan.current_rules];
+        let given = [self.at.is_some(), self.seed.number.is_some(), self.network.preset.is_some(), plan.current_rules];
         let chosen = [plan.scenario.is_some(), plan.processes.is_some(), plan.links.is_some(), plan.timing.is_some()];
         let lengths = [plan.fields.len(), plan.variants.len(), plan.settings.len(), plan.script.len()];
         given.contains(&true) || chosen.contains(&true) || lengths.iter().any(|length| *length > 0)

@@ -55,7 +55,7 @@ impl Opening {
             return if options.changes_run() { Err(ServeError::OptionsWithoutRun.into()) } else { Ok(opening) };
         }
         let (document, exercise, _) =
-            link::linked_document(plan, options.seed, options.network.as_deref(), options.at)?;
+            link::linked_document(plan, options.seed.number, options.network.preset.as_deref(), options.at)?;
         Opening::of_document(&document, &exercise, plan, keeps_fields)
     }
 

@@ -5,7 +5,7 @@ use crate::session::message::{SweepMessage, SweepSorting};
 use crate::session::response::{Response, SessionChange};
 use crate::session::shown::{RECORDED_AHEAD, Shown};
 use crate::sim::BuiltinScenario;
-use crate::sweep::{FOREVER, FinalStatus, RunOutcome, SeedVerdict, SweepPlan, SweepSummary, VerdictCounts};
+use crate::sweep::{FOREVER, FinalStatus, RunOutcome, SweepPlan, SweepSummary};
 
 /// Most seeds of a sweep in the page.
 pub const MOST_SEEDS: u32 = 10_000;
@@ -43,7 +43,6 @@ pub struct SweepJob {
     pub outcomes: Vec<RunOutcome>,
     /// Summary of the outcomes so far.
     pub tally: SweepSummary,
-    pub counts: VerdictCounts,
     pub order: SweepSorting,
     /// Indices into `outcomes`, in the order of the table.
     sorted_indices: Vec<u32>,
@@ -70,7 +69,6 @@ impl SweepJob {
 
     fn add(&mut self, outcome: RunOutcome) {
         self.tally.add(&outcome);
-        self.counts.add(&outcome);
         self.outcomes.push(outcome);
         self.insert_sorted(self.outcomes.len() - 1);
     }
@@ -93,9 +91,7 @@ impl SweepJob {
 fn sort_key(order: SweepSorting, outcome: &RunOutcome) -> (u64, u64) {
     let primary_key = match order {
         SweepSorting::Seed => 0,
-        SweepSorting::Outcome => {
-            u64::MAX - 2 * outcome.standing() as u64 - u64::from(outcome.verdict() == SeedVerdict::Undecided)
-        }
+        SweepSorting::Outcome => u64::MAX - outcome.standing() as u64,
         SweepSorting::Messages => u64::MAX - u64::from(outcome.messages),
         SweepSorting::Decision => u64::MAX - outcome.decided.map_or(0, |moment| moment.at.0),
         SweepSorting::Events => u64::MAX - u64::from(outcome.events),
@@ -149,7 +145,6 @@ impl SweepPanel {
             workers: None,
             outcomes: Vec::new(),
             tally: SweepSummary::default(),
-            counts: VerdictCounts::default(),
             order: SweepSorting::default(),
             sorted_indices: Vec::new(),
             visible_rows: ROWS_PER_PAGE,
@@ -176,8 +171,8 @@ impl SweepJob {
     /// The run with this seed, with the playhead at its violation, where it was left undecided, or else at its decision.
     fn run_with_seed(&self, seed: u64) -> Option<Shown> {
         let outcome = self.outcomes.iter().find(|outcome| outcome.seed == seed)?;
-        let worst = outcome.verdict().max(SeedVerdict::Undecided);
-        let failed = outcome.verdicts.iter().filter(|property| property.verdict() == worst);
+        let worst = outcome.standing().max(FinalStatus::Undecided);
+        let failed = outcome.verdicts.iter().filter(|property| property.standing == worst);
         let moment = failed.filter_map(|verdict| verdict.since).next().or(outcome.decided);
         let event = moment.map_or(0, |moment| moment.event);
         let events = outcome.events.min(2_000).max(event + RECORDED_AHEAD);
